@@ -462,20 +462,30 @@ impl Lab {
         node: NodeId,
         input: fn(NodeId, String) -> Input,
     ) -> Vec<&'static Claim> {
-        let run = self.begun();
-        let there = run.scene().nodes.iter().any(|other| other.id == node);
-        let node = if there { node } else { NodeId::new(node.letter(), 1) };
+        let has = |run: &dyn Run, node: NodeId| run.scene().node(node).is_some();
+        let first = NodeId::new(node.letter(), 1);
+        let Some(run) = self.begun().find(|run| has(&**run, first)) else { return Vec::new() };
+        let node = if has(&*run, node) { node } else { first };
         let tried = |claim: &&Claim| run.snapshot().apply(&input(node, claim.example())).is_ok();
         claims.iter().filter(tried).collect()
     }
 
-    /// A run in which every node has just begun.
-    fn begun(&'static self) -> Box<dyn Run> {
-        let mut run = Setup::new(self, 1).start().expect("the defaults make sense");
-        while run.next_at() == Some(Time::ZERO) {
-            run.skip();
-        }
-        run
+    /// Runs in which every node has just begun: with the defaults, then with each single choice, which may bring
+    /// other kinds of nodes.
+    fn begun(&'static self) -> impl Iterator<Item = Box<dyn Run>> {
+        let chosen = self.params.iter().flat_map(move |param| {
+            (param.range.0..).take(param.choices.len()).filter_map(move |value| {
+                let mut setup = Setup::new(self, 1);
+                setup.set_param(param.name, value).ok().map(|()| setup)
+            })
+        });
+        std::iter::once(Setup::new(self, 1)).chain(chosen).filter_map(|setup| {
+            let mut run = setup.start().ok()?;
+            while run.next_at() == Some(Time::ZERO) {
+                run.skip();
+            }
+            Some(run)
+        })
     }
 
     /// The rules in words, all of them. Panics if `rules.txt` is malformed, which a test excludes.
@@ -518,6 +528,11 @@ pub trait Run {
 
     /// All that there is to see now.
     fn scene(&self) -> Scene;
+
+    /// Whether an invariant or a goal says anything about a run with these settings.
+    fn applies(&self, _claim: &str) -> bool {
+        true
+    }
 
     /// Whether a goal holds now; `None` if the lab has no such goal.
     fn holds(&self, goal: &str) -> Option<bool>;
@@ -612,9 +627,8 @@ mod tests {
     fn a_form_offers_what_a_node_understands_and_nobody_else_is_heard() {
         let names = |claims: Vec<&Claim>| claims.iter().map(|claim| claim.name).collect::<Vec<_>>();
         for lab in ALL {
-            let run = lab.begun();
             let (mut asked, mut done) = (Vec::new(), Vec::new());
-            for node in run.scene().nodes {
+            for node in lab.begun().flat_map(|run| run.scene().nodes) {
                 asked.extend(names(lab.commands_of(node.id)));
                 done.extend(names(lab.faults_of(node.id)));
             }
@@ -635,7 +649,7 @@ mod tests {
             names(lab.commands_of(gateway))
                 .contains(&"off recommendations|reviews|delivery|wallet")
         );
-        let mut run = lab.begun();
+        let mut run = lab.begun().next().unwrap();
         let refused = run.apply(&Input::Command(NodeId::new('s', 1), "off reviews".into()));
         assert_eq!(refused.unwrap_err().0, "s1 has no toggles; g1 has");
         let refused = run.apply(&Input::Fault(client, "failing 100%".into()));

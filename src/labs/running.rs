@@ -108,6 +108,10 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         scene
     }
 
+    fn applies(&self, claim: &str) -> bool {
+        self.spec.applies(claim, &self.world)
+    }
+
     fn holds(&self, goal: &str) -> Option<bool> {
         self.spec.holds(goal, &self.world)
     }

@@ -37,6 +37,11 @@ impl Setup {
         self.variant
     }
 
+    /// The same seed and parameters with the corrected variant, and without a learner's program.
+    pub fn corrected(&self) -> Setup {
+        Setup { variant: &self.lab.variants[0], program: None, ..self.clone() }
+    }
+
     /// Chooses a variant by its name.
     pub fn set_variant(&mut self, name: &str) -> Result<(), String> {
         self.variant = self.lab.variant(name).ok_or_else(|| {

@@ -40,6 +40,11 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// How long after its first effect a fault without consequences counts as masked.
     fn settle(&self, world: &World<P>) -> Span;
 
+    /// Whether an invariant or a goal says anything about a run with these settings.
+    fn applies(&self, _claim: &str, _world: &World<P>) -> bool {
+        true
+    }
+
     /// Whether a goal holds now; `None` if there is no goal of that name.
     fn holds(&self, goal: &str, world: &World<P>) -> Option<bool>;
 

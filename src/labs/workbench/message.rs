@@ -8,6 +8,9 @@ use monty_types::{ExcType, MontyException, MontyObject};
 
 use crate::sim::Message;
 
+/// The word with which a monitor starts the recovery of a worker.
+pub const RECOVER: &str = "RECOVER";
+
 /// A plain value of Python: a number, a text, a list, a dictionary.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Data(Rc<MontyObject>);
@@ -23,9 +26,35 @@ impl Data {
         Err(MontyException::new(ExcType::TypeError, Some(message)))
     }
 
+    pub fn text(text: String) -> Data {
+        Data(Rc::new(MontyObject::String(text)))
+    }
+
+    /// A user's order: `{"id": 17, "valid": True}`.
+    pub fn order(id: u64, is_valid: bool) -> Data {
+        let pairs = vec![
+            (MontyObject::String("id".into()), MontyObject::Int(id as i64)),
+            (MontyObject::String("valid".into()), MontyObject::Bool(is_valid)),
+        ];
+        Data(Rc::new(MontyObject::Dict(pairs.into())))
+    }
+
+    /// An entry, if this is a dictionary that has it.
+    pub fn get(&self, name: &str) -> Option<&MontyObject> {
+        entry(&self.0, name)
+    }
+
     pub fn to_python(&self) -> MontyObject {
         (*self.0).clone()
     }
+}
+
+/// An entry of a value, if that is a dictionary that has it.
+pub fn entry<'a>(value: &'a MontyObject, name: &str) -> Option<&'a MontyObject> {
+    let MontyObject::Dict(pairs) = value else { return None };
+    let (_, value) =
+        pairs.iter().find(|(key, _)| matches!(key, MontyObject::String(key) if key == name))?;
+    Some(value)
 }
 
 fn is_plain(value: &MontyObject) -> bool {
@@ -68,6 +97,35 @@ pub enum Msg {
     Word { word: Rc<str>, value: Data, call: Option<u64> },
     /// What `receive` returned.
     Answer { value: Data, call: u64 },
+    /// Why the payment service has not charged an order.
+    Error { error: Error, call: u64 },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Error {
+    /// The caller's mistake: a `ValueError` in the program.
+    Invalid,
+    /// The service's own failure: an `OSError` in the program.
+    Unavailable,
+}
+
+impl Error {
+    /// Its name in `world.py`.
+    pub fn word(self) -> &'static str {
+        match self {
+            Error::Invalid => "invalid",
+            Error::Unavailable => "unavailable",
+        }
+    }
+}
+
+impl fmt::Display for Error {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Error::Invalid => "invalid order",
+            Error::Unavailable => "service unavailable",
+        })
+    }
 }
 
 impl Message for Msg {
@@ -82,6 +140,11 @@ impl Message for Msg {
         "call",
         "message",
         "answer",
+        "order",
+        "charge",
+        "error",
+        "HEARTBEAT",
+        RECOVER,
     ];
 
     fn kind(&self) -> &'static str {
@@ -91,6 +154,7 @@ impl Message for Msg {
                 known.copied().unwrap_or(if call.is_some() { "call" } else { "message" })
             }
             Msg::Answer { .. } => "answer",
+            Msg::Error { .. } => "error",
         }
     }
 }
@@ -101,6 +165,7 @@ impl fmt::Display for Msg {
             Msg::Word { word, value, .. } if *value.0 == MontyObject::None => f.write_str(word),
             Msg::Word { word, value, .. } => write!(f, "{word} {value}"),
             Msg::Answer { value, .. } => write!(f, "{value}"),
+            Msg::Error { error, .. } => error.fmt(f),
         }
     }
 }

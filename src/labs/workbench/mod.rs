@@ -25,6 +25,13 @@
 //! whose result is the answer to a call, and `show()`, which tells the page what the node knows: `leader`, `term` and
 //! `state`.
 //!
+//! | class | who runs the text | judged by |
+//! |---|---|---|
+//! | Bully, Raft | every node | the `leader` and `term` that it shows |
+//! | circuit breaker | n1, between all users and the payment service `"s1"` | what users get, what reaches s1, its `state` |
+//! | retry | one node for each user | what users get, what s1 charges |
+//! | heartbeat | the monitor n1 and its workers | the messages `RECOVER` that n1 sends |
+//!
 //! # What it assumes, and what happens when that fails
 //!
 //! * **One thing at a time.** The printed classes count on threads. Here a program gets its messages while it waits, in
@@ -34,7 +41,8 @@
 //! # What always holds
 //!
 //! The mended texts never end with an error. With the Bully election nobody follows a lower number; with Raft no term has
-//! two leaders. When all faults are over, all nodes agree on a leader.
+//! two leaders. A breaker closes only after one trial call, a retry charges no order twice, and a monitor starts one
+//! recovery for one silence. When all faults are over, each class does its job again.
 //!
 //! # Where this lab departs from its source
 //!
@@ -42,21 +50,24 @@
 //! Monty, which knows most of the language; classes cannot inherit from others, so an error of your own needs the name
 //! of one that Python has: `NodeUnavailableError = TimeoutError`.
 
+mod computer;
 mod config;
 mod message;
 mod node;
+mod payments;
 mod python;
 mod rules;
 mod spec;
 #[cfg(test)]
 mod tests;
+mod user;
 mod variants;
 
-use crate::labs::{Claim, Lab, Run, Running, Scenario, Setup};
-use crate::sim::{Latency, LinkSettings, Roster, World};
+use crate::labs::{Lab, Run, Running, Scenario, Setup};
+use crate::sim::{LinkSettings, World};
 
 use config::Config;
-use node::{Computer, LETTER};
+use node::Node;
 use spec::WorkbenchSpec;
 
 /// The lab in which learners write the nodes.
@@ -64,19 +75,17 @@ pub static LAB: Lab = Lab {
     id: "workbench",
     title: "Write it yourself",
     section: "Leader election",
-    summary: "Run the course's own Python on a network that can be broken, and mend it.",
+    summary: "Run the course's own Python on a network that can be broken, and mend it. Loads a Python interpreter (1.3 MB).",
     params: config::PARAMS,
     beside_stage: &["call_timeout_ms"],
     variants: variants::VARIANTS,
     rules: include_str!("rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
-    recovers_to: "agreed",
+    recovers_to: "working",
     selectors: spec::SELECTORS,
-    commands: &[Claim {
-        name: "ask WORD",
-        means: "Ask the program for something: `ask elect` starts an election.",
-    }],
+    commands: node::COMMANDS,
+    faults: node::FAULTS,
     scenarios: SCENARIOS,
     program: Some(variants::text),
     start,
@@ -121,6 +130,42 @@ static SCENARIOS: &[Scenario] = &[
         script: include_str!("scenarios/a-majority-decides.txt"),
     },
     Scenario {
+        id: "the-printed-breaker",
+        title: "The printed breaker",
+        shows: "Four calls of five fail. Every fifth resets the count, so the breaker never opens.",
+        script: include_str!("scenarios/the-printed-breaker.txt"),
+    },
+    Scenario {
+        id: "the-mended-breaker",
+        title: "The mended breaker",
+        shows: "The same failures. This breaker looks at the failure rate, opens, and closes after a trial call.",
+        script: include_str!("scenarios/the-mended-breaker.txt"),
+    },
+    Scenario {
+        id: "the-printed-retry",
+        title: "The printed retry",
+        shows: "It retries whatever goes wrong: an order that was already charged, and one that can never be paid.",
+        script: include_str!("scenarios/the-printed-retry.txt"),
+    },
+    Scenario {
+        id: "the-mended-retry",
+        title: "The mended retry",
+        shows: "An idempotency key makes the retry safe, and an invalid order is sent once.",
+        script: include_str!("scenarios/the-mended-retry.txt"),
+    },
+    Scenario {
+        id: "the-printed-monitor",
+        title: "The printed heartbeat monitor",
+        shows: "One worker crashes. The monitor starts a recovery, and another one at every check.",
+        script: include_str!("scenarios/the-printed-monitor.txt"),
+    },
+    Scenario {
+        id: "the-mended-monitor",
+        title: "The mended heartbeat monitor",
+        shows: "The same crash, and one recovery.",
+        script: include_str!("scenarios/the-mended-monitor.txt"),
+    },
+    Scenario {
         id: "a-mistake-in-the-text",
         title: "A mistake in the text",
         shows: "A program of a few lines, and one of them is wrong. The node stops and names the line; the other one waits in vain.",
@@ -132,9 +177,9 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let mut config = Config::new(setup);
     config.class = variants::class(setup);
     config.text = setup.program().expect("this lab has programs");
-    let roster = Roster::new(&[(LETTER, config.nodes)]);
+    let roster = config.roster();
     let wrong = config.too_impatient();
-    let link = LinkSettings::reliable(Latency::Constant(config.latency));
-    let world = World::<Computer>::new(setup.seed, roster, config, link).begin_with(wrong);
-    Ok(Box::new(Running::<Computer, WorkbenchSpec>::new(world)))
+    let link = LinkSettings::reliable(config.link_latency());
+    let world = World::<Node>::new(setup.seed, roster, config, link).begin_with(wrong);
+    Ok(Box::new(Running::<Node, WorkbenchSpec>::new(world)))
 }

@@ -37,6 +37,23 @@ fn every_mistake_is_told_with_its_line() {
         ("x = [0] * 10 ** 10", "line 1: MemoryError: "),
         ("x = 7 ** 10 ** 10", "line 1: MemoryError: "),
         ("x = sum(range(10 ** 12))", "line 1: MemoryError: a range of 1000000000000 numbers"),
+        ("while True:\n    time.sleep(0)", "line 2: this computes for ever"),
+        (
+            "for a in range(9999):\n  for b in range(9999):\n    time.time()",
+            "line 3: this computes for ever",
+        ),
+        (
+            "for a in range(99999):\n  for b in range(99999):\n    pass",
+            "line 2: this computes for ever",
+        ),
+        ("x = 'a'\nwhile True:\n    x += x", "line 3: MemoryError: "),
+        ("x = [1]\nwhile True:\n    x = x + x", "line 3: MemoryError: "),
+        ("x = [1]\nwhile True:\n    x.extend(x)", "line 3: MemoryError: "),
+        ("x = 'a'\nwhile True:\n    x = f'{x}{x}'", "line 3: MemoryError: "),
+        ("x = []\nwhile True:\n    x.append('a' * 90000)", "line 3: MemoryError: "),
+        ("import math\nmath.log(0)", "line 2: ValueError: math domain error"),
+        ("from time import (\n  sleep,\n)\n1 / 0", "line 4: ZeroDivisionError"),
+        ("time.sleep(1e300)", "none"),
         ("import itertools", "line 1: "),
         ("import os\nos.getenv('HOME')", "line 2: "),
         ("class A:\n    pass\nsend(2, 'x', A())", "line 3: TypeError: only numbers, "),
@@ -62,6 +79,7 @@ fn what_is_caught_goes_on_and_an_endless_loop_cannot_be_caught() {
 fn the_clock_and_the_dice_may_be_imported_or_not() {
     let ways = [
         "x = time.time() + random.random()",
+        "import math, time\nx = math.floor(time.time())",
         "import time, random\nx = time.time() + random.random()",
         "import time as t\nfrom random import uniform as u\nx = t.time() + u(1, 2)",
         "def start():\n    import random\n    from time import sleep, time\n    sleep(random.choice([1, 2]))",
@@ -73,7 +91,7 @@ fn the_clock_and_the_dice_may_be_imported_or_not() {
 
 #[test]
 fn a_program_goes_on_from_a_copy_as_it_would_have_gone_on() {
-    for class in [0, 1] {
+    for class in 0..5 {
         for variant in &LAB.variants[..2] {
             let mut setup = Setup::new(&LAB, 7);
             setup.set_param("class", class).unwrap();
@@ -86,6 +104,26 @@ fn a_program_goes_on_from_a_copy_as_it_would_have_gone_on() {
             }
             assert_eq!(whole.digest(), copied.digest(), "{setup}");
         }
+    }
+}
+
+#[test]
+fn what_is_rewritten_means_the_same_and_floats_are_those_of_every_computer() {
+    let claims = [
+        "(1 + 1) ** (1 + 2) == 8 and -2 ** 2 == -4 and 2 ** 3 ** 2 == 512 and pow(2, 5, 7) == 4"
+            .to_string(),
+        "not'a' + 'b' * 2 != ''.join(x for x in 'abb') and [*range(2), 2] == [0, 1, 2]".into(),
+        "sorted([1, 2], key=lambda x: x * -1) == [2, 1] and f'{me * 2:02}' == '02'".into(),
+        // The C library of Linux gives another last digit for exp(1).
+        format!("math.exp(1) == exp(1) == {:?}", libm::exp(1.0)),
+        format!("1.1 ** 2.5 == {:?}", libm::pow(1.1, 2.5)),
+    ];
+    for claim in claims {
+        assert_eq!(
+            error(&format!("import math\nfrom math import exp\nassert {claim}")),
+            "none",
+            "{claim}"
+        );
     }
 }
 

@@ -32,7 +32,8 @@ pub fn headline(lab: &Lab, scene: &Scene) -> Saying {
     sayings.extend(faults(scene));
     sayings.extend(error(scene));
     sayings.extend(service(scene));
-    if has_leaders(lab) {
+    // A lab that has sentences of its own knows better whether this run is about a leader.
+    if has_leaders(lab) && scene.stage.sayings.is_empty() {
         sayings.extend(leaders(scene));
     }
     sayings.extend(violation(lab, scene));

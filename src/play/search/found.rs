@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::labs::{Setup, VariantKind};
+use crate::labs::Setup;
 use crate::play::headline::headline;
 use crate::play::narrate::capital;
 use crate::play::script::{Act as Doing, Condition, Line, Script, Trigger};
@@ -52,7 +52,7 @@ impl Found {
                 format!("{} {text} {more}", aim.target.means(lab, aim.lasts))
             }
         };
-        let asked = aim.target.lasts() && setup.variant().kind != VariantKind::Corrected;
+        let asked = aim.target.is_compared(setup);
         Found {
             setup: setup.clone(),
             acts: acts.clone(),

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::labs::{Claim, Lab, Setup, VariantKind};
+use crate::labs::{Claim, Lab, Setup};
 use crate::play::script::suggest::nearest;
 use crate::sim::{Span, Time};
 
@@ -74,7 +74,10 @@ impl Target {
     pub fn likely(setup: &Setup) -> Target {
         let lab = setup.lab();
         let is_invariant = |name: &str| lab.invariants.iter().any(|claim| claim.name == name);
-        let breaks: Vec<&str> = setup.variant().witnesses.iter().map(|it| it.breaks).collect();
+        let mut breaks: Vec<&str> = setup.variant().witnesses.iter().map(|it| it.breaks).collect();
+        if let Ok(run) = setup.start() {
+            breaks.retain(|claim| run.applies(claim));
+        }
         match breaks[..] {
             [] => Target::Users,
             [goal, ..] if !breaks.iter().any(|name| is_invariant(name)) => Target::Goal(goal),
@@ -98,8 +101,11 @@ impl Target {
             Some(false) | None => Target::Not(claim.name),
         };
         let mut offered = vec![Target::Users, Target::Invariants];
-        offered.extend(lab.goals.iter().map(goal));
-        offered.extend(lab.invariants.iter().map(|claim| Target::Invariant(claim.name)));
+        let applies = |claim: &&Claim| run.applies(claim.name);
+        offered.extend(lab.goals.iter().filter(applies).map(goal));
+        offered.extend(
+            lab.invariants.iter().filter(applies).map(|claim| Target::Invariant(claim.name)),
+        );
         // What a flaw is known to break may be broken from the start.
         let likely = Target::likely(setup);
         if let Target::Goal(name) = likely
@@ -143,7 +149,7 @@ impl Target {
     /// crashing all of it; what is looked for in a flawed variant is what its flaw does. An invariant holds in
     /// the corrected variant whatever happens.
     pub(super) fn is_compared(&self, setup: &Setup) -> bool {
-        self.lasts() && setup.variant().kind != VariantKind::Corrected
+        self.lasts() && *setup != setup.corrected()
     }
 }
 

@@ -88,9 +88,7 @@ impl Trial {
         if !self.aim.compared {
             return Some(Verdict::Broken(broken));
         }
-        let mut corrected = self.setup.clone();
-        let name = corrected.lab().variants[0].name;
-        corrected.set_variant(name).expect("every lab has it");
+        let corrected = self.setup.corrected();
         // Some combinations of settings make sense only with the flaw.
         if corrected.start().is_err() {
             return Some(Verdict::Broken(broken));

@@ -1,6 +1,7 @@
 //! A learner's Python program. It runs until it asks its world for something, and can be kept there: copied, and
 //! gone on with later, as often as one likes.
 
+pub mod math;
 mod text;
 
 use std::borrow::Cow;
@@ -17,7 +18,7 @@ use monty_types::{
 /// A program may take so many times 256 steps before it waits.
 const TURNS_MAX: u32 = 4_000;
 /// No single value of it may be larger, in bytes.
-const VALUE_MAX: usize = 16 << 20;
+const VALUE_MAX: usize = 1 << 20;
 /// What is said of a program that does not wait.
 const ENDLESS: &str = "this computes for ever: let it wait, as with `time.sleep(0.1)`";
 /// What a program prints before it waits is cut after so many bytes.
@@ -34,6 +35,10 @@ pub struct Program {
     /// Nothing in a copy, which is made from `kept` when it goes on.
     paused: Option<Box<RunProgress>>,
     kept: OnceCell<Rc<[u8]>>,
+    /// See [`Program::lines`].
+    lines: OnceCell<Vec<usize>>,
+    /// How many times 256 steps it has taken since it last waited.
+    turns: u32,
 }
 
 /// Why a program has ended.
@@ -77,7 +82,7 @@ impl Program {
 
     /// Goes on with an answer. `text` is the one that it was started with.
     pub fn go_on(self, answer: impl Into<ExtFunctionResult>, text: &str) -> Turn {
-        let mut console = Console::default();
+        let mut console = Console { turns: self.turns, ..Console::default() };
         let RunProgress::FunctionCall(call) = self.into_paused() else {
             unreachable!("a program is only kept where it calls the world")
         };
@@ -85,8 +90,23 @@ impl Program {
         console.turn(next, text)
     }
 
-    /// Ends the program where it waits, and tells where that is: the lines of the learner's text, the innermost last.
-    pub fn lines(&self, text: &str) -> Vec<usize> {
+    /// The program waits for time to pass, so its steps are counted anew.
+    pub fn rested(self) -> Program {
+        Program { turns: 0, ..self }
+    }
+
+    /// Ends a program that never waits.
+    pub fn endless(self, text: &str) -> Failure {
+        Failure { line: self.lines(text).last().copied(), message: ENDLESS.into() }
+    }
+
+    /// Where the program waits: the lines of the learner's text, the innermost last.
+    pub fn lines(&self, text: &str) -> &[usize] {
+        self.lines.get_or_init(|| self.traceback(text))
+    }
+
+    /// The interpreter tells lines only with an error, so a copy is ended with one.
+    fn traceback(&self, text: &str) -> Vec<usize> {
         let RunProgress::FunctionCall(call) = self.clone().into_paused() else { return Vec::new() };
         let end = MontyException::new(ExcType::SystemExit, None);
         match call.abort(end, PrintWriter::Disabled) {
@@ -104,7 +124,7 @@ impl Program {
     }
 
     fn into_paused(self) -> RunProgress {
-        let Program { paused, kept } = self;
+        let Program { paused, kept, .. } = self;
         if let Some(paused) = paused {
             return *paused;
         }
@@ -118,7 +138,12 @@ impl Program {
 
 impl Clone for Program {
     fn clone(&self) -> Program {
-        Program { paused: None, kept: OnceCell::from(self.kept().clone()) }
+        Program {
+            paused: None,
+            kept: OnceCell::from(self.kept().clone()),
+            lines: self.lines.clone(),
+            turns: self.turns,
+        }
     }
 }
 
@@ -164,7 +189,9 @@ impl Console {
             next = match next {
                 Ok(RunProgress::FunctionCall(call)) if call.function_name == "_endless" => {
                     let line = match call.args[..] {
-                        [MontyObject::Int(line)] => usize::try_from(line).ok(),
+                        [MontyObject::Int(line)] => {
+                            usize::try_from(line).ok().filter(|line| *line > 0)
+                        }
                         _ => None,
                     };
                     return Err(Failure { line, message: ENDLESS.into() });
@@ -172,7 +199,15 @@ impl Console {
                 Ok(RunProgress::FunctionCall(call)) => {
                     let request = (call.function_name.clone(), call.args.clone());
                     let paused = Some(Box::new(RunProgress::FunctionCall(call)));
-                    return Ok((Program { paused, kept: OnceCell::new() }, request));
+                    return Ok((
+                        Program {
+                            paused,
+                            kept: OnceCell::new(),
+                            lines: OnceCell::new(),
+                            turns: self.turns,
+                        },
+                        request,
+                    ));
                 }
                 Ok(RunProgress::NameLookup(lookup)) => {
                     lookup.resume(NameLookupResult::Undefined, self.writer())
@@ -208,9 +243,7 @@ fn own_lines(error: &MontyException, text: &str) -> Vec<usize> {
 
 impl PrintWriterCallback for Console {
     fn stdout_write(&mut self, output: Cow<'_, str>) -> Result<(), MontyException> {
-        if self.text.len() < PRINT_MAX {
-            self.text.push_str(&output);
-        }
+        self.text.extend(output.chars().take(PRINT_MAX.saturating_sub(self.text.len())));
         Ok(())
     }
 

@@ -1,9 +1,11 @@
 //! What is done to a learner's text before it runs: it gets its world, and its loops are counted.
 
 use ruff_python_ast::visitor::{Visitor, walk_expr, walk_stmt};
-use ruff_python_ast::{Expr, Stmt, StmtImport, StmtImportFrom, StmtWhile};
+use ruff_python_ast::{Alias, Expr, Operator, Stmt, StmtImport, StmtImportFrom, StmtWhile};
 use ruff_python_parser::parse_module;
-use ruff_text_size::{Ranged, TextRange};
+use ruff_text_size::{Ranged, TextRange, TextSize};
+
+use super::math;
 
 /// What stands before the text: the clock, the luck and the network, as Python sees them.
 const WORLD: &str = include_str!("world.py");
@@ -11,7 +13,7 @@ const WORLD: &str = include_str!("world.py");
 const MAIN: &str = include_str!("main.py");
 
 /// The modules that are part of the world, and need no import.
-const MODULES: [&str; 2] = ["time", "random"];
+const MODULES: [&str; 3] = ["time", "random", "signal"];
 
 /// What this module gives has no end, and a built-in function would follow it for ever.
 const ENDLESS: &str = "itertools";
@@ -27,14 +29,18 @@ pub fn own_line(line: u32, text: &str) -> Option<usize> {
     (1..=text.lines().count()).contains(&own).then_some(own)
 }
 
-/// The text with the same lines, and three changes. Each `while` says where it is whenever it turns, so that one that
-/// never waits can be found. Each range is checked for its length. The world's own modules are not imported.
+/// The text with the same lines, and these changes:
+///
+/// * Each `while` says where it is whenever it turns, so that one that never waits can be found.
+/// * Ranges, and whatever makes a text or a list longer, are checked for their length.
+/// * Powers and the functions of [`math`] give the same result on every computer.
+/// * The world's own modules are not imported.
 ///
 /// A text that cannot be read is left as it is: the interpreter says what is wrong with it.
 fn marked(text: &str) -> String {
     let mut marked = text.to_string();
     if let Ok(module) = parse_module(text) {
-        let mut changes = Changes { text, changes: Vec::new() };
+        let mut changes = Changes { text, math: "math", changes: Vec::new() };
         changes.visit_body(&module.syntax().body);
         changes.changes.sort_by_key(|(range, _)| range.start());
         for (range, new) in changes.changes.into_iter().rev() {
@@ -46,75 +52,123 @@ fn marked(text: &str) -> String {
     marked
 }
 
-fn refused() -> String {
-    format!("raise ImportError('there is no {ENDLESS} here')")
-}
-
-/// What is to be put in the place of what.
+/// What is to be put in the place of what. Changes at one place stand in the order of the new text.
 struct Changes<'a> {
     text: &'a str,
+    /// The name under which `math` was imported.
+    math: &'a str,
     changes: Vec<(TextRange, String)>,
 }
 
-impl Changes<'_> {
-    fn line(&self, range: TextRange) -> usize {
-        self.text[..range.start().to_usize()].matches('\n').count() + 1
+impl<'a> Changes<'a> {
+    fn insert(&mut self, at: TextSize, new: &str) {
+        self.changes.push((TextRange::empty(at), new.to_string()));
+    }
+
+    /// Puts `open` before an expression, and `)` behind it.
+    fn wrap(&mut self, open: &str, expr: &'a Expr, inside: impl FnOnce(&mut Self, &'a Expr)) {
+        // As in `return"a" + b`, a keyword may touch the expression.
+        if self.text[..expr.start().to_usize()].ends_with(char::is_alphanumeric) {
+            self.insert(expr.start(), " ");
+        }
+        self.insert(expr.start(), open);
+        inside(self, expr);
+        self.insert(expr.end(), ")");
+    }
+
+    /// Replaces an import by one statement for each name, on as many lines as it had.
+    fn import(&mut self, stmt: &Stmt, from: Option<&str>, names: &'a [Alias]) {
+        let statements = names.iter().map(|alias| {
+            let (name, own) =
+                (alias.name.as_str(), alias.asname.as_ref().unwrap_or(&alias.name).as_str());
+            let written = &self.text[alias.range()];
+            match from {
+                _ if from.unwrap_or(name) == ENDLESS => {
+                    format!("raise ImportError('there is no {ENDLESS} here')")
+                }
+                None if MODULES.contains(&name) => format!("{own} = _{name}"),
+                None => format!("import {written}"),
+                Some(module) if MODULES.contains(&module) => format!("{own} = _{module}.{name}"),
+                Some("math") if math::has(name) => format!("{own} = _exact('{name}')"),
+                Some(module) => format!("from {module} import {written}"),
+            }
+        });
+        let breaks = "\n".repeat(self.text[stmt.range()].matches('\n').count());
+        self.changes.push((stmt.range(), statements.collect::<Vec<_>>().join("; ") + &breaks));
+        let math = names.iter().find(|alias| alias.name.as_str() == "math");
+        self.math =
+            math.and_then(|alias| alias.asname.as_ref()).map_or(self.math, |name| name.as_str());
     }
 }
 
-impl<'a> Visitor<'a> for Changes<'_> {
+impl<'a> Visitor<'a> for Changes<'a> {
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
-        let name = |name: &ruff_python_ast::Identifier| name.id.to_string();
         match stmt {
-            Stmt::While(StmtWhile { test, .. }) => {
-                let test = test.range();
-                let mark = format!("_turn({}) and (", self.line(stmt.range()));
-                self.changes.push((TextRange::empty(test.start()), mark));
-                self.changes.push((TextRange::empty(test.end()), ")".to_string()));
+            Stmt::While(StmtWhile { test, body, orelse, .. }) => {
+                let line = self.text[..stmt.start().to_usize()].matches('\n').count() + 1;
+                self.wrap(&format!("_turn({line}) and ("), test, Self::visit_expr);
+                self.visit_body(body);
+                self.visit_body(orelse);
             }
-            Stmt::Import(StmtImport { names, .. })
-                if names.iter().any(|alias| alias.name.id.as_str() == ENDLESS) =>
-            {
-                self.changes.push((stmt.range(), refused()));
+            Stmt::Import(StmtImport { names, .. }) => self.import(stmt, None, names),
+            Stmt::ImportFrom(StmtImportFrom { module: Some(module), names, .. }) => {
+                self.import(stmt, Some(module.as_str()), names);
             }
-            Stmt::Import(StmtImport { names, .. }) => {
-                let is_ours = |module: &str| MODULES.contains(&module);
-                if names.iter().all(|alias| is_ours(&alias.name.id)) {
-                    let given = names.iter().filter_map(|alias| {
-                        let own = alias.asname.as_ref().map(name)?;
-                        Some(format!("{own} = _{}", alias.name.id))
-                    });
-                    let given: Vec<String> = given.collect();
-                    let new = if given.is_empty() { "pass".into() } else { given.join("; ") };
-                    self.changes.push((stmt.range(), new));
-                }
+            Stmt::AugAssign(assign) if assign.op == Operator::Add && may_be_long(&assign.value) => {
+                self.wrap("_small(", &assign.value, Self::visit_expr);
             }
-            Stmt::ImportFrom(StmtImportFrom { module: Some(module), .. })
-                if module.id.as_str() == ENDLESS =>
-            {
-                self.changes.push((stmt.range(), refused()));
-            }
-            Stmt::ImportFrom(StmtImportFrom { module: Some(module), names, .. })
-                if MODULES.contains(&module.id.as_str()) =>
-            {
-                let given = names.iter().map(|alias| {
-                    let own = alias.asname.as_ref().unwrap_or(&alias.name);
-                    format!("{} = _{}.{}", own.id, module.id, alias.name.id)
-                });
-                self.changes.push((stmt.range(), given.collect::<Vec<_>>().join("; ")));
-            }
-            _ => {}
+            _ => walk_stmt(self, stmt),
         }
-        walk_stmt(self, stmt);
     }
 
     fn visit_expr(&mut self, expr: &'a Expr) {
-        if let Expr::Call(call) = expr
-            && matches!(&*call.func, Expr::Name(name) if name.id.as_str() == "range")
-        {
-            self.changes.push((TextRange::empty(expr.start()), "_short(".to_string()));
-            self.changes.push((TextRange::empty(expr.end()), ")".to_string()));
+        let is_name =
+            |expr: &Expr, known: &str| matches!(expr, Expr::Name(name) if name.id == known);
+        match expr {
+            Expr::Call(call) if is_name(&call.func, "range") => {
+                self.wrap("_short(", expr, walk_expr)
+            }
+            Expr::Call(call) if is_name(&call.func, "pow") => {
+                self.changes.push((call.func.range(), "_power".into()));
+                self.visit_arguments(&call.arguments);
+            }
+            Expr::Call(call) => match (
+                call.func.as_attribute_expr().map(|it| it.attr.as_str()),
+                &call.arguments.args[..],
+            ) {
+                (Some("join" | "replace"), _) => self.wrap("_small(", expr, walk_expr),
+                (Some("extend"), [more]) if may_be_long(more) => {
+                    self.wrap("_small(", more, Self::visit_expr)
+                }
+                _ => walk_expr(self, expr),
+            },
+            Expr::Attribute(it) if is_name(&it.value, self.math) && math::has(it.attr.as_str()) => {
+                self.changes.push((expr.range(), format!("_exact('{}')", it.attr.as_str())));
+            }
+            Expr::BinOp(power) if power.op == Operator::Pow => {
+                self.wrap("_power(", expr, |changes, _| {
+                    changes.visit_expr(&power.left);
+                    let between = TextRange::new(power.left.end(), power.right.start());
+                    changes.changes.push((between, changes.text[between].replace("**", ",")));
+                    changes.visit_expr(&power.right);
+                })
+            }
+            Expr::BinOp(it)
+                if it.op == Operator::Mult
+                    || it.op == Operator::Add && !it.right.is_number_literal_expr() =>
+            {
+                self.wrap("_small(", expr, walk_expr);
+            }
+            Expr::FString(_) => self.wrap("_small(", expr, walk_expr),
+            Expr::Starred(spread) if spread.ctx.is_load() => {
+                self.wrap("_small(", &spread.value, Self::visit_expr)
+            }
+            _ => walk_expr(self, expr),
         }
-        walk_expr(self, expr);
     }
+}
+
+/// False for what is written out in the text, or checked where it is made.
+fn may_be_long(expr: &Expr) -> bool {
+    !matches!(expr, Expr::NumberLiteral(_) | Expr::Tuple(_) | Expr::Generator(_) | Expr::Starred(_))
 }

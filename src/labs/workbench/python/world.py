@@ -1,6 +1,6 @@
 class _Clock:
     def time(self):
-        return _now()
+        return _wall()
 
     def monotonic(self):
         return _now()
@@ -30,6 +30,23 @@ class _Luck:
             items[other] = item
 
 
+class _Signal:
+    SIGALRM = 14
+
+    def signal(self, number, handler):
+        old = _on_alarm[0]
+        _on_alarm[0] = handler
+        return old
+
+    def alarm(self, seconds):
+        if not isinstance(seconds, int):
+            raise TypeError("signal.alarm takes whole seconds")
+        _alarm(seconds)
+
+
+_on_alarm = [None]
+_signal = _Signal()
+signal = _signal
 _time = _Clock()
 _random = _Luck()
 time = _time
@@ -49,18 +66,27 @@ def show():
 
 
 def send(node, kind, value=None):
-    _send(node, kind, value, False)
+    _send(node, kind, value)
 
 
-def call(node, kind, value=None):
-    ticket = _send(node, kind, value, True)
+def call(node, kind, value=None, timeout=None):
+    ticket = _call(node, kind, value, None if timeout is None else float(timeout))
     while True:
         event = _next(None, ticket)
         if event[0] == "answer":
             return event[1]
         if event[0] == "late":
-            raise TimeoutError("n" + str(node) + " has not answered")
-        _serve(event)
+            name = node if isinstance(node, str) else "n" + str(node)
+            raise TimeoutError(name + " has not answered")
+        if event[0] == "invalid":
+            raise ValueError(event[1])
+        if event[0] == "unavailable":
+            raise OSError(event[1])
+        try:
+            _serve(event)
+        except BaseException:
+            _forget(ticket)
+            raise
 
 
 def _pause(seconds):
@@ -73,6 +99,11 @@ def _pause(seconds):
 
 
 def _serve(event):
+    if event[0] == "alarm":
+        if _on_alarm[0] is None:
+            raise RuntimeError("the alarm went off, and signal.signal has set no handler")
+        _on_alarm[0](14, None)
+        return
     answer = receive(event[1], event[2], event[3])
     if event[4] is not None:
         _answer(event[1], event[4], answer)
@@ -94,6 +125,27 @@ def _short(numbers):
     return numbers
 
 
+# The interpreter does not count memory. A value that doubles, or many large ones, would use up that of the page.
+def _small(value):
+    if isinstance(value, (str, list, tuple, bytes)) and len(value) > 1000:
+        _made[0] += len(value)
+        if len(value) > 100000 or _made[0] > 10000000:
+            raise MemoryError("there is no room here for a value of length " + str(len(value)))
+    return value
+
+
+# See math.rs.
+def _exact(name):
+    return lambda *values: _math(name, [float(value) for value in values])
+
+
+def _power(base, exponent, modulus=None):
+    if isinstance(exponent, float):
+        return _math("pow", [float(base), exponent])
+    return base ** exponent if modulus is None else pow(base, exponent, modulus)
+
+
+_made = [0]
 _turns = [0]
 
 

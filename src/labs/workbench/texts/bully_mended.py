@@ -44,11 +44,11 @@ class BullyElection:
         if leader_id != self.leader_id:
             print(f"Node {leader_id} is the new leader")
         self.leader_id = leader_id
-        self.last_heard = time.time()
+        self.last_heard = time.monotonic()
 
     def wait_for_coordinator(self):
-        start_time = time.time()
-        while time.time() - start_time < 2:
+        start_time = time.monotonic()
+        while time.monotonic() - start_time < 2:
             if self.leader_id is not None:
                 return
             time.sleep(0.1)
@@ -57,7 +57,7 @@ class BullyElection:
     def watch(self):
         if self.leader_id == self.node_id:
             self.announce()
-        elif self.leader_id is None or time.time() - self.last_heard > 1:
+        elif self.leader_id is None or time.monotonic() - self.last_heard > 1:
             self.election_needed = True
         if self.election_needed:
             self.start_election()

@@ -11,7 +11,7 @@ class RaftNode:
         self.reset_election_timeout()
 
     def reset_election_timeout(self):
-        self.deadline = time.time() + random.uniform(0.15, 0.3)
+        self.deadline = time.monotonic() + random.uniform(0.15, 0.3)
 
     def start_election(self):
         self.state = "CANDIDATE"
@@ -78,7 +78,7 @@ def start():
     while True:
         if node.state == "LEADER":
             node.send_heartbeat()
-        elif time.time() > node.deadline:
+        elif time.monotonic() > node.deadline:
             node.start_election()
         time.sleep(0.05)
 

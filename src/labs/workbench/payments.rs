@@ -1,0 +1,88 @@
+//! The payment service that a breaker or a retry calls.
+
+use monty_types::MontyObject;
+
+use crate::sim::rng::mix;
+use crate::sim::{Field, Look, NodeId, NodeView, Ppm, SharedVec};
+
+use super::message::{Data, Error, Msg};
+use super::node::{Context, Disk};
+use super::rules::Rule;
+
+#[derive(Clone, Debug)]
+pub struct Payments {
+    pub charges: SharedVec<Charge>,
+    /// The share of calls that fails.
+    pub failing: Ppm,
+    /// Grows by the share of successes with each call; a call succeeds whenever it reaches 100 %.
+    credit: u32,
+    /// The order of the last call, if that call had one.
+    pub last_order: Option<u64>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Charge {
+    pub order: u64,
+    /// The caller's idempotency key.
+    key: Option<MontyObject>,
+}
+
+/// The proof that an order was paid. A program cannot make it up by accident.
+pub fn receipt(order: u64) -> Data {
+    Data::text(format!("receipt {:04}", mix(order) % 10_000))
+}
+
+impl Payments {
+    pub fn start(charges: SharedVec<Charge>) -> Payments {
+        Payments { charges, failing: Ppm::NEVER, credit: 0, last_order: None }
+    }
+
+    pub fn set_failing(&mut self, share: Ppm) {
+        (self.failing, self.credit) = (share, 0);
+    }
+
+    pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: Context<'_, '_>) {
+        let Msg::Word { value, call, .. } = msg else { return };
+        match (self.charge(&value, cx), call) {
+            (Ok(value), Some(call)) => cx.send(from, Msg::Answer { value, call }),
+            (Err(error), Some(call)) => cx.send(from, Msg::Error { error, call }),
+            (_, None) => {}
+        }
+    }
+
+    fn charge(&mut self, request: &Data, cx: Context<'_, '_>) -> Result<Data, Error> {
+        self.last_order = match request.get("id") {
+            Some(MontyObject::Int(order)) => u64::try_from(*order).ok(),
+            _ => None,
+        };
+        let is_valid = request.get("valid") == Some(&MontyObject::Bool(true));
+        let Some(order) = self.last_order.filter(|_| is_valid) else {
+            cx.fire(Rule::RefuseInvalid, || format!("{request} is not a valid order"));
+            return Err(Error::Invalid);
+        };
+        let all = Ppm::percent(100).0;
+        self.credit += all.saturating_sub(self.failing.0);
+        if self.credit < all {
+            cx.fire(Rule::Unavailable, || format!("{} of its calls fail", self.failing));
+            return Err(Error::Unavailable);
+        }
+        self.credit -= all;
+        let key = request.get("key").cloned();
+        if key.is_some()
+            && let Some(earlier) = self.charges.iter().rfind(|charge| charge.key == key)
+        {
+            cx.fire(Rule::RepeatReceipt, || format!("order {} had the same key", earlier.order));
+            return Ok(receipt(earlier.order));
+        }
+        cx.fire(Rule::Charge, || format!("order {order}"));
+        self.charges.push(Charge { order, key });
+        cx.save(Disk { saved: None, charges: self.charges.clone() });
+        Ok(receipt(order))
+    }
+
+    pub fn view(&self) -> NodeView {
+        let role = if self.failing == Ppm::NEVER { "payments" } else { "failing" };
+        let fields = vec![Field::new("charges", self.charges.len() as u64)];
+        NodeView { role, look: Look::Server, badge: "charges", fields }
+    }
+}

@@ -1,0 +1,190 @@
+//! Judges a breaker or a retry: by what users get, and by what reaches the payment service.
+
+use std::borrow::Cow;
+use std::collections::VecDeque;
+
+use crate::labs::workbench::config::Class;
+use crate::labs::workbench::node::{COMPUTERS, Node, SERVICE};
+use crate::labs::workbench::payments::Payments;
+use crate::labs::workbench::rules::Rule;
+use crate::labs::workbench::user::User;
+use crate::sim::stage::{Act, Saying, Stage, Weight};
+use crate::sim::{
+    Broken, Condition, Happening, Input, Metric, NodeId, Protocol, Service, SharedVec, Span,
+    StepIndex, Time, World,
+};
+
+use super::{Judge, actor, up};
+
+/// The service is `spared` with at most this many calls in this time.
+const SPARED: (usize, Span) = (3, Span::from_secs(3));
+
+#[derive(Clone, Default)]
+pub struct Calls {
+    /// How many calls have reached the service, and when the latest did.
+    count: u64,
+    latest: VecDeque<Time>,
+    served: u64,
+    failed: u64,
+    /// The invalid orders that the service has refused.
+    refused: SharedVec<u64>,
+    has_refused_twice: bool,
+    /// The breaker's state, and the step that led to it.
+    breaker: Breaker,
+    since: StepIndex,
+}
+
+#[derive(Clone, Copy, Default, PartialEq)]
+enum Breaker {
+    #[default]
+    Closed,
+    Open,
+    HalfOpen,
+}
+
+impl Calls {
+    fn observe_service(&mut self, payments: &Payments, world: &World<Node>) -> Result<(), Broken> {
+        self.count += 1;
+        self.latest.push_front(world.now());
+        self.latest.truncate(SPARED.0 + 1);
+        let Some(order) = payments.last_order else { return Ok(()) };
+        if world.fired().any(|rule| rule == Rule::RefuseInvalid) {
+            self.has_refused_twice |= self.refused.iter().any(|known| *known == order);
+            self.refused.push(order);
+        }
+        if world.config().class == Class::Retry
+            && world.fired().any(|rule| rule == Rule::Charge)
+            && payments.charges.iter().rev().skip(1).any(|charge| charge.order == order)
+        {
+            let why = format!("{SERVICE} has charged order {order} twice");
+            return Err(Broken { invariant: "charged-once", why });
+        }
+        Ok(())
+    }
+
+    fn observe_breaker(&mut self, world: &World<Node>) -> Result<(), Broken> {
+        let Some((me, computer)) = actor(world) else { return Ok(()) };
+        let shown = computer.shown.state.as_deref().unwrap_or_default().to_ascii_lowercase();
+        let state = match shown.as_str() {
+            "open" => Breaker::Open,
+            "half_open" | "half-open" | "half open" => Breaker::HalfOpen,
+            _ => Breaker::Closed,
+        };
+        let before = std::mem::replace(&mut self.breaker, state);
+        if before != state {
+            self.since = world.last().index;
+        }
+        let has_restarted = world.fired().any(|rule| rule == Rule::Begin);
+        if (before, state) == (Breaker::Open, Breaker::Closed) && !has_restarted {
+            let why = format!("the breaker of {me} went from open to closed without a trial call");
+            return Err(Broken { invariant: "closes-after-probe", why });
+        }
+        let probes = computer.open_calls_since(self.since);
+        if state == Breaker::HalfOpen && probes > 1 {
+            let why = format!("the half-open breaker of {me} has {probes} calls under way");
+            return Err(Broken { invariant: "one-probe", why });
+        }
+        Ok(())
+    }
+
+    /// The breaker's state; closed while its node is down.
+    fn breaker(&self, world: &World<Node>) -> Breaker {
+        if up(world).next().is_some() { self.breaker } else { Breaker::Closed }
+    }
+}
+
+impl Judge for Calls {
+    fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
+        self.served += world.fired().filter(|rule| *rule == Rule::Served).count() as u64;
+        self.failed += world.fired().filter(|rule| *rule == Rule::NotServed).count() as u64;
+        let last = world.last();
+        match (last.node.and_then(|node| world.node(node)), last.happening) {
+            (Some(Node::Payments(payments)), Happening::Deliver { .. }) => {
+                self.observe_service(payments, world)
+            }
+            _ if world.config().class == Class::Breaker => self.observe_breaker(world),
+            _ => Ok(()),
+        }
+    }
+
+    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+        let (node, _) = up(world).find(|(_, computer)| computer.has_failed_call)?;
+        Some(format!("the last call of {node} to the payment service failed").into())
+    }
+
+    fn service(&self, world: &World<Node>) -> Service {
+        let failing = users(world).filter(|user| user.was_served == Some(false)).count() as u32;
+        Service { users: "users", failing, total: users(world).count() as u32, failed: failing > 0 }
+    }
+
+    fn holds(&self, goal: &str, world: &World<Node>) -> bool {
+        match goal {
+            "served" => self.served > 0 && users(world).all(|user| user.was_served == Some(true)),
+            "open" => self.breaker(world) == Breaker::Open,
+            "spared" => {
+                self.latest.get(SPARED.0).is_none_or(|at| world.now().since(*at) > SPARED.1)
+            }
+            "invalid-once" => !self.has_refused_twice,
+            _ => false,
+        }
+    }
+
+    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
+        vec![
+            Metric { name: "orders served", unit: "", value: self.served },
+            Metric { name: "orders failed", unit: "", value: self.failed },
+            Metric { name: "calls to the service", unit: "", value: self.count },
+        ]
+    }
+
+    fn stage(&self, world: &World<Node>) -> Stage {
+        let is_failing = world.node(SERVICE).is_some_and(Node::ails);
+        let has_breaker = world.config().class == Class::Breaker;
+        let (weight, text) = match self.breaker(world) {
+            Breaker::Open => (Weight::Failing, "The breaker is open"),
+            Breaker::HalfOpen => (Weight::Failing, "The breaker is half-open"),
+            Breaker::Closed if has_breaker && is_failing && up(world).next().is_some() => {
+                (Weight::Failing, "The payment service is failing, and the breaker is closed")
+            }
+            Breaker::Closed => {
+                (Weight::Calm, "Users order, and the program calls the payment service")
+            }
+        };
+        let more = format!(
+            "Orders served: {}. Orders failed: {}. Calls to the service: {}.",
+            self.served, self.failed, self.count
+        );
+        let shop = NodeId::new(COMPUTERS, 1);
+        let mut acts = vec![
+            match world.condition(SERVICE) {
+                Some(Condition::Down) => {
+                    Act::new("Restart the service", vec![Input::Restart(SERVICE)])
+                }
+                Some(Condition::Paused) => {
+                    Act::new("Resume the service", vec![Input::Resume(SERVICE)])
+                }
+                _ if is_failing => {
+                    Act::new("Mend the service", vec![Input::Command(SERVICE, "mend".into())])
+                }
+                _ => {
+                    Act::new("Fail 4 calls of 5", vec![Input::Fault(SERVICE, "failing 80%".into())])
+                }
+            },
+            match world.is_cut(SERVICE, shop) {
+                true => Act::new("Mend all links", vec![Input::HealAll]),
+                false => Act::new("Lose the answers to n1", vec![Input::Cut(SERVICE, shop)]),
+            },
+        ];
+        if !has_breaker {
+            acts.reverse();
+        }
+        Stage { parts: Vec::new(), acts, sayings: vec![Saying::new(weight, text, more)] }
+    }
+}
+
+fn users(world: &World<Node>) -> impl Iterator<Item = &User> {
+    world.living().filter_map(|(_, node)| match node {
+        Node::User(user) => Some(user),
+        Node::Computer(_) | Node::Payments(_) => None,
+    })
+}

@@ -1,0 +1,123 @@
+//! Judges an election, by the leader and the term that each program shows.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use crate::labs::workbench::computer::Computer;
+use crate::labs::workbench::config::Class;
+use crate::labs::workbench::node::Node;
+use crate::sim::{Belief, Broken, Metric, NodeId, Service, Value, World};
+
+use super::{Judge, actor, up};
+
+#[derive(Clone, Default)]
+pub struct Election {
+    /// With Raft, who has led in which term.
+    leaders: BTreeMap<u64, NodeId>,
+    /// How often the leader was another one than before.
+    changes: u64,
+    last: Option<NodeId>,
+}
+
+impl Judge for Election {
+    fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
+        let leader = leader(world);
+        if leader.is_some() && leader != self.last {
+            self.changes += 1;
+            self.last = leader;
+        }
+        let Some((me, computer)) = actor(world) else { return Ok(()) };
+        let Some(follows) = computer.shown.leader else { return Ok(()) };
+        match world.config().class {
+            Class::Bully if follows < me => {
+                let why = format!("{me} follows {follows}");
+                return Err(Broken { invariant: "never-follows-lower", why });
+            }
+            Class::Raft if follows == me => {
+                let term = computer.shown.term.unwrap_or_default();
+                let first = *self.leaders.entry(term).or_insert(me);
+                if first != me {
+                    let why = format!("{first} and {me} have both led in term {term}");
+                    return Err(Broken { invariant: "one-leader-a-term", why });
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+        if self.last.is_none() || agreed(world) {
+            return None;
+        }
+        Some("the nodes do not agree on a leader that is up".into())
+    }
+
+    fn service(&self, world: &World<Node>) -> Service {
+        let total = up(world).count() as u32;
+        let stopped = up(world).filter(|(_, it)| !it.is_running()).count() as u32;
+        let failing = if self.last.is_some() { total - up_with_leader(world) } else { stopped };
+        Service {
+            users: "nodes with a leader",
+            failing,
+            total,
+            failed: failing > 0 && failing == total,
+        }
+    }
+
+    fn holds(&self, goal: &str, world: &World<Node>) -> bool {
+        match goal {
+            "agreed" => agreed(world),
+            "two-lead" => leaders(world).count() > 1,
+            _ => false,
+        }
+    }
+
+    fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
+        let Some(computer) = world.node(node).and_then(Node::computer) else { return Vec::new() };
+        let (believes, truth) = (computer.shown.leader, leader(world));
+        let value = |node: Option<NodeId>| node.map_or(Value::None, Value::Node);
+        vec![Belief {
+            about: "leader",
+            believes: value(believes),
+            truth: value(truth),
+            right: believes == truth,
+            note: match truth {
+                Some(truth) => format!("{truth} leads"),
+                None => "nobody leads".into(),
+            },
+        }]
+    }
+
+    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
+        vec![
+            Metric { name: "leaders so far", unit: "", value: self.changes },
+            Metric { name: "nodes with a leader", unit: "", value: up_with_leader(world).into() },
+        ]
+    }
+}
+
+/// Who takes itself for the leader.
+fn leaders(world: &World<Node>) -> impl Iterator<Item = NodeId> {
+    let leads =
+        |(node, it): &(NodeId, &Computer)| it.is_running() && it.shown.leader == Some(*node);
+    up(world).filter(leads).map(|(node, _)| node)
+}
+
+pub fn leader(world: &World<Node>) -> Option<NodeId> {
+    leaders(world).last()
+}
+
+/// How many nodes follow one that is up and leads.
+fn up_with_leader(world: &World<Node>) -> u32 {
+    let leaders: Vec<NodeId> = leaders(world).collect();
+    let follows = |(_, it): &(NodeId, &Computer)| {
+        it.is_running() && it.shown.leader.is_some_and(|it| leaders.contains(&it))
+    };
+    up(world).filter(follows).count() as u32
+}
+
+fn agreed(world: &World<Node>) -> bool {
+    let leader = leader(world);
+    leader.is_some() && up(world).all(|(_, it)| it.is_running() && it.shown.leader == leader)
+}

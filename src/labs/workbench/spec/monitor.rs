@@ -1,0 +1,116 @@
+//! Judges a heartbeat monitor by the recoveries that it starts: each is a message RECOVER to the worker.
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+
+use crate::labs::kit::words::listed;
+use crate::labs::workbench::message::RECOVER;
+use crate::labs::workbench::node::{COMPUTERS, Node};
+use crate::labs::workbench::rules::Rule;
+use crate::sim::stage::{Act, Saying, Stage, Weight};
+use crate::sim::{Broken, Condition, Happening, Input, Message, Metric, NodeId, Service, World};
+
+use super::Judge;
+
+const MONITOR: NodeId = NodeId::new(COMPUTERS, 1);
+
+#[derive(Clone, Default)]
+pub struct Monitor {
+    /// The workers that the monitor has started a recovery for, and has not heard from since.
+    recovered: BTreeSet<NodeId>,
+    recoveries: u64,
+}
+
+impl Monitor {
+    /// Workers that do not work, and for which no recovery has begun.
+    fn unnoticed(&self, world: &World<Node>) -> impl Iterator<Item = NodeId> {
+        workers(world).filter(|worker| !is_up(*worker, world) && !self.recovered.contains(worker))
+    }
+
+    /// Workers that work, and are taken for dead.
+    fn wronged(&self, world: &World<Node>) -> impl Iterator<Item = NodeId> {
+        self.recovered.iter().copied().filter(|worker| is_up(*worker, world))
+    }
+}
+
+impl Judge for Monitor {
+    fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
+        if world.last().node != Some(MONITOR) {
+            return Ok(());
+        }
+        if world.fired().any(|rule| rule == Rule::Begin) {
+            self.recovered.clear();
+        }
+        if let Happening::Deliver { from, .. } = world.last().happening {
+            self.recovered.remove(&from);
+        }
+        let mut judged = Ok(());
+        for (flight, _) in world.last_sent().filter(|(_, msg)| msg.kind() == RECOVER) {
+            self.recoveries += 1;
+            if !self.recovered.insert(flight.to) {
+                let why =
+                    format!("{MONITOR} starts another recovery for one silence of {}", flight.to);
+                judged = Err(Broken { invariant: "one-recovery", why });
+            }
+        }
+        judged
+    }
+
+    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+        if let Some(worker) = self.unnoticed(world).next() {
+            return Some(format!("{worker} has stopped, and no recovery has begun").into());
+        }
+        let worker = self.wronged(world).next()?;
+        Some(format!("{worker} is up, and the monitor takes it for dead").into())
+    }
+
+    fn service(&self, world: &World<Node>) -> Service {
+        let (failing, total) =
+            (self.unnoticed(world).count() as u32, workers(world).count() as u32);
+        Service { users: "users of the nodes", failing, total, failed: failing > 0 }
+    }
+
+    fn holds(&self, goal: &str, world: &World<Node>) -> bool {
+        goal == "covered" && self.unnoticed(world).chain(self.wronged(world)).next().is_none()
+    }
+
+    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
+        vec![Metric { name: "recoveries started", unit: "", value: self.recoveries }]
+    }
+
+    fn stage(&self, world: &World<Node>) -> Stage {
+        let dead: Vec<NodeId> = self.recovered.iter().copied().collect();
+        let more = format!("Recoveries started: {}.", self.recoveries);
+        let saying = match dead.is_empty() {
+            true => Saying::new(Weight::Calm, "The monitor n1 watches the workers", more),
+            false => Saying::new(
+                Weight::Notable,
+                format!("The monitor takes {} for dead", listed(&dead)),
+                more,
+            ),
+        };
+        let mut acts = Vec::new();
+        if let Some(down) = world.longest_down() {
+            acts.push(Act::new(format!("Start {down} again"), vec![Input::Restart(down)]));
+        }
+        if let Some(worker) = workers(world).find(|worker| is_up(*worker, world)) {
+            acts.push(Act::new(format!("Crash the worker {worker}"), vec![Input::Crash(worker)]));
+            acts.push(match world.is_cut(worker, MONITOR) {
+                true => Act::new("Mend all links", vec![Input::HealAll]),
+                false => Act::new(
+                    format!("Lose the heartbeats of {worker}"),
+                    vec![Input::Cut(worker, MONITOR)],
+                ),
+            });
+        }
+        Stage { parts: Vec::new(), acts, sayings: vec![saying] }
+    }
+}
+
+fn workers(world: &World<Node>) -> impl Iterator<Item = NodeId> {
+    world.roster().all(COMPUTERS).iter().copied().filter(|node| *node != MONITOR)
+}
+
+fn is_up(node: NodeId, world: &World<Node>) -> bool {
+    world.condition(node) == Some(Condition::Up)
+}

@@ -1,0 +1,81 @@
+//! A user who places one order after another, and is served when the receipt comes back.
+
+use crate::sim::{Field, Look, NodeId, NodeView, Span, exactly};
+
+use super::config::Class;
+use super::message::{Data, Msg};
+use super::node::{COMPUTERS, Context, Timer};
+use super::payments::receipt;
+use super::rules::Rule;
+
+/// The pause between an answer and the next order.
+const THINK: std::ops::Range<Span> = Span::from_ms(400)..Span::from_ms(800);
+
+#[derive(Clone, Debug)]
+pub struct User {
+    /// The node that takes this user's orders.
+    pub shop: NodeId,
+    /// The order that has no answer yet.
+    waiting: Option<u64>,
+    /// Whether the last order was served; `None` before the first one has ended.
+    pub was_served: Option<bool>,
+}
+
+impl User {
+    pub fn start(cx: Context<'_, '_>) -> User {
+        let number = if cx.config().class == Class::Breaker { 1 } else { cx.me().number() };
+        cx.set_timer(Timer::Wake, Span::from_ms(1)..THINK.start);
+        User { shop: NodeId::new(COMPUTERS, number), waiting: None, was_served: None }
+    }
+
+    pub fn on_timer(&mut self, cx: Context<'_, '_>) {
+        if let Some(order) = self.waiting {
+            cx.fire(Rule::NotServed, || format!("order {order} has no answer"));
+            return self.finish(false, cx);
+        }
+        self.send_order(true, cx);
+        self.waiting = Some(cx.unique());
+        cx.set_timer(Timer::Wake, exactly(cx.config().user_timeout()));
+    }
+
+    pub fn send_order(&self, is_valid: bool, cx: Context<'_, '_>) {
+        let order = cx.unique();
+        cx.fire(Rule::Order, || {
+            format!("order {order}{}", if is_valid { "" } else { ", invalid" })
+        });
+        let value = Data::order(order, is_valid);
+        cx.send(self.shop, Msg::Word { word: "order".into(), value, call: Some(order) });
+    }
+
+    pub fn on_message(&mut self, msg: Msg, cx: Context<'_, '_>) {
+        match msg {
+            Msg::Answer { value, call } if self.waiting == Some(call) => {
+                let is_served = value == receipt(call);
+                if is_served {
+                    cx.fire(Rule::Served, || format!("{value} for order {call}"));
+                } else {
+                    cx.fire(Rule::NotServed, || format!("the answer is \"{value}\""));
+                }
+                self.finish(is_served, cx);
+            }
+            _ => cx.fire(Rule::TooLate, || "it is not waiting for it".into()),
+        }
+    }
+
+    fn finish(&mut self, is_served: bool, cx: Context<'_, '_>) {
+        (self.waiting, self.was_served) = (None, Some(is_served));
+        cx.set_timer(Timer::Wake, THINK);
+    }
+
+    pub fn view(&self) -> NodeView {
+        let last =
+            self.was_served.map_or("none", |served| if served { "served" } else { "failed" });
+        let role = if self.waiting.is_some() { "waiting" } else { "user" };
+        NodeView {
+            role,
+            look: Look::Client,
+            badge: "",
+            fields: vec![Field::new("last order", last)],
+        }
+    }
+}
