@@ -169,7 +169,12 @@ fn set(task: &PaperTask, copy: Copy) -> String {
     let list = |texts: &[String]| -> String {
         texts.iter().map(|text| format!("<li>{}</li>", escaped(text))).collect()
     };
-    let mut may = task.allowed.join(", ");
+    let (mut may, solution) = match &task.program {
+        Some(program) => {
+            ("changing the program".into(), format!("<pre>{}</pre>", escaped(program)))
+        }
+        None => (task.allowed.join(", "), format!("<ol>{}</ol>", list(&task.solution))),
+    };
     if let Some(acts) = task.acts {
         may.push_str(&format!("; {acts} {} at most", if acts == 1 { "act" } else { "acts" }));
     }
@@ -179,8 +184,7 @@ fn set(task: &PaperTask, copy: Copy) -> String {
     let rest = match copy {
         Copy::Sheet => format!("<p>What do you do, and why does it work?</p>{}", room(4)),
         Copy::Key => format!(
-            "<div class=\"answer\"><p>One way:</p><ol>{}</ol>{}</div>",
-            list(&task.solution),
+            "<div class=\"answer\"><p>One way:</p>{solution}{}</div>",
             paragraphs(&task.done)
         ),
     };

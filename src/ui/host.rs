@@ -35,6 +35,11 @@ pub trait Host {
     /// What may not be done to the runs in the frame.
     fn forbids(&self) -> Forbids;
 
+    /// Offers the host a program that the learner wants to run. True if the host takes care of it.
+    fn takes_program(&self, _text: &str) -> bool {
+        false
+    }
+
     /// Whether the captions of the script stand elsewhere, as on the card of a lesson.
     fn tells_story(&self) -> bool {
         false

@@ -30,7 +30,7 @@ pub fn parts() -> impl Iterator<Item = &'static dyn Part> {
     CHUNKS.iter().map(|chunk| chunk as &dyn Part)
 }
 
-/// All labs, once [`parts`] are here.
+/// All labs that have been fetched.
 pub fn all() -> Vec<&'static Lab> {
-    CHUNKS.iter().map(Chunk::get).collect()
+    CHUNKS.iter().filter(|chunk| chunk.is_here()).map(Chunk::get).collect()
 }

@@ -106,10 +106,33 @@ impl Component for Program {
                     if !is_run { <button type="button" class="button" onclick={again}>{ "Back to the text that runs" }</button> }
                     <span class="soft small">{ "Ctrl+Enter runs it, with the same acts at the same times. Tab indents; after Escape it leads on." }</span>
                 </div>
+                <details class="program-help">
+                    <summary>{ "What a program can use" }</summary>
+                    <dl>{ for NAMES.iter().map(|(name, means)| html! { <><dt><code>{ *name }</code></dt><dd>{ *means }</dd></> }) }</dl>
+                </details>
             </div>
         }
     }
 }
+
+/// What the world gives a program, and what it calls in it.
+const NAMES: [(&str, &str); 9] = [
+    ("me, nodes", "The number of this node, and the numbers of all that run the program."),
+    ("send(node, kind, value)", "Sends a message and goes on."),
+    (
+        "call(node, kind, value, timeout)",
+        "Sends a message and returns the answer, or raises TimeoutError.",
+    ),
+    ("time, random, signal", "The node's clock, its seeded random numbers and its alarm."),
+    ("save(value), saved", "Writes to the disk. After a restart, saved is the last value written."),
+    ("print(…)", "Writes into Events."),
+    ("def start()", "Runs when the node starts."),
+    (
+        "def receive(sender, kind, value)",
+        "Runs for each message, whenever the program waits. Its result answers a call.",
+    ),
+    ("def show()", "Returns a dictionary with the leader, term or state for the stage."),
+];
 
 impl Program {
     /// The text, with the numbers of its lines and the nodes that are there.
@@ -185,9 +208,10 @@ fn keep(setup: &Setup, runs: &str, draft: &str) {
     browser::keep(&place(setup), &format!("{}\n{draft}", sum(runs)));
 }
 
-/// Where drafts are kept.
+/// Where drafts are kept: one for each text that comes with the lab.
 fn place(setup: &Setup) -> String {
-    format!("program {} {}", setup.lab().id, setup.variant().name)
+    let given = setup.lab().program.map(|text| sum(&text(setup)));
+    format!("program {} {}", setup.lab().id, given.unwrap_or_default())
 }
 
 /// Tells the text that runs from others, whatever blanks it ends with.

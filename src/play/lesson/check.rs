@@ -6,9 +6,10 @@ use crate::play::script::{Condition, ScriptError};
 
 use super::hand_in::why_not;
 use super::judge::{end_of, verdict};
-use super::read::{nodes_of, read};
+use super::proof::nodes_of;
+use super::read::read;
 use super::trial::reaches;
-use super::{Card, Lesson, Offers, Proof, Question, Task, Then};
+use super::{Assignment, Card, Lesson, Offers, Proof, Question, Task, Then, Version};
 
 /// What is wrong with a lesson, in the order of its lines: what cannot be read (the first such thing); moments that
 /// never come; questions without exactly one right choice; tasks whose solution fails, or whose attempt does not.
@@ -84,6 +85,9 @@ fn try_out(card: &Card, task: &Task) -> Vec<ScriptError> {
     if !unknown.is_empty() {
         return unknown;
     }
+    if let Some(assignment) = &task.assignment {
+        return try_programs(card, task, assignment);
+    }
     let mut errors = Vec::new();
     match reaches(card, task, &task.solution) {
         _ if task.solution.is_empty() => {
@@ -101,6 +105,35 @@ fn try_out(card: &Card, task: &Task) -> Vec<ScriptError> {
             }
             Err((line, why)) => errors.push(error(line, why)),
         }
+    }
+    errors
+}
+
+/// The solution has to pass. The attempts have to fail, and so has the program that the learner begins with.
+fn try_programs(card: &Card, task: &Task, assignment: &Assignment) -> Vec<ScriptError> {
+    let Some(solution) = &assignment.solution else {
+        return vec![error(task.line, "this task has no `solution`")];
+    };
+    let expect = |version: &Version, passes: bool, otherwise: &str| {
+        let card = match card.with_program(&version.text) {
+            Ok(card) => card,
+            Err(why) => return Some(error(version.line, why)),
+        };
+        let Then::Try(task) = &card.then else { return None };
+        match reaches(&card, task, &[]) {
+            Ok(passed) => (passed != passes).then(|| error(version.line, otherwise)),
+            Err((line, why)) => Some(error(line, why)),
+        }
+    };
+    let unchanged = Version {
+        line: task.line,
+        text: card.script.setup.program().unwrap_or_default().to_string(),
+    };
+    let mut errors = Vec::new();
+    errors.extend(expect(&unchanged, false, "the program reaches the goals without any change"));
+    errors.extend(expect(solution, true, &why_failed(task)));
+    for attempt in &assignment.attempts {
+        errors.extend(expect(attempt, false, "this attempt is to fail, and reaches the goals"));
     }
     errors
 }
@@ -129,8 +162,10 @@ fn unknown(card: &Card, proof: &Proof) -> Option<String> {
         return Some(format!("there is no {node} here; there are {}", known.join(", ")));
     }
     match proof {
-        Proof::Holds(condition, _) => unknown_field(condition, run.as_ref()),
-        Proof::Fired(..) | Proof::Took(..) => None,
+        Proof::Holds(condition, _) | Proof::During(condition, ..) => {
+            unknown_field(condition, run.as_ref())
+        }
+        Proof::Fired(..) | Proof::Took(..) | Proof::Unviolated(_) => None,
     }
 }
 

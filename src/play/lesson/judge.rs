@@ -168,9 +168,14 @@ pub struct Attempt {
 pub fn lasts(task: &Task) -> Span {
     let spans = task.goals.iter().map(|goal| match goal.proof {
         Proof::Holds(_, span) => span,
-        Proof::Fired(..) | Proof::Took(..) => Span::ZERO,
+        Proof::Fired(..) | Proof::Took(..) | Proof::During(..) | Proof::Unviolated(_) => Span::ZERO,
     });
     spans.max().unwrap_or_default()
+}
+
+/// The last time of the run that a goal names.
+pub fn deadline(task: &Task) -> Option<Time> {
+    task.goals.iter().filter_map(|goal| goal.proof.deadline()).max()
 }
 
 impl Attempt {
@@ -178,7 +183,10 @@ impl Attempt {
     pub fn begin(task: &Task, session: &mut Session) -> Attempt {
         session.go_on_with(task.meanwhile.clone());
         let begin = session.copy();
-        let watch = Watch::new(task.goals.iter().map(|goal| &goal.proof), begin.as_ref());
+        let mut watch = Watch::new(task.goals.iter().map(|goal| &goal.proof), begin.as_ref());
+        if task.assignment.is_some() {
+            watch.count();
+        }
         let copy = begin.snapshot();
         Attempt { task: task.clone(), watch, copy, of: session.run_id(), begin }
     }
@@ -192,7 +200,7 @@ impl Attempt {
             let goals = self.task.goals.iter().map(|goal| &goal.proof);
             self.watch = Watch::new(goals, self.copy.as_ref());
         }
-        let first = self.own_acts(session).next();
+        let first = self.counts_from(session);
         while let Some(step) = session.again(self.copy.as_mut()) {
             // Nothing counts that was so before anybody did anything.
             if first.is_some_and(|first| first <= step.index) && self.is_within(session, step.time)
@@ -204,7 +212,7 @@ impl Attempt {
         let mut now = session.end().1;
         if session.next_at().is_none() && session.waits_for().is_none() {
             // Nothing is going to happen: what holds now will hold for as long as it has to.
-            now = now + lasts(&self.task);
+            now = (now + lasts(&self.task)).max(deadline(&self.task).unwrap_or_default());
         }
         if first.is_some() && self.is_within(session, now) {
             self.watch.reach(now);
@@ -219,11 +227,21 @@ impl Attempt {
 
     /// The first goal that is not reached, and what decided about it. Nothing is known of it before somebody acts.
     pub fn missed(&self, session: &Session) -> Option<Missed> {
-        self.own_acts(session).next()?;
-        let mut goals = self.task.goals.iter().zip(self.watch.sights());
-        let (goal, sight) = goals.find(|(_, sight)| sight.reached.is_none())?;
+        self.counts_from(session)?;
+        let goals = self.task.goals.iter().zip(self.watch.sights());
+        let open = goals.filter(|(_, sight)| sight.reached.is_none());
+        // A violation, such as an error in the program, explains more than the goals that were lost with it.
+        let (goal, sight) = open.min_by_key(|(goal, sight)| {
+            (!sight.is_lost, !(sight.is_lost && matches!(goal.proof, Proof::Unviolated(_))))
+        })?;
         let event = sight.turned.as_ref().map(|step| {
             (step.index, format!("{}: {}", clock_words(step.time), session.sentence(step)))
+        });
+        // A program with a syntax error stops before the task begins.
+        let earlier =
+            self.begin.violations().first().filter(|_| matches!(goal.proof, Proof::Unviolated(_)));
+        let event = event.or_else(|| {
+            earlier.map(|it| (it.step, format!("{}: {}", clock_words(it.time), it.why)))
         });
         Some(Missed { goal: goal.text.clone(), event })
     }
@@ -238,6 +256,16 @@ impl Attempt {
             Deed { line: 0, after, words: made.input.to_string() }
         };
         own.map(deed).collect()
+    }
+
+    /// Whether a goal can no longer be reached in this run.
+    pub fn is_lost(&self) -> bool {
+        self.watch.sights().iter().any(|sight| sight.is_lost)
+    }
+
+    /// The step of the learner's first act. A program counts from the start.
+    fn counts_from(&self, session: &Session) -> Option<StepIndex> {
+        if self.task.assignment.is_some() { Some(0) } else { self.own_acts(session).next() }
     }
 
     pub fn is_done(&self) -> bool {
@@ -293,6 +321,11 @@ pub fn carry_out(deeds: &[Deed], session: &mut Session) -> Result<(), (usize, St
 
 /// Refuses what is no part of a task.
 pub fn permits(task: &Task) -> Forbids {
+    if task.assignment.is_some() {
+        return Rc::new(|_: &Input| {
+            Some("this task brings its own faults: change the program".into())
+        });
+    }
     let allowed = task.allowed.clone();
     Rc::new(move |input: &Input| {
         let words = input.to_string();

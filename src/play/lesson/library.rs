@@ -55,6 +55,7 @@ texts! {
     "saga" "the-money-in-the-middle" "The money in the middle" 6;
     "generals" "who-is-lying" "Who is lying?" 7;
     "pbft" "who-lies" "Who lies?" 8;
+    "workbench" "right-on-paper" "Right on paper" 6;
 }
 
 texts! {
@@ -110,6 +111,13 @@ texts! {
     "generals" "one-liar-is-not-enough" "One liar is not enough" 4;
     "pbft" "a-new-primary" "A new primary, and nobody is dead" 3;
     "pbft" "two-histories" "Two histories" 5;
+    "workbench" "two-winners" "Two winners" 3;
+    "workbench" "one-crash-too-many" "One crash too many" 3;
+    "workbench" "survive-a-lost-coordinator" "Make Bully survive a lost COORDINATOR" 10;
+    "workbench" "retry-without-harm" "Retry without charging twice" 10;
+    "workbench" "one-recovery-per-crash" "Start one recovery per crash" 10;
+    "workbench" "open-at-eighty-percent" "Make the breaker open at 80 % failures" 15;
+    "workbench" "one-leader-per-term" "Give Raft one leader per term" 20;
 }
 
 /// The text of a lesson or a challenge.

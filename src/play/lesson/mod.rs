@@ -37,7 +37,7 @@
 //! | `pick rule n1` | in the place of choices: which code did n1 run last? |
 //! | `answer TEXT` | what has come of it |
 //! | `try TEXT` | the learner acts, and what the script says goes on meanwhile |
-//! | `allow ACT, …` | what may be done: `crash`, `set rate` |
+//! | `allow ACT, …` | what may be done: `crash`, `set rate`; `program` makes it an [`Assignment`] |
 //! | `limit 1 act`, `limit 20s` | how often, and for how long |
 //! | `goal CONDITION: TEXT` | what is to be reached |
 //! | `seeds 5` | the same acts have to reach it with five other seeds as well |
@@ -47,11 +47,12 @@
 //! one happens at once. After `try`, `say` waits for the goals; the next step begins where `try` did.
 //!
 //! Besides the conditions of scripts there are some that look back: `fired RULE NODE`, since the last act;
-//! `took 1s..5s`, from `ask` to now; and `CONDITION for 1s`.
+//! `took 1s..5s`, from `ask` to now; `CONDITION for 1s`; `CONDITION from 2s to 5s`; and `no violation until 5s`.
 //!
 //! [`read`](read()) makes a [`Lesson`] of a text, [`check`](check()) holds it to its word, and [`Playing`] leads a
 //! learner through it.
 
+mod assignment;
 mod check;
 pub mod hand_in;
 mod judge;
@@ -60,16 +61,18 @@ mod meant;
 mod outline;
 pub mod paper;
 mod playing;
+mod proof;
 mod read;
 #[cfg(test)]
 mod tests;
 mod trial;
 mod watch;
 
-use crate::sim::{NodeId, Span};
+use crate::sim::{NodeId, Span, Time};
 
 use super::script::{Condition, Script};
 
+pub use assignment::{Assignment, Version};
 pub use check::check;
 pub use library::{CHALLENGES, LESSONS, Listed, listed, text_of};
 pub use outline::{Outline, outline};
@@ -159,6 +162,8 @@ pub struct Task {
     pub goals: Vec<Goal>,
     pub solution: Vec<Deed>,
     pub attempt: Vec<Deed>,
+    /// Set where the learner changes the program, and does not act.
+    pub assignment: Option<Assignment>,
     /// The run with all that happens while the learner acts.
     pub meanwhile: Script,
     /// What is said when the goals are reached.
@@ -189,4 +194,8 @@ pub enum Proof {
     Fired(String, NodeId, bool),
     /// So much time has passed since the question.
     Took(Span, Span),
+    /// It holds without a break from the first time of the run to the second.
+    During(Condition, Time, Time),
+    /// No invariant is violated up to this time of the run.
+    Unviolated(Time),
 }

@@ -58,6 +58,8 @@ pub struct PaperTask {
     pub goals: Vec<String>,
     /// Acts that reach them.
     pub solution: Vec<String>,
+    /// In an assignment, a program that reaches them.
+    pub program: Option<String>,
     /// What is said then.
     pub done: Vec<String>,
 }
@@ -107,6 +109,10 @@ fn asked(
 }
 
 fn tried(card: &Card, task: &Task) -> Result<PaperTask, String> {
+    let program = card.assignment().and_then(|it| Some(it.solution.as_ref()?.text.clone()));
+    let card =
+        &program.as_ref().map_or_else(|| Ok(card.clone()), |text| card.with_program(text))?;
+    let task = if let Then::Try(solved) = &card.then { solved } else { task };
     let mut run = open(card, None)?;
     let mut attempt = Attempt::begin(task, &mut run);
     carry_out(&task.solution, &mut run).map_err(|(_, why)| why)?;
@@ -118,6 +124,7 @@ fn tried(card: &Card, task: &Task) -> Result<PaperTask, String> {
     Ok(PaperTask {
         text: task.text.clone(),
         allowed: task.allowed.clone(),
+        program,
         acts: task.acts,
         time: task.time,
         goals: task.goals.iter().map(|goal| goal.text.clone()).collect(),

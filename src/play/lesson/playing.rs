@@ -1,24 +1,29 @@
 //! A learner in a lesson: where they stand, what they have chosen, and what there is to see of it.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::play::embed::options::Action;
 use crate::play::{Forbids, Session};
-use crate::sim::{Input, Span, StepIndex};
+use crate::sim::{Input, Span, StepIndex, Time};
 
 use super::hand_in::Record;
-use super::judge::{Attempt, Verdict, carry_out, lasts, named, open, permits, verdict};
+use super::judge::{Attempt, Verdict, carry_out, deadline, lasts, named, open, permits, verdict};
 use super::trial::Exam;
-use super::{Lesson, Task, Then};
+use super::{Card, Lesson, Task, Then};
 
 /// A lesson under way. It leads a [`Session`], which somebody else shows.
 pub struct Playing {
     lesson: Rc<Lesson>,
     /// The card that is shown.
     pub(super) place: usize,
+    /// That card, with the program that runs if it is an assignment.
+    card: Card,
     texts: Vec<String>,
     phase: Phase,
     record: Record,
+    /// The program that the learner last ran for each assignment, by the place of its card.
+    programs: BTreeMap<usize, String>,
 }
 
 enum Phase {
@@ -92,6 +97,8 @@ pub struct ShownTask {
     /// What may be done, in the words of scripts, and of which kinds that is.
     pub allowed: Vec<String>,
     pub kinds: Vec<Action>,
+    /// Whether the learner changes the program, and does not act.
+    pub is_assignment: bool,
     /// The parameters that may be set, and what they are now.
     pub settings: Vec<(&'static str, u64)>,
     pub goals: Vec<ShownGoal>,
@@ -100,7 +107,7 @@ pub struct ShownTask {
     pub done: Vec<String>,
     /// What keeps the goals from being reached whatever happens now.
     pub trouble: Option<String>,
-    /// The goal that was missed, once the time is over.
+    /// The goal that was missed, once it can no longer be reached.
     pub missed: Option<Missed>,
 }
 
@@ -131,11 +138,22 @@ pub struct ShownGoal {
 impl Playing {
     /// At the beginning of a step, counted from 0, with the run as it is there.
     pub fn begin(lesson: Lesson, step: usize) -> Result<(Playing, Session), String> {
+        Playing::resume(lesson, step, BTreeMap::new())
+    }
+
+    /// The same with the [programs](Playing::programs) of an earlier visit.
+    pub fn resume(
+        lesson: Lesson,
+        step: usize,
+        programs: BTreeMap<usize, String>,
+    ) -> Result<(Playing, Session), String> {
         let place = lesson.cards.iter().position(|card| card.step >= step).unwrap_or(0);
         let (texts, phase) = (Vec::new(), Phase::Reading);
         let record = Record::default();
-        let mut playing = Playing { lesson: Rc::new(lesson), place, texts, phase, record };
-        let session = playing.open()?;
+        let card = lesson.cards[place].clone();
+        let mut playing =
+            Playing { lesson: Rc::new(lesson), place, card, texts, phase, record, programs };
+        let session = playing.open(false)?;
         Ok((playing, session))
     }
 
@@ -161,13 +179,24 @@ impl Playing {
             }
             Move::Again | Move::ShowHow => {}
         }
-        let mut session = self.open()?;
-        self.record.begin(to == Move::ShowHow);
+        let mut session = self.open(to == Move::ShowHow)?;
         if let (Move::ShowHow, Some(task)) = (to, self.task()) {
             let solution = task.solution.clone();
             carry_out(&solution, &mut session).map_err(|(_, why)| why)?;
         }
         Ok(Some(session))
+    }
+
+    /// Begins the assignment again with the learner's program. Gives the run to be shown from now on.
+    pub fn run_program(&mut self, text: &str) -> Result<Session, String> {
+        self.card.with_program(text)?;
+        self.programs.insert(self.place, text.to_string());
+        self.open(false)
+    }
+
+    /// The program that the learner last ran for each assignment, by the place of its card.
+    pub fn programs(&self) -> &BTreeMap<usize, String> {
+        &self.programs
     }
 
     /// The learner commits to an answer: the run may go on until what comes of it can be seen. Tells how long that
@@ -198,7 +227,8 @@ impl Playing {
             }
             Phase::Trying(mut attempt) => {
                 let changed = attempt.follow(session);
-                self.record.tried(self.place, session);
+                let given = &self.lesson.cards[self.place].script.setup;
+                self.record.tried(self.place, session, given);
                 match (attempt.is_done(), self.task()) {
                     (true, Some(task)) if task.seeds > 0 => {
                         let exam = Box::new(Exam::new(task, attempt.deeds(session)));
@@ -221,7 +251,7 @@ impl Playing {
     pub fn examine(&mut self) -> bool {
         match std::mem::replace(&mut self.phase, Phase::Reading) {
             Phase::OnTrial(attempt, mut exam) => {
-                exam.go_on(&self.lesson.cards[self.place]);
+                exam.go_on(&self.card);
                 let more = !exam.is_over();
                 self.phase = match exam.passed == exam.of {
                     true => {
@@ -253,7 +283,8 @@ impl Playing {
     pub fn lasts(&self) -> Span {
         let Some(task) = self.task() else { return Span::ZERO };
         let part = task.time.map(|time| Span(time.us() / 5));
-        lasts(task).max(part.unwrap_or_default())
+        let named = deadline(task).unwrap_or_default().since(Time::ZERO);
+        lasts(task).max(part.unwrap_or_default()).max(named)
     }
 
     /// What may not be done to the run now.
@@ -291,8 +322,16 @@ impl Playing {
     // ---- inside ----
 
     /// The run at the card, as nobody has done anything yet.
-    fn open(&mut self) -> Result<Session, String> {
-        let card = &self.lesson.cards[self.place];
+    fn open(&mut self, shows_how: bool) -> Result<Session, String> {
+        let given = &self.lesson.cards[self.place];
+        let solution = given.assignment().and_then(|it| Some(&it.solution.as_ref()?.text));
+        let program = if shows_how { solution } else { self.programs.get(&self.place) };
+        self.card = program.map_or_else(|| Ok(given.clone()), |text| given.with_program(text))?;
+        // Running the solution unchanged is still being shown how.
+        let is_solution =
+            program.zip(solution).is_some_and(|(text, solution)| text.trim() == solution.trim());
+        self.record.begin(shows_how || is_solution);
+        let card = &self.card;
         let mut session = open(card, None)?;
         let name = |text: &String| named(text, session.now());
         self.texts = card.texts.iter().map(name).collect();
@@ -306,7 +345,7 @@ impl Playing {
     }
 
     fn task(&self) -> Option<&Task> {
-        match &self.lesson.cards[self.place].then {
+        match &self.card.then {
             Then::Try(task) => Some(task),
             Then::Read | Then::Ask(_) => None,
         }
@@ -358,12 +397,14 @@ impl Playing {
                 Some(format!("{only}: undo {more} of yours, or begin again."))
             }
         };
-        let is_late = exam.is_none() && !reached && attempt.beyond(session).1;
+        let is_late =
+            exam.is_none() && !reached && (attempt.beyond(session).1 || attempt.is_lost());
         let name = |text: &String| named(text, session.now());
         Some(ShownTask {
             text: task.text.clone(),
             allowed: task.allowed.clone(),
             kinds: kinds(task),
+            is_assignment: task.assignment.is_some(),
             settings: settings(task, session),
             goals: goals.collect(),
             seeds: exam.map(Exam::shown),

@@ -3,14 +3,14 @@
 use crate::labs::{Lab, Setup};
 use crate::play::script::act::{Read, Word, Wrong};
 use crate::play::script::clean;
-use crate::play::script::parse::{condition_as_meant, end, joined, line_as_meant, spoken, wrong};
-use crate::play::script::{
-    Act, Condition, Line, Script, ScriptError, Trigger, setup, suggest, values,
-};
-use crate::sim::{NodeId, Span};
+use crate::play::script::parse::{end, joined, line_as_meant, spoken, wrong};
+use crate::play::script::{Act, Line, Script, ScriptError, Trigger, setup, suggest, values};
+use crate::sim::Span;
 
+use super::assignment::{Assignment, Version, program_of};
 use super::meant::{self, check_names};
-use super::{Card, Choice, Deed, Goal, Lesson, Offers, Proof, Question, STEPS_MAX, Task, Then};
+use super::proof::proof_and_text;
+use super::{Card, Choice, Deed, Goal, Lesson, Offers, Question, STEPS_MAX, Task, Then};
 
 /// The words with which a line for the learner begins.
 pub(super) const WORDS: [&str; 19] = [
@@ -38,6 +38,8 @@ pub(super) const WORDS: [&str; 19] = [
 /// At most so many other seeds are tried: each takes a moment.
 const SEEDS_MAX: u64 = 20;
 
+const PROGRAM_OR_ACTS: &str = "a task allows either `program` or acts, not both";
+
 /// Those that may have a time before them.
 pub(super) const TIMED: [&str; 4] = ["say", "ask", "answer", "try"];
 
@@ -51,16 +53,22 @@ pub fn is_lesson(text: &str) -> bool {
 
 /// Reads a lesson about these labs. The first thing that is wrong is told with its place.
 pub fn read(text: &str, labs: &[&'static Lab]) -> Result<Lesson, ScriptError> {
+    let missing = |(line, message)| ScriptError { line, column: 1, message };
     let mut reader = Reader { labs, ..Reader::default() };
     for line in clean::lines(text) {
+        if let (Some((_, program)), Some(more)) = (&mut reader.program, line.program()) {
+            program.push(more);
+            continue;
+        }
         let words = line.words();
         let words = bare(&words);
         if !words.is_empty() {
+            reader.finish_program().map_err(missing)?;
             reader.number = line.number;
             reader.line(words).map_err(|wrong| wrong.on(line.number))?;
         }
     }
-    reader.end().map_err(|(line, message)| ScriptError { line, column: 1, message })
+    reader.finish_program().and_then(|()| reader.end()).map_err(missing)
 }
 
 /// The words after the mark of a list.
@@ -85,6 +93,16 @@ struct Reader<'a> {
     back: Option<Vec<Line>>,
     /// The card that is being put together.
     card: Option<Card>,
+    /// The program whose lines may follow, and those so far.
+    program: Option<(ProgramFor, Vec<String>)>,
+}
+
+/// What a program in a lesson is for.
+#[derive(Clone, Copy, PartialEq)]
+enum ProgramFor {
+    Run,
+    Solution,
+    Attempt,
 }
 
 /// Something that is missing: since which line, and what.
@@ -147,6 +165,7 @@ impl Reader<'_> {
             "lab" => {
                 self.close_card(first)?;
                 let setup = setup::first_line(words, self.labs)?;
+                self.program = setup.lab().program.map(|_| (ProgramFor::Run, Vec::new()));
                 (self.run, self.back) = (Some((setup, Vec::new())), None);
                 Ok(())
             }
@@ -179,6 +198,15 @@ impl Reader<'_> {
                     return Err(wrong(format!("expected 1 to {SEEDS_MAX} seeds")));
                 }
                 self.task("seeds", first.column)?.seeds = seeds;
+                Ok(())
+            }
+            "solution" | "attempt" if self.task(verb, first.column)?.assignment.is_some() => {
+                let (setup, _) = self.run.as_ref().expect("a task has a run");
+                let text = program_of(&joined(rest), setup)
+                    .map_err(|message| Wrong { column: first.column, message })?;
+                let purpose =
+                    if verb == "solution" { ProgramFor::Solution } else { ProgramFor::Attempt };
+                self.program = Some((purpose, text.lines().map(str::to_string).collect()));
                 Ok(())
             }
             "solution" | "attempt" => {
@@ -311,6 +339,7 @@ impl Reader<'_> {
                     goals,
                     solution,
                     attempt,
+                    assignment: None,
                     meanwhile: script,
                     done,
                 });
@@ -381,6 +410,9 @@ impl Reader<'_> {
     fn allow(&mut self, rest: &[Word<'_>], first: Word<'_>) -> Read<()> {
         let lab = self.lab(first)?;
         let text = joined(rest).to_lowercase();
+        if text.split(',').any(|act| act.trim() == "program") {
+            return self.allow_program(&text, first);
+        }
         let mut allowed = Vec::new();
         for act in text.split(',').map(str::trim).filter(|act| !act.is_empty()) {
             let verb = act.split(' ').next().unwrap_or_default();
@@ -410,6 +442,61 @@ impl Reader<'_> {
             return wrong(end(&[first]), "expected acts such as `crash, cut`");
         }
         self.task("allow", first.column)?.allowed.extend(allowed);
+        Ok(())
+    }
+
+    fn allow_program(&mut self, allowed: &str, first: Word<'_>) -> Read<()> {
+        let lab = self.lab(first)?;
+        let task = self.task("allow", first.column)?;
+        let is_timed = |line: &Line| matches!(line.trigger, Trigger::At(_) | Trigger::After(_));
+        if lab.program.is_none() {
+            return wrong(
+                first.column,
+                format!("the nodes of {} run no program; those of `lab workbench` do", lab.id),
+            );
+        }
+        if allowed != "program" {
+            return wrong(first.column, PROGRAM_OR_ACTS);
+        }
+        if !task.meanwhile.lines.iter().all(is_timed) {
+            return wrong(
+                first.column,
+                "an assignment begins at a time, not at a condition: with another program that may never hold",
+            );
+        }
+        task.assignment = Some(Assignment::default());
+        Ok(())
+    }
+
+    /// The lines of a program have ended.
+    fn finish_program(&mut self) -> Result<(), Missing> {
+        let Some((purpose, lines)) = self.program.take() else { return Ok(()) };
+        let (line, text) = (self.number, lines.join("\n"));
+        match (purpose, &mut self.run, self.card.as_mut().map(|card| &mut card.then)) {
+            (ProgramFor::Run, _, _) if text.is_empty() => {}
+            (ProgramFor::Run, Some((setup, _)), _) => {
+                setup.set_program(&text).map_err(|why| (line, why))?
+            }
+            (_, _, Some(Then::Try(Task { assignment: Some(assignment), .. })))
+                if !text.is_empty() =>
+            {
+                if purpose == ProgramFor::Attempt {
+                    assignment.attempts.push(Version { line, text });
+                } else if assignment.solution.replace(Version { line, text }).is_some() {
+                    return Err((
+                        line,
+                        "an assignment has one `solution`; `solution program` takes a whole text"
+                            .into(),
+                    ));
+                }
+            }
+            _ => {
+                return Err((
+                    line,
+                    "expected the lines of the program below, each behind a `|`".into(),
+                ));
+            }
+        }
         Ok(())
     }
 
@@ -504,7 +591,11 @@ impl Reader<'_> {
                 if task.goals.is_empty() {
                     return Err((task.line, "this task has no `goal`".into()));
                 }
-                if task.allowed.is_empty() {
+                if task.assignment.is_some() {
+                    if !task.allowed.is_empty() {
+                        return Err((task.line, PROGRAM_OR_ACTS.into()));
+                    }
+                } else if task.allowed.is_empty() {
                     return Err((
                         task.line,
                         "nothing may be done here: write `allow` and the acts".into(),
@@ -542,90 +633,5 @@ fn text(words: &[Word<'_>]) -> Read<String> {
     match words {
         [first] => wrong(end(words), format!("expected a text after `{}`", first.text)),
         _ => Ok(joined(&words[1..])),
-    }
-}
-
-/// What stands between the first word and the colon, and the text after it.
-fn proof_and_text(words: &[Word<'_>], lab: &'static Lab) -> Read<(Proof, String)> {
-    let Some(last) = words.iter().position(|word| word.text.contains(':')) else {
-        return wrong(end(words), "expected a `:` between the condition and the text");
-    };
-    let (before, after) = words[last].text.split_once(':').expect("it contains one");
-    let mut condition = words[1..last.max(1)].to_vec();
-    if !before.is_empty() && last > 0 {
-        condition.push(Word { column: words[last].column, text: before });
-    }
-    let mut text = after.to_string();
-    for word in &words[last + 1..] {
-        text.push_str(if text.is_empty() { "" } else { " " });
-        text.push_str(word.text);
-    }
-    if text.is_empty() {
-        return wrong(end(words), "expected a text after the condition");
-    }
-    Ok((proof(&condition, end(&words[..1]), lab)?, text))
-}
-
-fn proof(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Proof> {
-    let is = |word: Option<&Word<'_>>, known: &str| {
-        word.is_some_and(|word| word.text.eq_ignore_ascii_case(known))
-    };
-    let not = usize::from(is(words.first(), "not"));
-    if is(words.get(not), "fired") {
-        let [rule, node] = &words[not + 1..] else {
-            return wrong(column, "expected `fired`, a rule and a node: `fired commit n1`");
-        };
-        let book = lab.rulebook();
-        if book.get(rule.text).is_none() {
-            let near =
-                suggest::nearest(rule.text, book.rules.iter().map(|rule| rule.name.as_str()));
-            let near = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));
-            return wrong(rule.column, format!("{} has no rule `{}`{near}", lab.title, rule.text));
-        }
-        let node =
-            values::node(node.text).map_err(|message| Wrong { column: node.column, message })?;
-        return Ok(Proof::Fired(rule.text.to_string(), node, not == 0));
-    }
-    if is(words.first(), "took") {
-        let text: String = words[1..].iter().map(|word| word.text).collect();
-        let span = text.split_once("..").and_then(|(least, most)| {
-            Some((values::span(least, "").ok()?, values::span(most, "").ok()?))
-        });
-        let expected = "expected from when to when: `took 1s..5s`";
-        return span
-            .map_or_else(|| wrong(column, expected), |(least, most)| Ok(Proof::Took(least, most)));
-    }
-    let lasts = words.iter().rposition(|word| word.text.eq_ignore_ascii_case("for"));
-    let (condition, span) = match lasts {
-        Some(place) => {
-            let span: String = words[place + 1..].iter().map(|word| word.text).collect();
-            let span = values::span(&span, "")
-                .map_err(|message| Wrong { column: words[place].column, message })?;
-            (&words[..place], span)
-        }
-        None => (words, Span::ZERO),
-    };
-    match condition_as_meant(condition, column, lab)? {
-        Condition::Sent { .. } => {
-            wrong(column, "a message is sent at one moment; use `fired` and the rule that sends it")
-        }
-        condition => Ok(Proof::Holds(condition, span)),
-    }
-}
-
-/// The nodes that a proof names.
-pub fn nodes_of(proof: &Proof) -> Vec<NodeId> {
-    match proof {
-        Proof::Fired(_, node, _) => vec![*node],
-        Proof::Took(..) => Vec::new(),
-        Proof::Holds(condition, _) => in_condition(condition),
-    }
-}
-
-fn in_condition(condition: &Condition) -> Vec<NodeId> {
-    match condition {
-        Condition::Means(_, node) | Condition::Shows(node, _) => vec![*node],
-        Condition::Not(condition) => in_condition(condition),
-        Condition::Sent { .. } | Condition::MeansSome(_) | Condition::Goal(_) => Vec::new(),
     }
 }

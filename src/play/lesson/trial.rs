@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use crate::play::{Halt, Session};
 use crate::sim::{Span, Time};
 
-use super::judge::{Attempt, open, permits};
+use super::judge::{Attempt, deadline, open, permits};
 use super::{Card, Deed, Missed, ShownSeeds, Task, Then};
 
 /// So long does a task go on after the last act, unless it has a limit.
@@ -35,7 +35,8 @@ impl Trial {
         let mut session = open(card, None).map_err(|why| (card.line, why))?;
         let attempt = Attempt::begin(task, &mut session);
         session.forbid(permits(task));
-        let settle = task.time.unwrap_or(SETTLE);
+        let named = deadline(task).unwrap_or_default().since(session.clock());
+        let settle = task.time.unwrap_or(SETTLE.max(named + LOOK));
         let due = session.clock() + deeds.first().map_or(settle, |deed| deed.after);
         Ok(Trial { session, attempt, left: deeds.iter().cloned().collect(), due, settle })
     }
@@ -57,7 +58,7 @@ impl Trial {
             if self.left.is_empty() {
                 self.attempt.follow(&self.session);
             }
-            if self.attempt.is_done() || halt == Halt::Full {
+            if self.attempt.is_done() || self.attempt.is_lost() || halt == Halt::Full {
                 return Ok(Some(self.attempt.is_done()));
             }
         }

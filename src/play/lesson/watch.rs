@@ -27,6 +27,8 @@ pub struct Sight {
     pub turned: Option<Step>,
     /// When it was first proved.
     pub reached: Option<Time>,
+    /// Whether it names a stretch of time, and has failed in it.
+    pub is_lost: bool,
 }
 
 impl Watch {
@@ -38,6 +40,7 @@ impl Watch {
             since,
             turned: None,
             reached: None,
+            is_lost: false,
         };
         let sights = proofs.map(sight).collect();
         let (fired, counts) = (Vec::new(), false);
@@ -72,6 +75,13 @@ impl Watch {
 
     /// Notes what is proved by now.
     pub fn reach(&mut self, now: Time) {
+        for sight in self.sights.iter_mut().filter(|sight| !sight.holds) {
+            sight.is_lost |= match sight.proof {
+                Proof::During(_, begin, end) => begin < now && sight.since < end,
+                Proof::Unviolated(end) => sight.since < end,
+                Proof::Holds(..) | Proof::Fired(..) | Proof::Took(..) => false,
+            };
+        }
         for place in 0..if self.counts { self.sights.len() } else { 0 } {
             if self.sights[place].reached.is_none() && self.is_proved(place, now) {
                 self.sights[place].reached = Some(now);
@@ -90,6 +100,9 @@ impl Watch {
                 sight.holds && now.since(since) >= *span
             }
             Proof::Fired(..) => sight.holds,
+            Proof::During(_, _, end) | Proof::Unviolated(end) => {
+                now >= *end && !sight.is_lost && (sight.holds || sight.since >= *end)
+            }
             Proof::Took(least, most) => (*least..=*most).contains(&now.since(self.begin)),
         }
     }
@@ -100,9 +113,11 @@ impl Watch {
 
     fn look(&mut self, run: &dyn Run, step: Option<&Step>) {
         let (fired, now) = (&self.fired, run.now());
-        for sight in &mut self.sights {
+        // What is lost keeps the step that decided about it.
+        for sight in self.sights.iter_mut().filter(|sight| !sight.is_lost) {
             let holds = match &sight.proof {
-                Proof::Holds(condition, _) => holds(condition, run),
+                Proof::Holds(condition, _) | Proof::During(condition, ..) => holds(condition, run),
+                Proof::Unviolated(_) => run.violations().is_empty(),
                 Proof::Fired(rule, node, so) => {
                     fired.iter().any(|(by, what)| by == node && what == rule) == *so
                 }

@@ -16,7 +16,7 @@
 
 mod address;
 mod compact;
-mod packed;
+pub(super) mod packed;
 mod seal;
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};

@@ -165,6 +165,9 @@ fn try_out(task: &ShownTask, lab: &'static Lab, done: bool, link: &Link) -> Html
             if !done && task.kinds.len() > task.settings.len() {
                 <p class="soft small">{ "Select a node, a link or a message on the stage to act on it. Then press Play." }</p>
             }
+            if task.is_assignment {
+                <button type="button" class={classes!("button", (!done).then_some("main"))} onclick={link.callback(|_: MouseEvent| LessonMsg::Program)}>{ "Edit the program" }</button>
+            }
             <ul class="goals" role="status">{ for goals }</ul>
             if let Some(seeds) = &task.seeds { { with_other_luck(seeds, go(Move::Failed)) } }
             if let Some(trouble) = &task.trouble { <p class="notice" role="alert">{ trouble }</p> }
@@ -205,7 +208,7 @@ fn with_other_luck(seeds: &ShownSeeds, show: Callback<MouseEvent>) -> Html {
             { for missed.iter().map(not_reached) }
             <button type="button" class="button" onclick={show}>{ Icon::Eye.html() }{ "Show me that run" }</button>
         } else {
-            <p role="status">{ format!("Reached. Now the same actions with other random seeds: {passed} of {of} passed.") }</p>
+            <p role="status">{ format!("Reached. Now the same with other random seeds: {passed} of {of} passed.") }</p>
         }
     }
 }

@@ -1,6 +1,7 @@
 //! What stands between a lesson and the player: it hands runs over, and hears what becomes of them.
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use yew::prelude::Callback;
@@ -12,12 +13,15 @@ use faultline::sim::Span;
 
 use crate::ui::browser;
 use crate::ui::host::Host;
-use crate::ui::state::{Heard, Layout, Lead, Msg, Play, SPEEDS, Say, Tab};
+use crate::ui::settings::lesson_place;
+use crate::ui::state::{Heard, Layout, Lead, Msg, Play, SPEEDS, Say, Show, Tab};
 
 /// The way to an answer takes about so many seconds on screen, and so does what a goal has to last.
 const SECONDS: u64 = 6;
 
 pub struct Guide {
+    /// The id of the lesson.
+    lesson: &'static str,
     playing: Rc<RefCell<Playing>>,
     /// The run with which the player begins, until there is one.
     first: RefCell<Option<Session>>,
@@ -28,8 +32,14 @@ pub struct Guide {
 }
 
 impl Guide {
-    pub fn new(playing: Playing, session: Session, says: Callback<Shown>) -> Guide {
+    pub fn new(
+        lesson: &'static str,
+        playing: Playing,
+        session: Session,
+        says: Callback<Shown>,
+    ) -> Guide {
         Guide {
+            lesson,
             playing: Rc::new(RefCell::new(playing)),
             first: RefCell::new(Some(session)),
             player: RefCell::new(None),
@@ -90,6 +100,12 @@ impl Guide {
         self.playing.borrow_mut().record().work.clone()
     }
 
+    pub fn forget_programs(&self) {
+        for card in self.playing.borrow().programs().keys() {
+            browser::keep(&program_place(self.lesson, *card), "");
+        }
+    }
+
     /// Shows another card, with its run.
     pub fn go(&self, to: Move) {
         let went = self.playing.borrow_mut().go(to);
@@ -120,6 +136,17 @@ impl Guide {
         let lead: Lead = Rc::new(lead);
         self.tell(Msg::Lead(lead));
     }
+}
+
+/// Where the browser keeps the program that was last run for an assignment.
+fn program_place(lesson: &str, card: usize) -> String {
+    format!("{}-program-{card}", lesson_place(lesson))
+}
+
+/// The programs of an earlier visit to a lesson with so many cards.
+pub fn kept_programs(lesson: &str, cards: usize) -> BTreeMap<usize, String> {
+    let kept = |card| Some((card, browser::kept(&program_place(lesson, card))?));
+    (0..cards).filter_map(kept).filter(|(_, text)| !text.is_empty()).collect()
 }
 
 /// The answer is in sight when the script has stopped.
@@ -172,6 +199,22 @@ impl Host for Guide {
 
     fn forbids(&self) -> Forbids {
         self.playing.borrow().forbids()
+    }
+
+    fn takes_program(&self, text: &str) -> bool {
+        let run = self.playing.borrow_mut().run_program(text);
+        match run {
+            Ok(session) => {
+                for (card, text) in self.playing.borrow().programs() {
+                    browser::keep(&program_place(self.lesson, *card), text);
+                }
+                self.tell(Msg::Show(Show::Open(None)));
+                self.put(session);
+                self.tell(Msg::Play(Play::Run(true)));
+            }
+            Err(why) => self.tell(Msg::Say(Say::Complain(why))),
+        }
+        true
     }
 
     fn tells_story(&self) -> bool {

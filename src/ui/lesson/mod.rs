@@ -36,7 +36,7 @@ use super::host::HostRef;
 use super::player::{At, PLAY};
 use super::progress;
 use super::settings::{DONE, Settings, lesson_place};
-use super::state::{Edit, Msg, Play, Say, Show};
+use super::state::{Edit, Msg, Play, Say, Sheet, Show};
 
 use class::{Class, ClassMsg, Next};
 use guide::Guide;
@@ -131,6 +131,8 @@ pub enum LessonMsg {
     /// To the moment that decides.
     See(StepIndex),
     Panels,
+    /// Opens the editor.
+    Program,
     /// Opens or closes the dialog in which work is handed in.
     HandIn(bool),
     Class(ClassMsg),
@@ -155,13 +157,15 @@ impl Component for Lesson {
         }
         let name = luck.as_ref().map(|luck| luck.name.clone());
         let desk = Desk::new(listed.id, about, lesson.clone(), name);
-        let (mut playing, session) = Playing::begin(lesson, kept_step(&place(ctx.props())))
-            .unwrap_or_else(|why| panic!("{}: {why}", listed.id));
+        let programs = guide::kept_programs(listed.id, lesson.cards.len());
+        let (mut playing, session) =
+            Playing::resume(lesson, kept_step(&place(ctx.props())), programs)
+                .unwrap_or_else(|why| panic!("{}: {why}", listed.id));
         playing.record().work = desk.kept();
         let shown = playing.shown(&session);
         let link = ctx.link().clone();
         let says = Callback::from(move |shown| link.send_message(LessonMsg::Says(Box::new(shown))));
-        let guide = Rc::new(Guide::new(playing, session, says));
+        let guide = Rc::new(Guide::new(listed.id, playing, session, says));
         let class = class::is_asked_for().then(Class::default);
         let clicks = class.is_some().then(|| {
             let asks = guide.clone();
@@ -222,12 +226,14 @@ impl Component for Lesson {
             LessonMsg::See(step) => self.guide.tell(Msg::Play(Play::ToStep(step + 1))),
             LessonMsg::Forget => {
                 self.desk.forget();
+                self.guide.forget_programs();
                 browser::keep(&place(ctx.props()), "0");
                 browser::reload();
                 return false;
             }
             LessonMsg::HandIn(open) => self.hands_in = open,
             LessonMsg::Class(msg) => self.teach(msg),
+            LessonMsg::Program => self.guide.tell(Msg::Show(Show::Open(Some(Sheet::Program)))),
             LessonMsg::Panels => self.guide.tell(Msg::Show(Show::ToggleSide)),
         }
         true

@@ -79,6 +79,9 @@ impl Player {
 
     /// Plays the run anew with another program. What was expected of the old one is not expected of it.
     fn run_program(&mut self, side: usize, text: &str) {
+        if self.host.as_ref().is_some_and(|host| host.0.takes_program(text)) {
+            return;
+        }
         let mut script = self.session(side).timed_story();
         if let Err(why) = script.setup.set_program(text) {
             return self.voice.refuse(&why);

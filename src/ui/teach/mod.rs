@@ -37,7 +37,7 @@ chunk! {
 
 #[derive(Clone, Copy)]
 struct Sheets {
-    page: fn((Option<&'static Listed>, Vec<&'static Lab>)) -> Html,
+    page: fn(Option<&'static Listed>) -> Html,
 }
 
 #[derive(Clone, Copy)]
@@ -68,13 +68,10 @@ pub fn place(page: Option<&str>) -> Html {
 /// The worksheet of a lesson, by its id; without one, of a lesson that somebody wrote, about any lab.
 pub fn worksheet(id: Option<&str>) -> Html {
     let Some(id) = id else {
-        let needs = labs::parts().chain([&SHEETS as _]).collect();
-        return later(needs, || (SHEETS.get().page)((None, labs::all())));
+        return drawn(&SHEETS, |sheets| sheets.page, None);
     };
     match lesson::listed(id).and_then(|listed| Some((listed, labs::find(listed.lab)?))) {
-        Some((listed, lab)) => {
-            later(vec![lab, &SHEETS], move || (SHEETS.get().page)((Some(listed), vec![lab.get()])))
-        }
+        Some((listed, lab)) => later(vec![lab, &SHEETS], move || (SHEETS.get().page)(Some(listed))),
         None => {
             let what = format!("There is no lesson called “{id}”. The front page lists them.");
             drawn(&FRONT, |front| front.lost, what)

@@ -6,30 +6,22 @@ use yew::prelude::{
 };
 
 use faultline::draw::worksheet::{Copy, worksheet};
-use faultline::labs::Lab;
-use faultline::play::lesson::{Listed, check, paper, read, text_of};
+use faultline::play::lesson::{Listed, check, outline, paper, read, text_of};
 
-use crate::ui::browser;
+use crate::ui::chunk::{MISSING, Part};
 use crate::ui::route::learn_hash;
+use crate::ui::{browser, labs};
 
 use super::ways;
 
-pub fn page((listed, labs): (Option<&'static Listed>, Vec<&'static Lab>)) -> Html {
-    yew::html! { <Sheet {listed} {labs} /> }
+pub fn page(listed: Option<&'static Listed>) -> Html {
+    yew::html! { <Sheet {listed} /> }
 }
 
-#[derive(Properties)]
+#[derive(Properties, PartialEq)]
 struct SheetProps {
     /// The lesson; without one, there is a field for the text of another.
     listed: Option<&'static Listed>,
-    /// The labs that it may be about.
-    labs: Vec<&'static Lab>,
-}
-
-impl PartialEq for SheetProps {
-    fn eq(&self, other: &SheetProps) -> bool {
-        self.listed == other.listed
-    }
 }
 
 struct Sheet {
@@ -42,6 +34,8 @@ struct Sheet {
 enum SheetMsg {
     Type(String),
     Make(Copy),
+    /// The lab that the lesson is about could not be fetched.
+    Missing,
 }
 
 impl Component for Sheet {
@@ -63,7 +57,16 @@ impl Component for Sheet {
                 self.text = text;
                 return false;
             }
-            SheetMsg::Make(copy) => self.made = self.make(ctx.props(), copy),
+            SheetMsg::Make(copy) => {
+                let mut needed = outline(&self.text).labs.into_iter().filter_map(labs::find);
+                match needed.find(|lab| !lab.is_here()) {
+                    Some(lab) => ctx.link().send_future(async move {
+                        if lab.fetch().await { SheetMsg::Make(copy) } else { SheetMsg::Missing }
+                    }),
+                    None => self.made = self.make(ctx.props(), copy),
+                }
+            }
+            SheetMsg::Missing => self.made = Err(vec![MISSING.into()]),
         }
         true
     }
@@ -100,13 +103,14 @@ impl Sheet {
     }
 
     fn make(&self, props: &SheetProps, copy: Copy) -> Result<Html, Vec<String>> {
+        let labs = labs::all();
         if props.listed.is_none() {
-            let wrong = check(&self.text, &props.labs);
+            let wrong = check(&self.text, &labs);
             if !wrong.is_empty() {
                 return Err(wrong.iter().map(|error| error.to_string()).collect());
             }
         }
-        let lesson = read(&self.text, &props.labs).map_err(|error| vec![error.to_string()])?;
+        let lesson = read(&self.text, &labs).map_err(|error| vec![error.to_string()])?;
         let place = match props.listed {
             Some(listed) => learn_hash(listed.id),
             None => paper::link_of(&lesson).place(),

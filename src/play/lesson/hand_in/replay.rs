@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use serde::Serialize;
 
-use crate::play::lesson::judge::{Attempt, Verdict, open, permits, verdict};
+use crate::play::lesson::judge::{Attempt, Verdict, deadline, open, permits, verdict};
 use crate::play::lesson::trial::Exam;
 use crate::play::lesson::{Card, Lesson, Task, Then};
 use crate::play::script::{Act, Template, Trigger};
@@ -140,9 +140,8 @@ impl Replay {
         let Some(card) = self.key.lesson.cards.get(self.place) else { return Ok(false) };
         let heading = || format!("“{}”", self.key.lesson.steps[card.step]);
         match (self.task.take(), self.work.get(&self.place), &card.then) {
-            (Some(mut again), _, Then::Try(task)) => {
-                let over =
-                    again.go_on(card, task).map_err(|why| format!("{}: {why}", heading()))?;
+            (Some(mut again), _, Then::Try(_)) => {
+                let over = again.go_on().map_err(|why| format!("{}: {why}", heading()))?;
                 if !over {
                     self.task = Some(again);
                     return Ok(true);
@@ -153,15 +152,17 @@ impl Replay {
                 self.digest.write(again.session.digest().as_bytes());
                 [reached, seeds].into_iter().for_each(|count| self.digest.write_u64(count));
             }
-            (None, Some(Done::Tried(tried)), Then::Try(task)) => {
+            (None, Some(Done::Tried(tried)), Then::Try(_)) => {
                 self.digest.write_u8(u8::from(tried.was_shown));
-                let again = Again::begin(card, task, tried.clone());
+                tried.program.iter().for_each(|text| self.digest.write(text.as_bytes()));
+                let again = Again::begin(card, tried.clone());
                 let again = again.map_err(|why| format!("{}: {why}", heading()))?;
                 if !tried.was_shown {
                     let (time, step) = (again.session.clock(), again.session.position());
                     let begin = [Trigger::At(time), Trigger::Before(step)];
                     let own = tried.acts.iter().filter(|made| !begin.contains(&made.line.trigger));
                     self.moments.extend(own.map(|made| format!("{} {}", self.place, made.line)));
+                    self.moments.extend(tried.program.clone());
                 }
                 self.task = Some(again);
                 return Ok(true);
@@ -183,6 +184,9 @@ impl Replay {
 
 /// The acts of one task, done again.
 struct Again {
+    /// The card and its task, with the learner's program if there is one.
+    card: Card,
+    task: Task,
     session: Session,
     attempt: Attempt,
     left: VecDeque<Made>,
@@ -192,18 +196,25 @@ struct Again {
 }
 
 impl Again {
-    fn begin(card: &Card, task: &Task, tried: Tried) -> Result<Again, String> {
-        let mut session = open(card, None)?;
-        let attempt = Attempt::begin(task, &mut session);
-        session.forbid(permits(task));
-        let (left, until) = (tried.acts.into(), tried.until);
-        Ok(Again { session, attempt, left, until, exam: None })
+    fn begin(card: &Card, tried: Tried) -> Result<Again, String> {
+        let card = tried
+            .program
+            .as_ref()
+            .map_or_else(|| Ok(card.clone()), |text| card.with_program(text))?;
+        let Then::Try(task) = card.then.clone() else { return Err("this is not a task".into()) };
+        let mut session = open(&card, None)?;
+        let attempt = Attempt::begin(&task, &mut session);
+        session.forbid(permits(&task));
+        // A program is judged by the whole run, however much of it the learner has watched.
+        let until = tried.program.and(deadline(&task)).unwrap_or_default().max(tried.until);
+        let left = tried.acts.into();
+        Ok(Again { card, task, session, attempt, left, until, exam: None })
     }
 
     /// Goes on for a moment. Whether that was the end.
-    fn go_on(&mut self, card: &Card, task: &Task) -> Result<bool, String> {
+    fn go_on(&mut self) -> Result<bool, String> {
         if let Some((exam, failed)) = &mut self.exam {
-            exam.go_on(card);
+            exam.go_on(&self.card);
             if exam.failed.take().is_some() {
                 *failed += 1;
                 exam.passed += 1;
@@ -225,8 +236,8 @@ impl Again {
             }
             (Halt::Full, Some(_)) => Err("the run is over before all was done".into()),
             (_, Some(made)) => self.act(&made).map(|()| false),
-            (_, None) if self.attempt.is_done() && task.seeds > 0 => {
-                self.exam = Some((Exam::new(task, self.attempt.deeds(&self.session)), 0));
+            (_, None) if self.attempt.is_done() && self.task.seeds > 0 => {
+                self.exam = Some((Exam::new(&self.task, self.attempt.deeds(&self.session)), 0));
                 Ok(false)
             }
             (_, None) => Ok(true),

@@ -1,6 +1,7 @@
 //! The text of a hand-in: written for people, and read back whatever mail programs and word processors made of it.
 
 use crate::play::lesson::{Lesson, Then};
+use crate::play::link::packed::{Unpacked, pack, unpack};
 use crate::play::script::{clean, read_line, values};
 use crate::sim::Time;
 
@@ -14,6 +15,9 @@ const NAME_MAX: usize = 100;
 
 /// What stands in brackets is at most so long, in bytes: nobody does more in one act.
 const FACT_MAX: usize = 4_000;
+
+/// A packed program is written in lines of this many characters, which no mail program wraps.
+const PACKED_LINE: usize = 60;
 
 /// What the first brackets say, but for the version.
 const MARK: (&str, &str) = ("faultline ", " hand-in");
@@ -41,9 +45,21 @@ pub struct Broken {
 /// What brackets say of the learner's work. Questions and tasks are counted from 1 upward.
 #[derive(Clone, Debug, PartialEq)]
 enum Fact {
-    Answer { question: usize, choice: usize },
-    Task { number: usize, was_reached: bool, was_shown: bool },
-    Act { words: String, joined: bool },
+    Answer {
+        question: usize,
+        choice: usize,
+    },
+    Task {
+        number: usize,
+        was_reached: bool,
+        was_shown: bool,
+    },
+    Act {
+        words: String,
+        joined: bool,
+    },
+    /// A packed program.
+    Program(String),
     Until(Time),
 }
 
@@ -77,7 +93,14 @@ pub fn write(name: &str, key: &Key, work: &Work, score: &Score) -> String {
             text.push_str(&format!("[{what}: {got} of {of}]\n"));
         }
     }
-    text + &format!("[digest: {digest}]\n")
+    text.push_str(&format!("[digest: {digest}]\n"));
+    for done in work.values() {
+        if let Done::Tried(Tried { program: Some(program), .. }) = done {
+            text.push_str("\nA copy of the program to read. The packed one above is graded.\n");
+            text.extend(program.lines().map(|line| format!("| {line}\n")));
+        }
+    }
+    text
 }
 
 /// Work that somebody may take up again, as a browser keeps it. [`find`] reads it back.
@@ -126,6 +149,13 @@ fn tried_text(number: usize, tried: &Tried) -> String {
     let reached = if tried.was_reached { ", reached" } else { "" };
     let shown = if tried.was_shown { ", shown how" } else { "" };
     let mut text = format!("[task {number}{reached}{shown}]\n");
+    if let Some(program) = &tried.program {
+        // Packed, since mail loses indentation; and without `-` and `_`, which editors turn into dashes and italics.
+        let packed = pack(program).replace('-', "+").replace('_', "/");
+        for line in packed.as_bytes().chunks(PACKED_LINE) {
+            text.push_str(&format!("[program {}]\n", String::from_utf8_lossy(line)));
+        }
+    }
     for Made { line, joined } in &tried.acts {
         text.push_str(&format!("[{}{line}]\n", if *joined { "and " } else { "" }));
     }
@@ -235,6 +265,12 @@ impl Reader {
             let (was_reached, was_shown) = (rest.contains("reached"), rest.contains("shown how"));
             let number = number(rest.split(',').next().unwrap_or_default())?;
             done.push(Fact::Task { number, was_reached, was_shown });
+        } else if value("program").is_some() {
+            let line = fact["program".len()..].replace(' ', "").replace('+', "-").replace('/', "_");
+            match done.last_mut() {
+                Some(Fact::Program(packed)) => packed.push_str(&line),
+                _ => done.push(Fact::Program(line)),
+            }
         } else if let Some(time) = value("until") {
             done.push(Fact::Until(values::time(time, "")?));
         } else if let Some(share) = value("right answers") {
@@ -326,6 +362,12 @@ impl HandIn {
                     let line = line.map_err(|why| format!("`[{words}]`: {why}"))?;
                     tried.acts.push(Made { line, joined: *joined });
                 }
+                Fact::Program(packed) => match unpack(packed) {
+                    Unpacked::Whole(program) => tried.program = Some(program),
+                    Unpacked::Begin(_) | Unpacked::Damaged => {
+                        return Err("its program is damaged: ask for the text again".into());
+                    }
+                },
                 Fact::Until(time) => tried.until = *time,
                 Fact::Answer { .. } | Fact::Task { .. } => {}
             }

@@ -2,6 +2,7 @@
 
 use litemap::LiteMap;
 
+use crate::labs::Setup;
 use crate::play::Session;
 use crate::play::script::{Act, Line, Trigger};
 use crate::sim::Time;
@@ -24,6 +25,8 @@ pub struct Tried {
     /// Whether the learner had the page show them how.
     pub was_shown: bool,
     pub acts: Vec<Made>,
+    /// The program, if the learner has changed it.
+    pub program: Option<String>,
     /// How far the run went.
     pub until: Time,
 }
@@ -49,9 +52,9 @@ impl Record {
         self.work.entry(place).or_insert(Done::Answered(choice));
     }
 
-    /// Something has happened in the run of a task.
-    pub fn tried(&mut self, place: usize, session: &Session) {
-        self.newest = Tried::of(session, self.is_shown);
+    /// Something has happened in the run of a task, which has the set-up `given`.
+    pub fn tried(&mut self, place: usize, session: &Session, given: &Setup) {
+        self.newest = Tried::of(session, given, self.is_shown);
         self.keep(place);
     }
 
@@ -86,7 +89,7 @@ pub struct Made {
 
 impl Tried {
     /// What the learner has done in the shown run; `None` if nothing.
-    pub fn of(session: &Session, was_shown: bool) -> Option<Tried> {
+    pub fn of(session: &Session, given: &Setup, was_shown: bool) -> Option<Tried> {
         let own = session.inputs().filter(|made| !made.is_scripted());
         let made = own.map(|made| {
             // Where several things happen at one time, only the position tells the moment.
@@ -99,6 +102,17 @@ impl Tried {
         });
         let acts: Vec<Made> = made.collect();
         let until = session.end().1;
-        (!acts.is_empty()).then_some(Tried { was_reached: false, was_shown, acts, until })
+        let changed = session
+            .setup()
+            .program()
+            .filter(|_| session.setup().written_program() != given.written_program());
+        let program = changed.map(|text| text.to_string());
+        (!acts.is_empty() || program.is_some()).then_some(Tried {
+            was_reached: false,
+            was_shown,
+            acts,
+            program,
+            until,
+        })
     }
 }

@@ -74,3 +74,50 @@ fn escape_lets_tab_leave_the_editor_before_it_closes_it() {
     page.press("Escape");
     assert_eq!(page.eval("!document.querySelector('dialog[open]')"), true);
 }
+
+#[test]
+fn an_assignment_is_solved_in_the_editor_kept_and_handed_in() {
+    let page = Page::open("#/learn/one-recovery-per-crash");
+    let edit = || {
+        page.click("Edit the program");
+        page.wait_until("the editor", "document.activeElement?.matches('.program textarea')");
+    };
+    edit();
+    page.click("Run this program");
+    page.wait_for_text("Not reached: No crash has two recoveries");
+    edit();
+    page.eval(
+        "(area => { const at = area.value.indexOf('>= self.failure'); area.setSelectionRange(at, at + 1); })\
+         (document.activeElement)",
+    );
+    page.keys("=");
+    page.press("Control+Enter");
+    page.wait_for_text("Act on the change from alive to dead");
+    page.reload();
+    edit();
+    assert!(written(&page).contains("== self.failure_threshold"));
+    page.click("Close");
+    page.click("Hand in");
+    page.set_value("Your name", "Ada");
+    page.wait_until(
+        "the hand-in",
+        "/\\[program [^]*seeds: 21 of 21/.test(document.querySelector('dialog textarea')?.value)",
+    );
+}
+
+#[test]
+fn a_worksheet_about_another_lab_does_not_fetch_the_interpreter() {
+    let page = Page::open("#/worksheet");
+    page.set_value(
+        "The text of your lesson",
+        faultline::play::lesson::text_of("no-answer").unwrap(),
+    );
+    page.click("Worksheet");
+    page.wait_until("the sheet", "document.querySelector('.ask')");
+    let fetched = |file| {
+        page.eval(&format!(
+            "performance.getEntriesByType('resource').some(it => it.name.endsWith('/{file}.wasm'))"
+        ))
+    };
+    assert_eq!([fetched("request"), fetched("workbench")], [true, false]);
+}
