@@ -54,6 +54,34 @@ pub fn chromium() -> Result<()> {
     Ok(())
 }
 
+/// Makes sure that the fonts are there with which the layout is tested, where `fc-list` can tell.
+pub fn fonts() -> Result<()> {
+    let missing = || {
+        let known = output(Command::new("fc-list").args([":", "family"]));
+        known
+            .is_some_and(|known| FONTS.iter().any(|(font, _)| !known.lines().any(|it| it == *font)))
+    };
+    let packages = FONTS.map(|(_, package)| package);
+    if missing() {
+        apt(&packages)?;
+    }
+    if missing() {
+        bail!(
+            "the browser tests need the fonts {}.\n  Debian, Ubuntu:   sudo apt-get install -y {}",
+            FONTS.map(|(font, _)| font).join(", "),
+            packages.join(" ")
+        );
+    }
+    Ok(())
+}
+
+/// Each with its Debian package.
+const FONTS: [(&str, &str); 3] = [
+    ("DejaVu Sans", "fonts-dejavu-core"),
+    ("Liberation Sans", "fonts-liberation"),
+    ("Noto Sans", "fonts-noto-core"),
+];
+
 /// Makes sure that Firefox and its driver are there.
 pub fn firefox() -> Result<()> {
     if programs::firefox().is_none() {

@@ -36,7 +36,9 @@ pub fn test(quick: bool) -> Result<()> {
     // What is installed comes over a slow network, and lints of one package use one processor.
     stage("lints; beside them, browsers and their drivers are installed if they are missing");
     thread::scope(|scope| {
-        let browsers = scope.spawn(|| setup::chromium().and_then(|()| setup::firefox()));
+        let browsers = scope.spawn(|| {
+            setup::chromium().and_then(|()| setup::fonts()).and_then(|()| setup::firefox())
+        });
         lints()?;
         joined(browsers)
     })?;

@@ -32,10 +32,23 @@ const OVERLAPS: &str = "(() => {
     return parts.length < 12 ? ['there is no stage'] : found;
 })()";
 
+/// System fonts: a wide one and a tall one.
+const FONTS: [&str; 2] = ["DejaVu Sans", "Noto Sans"];
+
 fn nothing_overlaps(page: &Page, what: &str) {
-    page.next_frame();
-    let found = page.eval(OVERLAPS);
-    assert_eq!(found.as_array().map(Vec::len), Some(0), "{what}: {found}");
+    let widths = FONTS.map(|font| {
+        page.eval(&format!(
+            "document.documentElement.style.setProperty('--sans', '\"{font}\", \"{}\"')",
+            FONTS[0]
+        ));
+        page.next_frame();
+        page.next_frame();
+        let found = page.eval(OVERLAPS);
+        assert_eq!(found.as_array().map(Vec::len), Some(0), "{what}, {font}: {found}");
+        page.eval(WIDTH)
+    });
+    assert_ne!(widths[0], widths[1], "install the fonts {FONTS:?}");
+    page.eval("document.documentElement.style.removeProperty('--sans')");
 }
 
 #[test]
