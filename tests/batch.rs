@@ -26,7 +26,7 @@ fn batch(text: &str, measures: &[&str], others: &[&str], seeds: u64) -> Batch {
 
 /// Raft §9.3, Figure 16: with a wide range of timeouts a new leader is there soon after the crash; with
 /// a narrow one votes are split again and again, and the tail is long; short timeouts are quick, as
-/// long as they are well above the time that a message takes. The same as the command in the README.
+/// long as they are well above the time that a message takes. The same as the command in the manual.
 #[test]
 fn a_crashed_leader_is_replaced_as_in_figure_16_of_the_raft_paper() {
     let crash = CRASH.replace("clients=0", "clients=0 latency_ms_min=2 latency_ms_max=3");

@@ -30,8 +30,8 @@ fn every_script_is_printed_as_it_was_read() {
 
 #[test]
 fn the_example_in_the_documentation_goes_as_it_says() {
-    let readme = include_str!("../README.md");
-    let (_, example) = readme.split_once("```text\nlab ").expect("there is an example");
+    let manual = include_str!("../src/docs/command_line.md");
+    let (_, example) = manual.split_once("```text\nlab ").expect("there is an example");
     let (example, _) = example.split_once("```").expect("it has an end");
     let script: Script = format!("lab {example}").parse().expect("the example reads well");
     let outcome = run_script(&script, Limits::default()).expect("the setup is right");
