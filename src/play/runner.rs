@@ -150,7 +150,7 @@ impl Player {
             violations: run.violations().to_vec(),
             problems: self.problems,
             late: self.late,
-            goals: self.goals.iter().map(holds).collect(),
+            goals: self.goals.iter().filter(|goal| run.applies(goal.name)).map(holds).collect(),
             run,
         }
     }

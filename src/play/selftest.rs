@@ -1,6 +1,6 @@
 //! Does this machine compute what every other one does?
 //!
-//! A hundred runs, spread over all labs and variants, each disturbed by an adversary. Their digests
+//! Five runs a lab, spread over its variants, each disturbed by an adversary. Their digests
 //! must be the same natively and in every browser; the page shows them at `#/selftest`, and a test
 //! compares.
 
@@ -13,7 +13,7 @@ use crate::sim::{Digest, Span};
 use super::search::{Attack, attack};
 
 /// How many runs there are.
-pub const RUNS: u64 = 100;
+pub const RUNS: u64 = 130;
 
 /// What one run came to.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,6 +32,14 @@ pub fn run(n: u64, labs: &[&'static Lab]) -> Outcome {
     let variant = &lab.variants[(n / labs.len() as u64 % lab.variants.len() as u64) as usize];
     let mut setup = Setup::new(lab, n);
     setup.set_variant(variant.name).expect("it is in the table");
+    if lab.program.is_some() {
+        // Each of its classes is another program.
+        let class = lab.params[0].name;
+        setup = setup.corrected();
+        setup
+            .set_param(class, n / labs.len() as u64 % (lab.params[0].range.1 + 1))
+            .expect("it is in its range");
+    }
     let plan = Attack { time: Span::from_secs(3), pace: Span::from_ms(40), wipe: true };
     let attacked = attack(&setup, n, plan).expect("the defaults make sense");
     let scene = serde_json::to_string(&attacked.run.scene()).expect("a scene is plain data");

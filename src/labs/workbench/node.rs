@@ -171,7 +171,11 @@ impl Protocol for Node {
     }
 
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {
-        config.set(name, value)
+        // A mutation decides about the class, whatever the parameter says.
+        let class = config.class;
+        config.set(name, value)?;
+        config.class = class;
+        Ok(())
     }
 }
 

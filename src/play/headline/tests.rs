@@ -230,6 +230,13 @@ type Point = (&'static str, &'static [(&'static str, u64)], &'static str);
 /// The acts of each stage, as a learner does them: the set-up; then an act by the beginning of its label, and how
 /// long one looks on, in milliseconds; and what has to be said in the end, in one of these ways.
 const POINTS: &[Point] = &[
+    ("lab workbench seed=1 class=breaker", &[("Fail 4 calls", 4_000)], "The breaker is open"),
+    (
+        "lab workbench seed=1 class=retry variant=as-printed",
+        &[("Lose the answers", 3_000)],
+        "no order is charged twice",
+    ),
+    ("lab workbench seed=1 class=heartbeat", &[("Crash the worker", 5_000)], "takes n2 for dead"),
     ("lab raft seed=1", &[("Crash the leader", 2_000)], "is the new leader"),
     ("lab bully seed=1", &[("Crash the leader", 3_000)], "is the new leader"),
     (

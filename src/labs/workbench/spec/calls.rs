@@ -9,9 +9,10 @@ use crate::labs::workbench::payments::Payments;
 use crate::labs::workbench::rules::Rule;
 use crate::labs::workbench::user::User;
 use crate::sim::stage::{Act, Saying, Stage, Weight};
+use crate::sim::world::Happening;
 use crate::sim::{
-    Broken, Condition, Happening, Input, Metric, NodeId, Protocol, Service, SharedVec, Span,
-    StepIndex, Time, World,
+    Broken, Condition, Input, Metric, NodeId, Protocol, Service, SharedVec, Span, StepIndex, Time,
+    World,
 };
 
 use super::{Judge, actor, up};

@@ -8,7 +8,8 @@ use crate::labs::workbench::message::RECOVER;
 use crate::labs::workbench::node::{COMPUTERS, Node};
 use crate::labs::workbench::rules::Rule;
 use crate::sim::stage::{Act, Saying, Stage, Weight};
-use crate::sim::{Broken, Condition, Happening, Input, Message, Metric, NodeId, Service, World};
+use crate::sim::world::Happening;
+use crate::sim::{Broken, Condition, Input, Message, Metric, NodeId, Service, World};
 
 use super::Judge;
 

@@ -80,7 +80,7 @@ NodeUnavailableError = TimeoutError
 
 node = BullyElection(me, nodes)
 node.send_election_message = lambda other: call(other, "ELECTION")
-node.send_coordinator_message = lambda other: call(other, "COORDINATOR")
+node.send_coordinator_message = lambda other: send(other, "COORDINATOR")
 node.send_ok_response = lambda other: None  # The call returns the OK.
 
 

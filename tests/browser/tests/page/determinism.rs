@@ -5,7 +5,7 @@ use faultline::labs;
 use faultline::play::selftest;
 
 #[test]
-fn a_hundred_runs_have_the_same_digests_natively_and_in_the_browser() {
+fn runs_of_every_lab_have_the_same_digests_natively_and_in_the_browser() {
     let page = Page::open("#/selftest");
     page.wait_until(
         "the runs are done",

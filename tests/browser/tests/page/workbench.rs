@@ -99,6 +99,7 @@ fn an_assignment_is_solved_in_the_editor_kept_and_handed_in() {
     page.click("Close");
     page.click("Hand in");
     page.set_value("Your name", "Ada");
+    page.click("Make the text");
     page.wait_until(
         "the hand-in",
         "/\\[program [^]*seeds: 21 of 21/.test(document.querySelector('dialog textarea')?.value)",
