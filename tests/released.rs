@@ -2,10 +2,14 @@
 //! link, in the form of that version, and the digest of its run a row (of each run, if it compares several);
 //! `released/LAB.txt` is a record. All digests are those of the released program: nothing here is written anew.
 
+#[path = "released/library.rs"]
+mod library;
+
 use std::fs;
 
 use faultline::labs::{ALL, find};
 use faultline::play::compare::Request;
+use faultline::play::embed::messages::Letter;
 use faultline::play::link::{Link, pairs, place, unpack};
 use faultline::play::{Limits, Script, run_script};
 
@@ -80,4 +84,12 @@ fn a_record_of_version_0_1_gives_the_run_that_was_recorded() {
         records += 1;
     }
     assert_eq!(records, 13, "one for each lab that was released");
+}
+
+#[test]
+fn every_request_in_the_manual_of_version_0_1_is_understood() {
+    let requests = include_str!("released/messages.jsonl").lines();
+    let read =
+        requests.map(|text| Letter::read(text).unwrap_or_else(|why| panic!("{text}: {why:?}")));
+    assert_eq!(read.collect::<Vec<Letter>>().len(), 16);
 }

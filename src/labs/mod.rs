@@ -67,6 +67,12 @@ macro_rules! tables {
         /// What the catalogue says of each, in the same order. It leads to nothing else of a lab, so
         /// that a page can list all labs and hold none.
         pub static LISTING: &[Listing] = &[$($lab::LAB.listing()),*];
+
+        /// Another name of each lab in version 0.1.
+        #[doc(hidden)]
+        pub mod brief {
+            pub use super::{$($lab),*};
+        }
     };
 }
 
@@ -462,7 +468,7 @@ impl Lab {
         node: NodeId,
         input: fn(NodeId, String) -> Input,
     ) -> Vec<&'static Claim> {
-        let has = |run: &dyn Run, node: NodeId| run.scene().node(node).is_some();
+        let has = |run: &dyn Run, node: NodeId| run.scene().nodes.iter().any(|it| it.id == node);
         let first = NodeId::new(node.letter(), 1);
         let Some(run) = self.begun().find(|run| has(&**run, first)) else { return Vec::new() };
         let node = if has(&*run, node) { node } else { first };

@@ -5,6 +5,10 @@ use std::str::FromStr;
 
 use crate::sim::{Message, Ppm, Span};
 
+/// Where it stood in version 0.1.
+#[doc(hidden)]
+pub use crate::labs::kit::Nothing;
+
 /// One attempt at a call, numbered by its sender. Never used twice, not even after a restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CallId(pub u64);
