@@ -6,9 +6,8 @@
 
 import { initSync } from "./page.js";
 
-// Each part's files, and each file's shared modules.
+// The shared modules in each part's file.
 const parts = {};
-const files = {};
 
 const known = new Map();
 
@@ -22,9 +21,9 @@ function once(key, act) {
   return known.get(key);
 }
 
-const compile = (file) =>
-  once("compile " + file, async () => {
-    const answer = await fetch(new URL("./" + file, import.meta.url));
+const compile = (part) =>
+  once("compile " + part, async () => {
+    const answer = await fetch(new URL(`./${part}.wasm`, import.meta.url));
     if (!answer.ok) throw new Error(`${answer.url}: ${answer.status}`);
     // Some hosts do not know what a .wasm file is.
     const known = answer.headers.get("content-type") === "application/wasm";
@@ -33,10 +32,10 @@ const compile = (file) =>
 
 const instantiate = (module) => WebAssembly.instantiate(module, { __wasm_split: initSync() });
 
-async function start(file) {
-  const module = await compile(file);
+async function start(part) {
+  const module = await compile(part);
   const shared = WebAssembly.Module.customSections(module, "shared");
-  await Promise.all(files[file].map((name, place) => once(name, () => instantiate(shared[place]))));
+  await Promise.all(parts[part].map((name, place) => once(name, () => instantiate(shared[place]))));
   await instantiate(module);
 }
 
@@ -44,7 +43,7 @@ async function start(file) {
 const loader = (part) => async (callback, data) => {
   let here = true;
   try {
-    await Promise.all(parts[part].map((file) => once("start " + file, () => start(file))));
+    await once("start " + part, () => start(part));
   } catch (error) {
     console.error(error);
     here = false;
@@ -54,6 +53,5 @@ const loader = (part) => async (callback, data) => {
 
 // What is opened first is fetched while the program itself is still on its way.
 const [, framed, place, lab] = location.hash.match(/^#\/(embed\/)?(lab|compare)\/(\w+)/) ?? [];
-const beside = framed ? "embed" : "inspector";
-for (const part of lab ? [lab, place === "lab" ? beside : place] : ["front"])
-  if (Object.hasOwn(parts, part)) parts[part].forEach((file) => compile(file).catch(() => {}));
+for (const part of lab ? [lab, place, framed && "embed"] : ["front"])
+  if (Object.hasOwn(parts, part)) compile(part).catch(() => {});

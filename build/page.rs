@@ -4,6 +4,7 @@
 //! |---|---|
 //! | a folder | lies there, as `cargo xtask build` has made it |
 //! | `none` | is left out |
+//! | not set, in a package | is the one that `cargo xtask package` has put into it |
 //! | not set | is left out of debug builds, and built here for others, which takes some minutes |
 //!
 //! The checkout's `.cargo/config.toml` says `none`, so that nobody who works here waits for it. `cargo install --git`
@@ -16,14 +17,16 @@ use std::{env, fs};
 
 const VARIABLE: &str = "FAULTLINE_PAGE";
 
-fn main() -> Result<(), Box<dyn Error>> {
-    println!("cargo::rerun-if-changed=build.rs");
+/// Where a package has the built page.
+const PACKAGED: &str = "dist";
+
+pub fn write(out: &Path) -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-env-changed={VARIABLE}");
-    let out = PathBuf::from(env::var("OUT_DIR")?);
     let page = match env::var(VARIABLE) {
         _ if env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32" => None,
         Ok(folder) if folder != "none" => Some(PathBuf::from(folder)),
-        Err(_) if env::var("PROFILE")? == "release" => Some(build(&out)?),
+        Err(_) if is_package() && Path::new(PACKAGED).exists() => Some(PACKAGED.into()),
+        Err(_) if env::var("PROFILE")? == "release" => Some(build(out)?),
         _ => None,
     };
     let mut files = Vec::new();
@@ -35,6 +38,11 @@ fn main() -> Result<(), Box<dyn Error>> {
     }
     let lines = files.iter().map(|(name, file)| format!("({name:?}, include_bytes!({file:?})),\n"));
     Ok(fs::write(out.join("page.rs"), format!("&[{}]", lines.collect::<String>()))?)
+}
+
+/// Whether this is an unpacked `.crate`, and no checkout.
+fn is_package() -> bool {
+    !Path::new("xtask").exists()
 }
 
 /// The files in a folder: their names in the site, and where they are. Compressed ones are for hosts.
@@ -57,6 +65,13 @@ fn list(
 
 /// Builds the page as `cargo xtask build` does, and gives its folder.
 fn build(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
+    if is_package() {
+        return Err(format!(
+            "this package has no page: make it with `cargo xtask package`.\n\
+             To install the command line without the page, set {VARIABLE}=none."
+        )
+        .into());
+    }
     let (page, target) = (out.join("page"), out.join("target"));
     let mut cargo = Command::new(env::var("CARGO")?);
     // What this cargo was told about the program must not reach the one that builds the page.

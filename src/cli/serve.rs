@@ -7,7 +7,7 @@ use clap::Args;
 use super::Code;
 use super::server::{Files, Server, Site};
 
-/// The built page, or nothing if this program was built without it: see `build.rs`.
+/// The built page, or nothing if this program was built without it: see `build/page.rs`.
 static PAGE: Files = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
 const NO_PAGE: &str = "\

@@ -1,9 +1,8 @@
 //! The page's places, and what holds on all of them.
 
 use gloo_events::EventListener;
-use markup::html;
 use wasm_bindgen_futures::spawn_local;
-use yew::prelude::{Callback, Component, Context, Html, MouseEvent};
+use yew::prelude::{Callback, Component, Context, Html, MouseEvent, html};
 
 use faultline::labs::{Lab, find_pair};
 use faultline::play::lesson;
@@ -18,7 +17,7 @@ use super::labs;
 use super::lesson::LESSON;
 use super::machine::MACHINE;
 use super::parts::{Icon, icon_button};
-use super::player::{At, COMPARE, PLAY};
+use super::player::{self, At, COMPARE};
 use super::route::{Query, Route, known_labs, listed};
 use super::settings::Settings;
 use super::teach;
@@ -98,7 +97,7 @@ impl Component for App {
         let close = ctx.link().callback(|_: MouseEvent| AppMsg::Complain(None));
         let complaint = self.complaint.as_ref().map(|why| complaint(why, close));
         // Whoever goes to a place again finds it as its address says, whatever has been done there since.
-        yew::html! {
+        html! {
             <key={self.visit.to_string()}>
                 { place(&self.route, &self.settings, &self.set_settings) }
                 { complaint.unwrap_or_default() }
@@ -174,24 +173,24 @@ fn place(route: &Route, settings: &Settings, set_settings: &Callback<Settings>) 
         Route::Home => home(HomeProps { settings, set_settings, at: None }),
         Route::Course(lab) => home(HomeProps { settings, set_settings, at: Some(lab.clone()) }),
         Route::Lab { id, query } => match labs::find(id) {
-            Some(lab) => played(id, query, vec![lab], &[&PLAY], move |at| {
-                Ok((PLAY.get().lab)(at, settings.clone(), set_settings.clone(), None))
+            Some(lab) => played(id, query, vec![lab], &[], move |at| {
+                Ok(player::lab(at, settings.clone(), set_settings.clone(), None))
             }),
             None => no_lab(id),
         },
         Route::Embed { id, query } => match labs::find(id) {
-            Some(lab) => played(id, query, vec![lab], &[&PLAY, &EMBED], move |at| {
+            Some(lab) => played(id, query, vec![lab], &[&EMBED], move |at| {
                 Ok((EMBED.get().lab)(at, settings.clone(), set_settings.clone()))
             }),
             None => no_lab(id),
         },
         Route::Compare { what, query, framed: true } => {
-            played(what, query, compared(what), &[&PLAY, &COMPARE, &EMBED], move |at| {
+            played(what, query, compared(what), &[&COMPARE, &EMBED], move |at| {
                 (EMBED.get().runs)(at, settings.clone(), set_settings.clone())
             })
         }
         Route::Compare { what, query, framed: false } => {
-            played(what, query, compared(what), &[&PLAY, &COMPARE], move |at| {
+            played(what, query, compared(what), &[&COMPARE], move |at| {
                 (COMPARE.get().open)(at, settings.clone(), set_settings.clone(), None)
             })
         }
@@ -221,7 +220,7 @@ fn no_lab(id: &str) -> Html {
     drawn(&FRONT, |front| front.lost, what)
 }
 
-/// A lesson, once it, its lab and what plays that are here.
+/// A lesson, once it and its lab are here.
 fn learn(id: &str, settings: Settings, set_settings: Callback<Settings>) -> Html {
     let listed = lesson::listed(id);
     let Some((listed, lab)) = listed.and_then(|listed| Some((listed, labs::find(listed.lab)?)))
@@ -230,7 +229,7 @@ fn learn(id: &str, settings: Settings, set_settings: Callback<Settings>) -> Html
             format!("There is no lesson called “{id}”. The front page lists those that there are.");
         return drawn(&FRONT, |front| front.lost, what);
     };
-    later(vec![&PLAY, lab, &LESSON], move || {
+    later(vec![lab, &LESSON], move || {
         (LESSON.get().page)(listed, lab.get(), settings.clone(), set_settings.clone())
     })
 }
@@ -243,7 +242,7 @@ fn written(text: &str, settings: Settings, set_settings: Callback<Settings>) -> 
         return drawn(&FRONT, |front| front.lost, what.to_string());
     };
     let text = text.to_string();
-    later(vec![&PLAY, lab, &LESSON], move || match (LESSON.get().written)(&text, lab.get()) {
+    later(vec![lab, &LESSON], move || match (LESSON.get().written)(&text, lab.get()) {
         Ok(listed) => {
             (LESSON.get().page)(listed, lab.get(), settings.clone(), set_settings.clone())
         }

@@ -3,10 +3,9 @@
 //! The runs are played in slices between frames, so that the page stays awake and the search can be stopped.
 
 use gloo_timers::callback::Timeout;
-use markup::html;
 use std::rc::Rc;
 use yew::prelude::{
-    Callback, Component, Context, Event, Html, MouseEvent, Properties, SubmitEvent,
+    Callback, Component, Context, Event, Html, MouseEvent, Properties, SubmitEvent, html,
 };
 
 use faultline::labs::Setup;
@@ -41,7 +40,7 @@ chunk! {
 }
 
 fn view(setup: Setup, run: String, dispatch: Callback<Msg>) -> Html {
-    yew::html! { <Breaking {setup} {run} {dispatch} /> }
+    html! { <Breaking {setup} {run} {dispatch} /> }
 }
 
 /// The dialog's body.

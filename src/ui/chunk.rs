@@ -12,9 +12,8 @@ use std::pin::Pin;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use markup::html;
 use wasm_bindgen_futures::spawn_local;
-use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties};
+use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, html};
 
 use super::browser;
 
@@ -213,7 +212,7 @@ fn failed(again: Callback<MouseEvent>) -> Html {
 /// A part of the page that needs chunks: drawn when they are here, fetched when it is first shown.
 pub fn later(needs: Vec<&'static dyn Part>, draw: impl Fn() -> Html + 'static) -> Html {
     let draw: Rc<dyn Fn() -> Html> = Rc::new(draw);
-    yew::html! { <Later {needs} {draw} /> }
+    html! { <Later {needs} {draw} /> }
 }
 
 /// A part of the page that a chunk draws: `how` it does, and what it is given.

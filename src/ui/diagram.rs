@@ -6,8 +6,7 @@ mod events;
 mod hold;
 mod marks;
 
-use markup::html;
-use yew::prelude::{Callback, Html, MouseEvent, NodeRef, PointerEvent};
+use yew::prelude::{Callback, Html, MouseEvent, NodeRef, PointerEvent, html};
 
 use crate::ui::piece::Piece;
 
@@ -20,7 +19,7 @@ use super::parts::{Icon, icon_button};
 use super::shared::Shared;
 use super::stage::Sweep;
 use super::state::{Edit, Msg, Play, Selection, Show, ZOOMS};
-use crate::ui::dom::px;
+use crate::ui::number::px;
 
 use axes::Axes;
 pub use axes::runs_down;
@@ -155,9 +154,9 @@ fn head(props: &DiagramView) -> Html {
             <h2>{ "Space–time" }</h2>
             <p class="small soft diagram-hint" title="Drag to move through time.">
                 { props.diagram.density.as_ref().map(density::legend) }
-                { for props.diagram.kinds().into_iter().map(|(letters, kind)| html! {
+                <>{ for props.diagram.kinds().into_iter().map(|(letters, kind)| html! {
                     <span class="kind"><b>{ letters }</b>{ " " }{ kind }</span>
-                }) }
+                }) }</>
             </p>
             <span class="small soft number">{ format!("{} wide", zoom_span(props.zoom)) }</span>
             { zoom(-1, Icon::Plus, "Zoom in") }

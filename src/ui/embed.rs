@@ -8,10 +8,9 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_events::{EventListener, EventListenerOptions};
-use markup::html;
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{Element, Event, HtmlAnchorElement};
-use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent};
+use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, html};
 
 use faultline::labs::find_pair;
 use faultline::play::embed::messages::Grade;
@@ -25,7 +24,7 @@ use super::browser;
 use super::chunk::{Part as _, chunk};
 use super::host::{Host, HostRef, stay_in_frame};
 use super::parts::Icon;
-use super::player::{At, COMPARE, PLAY};
+use super::player::{self, At, COMPARE};
 use super::route::{Query, compare_hash, query_hash};
 use super::settings::{Settings, Theme};
 use super::share::SHARE;
@@ -62,7 +61,7 @@ fn lab(at: At, mut settings: Settings, set_settings: Callback<Settings>) -> Html
     notices.extend(asked.notices);
     let place = query_hash(lab, &asked.rest);
     let at = At { query: asked.rest, notices, ..at };
-    let page = (PLAY.get().lab)(at, settings, set_settings, Some(HostRef(frame.clone())));
+    let page = player::lab(at, settings, set_settings, Some(HostRef(frame.clone())));
     frame.around(&place, page)
 }
 

@@ -1,7 +1,6 @@
 //! What the words mean: a place of its own, which a link may open at one of them.
 
-use markup::html;
-use yew::prelude::Html;
+use yew::prelude::{Html, html};
 
 use faultline::play::glossary::{Term, chapters};
 
@@ -24,12 +23,12 @@ pub fn glossary(asked: Option<String>) -> Html {
                     <dl class="glossary">{ entry(term) }</dl>
                 </section>
             }
-            { for chapters.iter().map(|(title, terms)| html! {
+            <>{ for chapters.iter().map(|(title, terms)| html! {
                 <>
                     <h2>{ *title }</h2>
                     <dl class="glossary">{ for terms.iter().map(entry) }</dl>
                 </>
-            }) }
+            }) }</>
             <p><a class="button" href="#/">{ "All labs" }</a></p>
         </main>
     }
@@ -47,7 +46,7 @@ fn entry(term: &Term) -> Html {
             <dd>
                 { term.means }
                 if !term.source.is_empty() { <span class="small soft">{ format!(" {}.", term.source) }</span> }
-                if !term.labs.is_empty() { <span class="small glossary-labs">{ "See it in " }{ for seen }</span> }
+                if !term.labs.is_empty() { <span class="small glossary-labs">{ "See it in " }<>{ for seen }</></span> }
             </dd>
         </div>
     }

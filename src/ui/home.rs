@@ -2,10 +2,9 @@
 
 mod own;
 
-use markup::html;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::{
-    Callback, Component, Context, Event, FocusEvent, Html, PointerEvent, Properties,
+    Callback, Component, Context, Event, FocusEvent, Html, PointerEvent, Properties, html,
 };
 
 use super::browser::{self, value_of};
@@ -14,7 +13,7 @@ use super::glossary::glossary;
 use super::labs;
 use super::parts::{Help, Icon, logo, theme_menu};
 use super::piece::piece;
-use super::player::PLAY;
+use super::player;
 use super::progress;
 use super::route::{compare_hash, lab_hash, learn_hash, listed};
 use super::settings::{Settings, Theme};
@@ -40,7 +39,7 @@ chunk! {
 }
 
 fn home(HomeProps { settings, set_settings, at }: HomeProps) -> Html {
-    yew::html! { <Home {settings} {set_settings} {at} /> }
+    html! { <Home {settings} {set_settings} {at} /> }
 }
 
 #[derive(Clone, Properties, PartialEq)]
@@ -119,10 +118,10 @@ impl Component for Home {
     }
 }
 
-/// Fetches a lab and what plays it. If that fails, opening the lab will say so.
+/// Fetches a lab. If that fails, opening the lab will say so.
 fn fetch(place: usize, here: Callback<()>) {
     spawn_local(async move {
-        if PLAY.fetch().await && labs::at(place).fetch().await {
+        if labs::at(place).fetch().await {
             here.emit(());
         }
     });
@@ -153,7 +152,7 @@ impl Home {
                     <h2 id="labs">{ "The course" }</h2>
                     { own::way(&self.progress, ctx.link().callback(HomeMsg::Progress)) }
                     { self.filter(ctx) }
-                    { for sections().map(|section| self.section(ctx, section)) }
+                    <>{ for sections().map(|section| self.section(ctx, section)) }</>
                     if !LISTING.iter().any(|lab| self.shows(lab)) {
                         <p>{ "There is no such lab in this topic." }</p>
                     }
@@ -175,17 +174,17 @@ impl Home {
                 <label class="menu"><span>{ "Topic" }</span>
                     <select onchange={section}>
                         <option value="" selected={self.section.is_empty()}>{ "all" }</option>
-                        { for sections().map(|labs| html! {
+                        <>{ for sections().map(|labs| html! {
                             <option selected={labs[0].section == self.section}>{ labs[0].section }</option>
-                        }) }
+                        }) }</>
                     </select>
                 </label>
                 <label class="menu"><span>{ "What goes wrong" }</span>
                     <select onchange={breaks}>
                         <option value="" selected={self.breaks.is_none()}>{ "anything" }</option>
-                        { for BREAKS.iter().enumerate().map(|(place, what)| html! {
+                        <>{ for BREAKS.iter().enumerate().map(|(place, what)| html! {
                             <option value={place.to_string()} selected={self.breaks == Some(place)}>{ *what }</option>
-                        }) }
+                        }) }</>
                     </select>
                 </label>
             </div>
@@ -224,7 +223,7 @@ impl Home {
 
 /// Labs that solve one problem, to be seen on one clock.
 fn side_by_side() -> Html {
-    html! {
+    html! { <>
         <h2 id="side-by-side">{ "Side by side" }</h2>
         <ul class="catalogue">
             { for PAIRS.iter().map(|pair| {
@@ -239,7 +238,7 @@ fn side_by_side() -> Html {
                 }
             }) }
         </ul>
-    }
+    </> }
 }
 
 /// What a newcomer plays first, and how it is set up: with clients so busy and so impatient that they
@@ -285,7 +284,7 @@ fn card(place: usize, lab: &Listing, moving: bool, near: Callback<bool>, learn: 
     let (onfocusin, onfocusout) =
         (near.reform(|_: FocusEvent| true), near.reform(|_: FocusEvent| false));
     let part = labs::at(place);
-    let live = (part.is_here() && PLAY.is_here()).then(|| (PLAY.get().card)(part.get(), moving));
+    let live = part.is_here().then(|| player::card(part.get(), moving));
     let (picture, stories) = live.unwrap_or_else(|| (quiet_picture(lab), html! {}));
     html! {
         <article class="card" {onpointerenter} {onpointerleave} {onfocusin} {onfocusout}>
@@ -330,9 +329,9 @@ fn lost(what: String) -> Html {
             <h1>{ "This link leads nowhere" }</h1>
             <p class="notice">{ what }</p>
             <ul class="row">
-                { for LISTING.iter().map(|lab| html! {
+                <>{ for LISTING.iter().map(|lab| html! {
                     <li><a class="button" href={format!("#{}", lab_hash(lab.id))}>{ lab.title }</a></li>
-                }) }
+                }) }</>
                 <li><a class="button main" href="#/">{ "All labs" }</a></li>
             </ul>
         </main>

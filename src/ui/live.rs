@@ -1,7 +1,6 @@
 //! The small picture of a lab in the catalogue. It moves while somebody points at it.
 
 use gloo_render::AnimationFrame;
-use markup::html;
 use yew::prelude::*;
 
 use faultline::draw::preview;

@@ -3,8 +3,7 @@
 //! The work is done in slices, so that the page does not freeze.
 
 use gloo_timers::callback::Timeout;
-use markup::html;
-use yew::prelude::{Component, Context, Html, Properties};
+use yew::prelude::{Component, Context, Html, Properties, html};
 
 use faultline::labs::Lab;
 use faultline::play::bench::{WORKLOADS, Workload};
@@ -36,7 +35,7 @@ chunk! {
 }
 
 fn draw(test: bool, labs: Vec<&'static Lab>) -> Html {
-    yew::html! { <Machine key={test.to_string()} {test} {labs} /> }
+    html! { <Machine key={test.to_string()} {test} {labs} /> }
 }
 
 /// Does its work slice by slice, and shows what came of it.

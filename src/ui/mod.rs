@@ -18,7 +18,6 @@
 //! | `lesson/` | a lesson: a card that leads the player; what was handed in, and its marks |
 //! | `teach/` | for teachers: the course, notes about each lab |
 //! | `light.rs` | what belongs to one event lights up together |
-//! | `dom.rs` | what `html!` calls |
 //! | `piece.rs` | parts of the page that only draw |
 //! | `seeds.rs` | one script over many seeds |
 //! | `breaking.rs` | a search for a run in which something breaks |
@@ -48,7 +47,6 @@ mod browser;
 mod by_key;
 mod chunk;
 mod diagram;
-mod dom;
 mod embed;
 mod failed;
 mod files;

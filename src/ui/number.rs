@@ -1,5 +1,10 @@
 //! Numbers as text for attributes. Through integers, since the general printing of floats weighs 20 kB.
 
+use std::fmt;
+
+use yew::AttrValue;
+use yew::html::IntoPropValue;
+
 /// With at most so many decimals: `-0.5`, `12`.
 pub fn decimal(value: f64, places: u32) -> String {
     let unit = 10_u64.pow(places);
@@ -10,4 +15,24 @@ pub fn decimal(value: f64, places: u32) -> String {
         return format!("{sign}{whole}");
     }
     format!("{sign}{whole}.{rest:0width$}", width = places as usize)
+}
+
+/// A length in pixels, written with at most one decimal.
+#[derive(Clone, Copy)]
+pub struct Length(f64);
+
+pub fn px(length: f64) -> Length {
+    Length(length)
+}
+
+impl fmt::Display for Length {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str(&decimal(self.0, 1))
+    }
+}
+
+impl IntoPropValue<Option<AttrValue>> for Length {
+    fn into_prop_value(self) -> Option<AttrValue> {
+        Some(decimal(self.0, 1).into())
+    }
 }

@@ -2,11 +2,11 @@
 
 use std::hash::Hasher;
 
-use markup::html;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::{
-    Callback, Component, Context, Html, InputEvent, KeyboardEvent, MouseEvent, Properties,
+    Callback, Component, Context, Html, InputEvent, KeyboardEvent, MouseEvent, Properties, classes,
+    html,
 };
 
 use faultline::labs::Setup;
@@ -15,7 +15,6 @@ use faultline::sim::trace::Digest;
 
 use super::browser;
 use super::chunk::chunk;
-use super::dom::classes;
 use super::state::{Edit, Msg};
 
 #[derive(Properties, PartialEq)]
@@ -32,7 +31,7 @@ chunk! {
 }
 
 fn view(setup: Setup, places: Vec<Place>, dispatch: Callback<Msg>) -> Html {
-    yew::html! { <Program {setup} {places} {dispatch} /> }
+    html! { <Program {setup} {places} {dispatch} /> }
 }
 
 /// The dialog's body.

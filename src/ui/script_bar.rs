@@ -1,14 +1,12 @@
 //! The script bar: every act of the run as a chip, in the order of time.
 
-use markup::html;
-use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent};
+use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, classes, html};
 
 use faultline::play::Chip;
 use faultline::play::words::clock_words;
 use faultline::sim::Time;
 
 use super::browser;
-use super::dom::classes;
 use super::parts::{Icon, icon_button};
 use super::piece::{Piece, keyed};
 use super::shared::Shared;

@@ -4,9 +4,8 @@
 //! stopped. What is shown grows with it.
 
 use gloo_timers::callback::Timeout;
-use markup::html;
 use yew::prelude::{
-    Callback, Component, Context, Event, Html, MouseEvent, Properties, SubmitEvent,
+    Callback, Component, Context, Event, Html, MouseEvent, Properties, SubmitEvent, html,
 };
 
 use faultline::labs::{Lab, Setup, Study};
@@ -46,7 +45,7 @@ chunk! {
 }
 
 fn view(story: String, lab: &'static Lab, dispatch: Callback<Msg>) -> Html {
-    yew::html! { <Seeds {story} {lab} {dispatch} /> }
+    html! { <Seeds {story} {lab} {dispatch} /> }
 }
 
 /// The dialog's body.
@@ -310,7 +309,7 @@ fn studies(ctx: &Context<Seeds>) -> Html {
     if studies.is_empty() {
         return html! {};
     }
-    html! { <p class="row"><span>{ "An experiment of this lab:" }</span>{ for studies.iter().map(button) }</p> }
+    html! { <p class="row"><span>{ "An experiment of this lab:" }</span><>{ for studies.iter().map(button) }</></p> }
 }
 
 /// Whether the story begins as the study's scenario does.
@@ -415,7 +414,7 @@ fn curves_picture(batch: &Batch, curves: &Curves, (up, across): Axes<'_>) -> Htm
             <svg class="spread-plot" viewBox={box_} preserveAspectRatio="none" role="img"
                 aria-label={format!("{what}, medians over {label}; the table says the same")}>
                 <path class="spread-grid" d={format!("{rows}{}", grid(&curves.across))} />
-                { for curves.lines.iter().enumerate().map(line) }
+                <>{ for curves.lines.iter().enumerate().map(line) }</>
                 if let Some((_, curve)) = &curves.expected { { line((curves.lines.len(), curve)) } }
             </svg>
             <svg class="spread-across soft" aria-hidden="true">
@@ -449,14 +448,14 @@ fn curves_table(batch: &Batch, curves: &Curves, axes: Axes<'_>) -> Html {
         html! {
             <tr>
                 <th scope="row">{ sweep.param().text(*value) }</th>
-                { for lines().map(cell) }
+                <>{ for lines().map(cell) }</>
             </tr>
         }
     };
     html! {
         <div class="scroll" tabindex="0">
             <table class="table spread-table">
-                <thead><tr><th>{ sweep.param().label }</th>{ for (0..curves.lines.len()).map(head) }{ for formula }</tr></thead>
+                <thead><tr><th>{ sweep.param().label }</th><>{ for (0..curves.lines.len()).map(head) }</><>{ for formula }</></tr></thead>
                 <tbody>{ for values.iter().enumerate().map(row) }</tbody>
             </table>
         </div>
@@ -476,7 +475,7 @@ fn picture(chart: &Chart, measure: &Measure) -> Html {
             <svg class="spread-plot" viewBox={box_} preserveAspectRatio="none" role="img"
                 aria-label={format!("{what}: how many runs, and the share of runs so far; the table says the same")}>
                 <path class="spread-grid" d={format!("M0 0H{side}M0 500H{side}M0 {side}H{side}{}", grid(&chart.ticks))} />
-                { for chart.shapes.iter().enumerate().map(|(place, shape)| drawn(place, shape)) }
+                <>{ for chart.shapes.iter().enumerate().map(|(place, shape)| drawn(place, shape)) }</>
             </svg>
             <svg class="spread-across soft" aria-hidden="true">
                 { for chart.ticks.iter().map(|tick| html! {
@@ -523,9 +522,9 @@ fn summary(batch: &Batch, spreads: &[Spread], measure: &Measure) -> Html {
                 </th>
                 <td class="number">{ spread.runs() as u64 }</td>
                 <td class="number">{ spread.never() as u64 }</td>
-                { for [0, 50, 90, 99, 100].map(|percent| html! {
+                <>{ for [0, 50, 90, 99, 100].map(|percent| html! {
                     <td class="number">{ words(spread.quantile(percent)) }</td>
-                }) }
+                }) }</>
                 <td class="number">{ wrong as u64 }</td>
             </tr>
         }

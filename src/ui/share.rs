@@ -4,9 +4,10 @@ mod file;
 mod png;
 mod slides;
 
-use markup::html;
 use web_sys::File;
-use yew::prelude::{Callback, Component, Context, Event, Html, InputEvent, MouseEvent, Properties};
+use yew::prelude::{
+    Callback, Component, Context, Event, Html, InputEvent, MouseEvent, Properties, html,
+};
 
 use faultline::draw::qr;
 use faultline::play::embed::options::{Action, Part, Theme};
@@ -69,7 +70,7 @@ pub struct Share {
 }
 
 fn draw(share: Share) -> Html {
-    yew::html! { <Sheet {share} /> }
+    html! { <Sheet {share} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -250,14 +251,14 @@ impl Sheet {
         html! {
             <fieldset class="stack">
                 <legend>{ "What to share" }</legend>
-                { for What::ALL.into_iter().map(|(what, words)| {
+                <>{ for What::ALL.into_iter().map(|(what, words)| {
                     let onchange = ctx.link().callback(move |_: Event| SheetMsg::Choose(what));
                     html! {
                         <label class="check">
                             <input type="radio" name="what" checked={what == self.what} {onchange} />{ words }
                         </label>
                     }
-                }) }
+                }) }</>
             </fieldset>
         }
     }
@@ -270,12 +271,12 @@ impl Sheet {
         html! {
             <fieldset class="row">
                 <legend>{ "Shown as it is here" }</legend>
-                { for parts.filter_map(|(place, words)| Some((place, words?))).map(|(place, words)| {
+                <>{ for parts.filter_map(|(place, words)| Some((place, words?))).map(|(place, words)| {
                     let onchange = ctx.link().callback(move |event: Event| SheetMsg::With(place, browser::checked(&event)));
                     html! {
                         <label class="check"><input type="checkbox" checked={self.with[place]} {onchange} />{ words }</label>
                     }
-                }) }
+                }) }</>
             </fieldset>
         }
     }
@@ -509,12 +510,12 @@ fn checks<T: Copy + PartialEq + 'static>(
     html! {
         <fieldset class="row">
             <legend>{ name }</legend>
-            { for all.iter().enumerate().map(|(place, (value, _))| {
+            <>{ for all.iter().enumerate().map(|(place, (value, _))| {
                 let onchange = ctx.link().callback(move |event: Event| msg(place, browser::checked(&event)));
                 html! {
                     <label class="check"><input type="checkbox" checked={chosen.contains(value)} {onchange} />{ words(*value) }</label>
                 }
-            }) }
+            }) }</>
         </fieldset>
     }
 }

@@ -1,8 +1,6 @@
 //! The fault strip: how far one fault has come, from the ledger of the run.
 
-use crate::ui::dom::classes;
-use markup::html;
-use yew::prelude::{Callback, Html, MouseEvent};
+use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
 use crate::ui::piece::Piece;
 
@@ -81,7 +79,7 @@ fn stages(props: &Strip, fault: Option<&FaultRecord>) -> Html {
     let row = strip_row(fault);
     html! {
         <ol class="stages">
-            { for row.cells.iter().map(|cell| stage(props, cell)) }
+            <>{ for row.cells.iter().map(|cell| stage(props, cell)) }</>
             if let Some(exit) = &row.exit { { stage(props, exit) } }
         </ol>
     }

@@ -1,7 +1,8 @@
 //! The transport: play, step, seek, and how fast.
 
-use markup::html;
-use yew::prelude::{AttrValue, Callback, Event, Html, InputEvent, KeyboardEvent, MouseEvent};
+use yew::prelude::{
+    AttrValue, Callback, Event, Html, InputEvent, KeyboardEvent, MouseEvent, classes, html,
+};
 
 use faultline::play::compare::Move;
 use faultline::play::words::clock_words;
@@ -9,7 +10,6 @@ use faultline::sim::{StepIndex, Time};
 
 use super::browser;
 use super::diagram::zoom_span;
-use super::dom::classes;
 use super::parts::{Icon, icon_button};
 use super::piece::Piece;
 use super::shared::Shared;
@@ -167,11 +167,11 @@ impl Transport {
             <div class={classes!("speed", by_story.then_some("by-story"))} title={words.clone()}>
                 <select {onchange} aria-label={name}>
                     if self.rhythm.is_some() { <option value="" selected={by_story}>{ "Story" }</option> }
-                    { for SPEEDS.iter().enumerate().map(|(place, span)| html! {
+                    <>{ for SPEEDS.iter().enumerate().map(|(place, span)| html! {
                         <option value={place.to_string()} selected={!by_story && place == self.speed}>
                             { span.to_string() }
                         </option>
-                    }) }
+                    }) }</>
                 </select>
                 <p class="speed-words" aria-hidden="true">{ words }</p>
             </div>

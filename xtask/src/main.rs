@@ -7,9 +7,8 @@
 //! | `single.rs` | the whole page in one file |
 //! | `offline.rs` | what makes the site one that can be installed, and opened without a network |
 //! | `stubs.rs` | a small static page for each lab, with pictures |
-//! | `lean.rs` | takes from what was built all that only its makers read |
+//! | `lean.rs` | takes comments and indents from scripts and style sheets |
 //! | `split.rs` | takes the program apart into parts that are fetched when they are needed |
-//! | `spread.rs` | writes small functions into every part that calls them |
 //! | `sizes.rs` | compresses what was built and prints the table of sizes |
 //! | `sources.rs` | cuts the Rust source of each rule from the labs |
 //! | `tests.rs` | every check, in order |
@@ -40,7 +39,6 @@ mod single;
 mod sizes;
 mod sources;
 mod split;
-mod spread;
 mod stubs;
 mod tests;
 
@@ -92,6 +90,8 @@ enum Task {
     },
     /// Install the command line with the page inside: `faultline serve` then opens it anywhere.
     Install,
+    /// Make `target/package/faultline-VERSION.crate`: the sources and the built page, for `cargo install`.
+    Package,
     /// Add to what Trunk builds all that it does not: see `Trunk.toml`, which calls this.
     #[command(hide = true)]
     CompleteTrunk,
@@ -161,10 +161,15 @@ fn run(task: Task) -> Result<()> {
             page::build(profile, site.as_ref(), &out.unwrap_or_else(page::dist)).map(drop)
         }
         Task::Install => {
-            // `build.rs` puts the page in.
+            // `build/page.rs` puts the page in.
             let page = page::build(Profile::Release, None, &page::dist())?;
             let install = ["install", "--locked", "--path", "."];
             shell::run(shell::cargo().args(install).env("FAULTLINE_PAGE", page))
+        }
+        Task::Package => {
+            page::build(Profile::Release, None, &page::dist())?;
+            // The page is not in git, which cargo calls dirty.
+            shell::run(shell::cargo().args(["package", "--locked", "--allow-dirty", "--no-verify"]))
         }
         Task::CompleteTrunk => page::complete_trunk(),
         Task::Test { quick } => tests::test(quick),

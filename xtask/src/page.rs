@@ -146,7 +146,8 @@ fn compile(bin: &str, profile: Profile, out: &Path) -> Result<Parts> {
         .generate(out)
         .with_context(|| format!("wasm-bindgen could not read {}", wasm.display()))?;
     if split {
-        lean::glue(&out.join(bin).with_extension("js"), &out.join(format!("{bin}_bg.wasm")))?;
+        let glue = out.join(bin).with_extension("js");
+        fs::write(&glue, lean::script(&fs::read_to_string(&glue)?))?;
     }
     let boot = fs::read_to_string(shell::root().join("assets").join(BOOT))?;
     fs::write(out.join(BOOT), lean::script(&boot))?;

@@ -12,6 +12,9 @@ use std::thread;
 /// What a first visit to a lab may weigh, compressed by brotli.
 const LAB: u64 = 600_000;
 
+/// What the Python interpreter may add to that.
+const INTERPRETER: u64 = 1_300_000;
+
 /// What a lab in somebody else's page may weigh until it comes into view.
 const FRAME: u64 = 25_000;
 
@@ -58,22 +61,22 @@ pub fn report(dist: &Path, program: &str, parts: &Parts) -> Result<()> {
     println!("{:<40}{:>10}{:>10}{:>10}", "bytes", "raw", "gzip", "brotli");
     let weigh = |file: &str| sizes(&dist.join(file));
     let in_program = |file: &String| weigh(&format!("{program}/{file}"));
+    let part = |name: &str| in_program(&format!("{name}.wasm"));
     let page = weigh("index.html")?;
     let mut start = page;
     // The sources of the rules (`txt`) are for those who ask for them.
     let own = |file: &&String| !is(file, &["br", "gz", "txt"]);
     for file in page::files(&dist.join(program))?.iter().filter(own) {
         row(file, in_program(file)?);
-        if !parts.values().flatten().any(|part| part == file) {
+        if !parts.contains_key(file.trim_end_matches(".wasm")) {
             start = sum(start, in_program(file)?);
         }
     }
     row(single::FILE, weigh(single::FILE)?);
-    row("first visit to the catalogue", start);
-    for (part, files) in parts.iter().filter(|(part, _)| labs::find(part).is_some()) {
-        let sizes = files.iter().map(in_program);
-        let sizes: Vec<_> = sizes.collect::<Result<_>>()?;
-        load(&format!("first visit to {part}"), sizes.into_iter().fold(start, sum), LAB);
+    row("first visit to the catalogue", sum(start, part("front").unwrap_or_default()));
+    for lab in parts.keys().filter_map(|part| labs::find(part)) {
+        let budget = if lab.program.is_some() { LAB + INTERPRETER } else { LAB };
+        load(&format!("first visit to {}", lab.id), sum(start, part(lab.id)?), budget);
     }
     let posters =
         labs::ALL.iter().map(|lab| weigh(&format!("{}/{}/poster.svg", stubs::FOLDER, lab.id)));

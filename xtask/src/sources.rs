@@ -52,21 +52,16 @@ fn of(lab: &Lab) -> Result<Vec<Source>> {
     Ok(found)
 }
 
-/// The folder and the variant of the rule with this name: `rules!(Rule, "rules.txt", without "job_")` makes
-/// `Rule::Ask` of `[job_ask]`.
+/// The folder and the variant of the rule with this name: after `# prefix: job_`, `[job_ask]` is `Rule::Ask`.
 fn named<'a>(rule: &str, files: &'a [(PathBuf, String)]) -> Option<(&'a Path, String)> {
     let section = format!("[{rule}]");
-    files.iter().find_map(|(path, text)| {
-        let (call, _) = text.split_once("rules!(")?.1.split_once(");")?;
+    files.iter().filter(|(_, code)| code.contains("rules!(")).find_map(|(path, _)| {
         let folder = path.parent()?;
-        let quoted = || call.split('"').skip(1).step_by(2);
-        let has_it = |file: &str| {
-            let text = fs::read_to_string(folder.join(file)).unwrap_or_default();
-            text.lines().any(|line| line == section)
-        };
-        quoted().filter(|word| word.ends_with(".txt")).any(has_it).then(|| {
-            let prefix = quoted().find(|word| !word.ends_with(".txt")).unwrap_or_default();
-            let words = rule.strip_prefix(prefix).unwrap_or(rule).split('_');
+        let read = |file| fs::read_to_string(folder.join(file)).unwrap_or_default();
+        let text = read("rules.txt") + &read("extensions.txt");
+        text.lines().any(|line| line == section).then(|| {
+            let prefix = text.lines().find_map(|line| line.strip_prefix("# prefix: "));
+            let words = rule.strip_prefix(prefix.unwrap_or_default()).unwrap_or(rule).split('_');
             let capital = |word: &str| word[..1].to_uppercase() + &word[1..];
             (folder, words.map(capital).collect())
         })

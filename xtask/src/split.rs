@@ -2,14 +2,13 @@
 //!
 //! The places where it may be taken apart are marked in the source (`src/ui/chunk.rs`). What only one
 //! part reaches goes into that part's file. What several reach, but not the start of the program, are
-//! modules by themselves. Lest the page fetch dozens of small files they lie in others, as sections:
-//! what [`COMMON`] or most labs share is in its file, the rest in the file of each part that needs it.
+//! modules by themselves. Lest the page fetch dozens of small files they lie, as sections, in the file of each
+//! part that needs them. What most labs share stays in the main file.
 //!
 //! Where it has to be one file, the parts of the same program are joined again: it is compiled only once.
 
 use crate::lean;
 use crate::page;
-use crate::spread::spread;
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use faultline::labs;
 use std::collections::{BTreeMap, BTreeSet};
@@ -43,20 +42,11 @@ const LOAD: &str = "__wasm_split_load_";
 const IMPORT: &str = "00_import_";
 const EXPORT: &str = "00_export_";
 
-/// What plays a lab: every other part that shares something with it needs all of it.
-const COMMON: &str = "play";
-
-/// Each part's files, which lie in the program's folder.
-pub type Parts = Lists;
-
-/// What is shown before a lab is played: it does not wait for [`COMMON`].
-const ALONE: [&str; 1] = ["front"];
+/// Each part, and the shared modules in its file `PART.wasm`.
+pub type Parts = BTreeMap<String, Vec<String>>;
 
 /// A shared module of fewer bytes, as the splitter writes it, is not worth being one.
 const SMALL: u64 = 3_000;
-
-/// A name and what belongs to it: a part and its modules, a file and its sections, a part and its files.
-type Lists = BTreeMap<String, Vec<String>>;
 
 /// Writes the parts of `wasm` and the script that fetches them into `out`. Gives the rest, with which
 /// the page starts; wasm-bindgen has not seen it yet.
@@ -74,7 +64,7 @@ pub fn split(wasm: &Path, bin: &str, out: &Path) -> Result<(Module, Parts)> {
         options.main_module = &module;
         let split = transform(options)
             .map_err(|error| anyhow!("the program cannot be taken apart: {error:#}"))?;
-        anyhow::Ok(split.prefetch_map.into_iter().collect::<Lists>())
+        anyhow::Ok(split.prefetch_map.into_iter().collect::<Parts>())
     };
     // What is fetched on every way into a lab, and what would be crumbs, compresses best with the rest
     // of the program: a second cut leaves it there.
@@ -88,9 +78,6 @@ pub fn split(wasm: &Path, bin: &str, out: &Path) -> Result<(Module, Parts)> {
         }
     }
     let needs = cut(&export(&input, &kept)?)?;
-    let labs = needs.keys().filter(|part| labs::find(part).is_some());
-    let labs: BTreeSet<_> = labs.map(|lab| own(lab)).collect();
-    spread(&folder, |module| labs.contains(module))?;
 
     for lab in needs.keys().filter(|part| labs::find(part).is_some()) {
         ensure!(
@@ -100,23 +87,16 @@ pub fn split(wasm: &Path, bin: &str, out: &Path) -> Result<(Module, Parts)> {
         );
     }
 
-    let stock = stock(&needs);
     let constants = constants(&input)?;
-    let made = stock.iter().map(|(name, shared)| file(&folder, name, shared, &constants));
-    let made: Vec<_> = made.collect::<Result<_>>()?;
-    let address = |name: &str| format!("{name}.wasm");
-    let (mut parts, mut files) = (Parts::new(), Lists::new());
-    for (name, (bytes, sections)) in stock.keys().zip(made) {
-        fs::write(out.join(address(name)), bytes)?;
-        files.insert(address(name), sections);
+    let mut parts = Parts::new();
+    for (part, mut shared) in needs {
+        shared.retain(|module| *module != own(&part));
+        shared.sort();
+        let (bytes, sections) = file(&folder, &part, &shared, &constants)?;
+        fs::write(out.join(&part).with_extension("wasm"), bytes)?;
+        parts.insert(part, sections);
     }
-    for (part, modules) in &needs {
-        let alone = part == COMMON || ALONE.contains(&part.as_str());
-        let common = !alone && stock[COMMON].iter().any(|module| modules.contains(module));
-        let names = common.then_some(COMMON).into_iter().chain([part.as_str()]);
-        parts.insert(part.clone(), names.map(address).collect());
-    }
-    fs::write(out.join(SCRIPT), script(&parts, &files)?)?;
+    fs::write(out.join(SCRIPT), script(&parts)?)?;
     Ok((rest(&main)?, parts))
 }
 
@@ -174,36 +154,16 @@ fn rest(main: &Path) -> Result<Module> {
     Ok(module)
 }
 
-/// Which shared modules lie in which file.
-fn stock(needs: &Lists) -> Lists {
-    let common = COMMON.to_string();
-    let mut stock: Lists = needs.keys().map(|part| (part.clone(), Vec::new())).collect();
-    for module in shared(needs) {
-        let sharers = needs.keys().filter(|part| needs[*part].contains(module));
-        let (alone, others): (Vec<_>, Vec<_>) =
-            sharers.partition(|part| ALONE.contains(&part.as_str()));
-        let with_play = needs[COMMON].contains(module) && !others.is_empty();
-        for name in if with_play { vec![&common] } else { others }.into_iter().chain(alone) {
-            stock.entry(name.clone()).or_default().push(module.clone());
-        }
-    }
-    stock
-}
-
 /// The modules that several parts need.
-fn shared(needs: &Lists) -> BTreeSet<&String> {
+fn shared(needs: &Parts) -> BTreeSet<&String> {
     needs
         .iter()
         .flat_map(|(part, modules)| modules.iter().filter(move |module| **module != own(part)))
         .collect()
 }
 
-/// Whether this module belongs to the program itself. What [`COMMON`] needs does if what does not wait
-/// for it needs it too; of the rest, what at least half of all labs need.
-fn is_main(needs: &Lists, module: &String) -> bool {
-    if needs[COMMON].contains(module) {
-        return ALONE.iter().any(|part| needs[*part].contains(module));
-    }
+/// Whether at least half of all labs need this module.
+fn is_main(needs: &Parts, module: &String) -> bool {
     let labs: Vec<_> = needs.keys().filter(|part| labs::find(part).is_some()).collect();
     labs.iter().filter(|lab| needs[**lab].contains(module)).count() * 2 >= labs.len()
 }
@@ -236,13 +196,13 @@ fn file(
                 }
             }
             None => {
-                let data = lean::sorted(&collected(other).emit_wasm(), &BTreeMap::new())?;
+                let data = collected(other).emit_wasm();
                 module.customs.add(RawCustomSection { name: "shared".into(), data });
                 sections.push(name.clone());
             }
         }
     }
-    Ok((lean::sorted(&collected(module).emit_wasm(), &BTreeMap::new())?, sections))
+    Ok((collected(module).emit_wasm(), sections))
 }
 
 /// What a module writes into the memory, and where, if that is all it does, and nobody ever writes
@@ -337,14 +297,11 @@ fn export(wasm: &[u8], names: &BTreeSet<String>) -> Result<Vec<u8>> {
 }
 
 /// `assets/chunks.js` with this build's parts, and a function for each.
-fn script(parts: &Lists, files: &Lists) -> Result<String> {
+fn script(parts: &Parts) -> Result<String> {
     let mut script = lean::script(&fs::read_to_string("assets/chunks.js")?);
-    for (name, lists) in [("parts", parts), ("files", files)] {
-        let empty = format!("const {name} = {{}};");
-        ensure!(script.contains(&empty), "assets/chunks.js has no line `{empty}`");
-        let lists = serde_json::to_string(lists)?;
-        script = script.replace(&empty, &format!("const {name} = {lists};"));
-    }
+    let empty = "const parts = {};";
+    ensure!(script.contains(empty), "assets/chunks.js has no line `{empty}`");
+    script = script.replace(empty, &format!("const parts = {};", serde_json::to_string(parts)?));
     for part in parts.keys() {
         script += &format!("export const __wasm_split_load_{part} = loader(\"{part}\");\n");
     }

@@ -1,10 +1,8 @@
 //! The rules: `rules.txt` names them and says what each does and why.
 
-use rules_macro::rules;
-
 use crate::labs::kit::jobs::JobRule;
 
-rules!(Rule, "rules.txt", and Job(JobRule));
+crate::labs::kit::rules!(Rule in "bully", Job(JobRule));
 
 impl Rule {
     /// Whether with this rule a node begins an election of its own.

@@ -12,8 +12,11 @@ pub mod jobs;
 pub(crate) mod params;
 pub mod path;
 pub mod records;
+mod rules;
 pub(crate) mod variants;
 pub(crate) mod words;
+
+pub(crate) use rules::rules;
 
 /// For a lab without faults of its own (`type Fault = Nothing`), or without commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

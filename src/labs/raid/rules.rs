@@ -2,4 +2,4 @@
 
 use crate::labs::kit::records::RecordRule;
 
-rules_macro::rules!(Rule, "rules.txt", and Client(RecordRule));
+crate::labs::kit::rules!(Rule in "raid", Client(RecordRule));

@@ -1,3 +1,3 @@
 //! The rules: `rules.txt` names them and says what each does and why.
 
-rules_macro::rules!(Rule, "rules.txt");
+crate::labs::kit::rules!(Rule in "shed");

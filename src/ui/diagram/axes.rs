@@ -1,14 +1,12 @@
 //! Where things are in the diagram.
 
-use markup::html;
-use yew::prelude::Html;
+use yew::prelude::{Classes, Html, html};
 
 use faultline::draw::Diagram;
 use faultline::sim::Time;
 
 use crate::ui::browser;
-use crate::ui::dom::px;
-use crate::ui::number::decimal;
+use crate::ui::number::{decimal, px};
 
 /// The room for the times below the lanes.
 pub const BOTTOM: f64 = 20.0;
@@ -64,9 +62,9 @@ impl Names {
         let size = (apart * 0.95).min(14.0 * unit).max(least);
         let letters = diagram.lanes.iter().map(|lane| lane.id.to_string().len()).max();
         let width = letters.unwrap_or_default() as f64 * size * 0.68 + 3.0;
-        // Capitals and figures are lower than the letters' size. Where time runs down, names stand beside
-        // each other.
-        let long = if down { width } else { size * 0.8 };
+        // Room for the tallest of the usual system fonts, Noto Sans. Where time runs down, names stand beside each
+        // other.
+        let long = if down { width } else { size * 0.95 };
         let needed = ((long / apart.max(0.5)).ceil() as usize).max(1);
         let (columns, every) = if down { (1, needed) } else { (needed.min(3), needed.div_ceil(3)) };
         Names { size, columns, every, width }
@@ -139,19 +137,19 @@ impl Axes {
         along / self.long.max(1.0)
     }
 
-    pub fn line(self, class: String, from: (f64, f64), to: (f64, f64)) -> Html {
+    pub fn line(self, class: Classes, from: (f64, f64), to: (f64, f64)) -> Html {
         let ((x1, y1), (x2, y2)) = (self.at(from.0, from.1), self.at(to.0, to.1));
         html! { <line {class} x1={px(x1)} y1={px(y1)} x2={px(x2)} y2={px(y2)} /> }
     }
 
     /// One that `lasts` goes on to the present. How far that is, only the painter says ([`sweep`](super::sweep)): what
     /// is drawn here may be seen before the present has moved, and the two would part.
-    pub fn rect(self, class: String, along: (f64, f64), across: (f64, f64), lasts: bool) -> Html {
+    pub fn rect(self, class: Classes, along: (f64, f64), across: (f64, f64), lasts: bool) -> Html {
         let end = if lasts { along.0 } else { along.1 };
         let ((x1, y1), (x2, y2)) = (self.at(along.0, across.0), self.at(end, across.1));
         let (width, height) = ((x2 - x1).max(1.0), (y2 - y1).max(1.0));
         html! {
-            <rect {class} data-lasts={lasts} x={px(x1)} y={px(y1)} width={px(width)} height={px(height)} />
+            <rect {class} data-lasts={lasts.then_some("")} x={px(x1)} y={px(y1)} width={px(width)} height={px(height)} />
         }
     }
 

@@ -1,12 +1,11 @@
 //! How much happens, where too much happens to draw each message.
 
-use markup::html;
-use yew::prelude::Html;
+use yew::prelude::{Html, html};
 
 use faultline::draw::{Density, Diagram, Heap};
 use faultline::play::words::brief;
 
-use crate::ui::dom::px;
+use crate::ui::number::px;
 
 use super::axes::Axes;
 

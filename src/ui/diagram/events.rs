@@ -1,7 +1,6 @@
 //! Messages and events in the diagram.
 
-use markup::html;
-use yew::prelude::{Callback, Html, PointerEvent};
+use yew::prelude::{Callback, Html, PointerEvent, classes, html};
 
 use faultline::draw::{Diagram, LanePoint, PointKind, Slant, SlantEnd};
 use faultline::play::WhyLink;
@@ -10,7 +9,7 @@ use faultline::sim::view::Fate;
 use faultline::sim::{NodeId, StepIndex, Time};
 
 use crate::ui::browser;
-use crate::ui::dom::{classes, px};
+use crate::ui::number::px;
 use crate::ui::parts::Icon;
 use crate::ui::piece::{Piece, keyed};
 use crate::ui::shared::Shared;
@@ -41,9 +40,9 @@ impl Piece for Events {
             <>
                 { slants(self, taken) }
                 { points(self) }
-                { for badges.iter().map(|Badge { key, at: (x, y), words }| html! {
+                <>{ for badges.iter().map(|Badge { key, at: (x, y), words }| html! {
                     <text key={key.clone()} class="lane-badge" x={px(*x)} y={px(*y)}>{ *words }</text>
-                }) }
+                }) }</>
             </>
         }
     }

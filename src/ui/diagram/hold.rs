@@ -1,11 +1,9 @@
 //! What a learner holds in the diagram: the place that keys go from, and a chip on its way to another
 //! time.
 
-use markup::html;
-use yew::prelude::Html;
+use yew::prelude::{Html, classes, html};
 
-use crate::ui::dom::classes;
-use crate::ui::dom::px;
+use crate::ui::number::px;
 
 use super::DiagramView;
 use super::axes::Axes;

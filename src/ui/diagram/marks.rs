@@ -1,12 +1,11 @@
 //! What is drawn in the diagram, and where.
 
-use markup::html;
-use yew::prelude::Html;
+use yew::prelude::{Html, classes, html};
 
 use faultline::draw::{Diagram, Lane, LaneState, Stretch};
 use faultline::sim::{Look, Span, Time};
 
-use crate::ui::dom::{classes, px};
+use crate::ui::number::px;
 use crate::ui::parts::Icon;
 use crate::ui::piece::piece;
 use crate::ui::state::Selection;
@@ -36,14 +35,14 @@ pub fn picture(props: &DiagramView) -> Html {
         <svg class={classes!("diagram-picture", axes.down.then_some("down"))}
             width={px(width)} height={px(height)} aria-hidden="true">
             { hatch() }
-            { for diagram.lanes.iter().enumerate().map(|(row, lane)| label(props, axes, row, lane)) }
+            <>{ for diagram.lanes.iter().enumerate().map(|(row, lane)| label(props, axes, row, lane)) }</>
             <svg x={px(axes.left)} y={px(axes.top)} width={px(plot_width)} height={px(plot_height)}>
                 <g data-moving="">
-                    { for diagram.failing.iter().map(|stretch| failing(axes, stretch)) }
+                    <>{ for diagram.failing.iter().map(|stretch| failing(axes, stretch)) }</>
                     { bands(diagram, axes) }
                     { ticks(diagram, axes) }
                     { faults(diagram, axes) }
-                    { for diagram.lanes.iter().enumerate().map(|(row, lane)| life(diagram, axes, row, lane)) }
+                    <>{ for diagram.lanes.iter().enumerate().map(|(row, lane)| life(diagram, axes, row, lane)) }</>
                     { density(diagram, axes) }
                     { piece(events) }
                     { cursor(props, axes) }
@@ -223,20 +222,20 @@ fn life(diagram: &Diagram, axes: Axes, row: usize, lane: &Lane) -> Html {
     let narrow = axes.lane(1) - axes.lane(0) < 5.0;
     html! {
         <g class={classes!("life", narrow.then_some("narrow"))}>
-            { for lane.states.iter().enumerate().map(|(place, &(from, to, state))| {
+            <>{ for lane.states.iter().enumerate().map(|(place, &(from, to, state))| {
                 let start = axes.near(from);
                 // The line goes on beyond the edge, for when the window moves.
                 let beyond = to + diagram.to.since(diagram.from);
                 let end = axes.near(if place == last { beyond } else { to });
                 // Without keys a list is compared from its end: each new stretch would redraw all others.
                 html! { <g key={place}>{ stretch(axes, state, start, end, across) }</g> }
-            }) }
-            { for lane.timers.iter().map(|(since, due, name)| html! {
+            }) }</>
+            <>{ for lane.timers.iter().map(|(since, due, name)| html! {
                 <g class="wait">
                     <title>{ name.clone() }</title>
                     { axes.rect(classes!("wait-bar"), (axes.near(*since), axes.near(*due)), (across + 5.0, across + 7.0), false) }
                 </g>
-            }) }
+            }) }</>
         </g>
     }
 }

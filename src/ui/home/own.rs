@@ -1,7 +1,6 @@
 //! The learner's own way through the course: what they have done, what comes next, and a text to take it along.
 
-use markup::html;
-use yew::prelude::{Callback, Component, Context, Html, InputEvent, MouseEvent, Properties};
+use yew::prelude::{Callback, Component, Context, Html, InputEvent, MouseEvent, Properties, html};
 
 use faultline::labs::Listing;
 use faultline::play::course::{Progress, challenges_of, lessons_of, tasks, tasks_of};
@@ -21,7 +20,7 @@ pub fn way(progress: &Progress, changed: Callback<Progress>) -> Html {
         <section class="own-way" aria-label="What you have done">
             <p>{ format!("You have done {lessons} of {} lessons and {challenges} of {} challenges.", LESSONS.len(), CHALLENGES.len()) }</p>
             <progress max={tasks().count().to_string()} value={(lessons + challenges).to_string()} aria-hidden="true" />
-            { yew::html! { <Along progress={progress.clone()} {changed} /> } }
+            { html! { <Along progress={progress.clone()} {changed} /> } }
         </section>
     }
 }
@@ -47,8 +46,8 @@ pub fn to_learn(lab: &Listing, progress: &Progress) -> Html {
     };
     html! {
         <ul class="to-learn">
-            { for lessons_of(lab.id).map(|it| task("Lesson", it)) }
-            { for challenges_of(lab.id).map(|it| task("Challenge", it)) }
+            <>{ for lessons_of(lab.id).map(|it| task("Lesson", it)) }</>
+            <>{ for challenges_of(lab.id).map(|it| task("Challenge", it)) }</>
         </ul>
     }
 }

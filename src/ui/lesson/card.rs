@@ -1,8 +1,7 @@
 //! What a lesson's card looks like.
 
-use markup::html;
 use yew::html::Scope;
-use yew::prelude::{Callback, Event, Html, MouseEvent, SubmitEvent};
+use yew::prelude::{Callback, Event, Html, MouseEvent, SubmitEvent, classes, html};
 
 use faultline::labs::{Lab, Param};
 use faultline::play::embed::options::Action;
@@ -12,7 +11,6 @@ use faultline::play::lesson::{
 use faultline::sim::StepIndex;
 
 use crate::ui::browser::value_of;
-use crate::ui::dom::classes;
 use crate::ui::parts::{Icon, logo};
 use crate::ui::route::{course_hash, lab_hash};
 
@@ -52,7 +50,7 @@ pub fn card(
             <progress max={steps.to_string()} value={(step - usize::from(!shown.is_done || !shown.is_last)).to_string()} aria-hidden="true" />
             if *steps > 1 { <p class="soft small">{ format!("Step {step} of {steps}") }</p> }
             <h2 id="lesson-heading" tabindex="-1">{ if *steps > 1 { heading.as_str() } else { "Challenge" } }</h2>
-            { for texts.iter().map(|text| html! { <p>{ text }</p> }) }
+            <>{ for texts.iter().map(|text| html! { <p>{ text }</p> }) }</>
             if let Some(question) = &shown.question {
                 { match class {
                     Some(class) => class::ask(question, class, link),
@@ -96,7 +94,7 @@ fn open(question: &ShownQuestion, marked: Option<usize>, link: &Link) -> Html {
         <form class="lesson-ask" {onsubmit}>
             <fieldset>
                 <legend>{ &question.text }</legend>
-                { for offers }
+                <>{ for offers }</>
             </fieldset>
             <button type="submit" class="button main" disabled={marked.is_none()}>{ "That is my answer" }</button>
         </form>
@@ -140,7 +138,7 @@ fn told(question: &ShownQuestion, outcome: &Outcome, link: &Link) -> Html {
             if let Some(onclick) = see {
                 <button type="button" class="button" {onclick}>{ Icon::Eye.html() }{ SHOW_MOMENT }</button>
             }
-            { for outcome.answer.iter().map(|text| html! { <p>{ text }</p> }) }
+            <>{ for outcome.answer.iter().map(|text| html! { <p>{ text }</p> }) }</>
         </div>
     }
 }
@@ -161,7 +159,7 @@ fn try_out(task: &ShownTask, lab: &'static Lab, done: bool, link: &Link) -> Html
     html! {
         <div class="lesson-ask">
             <p class="asked-of">{ &task.text }</p>
-            { for task.settings.iter().filter_map(|(name, value)| Some(setting(lab.param(name)?, *value, link))) }
+            <>{ for task.settings.iter().filter_map(|(name, value)| Some(setting(lab.param(name)?, *value, link))) }</>
             if !done && task.kinds.len() > task.settings.len() {
                 <p class="soft small">{ "Select a node, a link or a message on the stage to act on it. Then press Play." }</p>
             }
@@ -177,7 +175,7 @@ fn try_out(task: &ShownTask, lab: &'static Lab, done: bool, link: &Link) -> Html
                     <button type="button" class="button" onclick={see(*step, link)}>{ Icon::Eye.html() }{ SHOW_MOMENT }</button>
                 }
             }
-            { for task.done.iter().map(|text| html! { <p>{ text }</p> }) }
+            <>{ for task.done.iter().map(|text| html! { <p>{ text }</p> }) }</>
             if !done {
                 <p class="row">
                     <button type="button" class="button" onclick={go(Move::Again)}>{ Icon::Reset.html() }{ "Begin again" }</button>
@@ -205,7 +203,7 @@ fn with_other_luck(seeds: &ShownSeeds, show: Callback<MouseEvent>) -> Html {
     html! {
         if *has_failed {
             <p class="notice" role="alert">{ format!("It worked with this random seed, but not with others: seed {} of {of} failed.", passed + 1) }</p>
-            { for missed.iter().map(not_reached) }
+            <>{ for missed.iter().map(not_reached) }</>
             <button type="button" class="button" onclick={show}>{ Icon::Eye.html() }{ "Show me that run" }</button>
         } else {
             <p role="status">{ format!("Reached. Now the same with other random seeds: {passed} of {of} passed.") }</p>

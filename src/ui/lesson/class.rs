@@ -1,17 +1,15 @@
 //! A lesson before a class: large letters, a clicker, and hands that are counted before and after people have talked.
 
 use gloo_events::EventListener;
-use markup::html;
 use web_sys::KeyboardEvent;
 use yew::html::Scope;
-use yew::prelude::{Callback, Event, Html, MouseEvent};
+use yew::prelude::{Callback, Event, Html, MouseEvent, classes, html};
 
 use faultline::play::lesson::{Shown, ShownQuestion};
 use faultline::play::link::pairs;
 
 use crate::ui::browser;
 use crate::ui::chunk::later;
-use crate::ui::dom::classes;
 use crate::ui::parts::{Icon, dialog};
 use crate::ui::share::SHARE;
 use crate::ui::state::Msg;
@@ -169,7 +167,7 @@ pub fn ask(question: &ShownQuestion, class: &Class, link: &Link) -> Html {
             <p class="asked-of">{ &question.text }</p>
             <ol class="votes">{ for offers }</ol>
             <p role="status">{ now }</p>
-            { for outcome.into_iter().flat_map(|it| &it.answer).map(|text| html! { <p class="result">{ text }</p> }) }
+            <>{ for outcome.into_iter().flat_map(|it| &it.answer).map(|text| html! { <p class="result">{ text }</p> }) }</>
         </div>
     }
 }
@@ -183,9 +181,9 @@ fn hands(class: &Class, answer: usize, is_open: bool, link: &Link) -> Html {
     let counted = (0..2).filter(|round| class.has_voted(*round) && !(is_open && *round == now));
     html! {
         <span class="hands number">
-            { for counted.map(|round| html! {
+            <>{ for counted.map(|round| html! {
                 <span><span class="soft">{ ["before ", "after "][round] }</span>{ class.hands(round, answer).to_string() }</span>
-            }) }
+            }) }</>
             if is_open {
                 <input type="number" min="0" value={class.hands(now, answer).to_string()} {onchange}
                     aria-label={format!("Hands for answer {}", answer + 1)} />

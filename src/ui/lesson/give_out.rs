@@ -1,9 +1,8 @@
 //! The link to a task, as a teacher gives it out. The learner's name may decide about its seed.
 
 use gloo_timers::callback::Timeout;
-use markup::html;
 use wasm_bindgen_futures::spawn_local;
-use yew::prelude::{Component, Context, Event, Html, MouseEvent};
+use yew::prelude::{Component, Context, Event, Html, MouseEvent, html};
 
 use faultline::play::lesson::hand_in::{SEEDS_TRIED, why_not_with};
 use faultline::play::lesson::{CHALLENGES, LESSONS, Listed, listed, read, text_of};
@@ -112,8 +111,8 @@ impl Component for GiveOut {
             <div class="stack">
                 <label class="field"><span>{ "Task" }</span>
                     <select onchange={choose}>
-                        { for options("Lesson", LESSONS) }
-                        { for options("Challenge", CHALLENGES) }
+                        <>{ for options("Lesson", LESSONS) }</>
+                        <>{ for options("Challenge", CHALLENGES) }</>
                     </select>
                 </label>
                 <label class="check">

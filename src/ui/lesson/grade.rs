@@ -1,12 +1,11 @@
 //! The page for teachers: gives out tasks, and replays what was handed in into a table.
 
 use gloo_timers::callback::Timeout;
-use markup::html;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{DragEvent, File};
 use yew::html::Scope;
-use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, SubmitEvent};
+use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, SubmitEvent, html};
 
 use faultline::labs::Lab;
 use faultline::play::lesson::hand_in::{Grading, Row, Share, csv};
@@ -28,7 +27,7 @@ const TABLE_MS: f64 = 1_000.0;
 const FILE_MAX: f64 = 8_388_608.0;
 
 pub fn page(_: ()) -> Html {
-    yew::html! { <Grade /> }
+    html! { <Grade /> }
 }
 
 #[derive(Default)]
@@ -97,7 +96,7 @@ impl Component for Grade {
                 <p class="lead">{ "Give out a lesson or a challenge, collect what your learners hand in, and grade all of it at once. Nothing leaves this browser." }</p>
                 <section class="stack">
                     <h2>{ "Give out a task" }</h2>
-                    { yew::html! { <GiveOut /> } }
+                    { html! { <GiveOut /> } }
                 </section>
                 <section class="stack">
                     <h2>{ "Grade what was handed in" }</h2>

@@ -3,9 +3,8 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use markup::html;
 use yew::html::Scope;
-use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, SubmitEvent};
+use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, SubmitEvent, html};
 
 use faultline::play::lesson::Lesson;
 use faultline::play::lesson::hand_in::{
@@ -71,7 +70,7 @@ pub fn kept_name(id: &str) -> Option<(String, u64)> {
 /// The dialog. The lesson is told when it is closed.
 pub fn sheet(desk: &Rc<Desk>, work: Work, lesson: &Scope<super::Lesson>) -> Html {
     let paper = Shared::new((desk.clone(), work));
-    yew::html! { <Sheet {paper} tell={lesson.callback(|msg| msg)} /> }
+    html! { <Sheet {paper} tell={lesson.callback(|msg| msg)} /> }
 }
 
 #[derive(Properties)]

@@ -19,7 +19,7 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use yew::prelude::{Callback, Component, Context, Html, Properties};
+use yew::prelude::{Callback, Component, Context, Html, Properties, classes, html};
 
 use faultline::labs::Lab;
 use faultline::play::lesson::hand_in::About;
@@ -27,13 +27,10 @@ use faultline::play::lesson::{self, Listed, Move, Playing, Shown};
 use faultline::play::script::values;
 use faultline::sim::{Input, StepIndex};
 
-use markup::html;
-
 use super::browser;
 use super::chunk::chunk;
-use super::dom::classes;
 use super::host::HostRef;
-use super::player::{At, PLAY};
+use super::player::{self, At};
 use super::progress;
 use super::settings::{DONE, Settings, lesson_place};
 use super::state::{Edit, Msg, Play, Say, Sheet, Show};
@@ -75,8 +72,8 @@ fn page(
     // The same lesson begins anew before a class, and with a name.
     let key = browser::hash();
     match named::is_asked_for(listed) {
-        true => yew::html! { <Named {key} {listed} {lab} {settings} {set_settings} /> },
-        false => yew::html! { <Lesson {key} {listed} {lab} {settings} {set_settings} /> },
+        true => html! { <Named {key} {listed} {lab} {settings} {set_settings} /> },
+        false => html! { <Lesson {key} {listed} {lab} {settings} {set_settings} /> },
     }
 }
 
@@ -244,7 +241,7 @@ impl Component for Lesson {
         let (what, query) = (lab.id.to_string(), class::look());
         let at = At { what, query, labs: vec![*lab], notices: Vec::new() };
         let host = Some(HostRef(self.guide.clone()));
-        let player = (PLAY.get().lab)(at, settings.clone(), set_settings.clone(), host);
+        let player = player::lab(at, settings.clone(), set_settings.clone(), host);
         html! {
             <div class={classes!("lesson", self.class.as_ref().map(Class::look))}>
                 { card::card(listed, lab, &self.shown, self.marked, self.class.as_ref(), ctx.link()) }

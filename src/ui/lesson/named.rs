@@ -1,7 +1,6 @@
 //! A lesson whose seed comes from the learner's name: the name is asked for before it begins.
 
-use markup::html;
-use yew::prelude::{Callback, Component, Context, Html, Properties, SubmitEvent};
+use yew::prelude::{Callback, Component, Context, Html, Properties, SubmitEvent, html};
 
 use faultline::labs::Lab;
 use faultline::play::lesson::hand_in::{for_name, tidy_name};
@@ -62,7 +61,7 @@ impl Component for Named {
         let NamedProps { listed, lab, settings, set_settings } = ctx.props();
         if let Some(luck) = self.luck.clone() {
             let (settings, set_settings) = (settings.clone(), set_settings.clone());
-            return yew::html! { <Lesson listed={*listed} lab={*lab} {settings} {set_settings} {luck} /> };
+            return html! { <Lesson listed={*listed} lab={*lab} {settings} {set_settings} {luck} /> };
         }
         let onsubmit = ctx.link().callback(|event: SubmitEvent| {
             event.prevent_default();

@@ -1,7 +1,6 @@
 //! The inspector: all there is to know of what is selected, and the acts that need a number.
 
-use markup::html;
-use yew::prelude::{Callback, Html, MouseEvent};
+use yew::prelude::{Callback, Html, MouseEvent, html};
 
 use crate::ui::piece::{Piece, folded, keyed};
 
@@ -200,9 +199,9 @@ fn fields(props: &Inspector, node: &SceneNode) -> Html {
         <section class="facts">
             <h2>{ "State" }<span class="soft hint">{ "Click a value to see why" }</span></h2>
             <dl class="pairs">
-                { for node.view.fields.iter().map(|field| html! {
+                <>{ for node.view.fields.iter().map(|field| html! {
                     <div><dt>{ field.name.replace('_', " ") }</dt><dd class="number">{ why_value(props, About::State(node.id, field.name), &field.value.to_string()) }</dd></div>
-                }) }
+                }) }</>
                 if !node.suspects.is_empty() {
                     <div><dt>{ "suspects" }</dt><dd>{ list(&node.suspects) }</dd></div>
                 }

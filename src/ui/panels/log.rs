@@ -1,8 +1,6 @@
 //! The log: one sentence for each event.
 
-use crate::ui::dom::classes;
-use markup::html;
-use yew::prelude::{Callback, Event, Html, InputEvent, MouseEvent};
+use yew::prelude::{Callback, Event, Html, InputEvent, MouseEvent, classes, html};
 
 use crate::ui::piece::Piece;
 
@@ -108,15 +106,15 @@ fn filters(props: &Log) -> Html {
             <input type="search" placeholder="Find: term 4" aria-label="Find an event" value={filter.words.clone()} oninput={words} />
             <select aria-label="Kind of events" onchange={kind}>
                 <option value="" selected={filter.kind.is_none()}>{ "All events" }</option>
-                { for KINDS.iter().map(|(kind, word)| html! {
+                <>{ for KINDS.iter().map(|(kind, word)| html! {
                     <option value={*word} selected={filter.kind == Some(*kind)}>{ *word }</option>
-                }) }
+                }) }</>
             </select>
             <select aria-label="Events of" onchange={node}>
                 <option value="" selected={filter.node.is_none()}>{ "All nodes" }</option>
-                { for props.nodes.iter().map(|id| html! {
+                <>{ for props.nodes.iter().map(|id| html! {
                     <option value={id.to_string()} selected={filter.node == Some(*id)}>{ id.to_string() }</option>
-                }) }
+                }) }</>
             </select>
         </div>
     }

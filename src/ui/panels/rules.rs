@@ -1,8 +1,6 @@
 //! The rules in pseudo-code; the one that fired is marked, with the facts that made it fire.
 
-use crate::ui::dom::classes;
-use markup::html;
-use yew::prelude::{Callback, Html, MouseEvent};
+use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
 use crate::ui::piece::Piece;
 

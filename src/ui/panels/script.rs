@@ -1,7 +1,6 @@
 //! The script of the run: all that was done, exactly.
 
-use markup::html;
-use yew::prelude::{Callback, Html, MouseEvent};
+use yew::prelude::{Callback, Html, MouseEvent, html};
 
 use crate::ui::piece::Piece;
 

@@ -1,7 +1,6 @@
 //! "Why?": the chain of causes from one event back to the first.
 
-use markup::html;
-use yew::prelude::{Callback, Html, MouseEvent};
+use yew::prelude::{Callback, Html, MouseEvent, html};
 
 use crate::ui::piece::Piece;
 

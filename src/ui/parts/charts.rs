@@ -1,7 +1,6 @@
 //! Panels that are charts, drawn.
 
-use markup::html;
-use yew::prelude::Html;
+use yew::prelude::{Html, classes, html};
 
 use faultline::draw::{
     CHART_SAMPLE, CHART_WIDTH, Chart, Ink, Limit, Polyline, Upright, Words, chart, chart_name,
@@ -10,7 +9,7 @@ use faultline::sim::Panel;
 
 use super::panels_of_node::path;
 use super::pictures;
-use crate::ui::dom::{classes, px};
+use crate::ui::number::px;
 
 pub fn picture(panel: &Panel) -> Html {
     match panel {
@@ -36,7 +35,7 @@ fn chart_picture(panel: &Panel) -> Html {
     let picture = html! {
         <svg class="chart" viewBox={view} role="img" aria-label={chart_name(panel)}>
             { axes(&chart) }
-            { for chart.bars.iter().map(|bar| {
+            <>{ for chart.bars.iter().map(|bar| {
                 let class = match bar.ink {
                     Ink::Full => "bar full",
                     Ink::Fresh => "bar fresh",
@@ -48,13 +47,13 @@ fn chart_picture(panel: &Panel) -> Html {
                 html! {
                     <rect {class} x={px(bar.at.0)} y={px(bar.at.1)} width={px(bar.size.0)} height={px(bar.size.1)} />
                 }
-            }) }
-            { for chart.limits.iter().map(limit) }
-            { for chart.lines.iter().enumerate().map(|(place, line)| {
+            }) }</>
+            <>{ for chart.limits.iter().map(limit) }</>
+            <>{ for chart.lines.iter().enumerate().map(|(place, line)| {
                 // Of many lines, the first is the one that matters.
                 curve(place, place > 0 && chart.lines.len() > 4, line)
-            }) }
-            { for chart.marks.iter().map(|mark| upright(&chart, mark)) }
+            }) }</>
+            <>{ for chart.marks.iter().map(|mark| upright(&chart, mark)) }</>
         </svg>
     };
     html! { <>{ picture }if !chart.note.is_empty() { <p class="small soft">{ &chart.note }</p> }</> }
@@ -64,16 +63,16 @@ fn axes(chart: &Chart) -> Html {
     let foot = chart.foot + 13.0;
     html! {
         <g class="axes">
-            { for chart.up.iter().map(|tick| html! {
+            <>{ for chart.up.iter().map(|tick| html! {
                 <>
                     <line x1="38" y1={px(tick.at)} x2={px(CHART_WIDTH - 8.0)} y2={px(tick.at)} />
                     <text class="up" x="33" y={px(tick.at + 4.0)}>{ &tick.text }</text>
                 </>
-            }) }
-            { for chart.across.iter().map(|tick| html! {
+            }) }</>
+            <>{ for chart.across.iter().map(|tick| html! {
                 <text class={if tick.at > CHART_WIDTH - 34.0 { "end" } else { "" }} x={px(tick.at.min(CHART_WIDTH - 4.0))} y={px(foot)}>{ &tick.text }</text>
-            }) }
-            { for chart.words.iter().map(words) }
+            }) }</>
+            <>{ for chart.words.iter().map(words) }</>
         </g>
     }
 }

@@ -1,7 +1,6 @@
 //! Changing one act of the script, or adding one: by form and by text.
 
-use markup::html;
-use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent};
+use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 
 use faultline::draw::{ActField, FieldKind, GROUPS, act_fields, act_words};
 use faultline::labs::Lab;
@@ -110,7 +109,7 @@ fn by_form(props: &ChipForm, place: usize, chip: &Chip) -> Html {
                 <label class="field"><span>{ "At" }</span>
                     <input type="text" class="number" name="time" aria-label="At, time" ~defaultValue={chip.time.to_script()} autofocus=true />
                 </label>
-                { for fields.iter().enumerate().map(|(place, field)| entry(props, place, field)) }
+                <>{ for fields.iter().enumerate().map(|(place, field)| entry(props, place, field)) }</>
                 <button type="submit" class="button main">{ "Change" }</button>
             </div>
         </form>

@@ -1,7 +1,6 @@
 //! What to compare the present run with.
 
-use markup::html;
-use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent};
+use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 
 use faultline::labs::{Lab, PAIRS, Setup, Variant, VariantKind};
 use faultline::play::script::change_setup;
@@ -46,10 +45,10 @@ fn view(props: &CompareSheet) -> Html {
                     <label class="field"><span>{ "Parameter" }</span>
                         <select name="param">
                             <option value="">{ "none" }</option>
-                            { for lab.params.iter().map(|param| {
+                            <>{ for lab.params.iter().map(|param| {
                                 let now = param.text(props.setup.param(param.name));
                                 html! { <option value={param.name}>{ format!("{} (now {now} {})", param.label, param.unit) }</option> }
-                            }) }
+                            }) }</>
                         </select>
                     </label>
                     <label class="field"><span>{ "Its other value" }</span><input name="value" inputmode="numeric" /></label>

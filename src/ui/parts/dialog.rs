@@ -1,7 +1,6 @@
 //! Dialogs: the help, all faults, and asking something of a node.
 
-use markup::html;
-use yew::prelude::{Callback, Event, Html, MouseEvent, SubmitEvent};
+use yew::prelude::{Callback, Event, Html, MouseEvent, SubmitEvent, html};
 
 use crate::ui::piece::Piece;
 
@@ -102,7 +101,7 @@ fn help(props: &Help) -> Html {
                 <input type="checkbox" checked={props.settings.letters} {onchange} />
                 { "Single letters are keys while the stage has the focus" }
             </label>
-            { for Scope::ALL.into_iter().map(|scope| map(scope, props.several)) }
+            <>{ for Scope::ALL.into_iter().map(|scope| map(scope, props.several)) }</>
         </>
     }
 }

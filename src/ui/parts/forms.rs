@@ -1,7 +1,6 @@
 //! Acts that need a number: how slow, how skewed, what a link does to messages.
 
-use markup::html;
-use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent};
+use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 
 use crate::ui::piece::Piece;
 
@@ -76,7 +75,7 @@ fn node_form(props: &NodeForm) -> Html {
             { act_form(props, "Clock off by, %", SKEW, format!("Skew clock of {name}"), |id, text| {
                 values::skew(text, "%").map(|ppm| Input::Skew(id, ppm))
             }) }
-            { for props.lab.faults_of(id).into_iter().map(|claim| lab_fault(props, claim)) }
+            <>{ for props.lab.faults_of(id).into_iter().map(|claim| lab_fault(props, claim)) }</>
         </section>
     }
 }

@@ -1,12 +1,11 @@
 //! Icons: one line drawing for each idea, the same everywhere.
 
-use markup::html;
-use yew::prelude::Html;
+use yew::prelude::{Html, html};
 
 use faultline::sim::Look;
 use faultline::sim::faults::Stage;
 
-use crate::ui::dom::px;
+use crate::ui::number::px;
 
 /// An idea with a picture. Drawn on a field of 24 by 24.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

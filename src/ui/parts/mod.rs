@@ -14,9 +14,7 @@ mod setup;
 mod table;
 mod toast;
 
-use crate::ui::dom::classes;
-use markup::html;
-use yew::prelude::{Callback, Event, Html, MouseEvent};
+use yew::prelude::{Callback, Event, Html, MouseEvent, classes, html};
 
 use crate::ui::browser;
 use crate::ui::host::go;

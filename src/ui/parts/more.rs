@@ -1,7 +1,6 @@
 //! What else can be done with what is selected: all that needs a number, a timer or a choice.
 
-use markup::html;
-use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent};
+use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 
 use faultline::labs::Lab;
 use faultline::play::script::values;

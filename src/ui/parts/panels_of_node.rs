@@ -1,8 +1,6 @@
 //! The larger things that a node or a lab shows, drawn; each can also be read as a table.
 
-use crate::ui::dom::classes;
-use markup::html;
-use yew::prelude::Html;
+use yew::prelude::{Html, classes, html};
 
 use faultline::draw::spark_line;
 use faultline::sim::Panel;
@@ -11,7 +9,7 @@ use faultline::sim::panel::{LogEntry, PanelTable};
 use crate::ui::piece::{Piece, folded};
 
 use super::charts::picture;
-use crate::ui::dom::px;
+use crate::ui::number::px;
 
 /// All panels of a node or of a lab.
 pub fn node_panels(panels: &[Panel]) -> Html {

@@ -1,16 +1,13 @@
 //! Panels that are pictures of things: tanks of threads, a switch, a page, a queue.
 
-use markup::html;
-use yew::prelude::Html;
+use yew::prelude::{Html, classes, html};
 
 use faultline::draw::{Tank, chart_name, passages};
 use faultline::play::words::clock_words;
 use faultline::sim::panel::{Block, Form, Lever, Passage, Pool};
 use faultline::sim::{Panel, Time};
 
-use crate::ui::dom::classes;
-
-use crate::ui::dom::px;
+use crate::ui::number::px;
 
 /// A picture whose parts a screen reader need not go through: its name says it all.
 fn figure(class: &'static str, panel: &Panel, inner: Html) -> Html {

@@ -1,7 +1,6 @@
 //! The set-up of a run: variant, seed and parameters.
 
-use markup::html;
-use yew::prelude::{Callback, Event, Html, MouseEvent, SubmitEvent};
+use yew::prelude::{Callback, Event, Html, MouseEvent, SubmitEvent, html};
 
 use faultline::labs::{Param, Setup, Variant, VariantKind};
 use faultline::play::script::values;
@@ -80,11 +79,11 @@ fn variants(setup: &Setup) -> Html {
     html! {
         <fieldset class="stack">
             <legend>{ "Variant" }</legend>
-            { for usual.into_iter().map(option) }
+            <>{ for usual.into_iter().map(option) }</>
             if !broken.is_empty() {
                 <details {open}>
                     <summary>{ format!("{} variants with a deliberate bug", broken.len()) }</summary>
-                    { for broken.into_iter().map(option) }
+                    <>{ for broken.into_iter().map(option) }</>
                 </details>
             }
         </fieldset>

@@ -1,7 +1,6 @@
 //! Everything on the stage as tables: for those who read better than they see, and for print.
 
-use markup::html;
-use yew::prelude::{Callback, Html, MouseEvent};
+use yew::prelude::{Callback, Html, MouseEvent, html};
 
 use crate::ui::piece::Piece;
 
@@ -47,10 +46,10 @@ fn view(props: &TableSheet) -> Html {
                 </section>
             }
             { figures(props) }
-            { for props.scene.panels.iter().map(|part| kept(part.title().to_string(), part)) }
-            { for props.scene.nodes.iter().flat_map(|node| node.panels.iter().map(|part| {
+            <>{ for props.scene.panels.iter().map(|part| kept(part.title().to_string(), part)) }</>
+            <>{ for props.scene.nodes.iter().flat_map(|node| node.panels.iter().map(|part| {
                 kept(format!("{}: {}", node.id, part.title()), part)
-            })) }
+            })) }</>
             { timeline(props) }
             <div class="row">
                 <button type="button" class="button print" onclick={print}>{ "Print these tables" }</button>
@@ -163,13 +162,13 @@ fn links(props: &TableSheet) -> Html {
             <div class="scroll" tabindex="0"><table class="table matrix">
                 <thead><tr>
                     <td></td>
-                    { for ids.iter().map(|id| html! { <th>{ id.to_string() }</th> }) }
+                    <>{ for ids.iter().map(|id| html! { <th>{ id.to_string() }</th> }) }</>
                 </tr></thead>
                 <tbody>
                     { for ids.iter().map(|&from| html! {
                         <tr>
                             <th scope="row">{ from.to_string() }</th>
-                            { for ids.iter().map(|&to| html! { <td>{ link(props, from, to) }</td> }) }
+                            <>{ for ids.iter().map(|&to| html! { <td>{ link(props, from, to) }</td> }) }</>
                         </tr>
                     }) }
                 </tbody>

@@ -1,8 +1,6 @@
 //! Sentences over the page: what was refused, what became of the old future.
 
-use crate::ui::dom::classes;
-use markup::html;
-use yew::prelude::{Callback, Html, MouseEvent};
+use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
 use crate::ui::piece::Piece;
 

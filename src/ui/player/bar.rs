@@ -1,7 +1,6 @@
 //! The bar at the top: what is played, what can be opened, and the settings.
 
-use markup::html;
-use yew::prelude::{Callback, Context, Html, MouseEvent};
+use yew::prelude::{Callback, Context, Html, MouseEvent, html};
 
 use faultline::labs::{LISTING, Setup, VariantKind};
 use faultline::play::RunTab;
@@ -227,7 +226,7 @@ impl Bar {
         };
         html! {
             <div class="runs" role="group" aria-label="Runs">
-                { for self.runs.iter().map(button) }
+                <>{ for self.runs.iter().map(button) }</>
                 <button type="button" class="button small main" onclick={compare} aria-label="Compare runs">
                     { "Compare" }<span class="runs-word">{ " runs" }</span>
                 </button>

@@ -64,7 +64,7 @@ use versus::{Below, Comparing};
 use view::View;
 use voice::Voice;
 
-pub use open::{Asked, At, COMPARE, PLAY};
+pub use open::{Asked, At, COMPARE, card, lab};
 
 pub struct Player {
     runs: Comparison,

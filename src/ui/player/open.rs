@@ -2,8 +2,6 @@
 
 use yew::prelude::*;
 
-use markup::html;
-
 use faultline::labs::Lab;
 use faultline::play::compare::{self, Comparison};
 use faultline::play::headline::acts;
@@ -37,25 +35,12 @@ use super::voice::Voice;
 use super::{Player, PlayerProps};
 
 chunk! {
-    /// Everything that it takes to play, except labs.
-    pub PLAY: Pages = Pages { lab, card }, in play
-}
-
-chunk! {
     /// What only several runs beside each other need.
     pub COMPARE: Several = Several { open: runs, page: Player::runs_page }, in compare
 }
 
 /// Draws a comparison, with its settings, what changes them, and its host. An error is a sentence.
 type OpenRuns = fn(At, Settings, Callback<Settings>, Option<HostRef>) -> Result<Html, String>;
-
-/// The ways in.
-#[derive(Clone, Copy)]
-pub struct Pages {
-    pub lab: fn(At, Settings, Callback<Settings>, Option<HostRef>) -> Html,
-    /// A small picture of a lab, which moves or not, and the list of its stories.
-    pub card: fn(&'static Lab, bool) -> (Html, Html),
-}
 
 /// Runs beside each other.
 #[derive(Clone, Copy)]
@@ -92,10 +77,10 @@ fn player(
     set_settings: Callback<Settings>,
     host: Option<HostRef>,
 ) -> Html {
-    yew::html! { <Player {key} {asked} {settings} {set_settings} {host} /> }
+    html! { <Player {key} {asked} {settings} {set_settings} {host} /> }
 }
 
-fn lab(
+pub fn lab(
     at: At,
     settings: Settings,
     set_settings: Callback<Settings>,
@@ -159,7 +144,8 @@ fn with_query(mut settings: Settings, mut request: Request, query: &Query) -> (S
     (settings, request)
 }
 
-fn card(lab: &'static Lab, moving: bool) -> (Html, Html) {
+/// A small picture of a lab, which moves or not, and the list of its stories.
+pub fn card(lab: &'static Lab, moving: bool) -> (Html, Html) {
     let stories = html! {
         <ul>
             { for lab.scenarios.iter().map(|scenario| html! {
@@ -170,7 +156,7 @@ fn card(lab: &'static Lab, moving: bool) -> (Html, Html) {
             }) }
         </ul>
     };
-    (yew::html! { <Live key={lab.id} {lab} {moving} /> }, stories)
+    (html! { <Live key={lab.id} {lab} {moving} /> }, stories)
 }
 
 impl Player {

@@ -1,7 +1,6 @@
 //! A lab as a whole: where each view stands, and what each is given.
 
-use markup::html;
-use yew::prelude::{AttrValue, Context, Html, MouseEvent, NodeRef};
+use yew::prelude::{AttrValue, Context, Html, MouseEvent, NodeRef, classes, html};
 
 use faultline::draw::legend;
 use faultline::labs::Lab;
@@ -12,7 +11,6 @@ use faultline::play::words::{clock_words, summary};
 use faultline::sim::{Input, Scene, Span};
 
 use crate::ui::diagram::DiagramView;
-use crate::ui::dom::classes;
 use crate::ui::light;
 use crate::ui::panels::{Inspector, Log, Rules, Script, Why};
 use crate::ui::parts::Toasts;

@@ -3,8 +3,7 @@
 //! Stage and diagram are drawn anew at the size that they have there, so that their words stay readable. Runs beside
 //! each other are printed as tables.
 
-use markup::html;
-use yew::prelude::Html;
+use yew::prelude::{Html, html};
 
 use faultline::play::words::clock_words;
 

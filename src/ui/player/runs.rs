@@ -1,13 +1,11 @@
 //! Several runs as a whole: where they part, the stages and diagrams beside each other, the tables.
 
-use markup::html;
-use yew::prelude::{Context, Html, MouseEvent};
+use yew::prelude::{Context, Html, MouseEvent, classes, html};
 
 use faultline::play::compare::{Kind, NOT_APPLICABLE, story_for};
 use faultline::play::words::{clock_words, summary};
 use faultline::sim::Time;
 
-use crate::ui::dom::classes;
 use crate::ui::light;
 use crate::ui::parts::{Icon, prose};
 use crate::ui::state::{Edit, Msg, Play, Selection, Versus};
@@ -65,8 +63,8 @@ impl Player {
                             { Icon::Table.html() }{ "Measure the course’s table" }
                         </button>
                     }
-                    { for first.into_iter().map(|time| self.moment(time, "First difference")) }
-                    { for parting.into_iter().map(|time| self.moment(time, "First different outcome")) }
+                    <>{ for first.into_iter().map(|time| self.moment(time, "First difference")) }</>
+                    <>{ for parting.into_iter().map(|time| self.moment(time, "First different outcome")) }</>
                 </div>
                 { self.caption() }
             </section>

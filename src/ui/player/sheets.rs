@@ -1,7 +1,6 @@
 //! What lies over the page: the dialogs, of a lab or of all runs that are compared.
 
-use markup::html;
-use yew::prelude::{Context, Html, NodeRef};
+use yew::prelude::{Context, Html, NodeRef, html};
 
 use faultline::labs::Scenario;
 use faultline::play::link::{Link, Look};

@@ -1,14 +1,12 @@
 //! Figures, verdicts and scripts beside each other, and the measured table of a pair.
 
-use markup::html;
-use yew::prelude::{Html, MouseEvent};
+use yew::prelude::{Html, MouseEvent, classes, html};
 
 use faultline::play::Chip;
 use faultline::play::compare::{AspectRow, Figure, Kind, Measured, RunBehind};
 use faultline::play::words::clock_words;
 
 use crate::ui::browser;
-use crate::ui::dom::classes;
 use crate::ui::parts::prose;
 use crate::ui::state::{Msg, Play, Versus};
 
@@ -38,7 +36,7 @@ impl Player {
                 <div class="scroll" tabindex="0" role="region" aria-label={title}><table class="table">
                     <thead><tr>
                         <th scope="col">{ "" }<span class="unseen">{ "What" }</span></th>
-                        { for self.runs.sides().iter().map(|side| html! { <th scope="col">{ &side.name }</th> }) }
+                        <>{ for self.runs.sides().iter().map(|side| html! { <th scope="col">{ &side.name }</th> }) }</>
                     </tr></thead>
                     <tbody>{ for figures.iter().map(figure) }</tbody>
                 </table></div>
@@ -52,13 +50,13 @@ impl Player {
         html! {
             <section class="stack compare-table" aria-label="Script">
                 <h2>{ "Script" }<span class="soft small">{ " What was done in each run, and when" }</span></h2>
-                { for sides.map(|(side, view)| (side, &view.reading.chips)).map(|(side, chips)| html! {
+                <>{ for sides.map(|(side, view)| (side, &view.reading.chips)).map(|(side, chips)| html! { <>
                     <h3>{ &side.name }</h3>
                     <ul class="row">
-                        { for chips.iter().take(CHIPS_MAX).map(|chip| self.chip(chip)) }
+                        <>{ for chips.iter().take(CHIPS_MAX).map(|chip| self.chip(chip)) }</>
                         if chips.len() > CHIPS_MAX { <li>{ format!("and {} more", chips.len() - CHIPS_MAX) }</li> }
                     </ul>
-                }) }
+                </> }) }</>
             </section>
         }
     }
@@ -116,14 +114,14 @@ fn figure(figure: &Figure) -> Html {
                 { &figure.name }
                 if figure.differs { <span class="unseen">{ ", not the same" }</span> }
             </th>
-            { for figure.cells.iter().map(|cell| html! {
+            <>{ for figure.cells.iter().map(|cell| html! {
                 <td class="number">
                     { &cell.text }
                     if let Some(difference) = &cell.difference {
                         <span class="soft small">{ format!(" ({difference})") }</span>
                     }
                 </td>
-            }) }
+            }) }</>
         </tr>
     }
 }
@@ -133,9 +131,9 @@ fn table<'a>(titles: impl Iterator<Item = &'a str>, rows: &[AspectRow]) -> Html 
         <div class="scroll" tabindex="0" role="region" aria-label="The measured table"><table class="table">
             <thead><tr>
                 <th scope="col">{ "Aspect" }</th>
-                { for titles.map(|title| html! { <th scope="col">{ title }</th> }) }
+                <>{ for titles.map(|title| html! { <th scope="col">{ title }</th> }) }</>
             </tr></thead>
-            { for rows.iter().map(aspect) }
+            <>{ for rows.iter().map(aspect) }</>
         </table></div>
     }
 }
@@ -145,12 +143,12 @@ fn aspect(row: &AspectRow) -> Html {
         <tbody>
             <tr class="aspect">
                 <th scope="rowgroup">{ row.name }</th>
-                { for row.words.iter().map(|words| html! { <td class="quoted">{ format!("“{words}”") }</td> }) }
+                <>{ for row.words.iter().map(|words| html! { <td class="quoted">{ format!("“{words}”") }</td> }) }</>
             </tr>
             if row.measured.is_empty() {
                 <tr><td colspan="3" class="soft small">{ "Quoted from the course: this is a judgement, not a measurement." }</td></tr>
             }
-            { for row.measured.iter().map(measured) }
+            <>{ for row.measured.iter().map(measured) }</>
             if !row.contradiction.is_empty() {
                 <tr><td colspan="3"><p class="notice">{ &row.contradiction }</p></td></tr>
             }
@@ -162,12 +160,12 @@ fn measured(measured: &Measured) -> Html {
     html! {
         <tr class="measure">
             <th scope="row" class="small">{ prose(&measured.what) }</th>
-            { for measured.figures.iter().zip(&measured.runs).map(|(figure, runs)| html! {
+            <>{ for measured.figures.iter().zip(&measured.runs).map(|(figure, runs)| html! {
                 <td>
                     <strong class="number">{ figure }</strong>
                     { behind(runs) }
                 </td>
-            }) }
+            }) }</>
         </tr>
     }
 }

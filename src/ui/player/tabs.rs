@@ -1,10 +1,8 @@
 //! The tabs over the panels.
 
-use markup::html;
-use yew::prelude::{Callback, Html, KeyboardEvent, MouseEvent};
+use yew::prelude::{Callback, Html, KeyboardEvent, MouseEvent, classes, html};
 
 use crate::ui::browser;
-use crate::ui::dom::classes;
 use crate::ui::parts::{Icon, icon_button};
 use crate::ui::piece::Piece;
 use crate::ui::state::{Msg, Show, Tab};

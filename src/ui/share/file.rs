@@ -1,10 +1,9 @@
 //! A run as a file, to take away and to bring back; and the whole of Faultline as one.
 
 use js_sys::Uint8Array;
-use markup::html;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use yew::prelude::{Callback, Event, Html, MouseEvent};
+use yew::prelude::{Callback, Event, Html, MouseEvent, html};
 
 use std::rc::Rc;
 

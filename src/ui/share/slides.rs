@@ -3,11 +3,10 @@
 use std::rc::Rc;
 
 use js_sys::Uint8Array;
-use markup::html;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Blob;
-use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, Properties};
+use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, Properties, html};
 
 use faultline::draw::slides::{Moments, PICTURES_MAX, Picture, Slide, captions, pictures, series};
 use faultline::play::Session;
@@ -23,7 +22,7 @@ use super::{Share, png};
 const SCALE: f64 = 1.2;
 
 pub fn slides(share: &Share) -> Html {
-    yew::html! { <Slides share={share.clone()} /> }
+    html! { <Slides share={share.clone()} /> }
 }
 
 #[derive(Properties, PartialEq)]

@@ -1,7 +1,6 @@
 //! What can be done with what is selected, and how a partition is put together.
 
-use markup::html;
-use yew::prelude::{Html, MouseEvent};
+use yew::prelude::{Html, MouseEvent, html};
 
 use faultline::draw::stage::Request;
 use faultline::play::About;

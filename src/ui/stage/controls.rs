@@ -4,15 +4,13 @@
 
 use std::rc::Rc;
 
-use markup::html;
-use yew::prelude::{AttrValue, Callback, FocusEvent, Html, MouseEvent};
+use yew::prelude::{AttrValue, Callback, FocusEvent, Html, MouseEvent, classes, html};
 
 use faultline::draw::{Point, Ring, Tie, Traffic};
 use faultline::play::words::{flight_name, link_name};
 use faultline::sim::view::Flight;
 use faultline::sim::{Condition, Input, NodeId, Scene};
 
-use crate::ui::dom::classes;
 use crate::ui::keys::Command;
 use crate::ui::number::decimal;
 use crate::ui::parts::{Icon, plain};
@@ -130,7 +128,7 @@ impl Piece for OverNodes {
             let who = owner.who.clone();
             Some(keyed(id, Quick { who, id, down, selected, at, dispatch }))
         });
-        html! { <>{ for nodes }{ for quick }</> }
+        html! { <><>{ for nodes }</><>{ for quick }</></> }
     }
 }
 

@@ -2,9 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::ui::dom::{classes, px};
-use markup::html;
-use yew::prelude::Html;
+use crate::ui::number::px;
+use yew::prelude::{Html, classes, html};
 
 use crate::ui::piece::{Piece, keyed};
 
@@ -43,11 +42,11 @@ fn flights(props: &Flights) -> Html {
     let ring = &props.ring;
     html! {
         <g class="flights">
-            { for props.traffic.pills.iter().map(|pill| number(pill, ring.unit)) }
-            { for props.traffic.singles.iter().map(|single| {
+            <>{ for props.traffic.pills.iter().map(|pill| number(pill, ring.unit)) }</>
+            <>{ for props.traffic.singles.iter().map(|single| {
                 let selected = props.chosen == Some(single.id);
                 keyed(single.id, FlightPicture { single: single.clone(), unit: ring.unit, selected })
-            }) }
+            }) }</>
         </g>
     }
 }
@@ -143,10 +142,10 @@ fn traces(props: &Traces) -> Html {
     let wordy = props.recent.len() == 1;
     html! {
         <g class="traces">
-            { for props.recent.iter().filter_map(|step| trace(step, props, wordy)) }
-            { for props.recent.iter().filter(|_| props.pointed).flat_map(|step| {
+            <>{ for props.recent.iter().filter_map(|step| trace(step, props, wordy)) }</>
+            <>{ for props.recent.iter().filter(|_| props.pointed).flat_map(|step| {
                 step.sent.iter().map(|sent| sending(&sent.message, &props.ring))
-            }) }
+            }) }</>
         </g>
     }
 }

@@ -1,7 +1,6 @@
 //! The legend below the stage.
 
-use markup::html;
-use yew::prelude::Html;
+use yew::prelude::{Html, html};
 
 use faultline::draw::Sign;
 

@@ -15,8 +15,7 @@ mod tray;
 
 use std::rc::Rc;
 
-use markup::html;
-use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef};
+use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef, html};
 
 use crate::ui::browser;
 use crate::ui::piece::{Piece, keyed, piece};
@@ -26,8 +25,7 @@ use faultline::play::words::{SceneExt, groups_apart, node_name, node_states, rol
 use faultline::sim::view::SceneNode;
 use faultline::sim::{Condition, NodeId, Scene, Step};
 
-use super::dom::px;
-use super::number::decimal;
+use super::number::{decimal, px};
 use super::shared::Shared;
 use super::state::{Choose, Groups, Msg, Selection};
 
@@ -129,7 +127,7 @@ fn view(props: &Stage) -> Html {
                 { piece(ties) }
                 { flows }
                 { behind }
-                { for nodes.into_iter().map(|node| keyed(node.face.id, node)) }
+                <>{ for nodes.into_iter().map(|node| keyed(node.face.id, node)) }</>
                 { before }
                 { piece(traces) }
             </svg>

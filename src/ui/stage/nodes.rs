@@ -1,8 +1,7 @@
 //! A node on the stage: its shape, its icon, its words.
 
-use crate::ui::dom::{classes, px};
-use markup::html;
-use yew::prelude::Html;
+use crate::ui::number::px;
+use yew::prelude::{Classes, Html, classes, html};
 
 use crate::ui::piece::Piece;
 
@@ -44,7 +43,7 @@ pub struct Face {
 }
 
 impl Face {
-    fn class(&self) -> String {
+    fn class(&self) -> Classes {
         let look = match self.look {
             Look::Leader => "leader",
             Look::Candidate => "candidate",
@@ -431,7 +430,7 @@ fn log_strip(entries: &[StripEntry], x: f64, y: f64, u: f64) -> Html {
     let end = x + committed as f64 * cell;
     html! {
         <g class="log-strip">
-            { for entries.iter().enumerate().map(|(place, entry)| {
+            <>{ for entries.iter().enumerate().map(|(place, entry)| {
                 let left = x + place as f64 * cell;
                 let class = if entry.committed { "cell committed" } else { "cell" };
                 html! {
@@ -440,7 +439,7 @@ fn log_strip(entries: &[StripEntry], x: f64, y: f64, u: f64) -> Html {
                         <text class="strip-words" x={px(left + cell / 2.0)} y={px(y + 13.0 * u)}>{ entry.term }</text>
                     </>
                 }
-            }) }
+            }) }</>
             if committed > 0 { <line class="commit" x1={px(end)} y1={px(y - u)} x2={px(end)} y2={px(y + 19.0 * u)} /> }
         </g>
     }

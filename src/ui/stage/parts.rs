@@ -3,8 +3,7 @@
 //! As on the ring, the picture says nothing to a screen reader; over it lie real buttons for all that can be
 //! clicked, with words of their own.
 
-use markup::html;
-use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef};
+use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef, html};
 
 use faultline::draw::stage::{Mark, Picture, SHRINKS_TO, Target, Touch, svg};
 use faultline::draw::{Point, Rect};
@@ -57,11 +56,11 @@ impl Piece for PartsStage {
                 <svg class="parts-picture" width={size.0.clone()} height={size.1.clone()}
                     viewBox={format!("0 0 {} {}", size.0, size.1)} aria-hidden="true">
                     <defs ~innerHTML={svg::HATCH}></defs>
-                    { for marks.iter().map(|mark| keyed(name(mark), Shape(mark.clone()))) }
+                    <>{ for marks.iter().map(|mark| keyed(name(mark), Shape(mark.clone()))) }</>
                 </svg>
                 <div class="controls">
-                    { for touches.iter().enumerate().map(|(number, target)| self.spot(number, target)) }
-                    { for touches.iter().filter_map(|target| self.request(target)) }
+                    <>{ for touches.iter().enumerate().map(|(number, target)| self.spot(number, target)) }</>
+                    <>{ for touches.iter().filter_map(|target| self.request(target)) }</>
                 </div>
                 </div>
             </div>

@@ -1,8 +1,7 @@
 //! The links on the stage: faint while they work, with a bar where they are cut.
 
-use crate::ui::dom::{classes, px};
-use markup::html;
-use yew::prelude::{Callback, Html, MouseEvent};
+use crate::ui::number::px;
+use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
 use crate::ui::piece::{Piece, keyed};
 
@@ -112,9 +111,9 @@ fn tie_picture(props: &TiePicture) -> Html {
             if cut.1 { { stump(*b, *a) } }
             if *cut == (true, false) { { arrow(*b, *a) } }
             if *cut == (false, true) { { arrow(*a, *b) } }
-            { for notes.iter().map(|note| html! {
+            <>{ for notes.iter().map(|note| html! {
                 <text class="tie-words" x={px(note.at.x)} y={px(note.at.y)}>{ &note.text }</text>
-            }) }
+            }) }</>
             if handle.is_some() { { reach(props) } }
             if *selected && let Some(at) = handle {
                 <circle class="handle" cx={px(at.x)} cy={px(at.y)} r="13" />

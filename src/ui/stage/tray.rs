@@ -1,10 +1,8 @@
 //! What can be done with what is selected.
 
-use markup::html;
-use yew::prelude::{Callback, Event, Html, MouseEvent};
+use yew::prelude::{Callback, Event, Html, MouseEvent, classes, html};
 
 use crate::ui::browser;
-use crate::ui::dom::classes;
 use crate::ui::piece::Piece;
 
 use faultline::draw::stage::Act;

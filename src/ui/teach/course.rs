@@ -1,7 +1,6 @@
 //! The course as a teacher needs it: over the weeks of a term, and section by section.
 
-use markup::html;
-use yew::prelude::{Component, Context, Event, Html};
+use yew::prelude::{Component, Context, Event, Html, html};
 
 use faultline::labs::{LISTING, Listing};
 use faultline::play::course::{Heading, TEXT, WEEKS, challenges_of, lessons_of, sections, weeks};
@@ -26,7 +25,7 @@ pub fn page((): ()) -> Html {
                 ("#/grade".into(), "Give out tasks and grade them"),
                 ("#/about".into(), "About the models"),
             ]) }
-            { yew::html! { <Term /> } }
+            { html! { <Term /> } }
             <h2>{ "The course" }</h2>
             <details>
                 <summary>{ "From the course text to its labs" }</summary>
@@ -35,7 +34,7 @@ pub fn page((): ()) -> Html {
                     <tbody>{ for TEXT.iter().map(heading) }</tbody>
                 </table>
             </details>
-            { for sections().map(section) }
+            <>{ for sections().map(section) }</>
         </main>
     }
 }
@@ -67,8 +66,8 @@ fn of_lab(lab: &'static Listing) -> Html {
             <h4><a href={format!("#{}", teach_hash(lab.id))}>{ lab.title }{ ": notes" }</a></h4>
             <p class="soft">{ lab.summary }</p>
             <ul class="plain">
-                { for lessons_of(lab.id).map(|it| html! { <li>{ "Lesson: " }{ lesson_and_sheet(it) }</li> }) }
-                { for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ task(it) }</li> }) }
+                <>{ for lessons_of(lab.id).map(|it| html! { <li>{ "Lesson: " }{ lesson_and_sheet(it) }</li> }) }</>
+                <>{ for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ task(it) }</li> }) }</>
             </ul>
         </>
     }

@@ -1,8 +1,7 @@
 //! How to write a lesson: the manual's page, and the acts that a lesson can use.
 
-use markup::html;
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html::push_html};
-use yew::prelude::{AttrValue, Html};
+use yew::prelude::{AttrValue, Html, html};
 
 use faultline::play::script::ACTS;
 

@@ -13,8 +13,7 @@ mod guide;
 mod notes;
 mod sheet;
 
-use markup::html;
-use yew::prelude::{Html, MouseEvent};
+use yew::prelude::{Html, MouseEvent, html};
 
 use faultline::labs::Lab;
 use faultline::play::lesson::{self, Listed};
@@ -104,7 +103,7 @@ fn ways(others: Vec<(String, &'static str)>) -> Html {
     let print = |_: MouseEvent| browser::print();
     html! {
         <nav class="row on-screen" aria-label="For teachers">
-            { for others.into_iter().map(|(place, words)| html! { <a class="button" href={place}>{ words }</a> }) }
+            <>{ for others.into_iter().map(|(place, words)| html! { <a class="button" href={place}>{ words }</a> }) }</>
             <button type="button" class="button" onclick={yew::Callback::from(print)}>{ "Print" }</button>
         </nav>
     }

@@ -1,7 +1,6 @@
 //! The notes about a lab: one page to read on screen or to take along on paper.
 
-use markup::html;
-use yew::prelude::Html;
+use yew::prelude::{Html, html};
 
 use faultline::labs::{Claim, Lab, Scenario};
 use faultline::play::course::{Chapter, challenges_of, lessons_of, notes_of};
@@ -21,10 +20,10 @@ pub fn page(lab: &'static Lab) -> Html {
                 ("#/teach".into(), "For teachers"),
             ]) }
             <ul class="plain">
-                { for lessons_of(lab.id).map(|it| html! { <li>{ "Lesson: " }{ lesson_and_sheet(it) }</li> }) }
-                { for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ task(it) }</li> }) }
+                <>{ for lessons_of(lab.id).map(|it| html! { <li>{ "Lesson: " }{ lesson_and_sheet(it) }</li> }) }</>
+                <>{ for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ task(it) }</li> }) }</>
             </ul>
-            { for notes_of(lab.id).unwrap_or_default().iter().map(chapter) }
+            <>{ for notes_of(lab.id).unwrap_or_default().iter().map(chapter) }</>
             <section class="on-screen">
                 <h2>{ "Prepared runs" }</h2>
                 <ul>{ for lab.scenarios.iter().map(|scenario| story(lab, scenario)) }</ul>

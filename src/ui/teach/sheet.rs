@@ -1,8 +1,7 @@
 //! Worksheets: a lesson to print, with its key. A lesson that a teacher wrote is checked first.
 
-use markup::html;
 use yew::prelude::{
-    AttrValue, Callback, Component, Context, Html, InputEvent, MouseEvent, Properties,
+    AttrValue, Callback, Component, Context, Html, InputEvent, MouseEvent, Properties, html,
 };
 
 use faultline::draw::worksheet::{Copy, worksheet};
@@ -15,7 +14,7 @@ use crate::ui::{browser, labs};
 use super::ways;
 
 pub fn page(listed: Option<&'static Listed>) -> Html {
-    yew::html! { <Sheet {listed} /> }
+    html! { <Sheet {listed} /> }
 }
 
 #[derive(Properties, PartialEq)]

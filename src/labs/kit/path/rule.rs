@@ -16,4 +16,4 @@ impl<R: Into<&'static str>> From<Rule<R>> for &'static str {
     }
 }
 
-rules_macro::rules!(PathRule, "rules.txt");
+crate::labs::kit::rules!(PathRule in "kit/path");

@@ -13,4 +13,4 @@ pub use client::{Client, Memory, Pace, User, Wait};
 pub use message::{Answer, Number, Request, parse_request};
 pub use truth::Truth;
 
-rules_macro::rules!(RecordRule, "rules.txt");
+crate::labs::kit::rules!(RecordRule in "kit/records");

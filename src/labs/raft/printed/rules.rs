@@ -1,3 +1,3 @@
 //! The rules of the print: `rules.txt` names them. Those whose cite has a flaw's number are the flaws.
 
-rules_macro::rules!(Rule, "rules.txt", ordered "rule-order.txt", without "printed_");
+crate::labs::kit::rules!(Rule in "raft/printed");

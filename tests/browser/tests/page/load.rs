@@ -10,7 +10,7 @@ const WINDOW: (u32, u32) = (1280, 800);
 const FRAME: (u32, u32) = (800, 600);
 
 /// What the first visit may weigh, as it goes over the wire: the page, and a lab that is opened directly.
-const PAGE: u64 = 250_000;
+const PAGE: u64 = 560_000;
 const LAB: u64 = 675_000;
 /// What the interpreter adds, in the one lab that has it.
 const INTERPRETER: u64 = 1_300_000;
