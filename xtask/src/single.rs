@@ -106,7 +106,7 @@ fn program(bin: &str) -> Result<String> {
     let script = lean::script(&fs::read_to_string(out.join(bin).with_extension("js"))?);
     let unpacker = fs::read_to_string(shell::root().join(UNPACKER))?;
     let wasm = fs::read(out.join(format!("{bin}_bg.wasm")))?;
-    let wasm = packed("program", &lean::sorted(&wasm, &BTreeMap::new())?)?;
+    let wasm = packed("program", &wasm)?;
     let files = packed("files", &serde_json::to_vec(&files()?)?)?;
     let start = "addEventListener('DOMContentLoaded', () => {";
     Ok(format!(

@@ -10,16 +10,14 @@ use crate::labs::PROGRAM_PLACE;
 use crate::sim::{Cx, Field, Look, NodeId, NodeView, Panel, Span, StepIndex, Time, Value, exactly};
 
 use super::config::Class;
-use super::message::{Data, Error, Msg, RECOVER, entry};
+use super::message::{Data, Error, Msg, RECOVER};
 use super::node::{COMPUTERS, Context, Disk, Node, SERVICE, Timer, USERS};
 use super::python::{Failure, Program, Request, Turn, math};
 use super::rules::Rule;
+use super::shown::Shown;
 
 /// A program that asks the world for this many things without waiting is in an endless loop.
 const REQUESTS_MAX: u32 = 5_000;
-
-/// The state that a program shows is cut after this many characters.
-const STATE_MAX: usize = 40;
 
 /// No wait is longer, in seconds: a year.
 const WAIT_MAX: f64 = 31_536_000.0;
@@ -68,14 +66,6 @@ pub enum Wait {
     Serves,
     Until(Time),
     Answer(u64),
-}
-
-/// What a program's `show` returned, as far as it is of use to others.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Shown {
-    pub leader: Option<NodeId>,
-    pub term: Option<u64>,
-    pub state: Option<String>,
 }
 
 impl Computer {
@@ -178,11 +168,15 @@ impl Computer {
             State::Waits(_, Wait::Until(_)) => ("asleep", Look::Follower),
             State::Waits(_, Wait::Serves) => ("listening", Look::Follower),
         };
-        let (look, badge) = match self.class {
-            Class::Bully | Class::Raft => (look, "leader"),
-            Class::Heartbeat if self.me.number() > 1 => (Look::Server, "state"),
-            Class::Breaker | Class::Retry | Class::Heartbeat => (Look::Relay, "state"),
+        let (duty, look) = match self.class {
+            Class::Bully | Class::Raft => (role, look),
+            Class::Breaker => (self.shown.breaker().word(), Look::Relay),
+            Class::Retry => (role, Look::Relay),
+            Class::Heartbeat if self.me.number() == 1 => ("monitor", Look::Relay),
+            Class::Heartbeat => ("worker", Look::Server),
         };
+        let role = if self.is_running() { duty } else { role };
+        let badge = if self.class.elects() { "leader" } else { "" };
         let mut fields = Vec::new();
         if self.class.elects() {
             fields.push(Field::notable("leader", *leader));
@@ -389,27 +383,6 @@ impl Computer {
             cx.suspect(node);
         }
         event("late", Vec::new())
-    }
-}
-
-impl Shown {
-    /// What `show` returned, without what makes no sense.
-    fn read(shown: &MontyObject, cx: &Cx<'_, Node>) -> Shown {
-        let value = |name: &str| entry(shown, name);
-        let node = |shown: &MontyObject| {
-            cx.all(COMPUTERS).iter().copied().find(|node| number(*node) == *shown)
-        };
-        Shown {
-            leader: value("leader").and_then(node),
-            term: match value("term") {
-                Some(MontyObject::Int(term)) => u64::try_from(*term).ok(),
-                _ => None,
-            },
-            state: match value("state") {
-                Some(MontyObject::String(state)) => Some(state.chars().take(STATE_MAX).collect()),
-                _ => None,
-            },
-        }
     }
 }
 

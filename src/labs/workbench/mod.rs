@@ -57,6 +57,7 @@ mod node;
 mod payments;
 mod python;
 mod rules;
+mod shown;
 mod spec;
 #[cfg(test)]
 mod tests;

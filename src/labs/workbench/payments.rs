@@ -83,6 +83,6 @@ impl Payments {
     pub fn view(&self) -> NodeView {
         let role = if self.failing == Ppm::NEVER { "payments" } else { "failing" };
         let fields = vec![Field::new("charges", self.charges.len() as u64)];
-        NodeView { role, look: Look::Server, badge: "charges", fields }
+        NodeView { role, look: Look::Server, badge: "", fields }
     }
 }

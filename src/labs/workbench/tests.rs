@@ -116,11 +116,13 @@ fn what_is_rewritten_means_the_same_and_floats_are_those_of_every_computer() {
         "sorted([1, 2], key=lambda x: x * -1) == [2, 1] and f'{me * 2:02}' == '02'".into(),
         // The C library of Linux gives another last digit for exp(1).
         format!("math.exp(1) == exp(1) == {:?}", libm::exp(1.0)),
-        format!("1.1 ** 2.5 == {:?}", libm::pow(1.1, 2.5)),
+        format!("x == 1.1 ** 2.5 == {:?}", libm::pow(1.1, 2.5)),
     ];
     for claim in claims {
         assert_eq!(
-            error(&format!("import math\nfrom math import exp\nassert {claim}")),
+            error(&format!(
+                "import math\nfrom math import exp\nx = 1.1\nx **= (2.5)\nassert {claim}"
+            )),
             "none",
             "{claim}"
         );

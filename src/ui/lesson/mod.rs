@@ -198,6 +198,16 @@ impl Component for Lesson {
                         }
                     }
                 }
+                // The run of a program that has failed stops where that is seen.
+                let has_failed = |shown: &Shown| {
+                    shown
+                        .task
+                        .as_ref()
+                        .is_some_and(|task| task.is_assignment && task.missed.is_some())
+                };
+                if has_failed(&self.shown) && !has_failed(&was) {
+                    self.guide.tell(Msg::Play(Play::Run(false)));
+                }
                 self.focus = focus.or(self.focus);
                 let seeds = self.shown.task.as_ref().and_then(|task| task.seeds.as_ref());
                 if self.next.is_none() && seeds.is_some_and(|seeds| !seeds.has_failed) {

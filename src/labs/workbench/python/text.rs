@@ -114,6 +114,16 @@ impl<'a> Visitor<'a> for Changes<'a> {
             Stmt::ImportFrom(StmtImportFrom { module: Some(module), names, .. }) => {
                 self.import(stmt, Some(module.as_str()), names);
             }
+            Stmt::AugAssign(assign) if assign.op == Operator::Pow => {
+                let target = &self.text[assign.target.range()];
+                let between = TextRange::new(assign.target.end(), assign.value.start());
+                self.changes.push((
+                    between,
+                    self.text[between].replace("**=", &format!("= _power({target},")),
+                ));
+                self.visit_expr(&assign.value);
+                self.insert(stmt.end(), ")");
+            }
             Stmt::AugAssign(assign) if assign.op == Operator::Add && may_be_long(&assign.value) => {
                 self.wrap("_small(", &assign.value, Self::visit_expr);
             }

@@ -7,6 +7,7 @@ use crate::labs::workbench::config::Class;
 use crate::labs::workbench::node::{COMPUTERS, Node, SERVICE};
 use crate::labs::workbench::payments::Payments;
 use crate::labs::workbench::rules::Rule;
+use crate::labs::workbench::shown::Breaker;
 use crate::labs::workbench::user::User;
 use crate::sim::stage::{Act, Saying, Stage, Weight};
 use crate::sim::world::Happening;
@@ -35,14 +36,6 @@ pub struct Calls {
     since: StepIndex,
 }
 
-#[derive(Clone, Copy, Default, PartialEq)]
-enum Breaker {
-    #[default]
-    Closed,
-    Open,
-    HalfOpen,
-}
-
 impl Calls {
     fn observe_service(&mut self, payments: &Payments, world: &World<Node>) -> Result<(), Broken> {
         self.count += 1;
@@ -65,12 +58,7 @@ impl Calls {
 
     fn observe_breaker(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let Some((me, computer)) = actor(world) else { return Ok(()) };
-        let shown = computer.shown.state.as_deref().unwrap_or_default().to_ascii_lowercase();
-        let state = match shown.as_str() {
-            "open" => Breaker::Open,
-            "half_open" | "half-open" | "half open" => Breaker::HalfOpen,
-            _ => Breaker::Closed,
-        };
+        let state = computer.shown.breaker();
         let before = std::mem::replace(&mut self.breaker, state);
         if before != state {
             self.since = world.last().index;

@@ -53,7 +53,3 @@ def start():
 def receive(sender, kind, value):
     if kind == "HEARTBEAT":
         monitor.receive_heartbeat(sender)
-
-
-def show():
-    return {"state": "monitor" if me == 1 else "worker"}

@@ -48,7 +48,3 @@ def start():
 def receive(sender, kind, value):
     if kind == "HEARTBEAT":
         monitor.receive_heartbeat(sender, value)
-
-
-def show():
-    return {"state": "monitor" if me == 1 else "worker"}

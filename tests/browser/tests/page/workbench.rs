@@ -85,6 +85,7 @@ fn an_assignment_is_solved_in_the_editor_kept_and_handed_in() {
     edit();
     page.click("Run this program");
     page.wait_for_text("Not reached: No crash has two recoveries");
+    assert!(page.has("Play"), "the run has stopped");
     edit();
     page.eval(
         "(area => { const at = area.value.indexOf('>= self.failure'); area.setSelectionRange(at, at + 1); })\
