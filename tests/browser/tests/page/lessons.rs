@@ -82,7 +82,7 @@ fn a_challenge_is_won_when_the_same_act_works_with_other_seeds() {
     page.wait_for_text("all features stay on");
     page.set_value("Turns off first", "worth-per-ms");
     page.click("Play");
-    page.wait_for_text("Now the same actions with other random seeds");
+    page.wait_for_text("Now the same with other random seeds");
     page.wait_for_text("what gives the least value for the time it takes");
     page.goto("#/");
     page.wait_for_text("4 minutes · done");

@@ -177,7 +177,7 @@ fn what_takes_long_to_load_says_what_it_is() {
     page.cdp("Network.setCacheDisabled", serde_json::json!({ "cacheDisabled": true }));
     page.cdp("Network.emulateNetworkConditions", network(30_000));
     page.goto_url(&browser::address());
-    page.wait_for_text("Loading the simulation (1");
+    page.wait_for_text("Loading the simulation (4");
     page.cdp("Network.emulateNetworkConditions", network(-1));
     page.wait_for_text("Break it. Watch it recover.");
 }

@@ -33,7 +33,7 @@ fn a_lab_is_one_sheet_with_its_link_as_a_code() {
         page.wait_until(
             "what draws the code to be fetched",
             // A program in one file has everything.
-            "((parts) => parts.some((part) => part.includes('/share.')) || !parts.some((part) => part.includes('/play.'))) \
+            "((parts) => parts.some((part) => part.includes('/share.')) || !parts.some((part) => part.includes('/chunks.'))) \
              (performance.getEntriesByType('resource').map(({ name }) => name))",
         );
         assert_eq!((sheets(&page, A4), sheets(&page, LETTER)), (1, 1), "{route}");
