@@ -630,16 +630,20 @@ fn an_adversary_finds_mutations_by_chance_and_shrinks_what_it_finds() {
     }
 }
 
-/// The number of acts of the first failure found, before and after shrinking.
+/// The number of acts of a failure, before and after shrinking: the first one with several, if there is one.
 fn hunt(lab: &'static Lab, variant: &str) -> Option<(usize, usize)> {
-    (0..40).find_map(|seed| {
-        let mut setup = varied_setup(lab, seed);
-        setup.set_variant(variant).expect("it is in the table");
-        let plan = Attack { time: Span::from_secs(5), pace: Span::from_ms(40), wipe: false };
-        let attacked = attack(&setup, seed, plan).expect("the setup is right");
-        let small = shrink(&attacked.failure?);
-        Some((attacked.acts.len(), small.acts.len()))
-    })
+    let mut failures = (0..40)
+        .filter_map(|seed| {
+            let mut setup = varied_setup(lab, seed);
+            setup.set_variant(variant).expect("it is in the table");
+            let plan = Attack { time: Span::from_secs(5), pace: Span::from_ms(40), wipe: false };
+            let attacked = attack(&setup, seed, plan).expect("the setup is right");
+            let small = shrink(&attacked.failure?);
+            Some((attacked.acts.len(), small.acts.len()))
+        })
+        .peekable();
+    let first = failures.peek().copied();
+    failures.find(|(before, _)| *before > 1).or(first)
 }
 
 /// Disk d2 comes back while the array looks for a record, and errs when it is asked for the first time.

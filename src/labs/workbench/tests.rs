@@ -54,6 +54,14 @@ fn every_mistake_is_told_with_its_line() {
         ("import math\nmath.log(0)", "line 2: ValueError: math domain error"),
         ("from time import (\n  sleep,\n)\n1 / 0", "line 4: ZeroDivisionError"),
         ("time.sleep(1e300)", "none"),
+        (
+            "def f(n):\n    return n if n < 2 else f(n - 1) + f(n - 2)\nf(99)",
+            "line 2: this computes for ever",
+        ),
+        (
+            "x = [0 for a in range(9999) for b in range(9999) if a < 0]",
+            "line 1: this computes for ever",
+        ),
         ("import itertools", "line 1: "),
         ("import os\nos.getenv('HOME')", "line 2: "),
         ("class A:\n    pass\nsend(2, 'x', A())", "line 3: TypeError: only numbers, "),
@@ -61,10 +69,10 @@ fn every_mistake_is_told_with_its_line() {
         ("send(me, 'x')", "line 1: ValueError: n1 cannot send to itself"),
         ("def start():\n    if me == 1:\n        call(2, 'x')", "none"),
     ];
-    for (text, expected) in mistakes {
-        let error = error(text);
-        assert!(error.starts_with(expected), "{text:?}: {error}");
-    }
+    let told = mistakes.map(|(text, expected)| (text, expected, error(text)));
+    let wrong: Vec<_> =
+        told.iter().filter(|(_, expected, error)| !error.starts_with(expected)).collect();
+    assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
 #[test]

@@ -257,7 +257,7 @@ fn the_example_in_the_manual_keeps_its_word() {
     let manual = include_str!("../../docs/lessons.md");
     let examples = manual.split("```text\n").skip(1).filter_map(|part| part.split("```").next());
     let examples: Vec<&str> = examples.collect();
-    assert_eq!(examples.len(), 2);
+    assert_eq!(examples.len(), 3);
     for example in examples {
         assert_eq!(told(&check(example, ALL)), "");
     }

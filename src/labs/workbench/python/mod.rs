@@ -37,8 +37,16 @@ pub struct Program {
     kept: OnceCell<Rc<[u8]>>,
     /// See [`Program::lines`].
     lines: OnceCell<Vec<usize>>,
-    /// How many times 256 steps it has taken since it last waited.
+    effort: Effort,
+}
+
+/// What a program has computed since it last waited.
+#[derive(Clone, Copy, Default)]
+struct Effort {
+    /// How many times 256 steps it has taken.
     turns: u32,
+    /// The line of the last loop that it was in.
+    line: Option<usize>,
 }
 
 /// Why a program has ended.
@@ -82,7 +90,7 @@ impl Program {
 
     /// Goes on with an answer. `text` is the one that it was started with.
     pub fn go_on(self, answer: impl Into<ExtFunctionResult>, text: &str) -> Turn {
-        let mut console = Console { turns: self.turns, ..Console::default() };
+        let mut console = Console { effort: self.effort, ..Console::default() };
         let RunProgress::FunctionCall(call) = self.into_paused() else {
             unreachable!("a program is only kept where it calls the world")
         };
@@ -92,7 +100,7 @@ impl Program {
 
     /// The program waits for time to pass, so its steps are counted anew.
     pub fn rested(self) -> Program {
-        Program { turns: 0, ..self }
+        Program { effort: Effort::default(), ..self }
     }
 
     /// Ends a program that never waits.
@@ -142,7 +150,7 @@ impl Clone for Program {
             paused: None,
             kept: OnceCell::from(self.kept().clone()),
             lines: self.lines.clone(),
-            turns: self.turns,
+            effort: self.effort,
         }
     }
 }
@@ -166,7 +174,7 @@ impl fmt::Display for Failure {
 #[derive(Default)]
 struct Console {
     text: String,
-    turns: u32,
+    effort: Effort,
 }
 
 impl Console {
@@ -204,7 +212,7 @@ impl Console {
                             paused,
                             kept: OnceCell::new(),
                             lines: OnceCell::new(),
-                            turns: self.turns,
+                            effort: self.effort,
                         },
                         request,
                     ));
@@ -228,8 +236,9 @@ impl Console {
     }
 
     fn failure(&self, error: &MontyException, text: &str) -> Failure {
-        let line = own_lines(error, text).last().copied();
-        let is_endless = self.turns > TURNS_MAX;
+        let is_endless = self.effort.turns > TURNS_MAX;
+        let line =
+            own_lines(error, text).last().copied().or(self.effort.line.filter(|_| is_endless));
         let message = if is_endless { ENDLESS.into() } else { error.summary() };
         Failure { line, message }
     }
@@ -243,6 +252,11 @@ fn own_lines(error: &MontyException, text: &str) -> Vec<usize> {
 
 impl PrintWriterCallback for Console {
     fn stdout_write(&mut self, output: Cow<'_, str>) -> Result<(), MontyException> {
+        // Written by `_at` in `world.py`.
+        if let Some(line) = output.strip_prefix('\0') {
+            self.effort.line = line.parse().ok().filter(|line| *line > 0);
+            return Ok(());
+        }
         self.text.extend(output.chars().take(PRINT_MAX.saturating_sub(self.text.len())));
         Ok(())
     }
@@ -253,8 +267,8 @@ impl PrintWriterCallback for Console {
 
     /// Called every 256 steps of the program.
     fn poll_flush(&mut self) -> Result<(), MontyException> {
-        self.turns += 1;
-        if self.turns > TURNS_MAX {
+        self.effort.turns += 1;
+        if self.effort.turns > TURNS_MAX {
             return Err(MontyException::new(ExcType::TimeoutError, None));
         }
         Ok(())

@@ -1,7 +1,9 @@
 //! What is done to a learner's text before it runs: it gets its world, and its loops are counted.
 
 use ruff_python_ast::visitor::{Visitor, walk_expr, walk_stmt};
-use ruff_python_ast::{Alias, Expr, Operator, Stmt, StmtImport, StmtImportFrom, StmtWhile};
+use ruff_python_ast::{
+    Alias, Comprehension, Expr, Operator, Stmt, StmtImport, StmtImportFrom, StmtReturn, StmtWhile,
+};
 use ruff_python_parser::parse_module;
 use ruff_text_size::{Ranged, TextRange, TextSize};
 
@@ -31,7 +33,7 @@ pub fn own_line(line: u32, text: &str) -> Option<usize> {
 
 /// The text with the same lines, and these changes:
 ///
-/// * Each `while` says where it is whenever it turns, so that one that never waits can be found.
+/// * Each loop says where it is, so that one that never waits can be found.
 /// * Ranges, and whatever makes a text or a list longer, are checked for their length.
 /// * Powers and the functions of [`math`] give the same result on every computer.
 /// * The world's own modules are not imported.
@@ -76,6 +78,12 @@ impl<'a> Changes<'a> {
         self.insert(expr.end(), ")");
     }
 
+    /// Calls a function of the world with the line of an expression, before that is evaluated.
+    fn mark(&mut self, function: &str, expr: &'a Expr) {
+        let line = self.text[..expr.start().to_usize()].matches('\n').count() + 1;
+        self.wrap(&format!("{function}({line}) and ("), expr, Self::visit_expr);
+    }
+
     /// Replaces an import by one statement for each name, on as many lines as it had.
     fn import(&mut self, stmt: &Stmt, from: Option<&str>, names: &'a [Alias]) {
         let statements = names.iter().map(|alias| {
@@ -105,10 +113,20 @@ impl<'a> Visitor<'a> for Changes<'a> {
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
         match stmt {
             Stmt::While(StmtWhile { test, body, orelse, .. }) => {
-                let line = self.text[..stmt.start().to_usize()].matches('\n').count() + 1;
-                self.wrap(&format!("_turn({line}) and ("), test, Self::visit_expr);
+                self.mark("_turn", test);
                 self.visit_body(body);
                 self.visit_body(orelse);
+            }
+            Stmt::For(it) => {
+                self.mark("_at", &it.iter);
+                self.visit_body(&it.body);
+                self.visit_body(&it.orelse);
+            }
+            // A recursion that branches: `return f(n - 1) + f(n - 2)`.
+            Stmt::Return(StmtReturn { value: Some(value), .. })
+                if value.is_bin_op_expr() || value.is_if_expr() =>
+            {
+                self.mark("_at", value)
             }
             Stmt::Import(StmtImport { names, .. }) => self.import(stmt, None, names),
             Stmt::ImportFrom(StmtImportFrom { module: Some(module), names, .. }) => {
@@ -129,6 +147,11 @@ impl<'a> Visitor<'a> for Changes<'a> {
             }
             _ => walk_stmt(self, stmt),
         }
+    }
+
+    fn visit_comprehension(&mut self, it: &'a Comprehension) {
+        self.mark("_at", &it.iter);
+        it.ifs.iter().for_each(|test| self.visit_expr(test));
     }
 
     fn visit_expr(&mut self, expr: &'a Expr) {

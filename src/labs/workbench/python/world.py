@@ -153,6 +153,12 @@ def _turn(line):
     _turns[0] += 1
     if _turns[0] > 10000:
         _endless(line)
+    return _at(line)
+
+
+# A program that runs out of steps has no traceback, so its loops tell the console where they are. See mod.rs.
+def _at(line):
+    print("\0" + str(line), end="")
     return True
 
 
