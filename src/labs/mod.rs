@@ -535,6 +535,11 @@ pub trait Run {
     /// All that there is to see now.
     fn scene(&self) -> Scene;
 
+    /// The scene for whoever acts and does not draw: it may lack panels, beliefs, figures and the stage.
+    fn outline(&self) -> Scene {
+        self.scene()
+    }
+
     /// Whether an invariant or a goal says anything about a run with these settings.
     fn applies(&self, _claim: &str) -> bool {
         true

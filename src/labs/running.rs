@@ -108,6 +108,10 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         scene
     }
 
+    fn outline(&self) -> Scene {
+        self.world.outline(&self.violations, self.service())
+    }
+
     fn applies(&self, claim: &str) -> bool {
         self.spec.applies(claim, &self.world)
     }

@@ -140,7 +140,7 @@ impl Adversary {
 
     /// An act that makes sense now, most of the time.
     pub fn choose(&mut self, run: &dyn Run) -> Option<Input> {
-        let scene = run.scene();
+        let scene = run.outline();
         let input = self.choose_any(run, &scene)?;
         if self.spares_users { without_users(input, &scene) } else { Some(input) }
     }

@@ -16,7 +16,7 @@ pub fn heal_everything(run: &mut dyn Run, setup: &Setup) {
 
 /// What ends every fault that can be ended.
 pub fn healing(run: &dyn Run, setup: &Setup) -> Vec<Input> {
-    let scene = run.scene();
+    let scene = run.outline();
     let mut inputs = vec![Input::HealAll];
     inputs.extend(live(setup.lab()).map(|it| Input::Set(it.name.into(), setup.param(it.name))));
     for node in &scene.nodes {

@@ -289,6 +289,15 @@ impl<P: Protocol> World<P> {
 
     /// All that there is to see, but for what only the lab's spec knows.
     pub fn scene(&self, violations: &[Violation], service: Service) -> Scene {
-        self.core.scene(&self.nodes, violations, service)
+        let mut scene = self.outline(violations, service);
+        for shown in &mut scene.nodes {
+            shown.panels = self.node(shown.id).map_or_else(Vec::new, P::panels);
+        }
+        scene
+    }
+
+    /// The same without the nodes' panels, which cost the most.
+    pub fn outline(&self, violations: &[Violation], service: Service) -> Scene {
+        self.core.outline(&self.nodes, violations, service)
     }
 }

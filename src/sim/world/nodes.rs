@@ -11,7 +11,6 @@ use std::rc::Rc;
 use crate::sim::id::NodeId;
 use crate::sim::input::Input;
 use crate::sim::network::LinkSettings;
-use crate::sim::panel::Panel;
 use crate::sim::protocol::{Cx, Effects, Message, Protocol, TimerEffect};
 use crate::sim::trace::Firing;
 use crate::sim::view::NodeView;
@@ -48,8 +47,6 @@ pub trait Nodes {
 
     /// Whom a node calls, where that is only some of those behind it.
     fn calls(&self, slot: usize) -> Option<Vec<NodeId>>;
-
-    fn panels(&self, slot: usize) -> Vec<Panel>;
 
     /// Whether one of the lab's own faults is still in a node.
     fn ails(&self, slot: usize) -> bool;
@@ -281,10 +278,6 @@ impl<P: Protocol> Nodes for NodesOf<P> {
 
     fn calls(&self, slot: usize) -> Option<Vec<NodeId>> {
         self.slots[slot].node.as_ref().and_then(P::calls)
-    }
-
-    fn panels(&self, slot: usize) -> Vec<Panel> {
-        self.slots[slot].node.as_ref().map_or(Vec::new(), P::panels)
     }
 
     fn ails(&self, slot: usize) -> bool {

@@ -3,14 +3,14 @@
 use crate::sim::sorting;
 use crate::sim::spec::{Service, Violation};
 use crate::sim::stage::Stage;
-use crate::sim::view::{Condition, Flight, NodeView, Scene, SceneLink, SceneNode, SceneTimer};
+use crate::sim::view::{Flight, NodeView, Scene, SceneLink, SceneNode, SceneTimer};
 
 use super::core::Core;
 use super::nodes::Nodes;
 
 impl Core {
-    /// All that there is to see, but for what only the lab's spec knows.
-    pub fn scene(&self, nodes: &dyn Nodes, violations: &[Violation], service: Service) -> Scene {
+    /// Nodes, messages, links and faults, without any panel.
+    pub fn outline(&self, nodes: &dyn Nodes, violations: &[Violation], service: Service) -> Scene {
         let shown = |slot| Some(self.scene_node(nodes, slot, nodes.view(slot)?));
         Scene {
             time: self.now,
@@ -78,7 +78,6 @@ impl Core {
             })
             .collect();
         sorting::sort_by(&mut timers, |one, other| one.name.cmp(&other.name));
-        let is_down = slot.condition == Condition::Down;
         SceneNode {
             id: slot.id,
             condition: slot.condition,
@@ -87,7 +86,7 @@ impl Core {
             skew_ppm: slot.clock.ppm,
             view,
             calls: nodes.calls(place),
-            panels: if is_down { Vec::new() } else { nodes.panels(place) },
+            panels: Vec::new(),
             timers,
             beliefs: Vec::new(),
             standing: None,
