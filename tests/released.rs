@@ -87,6 +87,23 @@ fn a_record_of_version_0_1_gives_the_run_that_was_recorded() {
 }
 
 #[test]
+fn a_chart_has_the_fields_of_version_0_1() {
+    use faultline::play::frame::{Chart, Polyline, Rule, chart};
+
+    let script: Script = "lab shed\n5s stop".parse().expect("it is a script");
+    let scene = run_script(&script, Limits::default()).expect("it starts").scene();
+    let panels = scene.panels.iter().chain(scene.nodes.iter().flat_map(|node| &node.panels));
+    let (mut drawn, mut named) = (0, 0);
+    for Chart { lines, marks, .. } in panels.filter_map(chart) {
+        let is_drawn =
+            |Polyline { name, points, .. }: &&Polyline| !name.is_empty() && points.len() > 1;
+        drawn += lines.iter().filter(is_drawn).count();
+        named += marks.iter().filter(|Rule { text, .. }| !text.is_empty()).count();
+    }
+    assert!(drawn > 0 && named > 0, "{drawn} lines, {named} marks");
+}
+
+#[test]
 fn every_request_in_the_manual_of_version_0_1_is_understood() {
     let requests = include_str!("released/messages.jsonl").lines();
     let read =

@@ -5,7 +5,7 @@
 
 mod act_form;
 mod card;
-mod chart;
+pub(crate) mod chart;
 mod cursor;
 mod density;
 mod diagram;

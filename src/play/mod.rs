@@ -76,21 +76,6 @@ pub use session::{
 #[doc(hidden)]
 pub mod frame {
     pub use super::{strip::*, words::*};
+    pub use crate::draw::chart::v0_1::{Chart, NameAt, Polyline, Rule, chart};
     pub use crate::draw::*;
-
-    /// Where the name of a chart's line stood. Now it is always below: [`Polyline::name_at`].
-    #[derive(Clone, Copy, Debug, PartialEq)]
-    pub enum NameAt {
-        End(f64),
-        Below(f64, f64),
-    }
-
-    /// A named line through a chart. Now there are [`Chart::limits`] and [`Chart::marks`].
-    #[derive(Clone, Debug, PartialEq)]
-    pub struct Rule {
-        pub upright: bool,
-        pub at: f64,
-        pub text: String,
-        pub name_at: (f64, bool),
-    }
 }

@@ -14,6 +14,7 @@
 //! pictures have neither colours that follow the theme nor names for those who do not see them.
 
 mod axis;
+pub(crate) mod v0_1;
 
 use crate::sim::panel::{Line, Mark, Scale};
 use crate::sim::{Panel, Span, Time, sorting};
