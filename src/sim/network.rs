@@ -49,6 +49,7 @@ impl LinkSettings {
 }
 
 impl Latency {
+    #[inline(always)]
     pub fn draw(self, rng: &mut Rng) -> Span {
         let span = match self {
             Latency::Constant(span) => span,

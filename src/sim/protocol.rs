@@ -309,6 +309,7 @@ impl<P: Protocol> Effects<P> {
         }
     }
 
+    #[inline(always)]
     pub fn clear(&mut self) {
         self.saved = None;
         self.sends.clear();
@@ -373,6 +374,7 @@ impl Roster {
     }
 
     /// Where a node stands in `ids`, if it is in this world at all.
+    #[inline(always)]
     pub fn slot(&self, id: NodeId) -> Option<usize> {
         let (start, count) = self.places[letter_place(id.letter())];
         let place = usize::from(id.number()) - 1;

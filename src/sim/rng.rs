@@ -42,6 +42,7 @@ impl Rng {
     }
 
     /// An even draw from `range`; its start if the range is empty.
+    #[inline(always)]
     pub fn span(&mut self, range: &Range<Span>) -> Span {
         if range.end <= range.start {
             return range.start;
@@ -55,10 +56,12 @@ impl Rng {
     }
 
     /// True with the given probability. Always takes exactly one draw.
+    #[inline(always)]
     pub fn chance(&mut self, share: Ppm) -> bool {
-        // The top 53 bits scaled to a million: exact, and the same on every machine.
-        let draw = (u128::from(self.0.next_u64() >> 11) * 1_000_000) >> 53;
-        (draw as u32) < share.0
+        let bits = self.0.next_u64() >> 11;
+        // The top 53 bits scaled to a million: exact, and the same on every machine. Most shares are zero, and
+        // WebAssembly has no wide multiplication.
+        share != Ppm::NEVER && (((u128::from(bits) * 1_000_000) >> 53) as u32) < share.0
     }
 
     /// An even draw from the open interval (0, 1).
@@ -76,7 +79,7 @@ impl Rng {
 
 /// The finalizer of SplitMix64 (Steele, Lea and Flood 2014): spreads every input bit over the word. No two
 /// words become the same.
-#[inline]
+#[inline(always)]
 pub fn mix(x: u64) -> u64 {
     let z = x.wrapping_add(0x9e37_79b9_7f4a_7c15);
     let z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);

@@ -193,6 +193,7 @@ impl Store {
         }
     }
 
+    #[inline(always)]
     fn session_place(&self, client: NodeId) -> Result<usize, usize> {
         self.sessions.binary_search_by_key(&client, |session| session.newest.client)
     }

@@ -240,10 +240,12 @@ impl Log {
     }
 
     /// Whether nothing has changed since `old` was copied from this log.
+    #[inline(always)]
     pub fn is_still(&self, old: &Log) -> bool {
         self.last == old.last && self.base == old.base && Rc::ptr_eq(&self.arena, &old.arena)
     }
 
+    #[inline(always)]
     fn stored(&self, index: Index) -> Option<Stored> {
         if index > self.last.index || index <= self.base {
             return None;
@@ -254,6 +256,7 @@ impl Log {
     }
 
     /// Term and fingerprint of an entry that is there, or is the last that was compacted.
+    #[inline(always)]
     fn known(&self, index: Index) -> Option<(Term, u64)> {
         if index > self.last.index || index < self.base {
             return None;

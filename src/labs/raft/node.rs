@@ -510,7 +510,12 @@ impl Servers {
 
     /// The servers, in order.
     pub fn iter(self) -> impl Iterator<Item = NodeId> {
-        (1..=Servers::MAX as u8).map(NodeId::server).filter(move |server| self.contains(*server))
+        let mut left = self.0;
+        std::iter::from_fn(move || {
+            let first = (left != 0).then(|| NodeId::server(left.trailing_zeros() as u8))?;
+            left &= left - 1;
+            Some(first)
+        })
     }
 }
 

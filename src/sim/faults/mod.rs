@@ -299,6 +299,11 @@ impl Ledger {
         // At the beginning itself some nodes have not started yet.
         self.began |= well && at.time > Time::ZERO;
         service.failed &= !starts;
+        // As after most steps: nothing is wrong, nothing was, and no fault can move.
+        if well && violated.is_none() && self.error.is_none() && !self.fails() && self.open == 0 {
+            (self.service, self.settle) = (Some(service), settle);
+            return;
+        }
         if service.failed && error.is_none() {
             error = Some(Cow::Borrowed(NOT_SERVED));
         }

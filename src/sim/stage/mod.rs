@@ -556,7 +556,7 @@ impl Part {
     fn requests(&self, requests: &mut Vec<(Request, Look)>) {
         if let What::Places(places) = &self.what {
             let mut dots: Vec<&Dot> = places.dots.iter().collect();
-            dots.sort_by_key(|dot| dot.place);
+            super::sorting::sort_by(&mut dots, |one, other| one.place.cmp(&other.place));
             requests.extend(dots.into_iter().filter_map(|dot| match dot.touch {
                 Some(Touch::Request(request)) => Some((request, dot.look)),
                 _ => None,

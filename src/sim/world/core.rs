@@ -393,6 +393,7 @@ impl Core {
     }
 
     /// What was done to one message is over when its way is.
+    #[inline(always)]
     pub fn end_tampering(&mut self, flight: &Flight) {
         if let (Some(fault), true) = (flight.fault, flight.tampered) {
             self.ledger.end(fault, self.moment());
@@ -601,6 +602,7 @@ impl Flights {
         self.places.len() as u32
     }
 
+    #[inline(always)]
     pub fn get(&self, place: u32) -> Option<&Flight> {
         self.places.get(place as usize)?.as_ref()
     }
@@ -614,6 +616,7 @@ impl Flights {
         self.places.iter().position(is_it).map(|place| place as u32)
     }
 
+    #[inline(always)]
     pub fn put(&mut self, flight: Flight) -> u32 {
         match self.free.pop() {
             Some(place) => {
@@ -627,6 +630,7 @@ impl Flights {
         }
     }
 
+    #[inline(always)]
     pub fn take(&mut self, place: u32) -> Flight {
         self.free.push(place);
         if let Some(text) = self.texts.get_mut(place as usize) {

@@ -23,6 +23,7 @@ pub struct Sending {
 impl Core {
     /// When what a node sends in this step leaves. A slow node is busy until then; `saved` tells
     /// whether it wrote to its disk.
+    #[inline(always)]
     pub fn departs(&mut self, slot: usize, saved: bool) -> Time {
         let mut busy = self.slots[slot].slow;
         if busy > Span::ZERO {
@@ -104,6 +105,7 @@ impl Core {
         Flight { fate, fault, tampered: true, copy_of: Some(id), ..copy }
     }
 
+    #[inline(always)]
     fn flight(&mut self, from: usize, to: usize, sent_at: Time, latency: Span) -> Flight {
         Flight {
             id: self.next_msg(),
@@ -130,6 +132,7 @@ impl Core {
 
     /// Puts a message on its way and tells the place at which its content must be put. The content
     /// goes into the digest next.
+    #[inline(always)]
     pub fn launch(&mut self, mut flight: Flight) -> u32 {
         if self.flights.len() >= IN_FLIGHT_MAX && flight.fate == Fate::Travelling {
             flight.fate = Fate::Overflow;
@@ -159,12 +162,14 @@ impl Core {
     }
 
     /// The luck of the next message on a link.
+    #[inline(always)]
     fn link_luck(&mut self, link: usize, from: NodeId, to: NodeId) -> Rng {
         let place = self.links[link].sent;
         self.links[link].sent += 1;
         Rng::new(self.seed, Purpose::Link(from, to), place)
     }
 
+    #[inline(always)]
     pub fn settings(&self, from: usize, to: usize) -> (LinkSettings, Option<FaultId>) {
         let link = self.link(from, to);
         if !self.links[link].altered {

@@ -186,6 +186,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// What a node has saved. `None` if it is not of this world.
+    #[inline(always)]
     pub fn durable(&self, id: NodeId) -> Option<&P::Durable> {
         Some(&self.nodes.slots[self.core.roster.slot(id)?].durable)
     }
@@ -276,6 +277,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// The same as [`assess`](World::assess), with the invariant that this step violated, in words.
+    #[inline(always)]
     pub fn judge(
         &mut self,
         error: Option<Cow<'static, str>>,

@@ -65,10 +65,12 @@ impl Queue {
     }
 
     /// Schedules an event with a number that it has already.
+    #[inline(always)]
     pub fn push_again(&mut self, event: Event) {
         self.heap.push(Reverse(event));
     }
 
+    #[inline(always)]
     pub fn peek(&self) -> Option<Event> {
         let scheduled = self.heap.peek().map(|Reverse(event)| *event);
         if self.backlogs.is_empty() {
@@ -77,6 +79,7 @@ impl Queue {
         scheduled.into_iter().chain(self.backlogs.iter().map(Backlog::first)).min()
     }
 
+    #[inline(always)]
     pub fn pop(&mut self) -> Option<Event> {
         if self.backlogs.is_empty() {
             return self.heap.pop().map(|Reverse(event)| event);
@@ -197,6 +200,7 @@ impl Core {
         }
     }
 
+    #[inline(always)]
     fn standing(&mut self, seq: u64, what: What) -> Standing {
         match what {
             What::Start(slot) => {

@@ -180,12 +180,13 @@ impl Account {
 
     /// For how many of those who use the leader it came out wrong.
     fn harmed<P: Employed>(&self, world: &World<P>) -> u64 {
-        let storage = storage(world);
         match P::jobs(world.config()).job {
             None => 0,
             Some(Job::Primary) => self.lost(world),
             // Whose write was overwritten.
-            Some(Job::Lock) => u64::from(storage.is_some_and(|storage| storage.holds_late())),
+            Some(Job::Lock) => {
+                u64::from(storage(world).is_some_and(|storage| storage.holds_late()))
+            }
             Some(Job::Tasks) => self.not_done_once(world),
             Some(Job::Config) => {
                 self.outsiders.iter().filter(|seen| seen.newest < seen.best).count() as u64
