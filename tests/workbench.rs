@@ -9,7 +9,7 @@ use faultline::play::lesson::{
 };
 use faultline::play::script::change_setup;
 use faultline::play::search::{Hunt, Plan, Target};
-use faultline::play::{Limits, Script, Session, watch_script};
+use faultline::play::{Limits, Script, Session, run_script, watch_script};
 use faultline::sim::{Span, Step};
 
 fn printed(class: &str) -> Setup {
@@ -166,6 +166,22 @@ fn the_own_program_comes_back_after_the_solution_was_shown() {
     let mut is_own =
         |to| playing.go(to).unwrap().unwrap().setup().program().unwrap().contains("# mine");
     assert_eq!([is_own(Move::ShowHow), is_own(Move::Again)], [false, true]);
+}
+
+#[test]
+fn running_the_shown_solution_keeps_the_own_program() {
+    let (mut playing, ..) = after(BULLY, &[("# seconds", "# mine")]);
+    let solution = playing.go(Move::ShowHow).unwrap().unwrap().setup().program().unwrap();
+    let run = playing.run_program(&solution).unwrap();
+    assert_eq!(run.setup().program().unwrap(), solution);
+    assert!(playing.programs()[&0].contains("# mine"));
+}
+
+#[test]
+fn the_summary_of_a_run_has_the_goals_of_its_class_and_the_one_that_all_share() {
+    let script: Script = "lab workbench class=heartbeat\n2s stop".parse().unwrap();
+    let outcome = run_script(&script, Limits::default()).unwrap();
+    assert_eq!(outcome.goals, [("covered", true), ("working", true)]);
 }
 
 #[test]

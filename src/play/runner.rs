@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::labs::{Claim, Run};
+use crate::labs::{Claim, Lab, Run};
 use crate::sim::{Input, Scene, Span, Step, StepIndex, Time, Violation};
 
 use super::conductor::{Conductor, Cue, Problem};
@@ -101,7 +101,7 @@ pub(super) struct Player {
     recording: bool,
     problems: Vec<Problem>,
     late: Vec<Problem>,
-    goals: &'static [Claim],
+    lab: &'static Lab,
 }
 
 impl Player {
@@ -110,9 +110,9 @@ impl Player {
         let run = start(script)?;
         let conductor = Conductor::new(Rc::new(script.clone()), run.as_ref());
         let recording = recording || conductor.listens();
-        let goals = script.setup.lab().goals;
+        let lab = script.setup.lab();
         let (problems, late) = (Vec::new(), Vec::new());
-        Ok(Player { run, conductor, limits, recording, problems, late, goals })
+        Ok(Player { run, conductor, limits, recording, problems, late, lab })
     }
 
     pub fn run(&self) -> &dyn Run {
@@ -143,6 +143,7 @@ impl Player {
         let run = self.run;
         self.problems.extend(self.conductor.at_end(run.as_ref()));
         let holds = |goal: &Claim| (goal.name, run.holds(goal.name) == Some(true));
+        let counts = |goal: &&Claim| goal.name == self.lab.recovers_to || run.applies(goal.name);
         Outcome {
             steps: run.next_step(),
             time: run.now(),
@@ -150,7 +151,7 @@ impl Player {
             violations: run.violations().to_vec(),
             problems: self.problems,
             late: self.late,
-            goals: self.goals.iter().filter(|goal| run.applies(goal.name)).map(holds).collect(),
+            goals: self.lab.goals.iter().filter(counts).map(holds).collect(),
             run,
         }
     }

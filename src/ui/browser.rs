@@ -340,6 +340,13 @@ pub fn keep(name: &str, value: &str) {
     }
 }
 
+/// Removes what was kept under this name.
+pub fn forget(name: &str) {
+    if let Some(storage) = storage() {
+        let _ = storage.remove_item(name);
+    }
+}
+
 /// Where things are kept. In somebody else's page nothing is, and nothing is looked at.
 fn storage() -> Option<web_sys::Storage> {
     let framed = window().parent().ok().flatten().is_none_or(|parent| parent != window());

@@ -1,6 +1,6 @@
 //! The editor of the program that the nodes run, in a lab where learners write it.
 
-use std::hash::Hasher;
+mod drafts;
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
@@ -11,7 +11,6 @@ use yew::prelude::{
 
 use faultline::labs::Setup;
 use faultline::play::program::{Place, indent, new_line, outdent};
-use faultline::sim::trace::Digest;
 
 use super::browser;
 use super::chunk::chunk;
@@ -56,7 +55,7 @@ impl Component for Program {
     /// What was written and not run yet is still there.
     fn create(ctx: &Context<Program>) -> Program {
         let runs = running(ctx.props());
-        let text = draft(&ctx.props().setup, &runs).unwrap_or(runs);
+        let text = drafts::of(&ctx.props().setup).unwrap_or(runs);
         Program { text, tab_leaves: false }
     }
 
@@ -71,12 +70,15 @@ impl Component for Program {
                 return changed;
             }
             ProgramMsg::Run => {
-                keep(setup, &self.text, &self.text);
+                // A text that runs is in the address. One that is refused stays a draft.
+                if setup.clone().set_program(&self.text).is_ok() {
+                    drafts::forget(setup);
+                }
                 dispatch.emit(Msg::Edit(Edit::Program(self.text.clone())));
                 return false;
             }
         }
-        keep(setup, &running(ctx.props()), &self.text);
+        drafts::keep(setup, &self.text);
         true
     }
 
@@ -194,28 +196,4 @@ fn marked(area: &HtmlTextAreaElement) -> std::ops::Range<usize> {
 
 fn running(props: &ProgramProps) -> String {
     props.setup.program().map(|text| text.to_string()).unwrap_or_default()
-}
-
-/// What was written in the place of this text, and not run yet.
-fn draft(setup: &Setup, runs: &str) -> Option<String> {
-    let kept = browser::kept(&place(setup))?;
-    let (of, draft) = kept.split_once('\n')?;
-    (of == sum(runs)).then(|| draft.to_string())
-}
-
-fn keep(setup: &Setup, runs: &str, draft: &str) {
-    browser::keep(&place(setup), &format!("{}\n{draft}", sum(runs)));
-}
-
-/// Where drafts are kept: one for each text that comes with the lab.
-fn place(setup: &Setup) -> String {
-    let given = setup.lab().program.map(|text| sum(&text(setup)));
-    format!("program {} {}", setup.lab().id, given.unwrap_or_default())
-}
-
-/// Tells the text that runs from others, whatever blanks it ends with.
-fn sum(text: &str) -> String {
-    let mut digest = Digest::default();
-    digest.write(text.trim_end().as_bytes());
-    digest.text()
 }

@@ -63,6 +63,21 @@ impl Card {
         card.script.setup.set_program(text)?;
         Ok(card)
     }
+
+    /// The card with this program, or as it is if there is none.
+    pub(super) fn running(&self, program: Option<&str>) -> Result<Card, String> {
+        program.map_or_else(|| Ok(self.clone()), |text| self.with_program(text))
+    }
+
+    /// The program that solves the assignment.
+    pub(super) fn solution(&self) -> Option<&str> {
+        Some(&self.assignment()?.solution.as_ref()?.text)
+    }
+
+    /// Whether a text is the solution, whatever blanks stand around it.
+    pub(super) fn is_solution(&self, text: &str) -> bool {
+        self.solution().is_some_and(|solution| solution.trim() == text.trim())
+    }
 }
 
 impl Proof {

@@ -109,9 +109,8 @@ fn asked(
 }
 
 fn tried(card: &Card, task: &Task) -> Result<PaperTask, String> {
-    let program = card.assignment().and_then(|it| Some(it.solution.as_ref()?.text.clone()));
-    let card =
-        &program.as_ref().map_or_else(|| Ok(card.clone()), |text| card.with_program(text))?;
+    let program = card.solution().map(str::to_string);
+    let card = &card.running(card.solution())?;
     let task = if let Then::Try(solved) = &card.then { solved } else { task };
     let mut run = open(card, None)?;
     let mut attempt = Attempt::begin(task, &mut run);

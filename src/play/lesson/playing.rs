@@ -190,8 +190,12 @@ impl Playing {
     /// Begins the assignment again with the learner's program. Gives the run to be shown from now on.
     pub fn run_program(&mut self, text: &str) -> Result<Session, String> {
         self.card.with_program(text)?;
-        self.programs.insert(self.place, text.to_string());
-        self.open(false)
+        // Running the solution unchanged is still being shown how, and the learner's own program is kept.
+        let is_solution = self.card.is_solution(text);
+        if !is_solution {
+            self.programs.insert(self.place, text.to_string());
+        }
+        self.open(is_solution)
     }
 
     /// The program that the learner last ran for each assignment, by the place of its card.
@@ -324,13 +328,11 @@ impl Playing {
     /// The run at the card, as nobody has done anything yet.
     fn open(&mut self, shows_how: bool) -> Result<Session, String> {
         let given = &self.lesson.cards[self.place];
-        let solution = given.assignment().and_then(|it| Some(&it.solution.as_ref()?.text));
-        let program = if shows_how { solution } else { self.programs.get(&self.place) };
-        self.card = program.map_or_else(|| Ok(given.clone()), |text| given.with_program(text))?;
-        // Running the solution unchanged is still being shown how.
-        let is_solution =
-            program.zip(solution).is_some_and(|(text, solution)| text.trim() == solution.trim());
-        self.record.begin(shows_how || is_solution);
+        let own = self.programs.get(&self.place).map(String::as_str);
+        let program = if shows_how { given.solution() } else { own };
+        self.card = given.running(program)?;
+        // An earlier visit may have kept the solution as the learner's own program.
+        self.record.begin(shows_how || program.is_some_and(|text| given.is_solution(text)));
         let card = &self.card;
         let mut session = open(card, None)?;
         let name = |text: &String| named(text, session.now());

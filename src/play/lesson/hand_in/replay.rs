@@ -197,10 +197,7 @@ struct Again {
 
 impl Again {
     fn begin(card: &Card, tried: Tried) -> Result<Again, String> {
-        let card = tried
-            .program
-            .as_ref()
-            .map_or_else(|| Ok(card.clone()), |text| card.with_program(text))?;
+        let card = card.running(tried.program.as_deref())?;
         let Then::Try(task) = card.then.clone() else { return Err("this is not a task".into()) };
         let mut session = open(&card, None)?;
         let attempt = Attempt::begin(&task, &mut session);
