@@ -188,13 +188,17 @@ pub fn traffic(
         let fate = visible(flight.fate);
         let wanted = chosen || fate.is_some() || !moving && labels.is_new(flight);
         let kind = kind_words(message);
+        // The content of a learner's message begins with its kind.
+        let own = message.text.strip_prefix(message.kind);
+        let content = own.filter(|rest| rest.is_empty() || rest.starts_with(' '));
+        let content = content.map_or_else(|| format!(" {}", message.text), str::to_string);
         let text = match fate {
             Some(fate) => format!("{kind} ({fate})"),
-            None if chosen && !moving => format!("{kind} {}", message.text),
+            None if chosen && !moving => format!("{kind}{content}"),
             None => kind,
         };
         // What it says too, if that is a word or two and has room.
-        let whole = format!("{text} {}", message.text);
+        let whole = format!("{text}{content}");
         let brief = !moving && !chosen && fate.is_none() && message.text.len() <= BRIEF;
         let label = wanted.then(|| {
             let whole = if brief { labels.place(ring, at, whole) } else { None };
@@ -495,6 +499,8 @@ mod tests {
         };
         assert_eq!(says("term 2, granted").as_deref(), Some("RequestVote term 2, granted"));
         assert_eq!(says("term 2, my log ends with 7").as_deref(), Some("RequestVote"));
+        assert_eq!(says("RequestVote").as_deref(), Some("RequestVote"));
+        assert_eq!(says("RequestVote 2").as_deref(), Some("RequestVote 2"));
     }
 
     #[test]

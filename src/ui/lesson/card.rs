@@ -22,7 +22,10 @@ type Link = Scope<Lesson>;
 /// What the style sheet needs to know of the player: which acts this card is about.
 pub fn frame_class(shown: &Shown) -> String {
     let mut classes = "frame frame-min no-part-strip".to_string();
-    let Some(task) = &shown.task else { return classes + " locked" };
+    // In an assignment the script brings the faults, and the learner has none to choose.
+    let Some(task) = shown.task.as_ref().filter(|task| !task.is_assignment) else {
+        return classes + " locked";
+    };
     for (action, word) in Action::ALL {
         if !task.kinds.contains(action) {
             classes.push_str(&format!(" no-action-{word}"));
@@ -190,7 +193,7 @@ const SHOW_MOMENT: &str = "Show me the moment";
 
 fn not_reached(missed: &Missed) -> Html {
     let why = missed.event.as_ref().map_or("Nothing in this run made it so.", |(_, told)| told);
-    html! { <><p>{ format!("Not reached: {}", missed.goal) }</p><p>{ why }</p></> }
+    html! { <><p id="lesson-missed" tabindex="-1">{ format!("Not reached: {}", missed.goal) }</p><p>{ why }</p></> }
 }
 
 fn see(step: StepIndex, link: &Link) -> Callback<MouseEvent> {

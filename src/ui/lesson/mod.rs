@@ -207,6 +207,8 @@ impl Component for Lesson {
                 };
                 if has_failed(&self.shown) && !has_failed(&was) {
                     self.guide.tell(Msg::Play(Play::Run(false)));
+                    // On a phone it stands below what is in sight.
+                    self.focus = Some("#lesson-missed");
                 }
                 self.focus = focus.or(self.focus);
                 let seeds = self.shown.task.as_ref().and_then(|task| task.seeds.as_ref());

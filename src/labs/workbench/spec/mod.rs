@@ -31,10 +31,7 @@ pub static INVARIANTS: &[Claim] = &[
     Claim { name: "closes-after-probe", means: "An open breaker closes only by way of half-open." },
     Claim { name: "one-probe", means: "A half-open breaker lets one call through at a time." },
     Claim { name: "charged-once", means: "With retries, no order is charged twice." },
-    Claim {
-        name: "one-recovery",
-        means: "The monitor starts one recovery for a silent worker, and no other until it has heard from it again.",
-    },
+    Claim { name: "one-recovery", means: "One silence of a worker starts only one recovery." },
 ];
 
 pub static GOALS: &[Claim] = &[
