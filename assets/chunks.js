@@ -8,6 +8,8 @@ import { initSync } from "./page.js";
 
 // The shared modules in each part's file.
 const parts = {};
+// The labs that cannot be shown without the part "pictures".
+const pictured = [];
 
 const known = new Map();
 
@@ -30,6 +32,12 @@ const compile = (part) =>
     return known ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer());
   });
 
+// Begins to fetch a part and what comes with it. Whoever starts them hears of a failure.
+function askFor(part) {
+  if (Object.hasOwn(parts, part)) compile(part).catch(() => {});
+  if (pictured.includes(part)) askFor("pictures");
+}
+
 const instantiate = (module) => WebAssembly.instantiate(module, { __wasm_split: initSync() });
 
 async function start(part) {
@@ -42,6 +50,7 @@ async function start(part) {
 // What the program calls: starts a part, then calls back and says whether it is here.
 const loader = (part) => async (callback, data) => {
   let here = true;
+  askFor(part);
   try {
     await once("start " + part, () => start(part));
   } catch (error) {
@@ -53,5 +62,5 @@ const loader = (part) => async (callback, data) => {
 
 // What is opened first is fetched while the program itself is still on its way.
 const [, framed, place, lab] = location.hash.match(/^#\/(embed\/)?(lab|compare)\/(\w+)/) ?? [];
-for (const part of lab ? [lab, place, framed && "embed"] : ["front"])
-  if (Object.hasOwn(parts, part)) compile(part).catch(() => {});
+const packed = /[?&]zp?=/.test(location.hash);
+for (const part of lab ? [lab, place, framed && "embed", packed && "unpack"] : ["front"]) askFor(part);

@@ -183,6 +183,8 @@ fn every_scenario_shows_what_it_says_and_breaks_an_invariant_only_where_that_is_
             let outcome = run_script(&script, Limits::default()).expect("the script is right");
             let place = format!("{}/{}", lab.id, scenario.id);
             assert!(scenario.script.contains("expect"), "{place} expects nothing");
+            let has_picture = !outcome.scene().stage.parts.is_empty();
+            assert!(!(lab.ring_only && has_picture), "{place} has a picture: remove `ring_only`");
             let problems = outcome.problems.iter();
             surprises.extend(problems.map(|problem| format!("{place}: {problem:?}")));
             if script.setup.variant().kind != VariantKind::Corrected {

@@ -98,6 +98,8 @@ pub struct Listing {
     pub scenarios: usize,
     /// What there is of [`BREAKS`] in it.
     pub breaks: [bool; BREAKS.len()],
+    /// See [`Lab::ring_only`].
+    pub ring_only: bool,
 }
 
 /// What may break in a lab, as the catalogue asks for it: its scenarios do the first two, and a learner may do
@@ -142,6 +144,9 @@ pub struct Lab {
     pub studies: &'static [Study],
     /// What is known of a measure beforehand; a study draws it beside what was measured.
     pub formulas: &'static [Formula],
+    /// Whether the stage is always the ring of nodes, never a [picture of the lab's own](crate::sim::stage). Such a lab
+    /// opens sooner: the page does not wait for what draws those.
+    pub ring_only: bool,
     /// Where learners write what the nodes run: the lab's own text for a set-up.
     pub program: Option<fn(&Setup) -> Arc<str>>,
     /// Starts it. The setup has been checked against `params` and `variants`; what is left to refuse
@@ -411,12 +416,13 @@ impl Lab {
         scenarios: &[],
         studies: &[],
         formulas: &[],
+        ring_only: false,
         program: None,
         start: |setup| Err(format!("{} says nowhere how it starts", setup.lab().id)),
     };
 
     const fn listing(&self) -> Listing {
-        let Lab { id, title, section, summary, scenarios, params, .. } = *self;
+        let Lab { id, title, section, summary, scenarios, params, ring_only, .. } = *self;
         let mut breaks = [false; BREAKS.len()];
         let mut place = 0;
         while place < scenarios.len() {
@@ -430,7 +436,7 @@ impl Lab {
             breaks[2] |= params[place].live && says(params[place].unit, "requests/s");
             place += 1;
         }
-        Listing { id, title, section, summary, scenarios: scenarios.len(), breaks }
+        Listing { id, title, section, summary, scenarios: scenarios.len(), breaks, ring_only }
     }
 
     pub fn variant(&self, name: &str) -> Option<&'static Variant> {
@@ -468,7 +474,7 @@ impl Lab {
         node: NodeId,
         input: fn(NodeId, String) -> Input,
     ) -> Vec<&'static Claim> {
-        let has = |run: &dyn Run, node: NodeId| run.scene().nodes.iter().any(|it| it.id == node);
+        let has = |run: &dyn Run, node: NodeId| run.outline().nodes.iter().any(|it| it.id == node);
         let first = NodeId::new(node.letter(), 1);
         let Some(run) = self.begun().find(|run| has(&**run, first)) else { return Vec::new() };
         let node = if has(&*run, node) { node } else { first };

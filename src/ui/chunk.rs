@@ -42,6 +42,9 @@ impl<T: Copy> Chunk<T> {
 /// What is said where a chunk is missing and nothing is drawn in its place.
 pub const MISSING: &str = "a part of the page could not be fetched: try again";
 
+/// What gets the focus in a dialog whose fields have just arrived.
+pub const AUTOFOCUS: &str = "dialog[open] [autofocus]";
+
 /// A chunk, whatever it gives.
 pub trait Part: Sync {
     /// Whether it has been fetched.
@@ -165,7 +168,7 @@ impl Component for Later {
     fn rendered(&mut self, _ctx: &Context<Later>, _first: bool) {
         // The dialog opened without its fields, so the browser gave the focus to something else.
         if std::mem::take(&mut self.has_come) && !browser::is_typing() {
-            browser::focus("dialog[open] [autofocus]");
+            browser::focus(AUTOFOCUS);
         }
     }
 

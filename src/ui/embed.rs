@@ -16,7 +16,7 @@ use faultline::labs::find_pair;
 use faultline::play::embed::messages::Grade;
 use faultline::play::embed::options::{Action, Control, LOCKED, Open, Part};
 use faultline::play::embed::{Asked, Embed, Keys, Public, Ui};
-use faultline::play::link::{Link, unpack};
+use faultline::play::link::Link;
 use faultline::play::{Forbids, Recorded, Session, Tried};
 use faultline::sim::{Input, StepIndex, Time};
 
@@ -35,7 +35,7 @@ use talk::Talk;
 
 chunk! {
     /// What stands in frames.
-    pub EMBED: Frames = Frames { lab, runs }, in embed
+    pub EMBED: Frames = Frames { lab, runs, go }, in embed
 }
 
 /// What can stand in a frame.
@@ -44,6 +44,8 @@ pub struct Frames {
     pub lab: fn(At, Settings, Callback<Settings>) -> Html,
     /// Runs beside each other, or why there are none.
     pub runs: fn(At, Settings, Callback<Settings>) -> Result<Html, String>,
+    /// Leads to another run in the same frame. Named directly, it would be linked into the main file.
+    go: fn(&str),
 }
 
 /// Where Escape leads to another part of the page first.
@@ -54,8 +56,7 @@ const LEADS_ON: &str = ".frame a[href^='#/']:not([target])";
 
 fn lab(at: At, mut settings: Settings, set_settings: Callback<Settings>) -> Html {
     let lab = at.labs[0];
-    let packed = at.query.iter().any(|(name, _)| name == "z");
-    let (query, mut notices) = if packed { unpack(&at.query) } else { (at.query, Vec::new()) };
+    let (query, mut notices) = (at.query, at.notices);
     let shown = Shown { id: lab.id, title: lab.title.to_string(), several: false };
     let (frame, asked) = Frame::read(shown, &query, &mut settings);
     notices.extend(asked.notices);
@@ -71,7 +72,8 @@ fn runs(at: At, mut settings: Settings, set_settings: Callback<Settings>) -> Res
     let shown = Shown { id: id.unwrap_or_default(), title: titles.join(" | "), several: true };
     let (frame, asked) = Frame::read(shown, &at.query, &mut settings);
     let place = compare_hash(&at.what, &asked.rest);
-    let at = At { query: asked.rest, notices: asked.notices, ..at };
+    let notices = [at.notices, asked.notices].concat();
+    let at = At { query: asked.rest, notices, ..at };
     let page = (COMPARE.get().open)(at, settings, set_settings, Some(HostRef(frame.clone())))?;
     Ok(frame.around(&place, page))
 }
@@ -216,7 +218,7 @@ impl Frame {
         });
         *frame.listeners.borrow_mut() = frame.clone().listens();
         HERE.with(|here| *here.borrow_mut() = Some(frame.clone()));
-        stay_in_frame(go);
+        stay_in_frame(EMBED.get().go);
         frame
     }
 

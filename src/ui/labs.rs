@@ -2,14 +2,25 @@
 
 use faultline::labs::{LISTING, Lab};
 
-use super::chunk::{Chunk, Part, fetch};
+use super::chunk::{Chunk, Fetching, Part, fetch};
+use super::pictures::PICTURES;
 
 macro_rules! chunks {
     ($($lab:ident)*) => {
         /// In the order of [`LISTING`].
-        static CHUNKS: [Chunk<&'static Lab>; LISTING.len()] =
-            [$(Chunk::new(fetch!(&'static Lab = &faultline::labs::$lab::LAB, in $lab))),*];
+        static CHUNKS: [Chunk<&'static Lab>; LISTING.len()] = [$(Chunk::new(|| {
+            let fetch: fn() -> Fetching<Option<&'static Lab>> = fetch!(&'static Lab = &faultline::labs::$lab::LAB, in $lab);
+            with_pictures(fetch())
+        })),*];
     };
+}
+
+/// A lab is here when what draws its stage is, too. `chunks.js` asks for both at once.
+fn with_pictures(lab: Fetching<Option<&'static Lab>>) -> Fetching<Option<&'static Lab>> {
+    Box::pin(async {
+        let lab = lab.await?;
+        (lab.ring_only || PICTURES.fetch().await).then_some(lab)
+    })
 }
 
 faultline::every_lab!(chunks);

@@ -8,6 +8,7 @@
 //! | `glossary.rs` | what the words mean |
 //! | `player/` | one to four runs being played: a lab, or a comparison |
 //! | `stage/` | nodes, links and messages, and the acts on them |
+//! | `pictures/` | a lab's own stage, and charts |
 //! | `diagram.rs` | the space–time diagram |
 //! | `script_bar.rs` | every act as a chip |
 //! | `panels/` | inspector, rules, log, why, script |
@@ -64,6 +65,7 @@ mod machine;
 mod number;
 mod panels;
 mod parts;
+mod pictures;
 mod piece;
 mod player;
 mod program;

@@ -36,3 +36,15 @@ impl IntoPropValue<Option<AttrValue>> for Length {
         Some(decimal(self.0, 1).into())
     }
 }
+
+/// The SVG path of a line through these points.
+pub fn path(points: &[(f64, f64)]) -> String {
+    let mut d = String::new();
+    for (x, y) in points {
+        d.push(if d.is_empty() { 'M' } else { 'L' });
+        d.push_str(&px(*x).to_string());
+        d.push(' ');
+        d.push_str(&px(*y).to_string());
+    }
+    d
+}

@@ -64,14 +64,23 @@ impl Component for Frame {
 
 /// Puts a piece into the page.
 pub fn piece(piece: impl Piece) -> Html {
-    let piece: Rc<dyn AnyPiece> = Rc::new(piece);
+    framed(Rc::new(piece))
+}
+
+/// Not generic, so that it is compiled once.
+#[inline(never)]
+fn framed(piece: Rc<dyn AnyPiece>) -> Html {
     html! { <Frame {piece} /> }
 }
 
 /// Puts a piece into a list, where `key` tells it from the others.
 pub fn keyed(key: impl ToString, piece: impl Piece) -> Html {
-    let piece: Rc<dyn AnyPiece> = Rc::new(piece);
-    html! { <Frame key={key.to_string()} {piece} /> }
+    framed_by_key(key.to_string(), Rc::new(piece))
+}
+
+#[inline(never)]
+fn framed_by_key(key: String, piece: Rc<dyn AnyPiece>) -> Html {
+    html! { <Frame {key} {piece} /> }
 }
 
 /// A piece under a line of words that unfolds it. While it is folded, nobody has the trouble to draw it.

@@ -10,7 +10,10 @@ use std::path::{Path, PathBuf};
 use std::thread;
 
 /// What a first visit to a lab may weigh, compressed by brotli.
-const LAB: u64 = 600_000;
+const LAB: u64 = 500_000;
+
+/// What a stage of its own may add to that.
+const PICTURES: u64 = 30_000;
 
 /// What the Python interpreter may add to that.
 const INTERPRETER: u64 = 1_300_000;
@@ -75,8 +78,12 @@ pub fn report(dist: &Path, program: &str, parts: &Parts) -> Result<()> {
     row(single::FILE, weigh(single::FILE)?);
     row("first visit to the catalogue", sum(start, part("front").unwrap_or_default()));
     for lab in parts.keys().filter_map(|part| labs::find(part)) {
-        let budget = if lab.program.is_some() { LAB + INTERPRETER } else { LAB };
-        load(&format!("first visit to {}", lab.id), sum(start, part(lab.id)?), budget);
+        let (more, budget) = match (lab.ring_only, lab.program) {
+            (false, _) => (part("pictures")?, LAB + PICTURES),
+            (true, Some(_)) => ([0; 3], LAB + INTERPRETER),
+            (true, None) => ([0; 3], LAB),
+        };
+        load(&format!("first visit to {}", lab.id), sum(sum(start, more), part(lab.id)?), budget);
     }
     let posters =
         labs::ALL.iter().map(|lab| weigh(&format!("{}/{}/poster.svg", stubs::FOLDER, lab.id)));

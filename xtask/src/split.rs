@@ -11,6 +11,7 @@ use crate::lean;
 use crate::page;
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use faultline::labs;
+use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::Range;
@@ -299,9 +300,14 @@ fn export(wasm: &[u8], names: &BTreeSet<String>) -> Result<Vec<u8>> {
 /// `assets/chunks.js` with this build's parts, and a function for each.
 fn script(parts: &Parts) -> Result<String> {
     let mut script = lean::script(&fs::read_to_string("assets/chunks.js")?);
-    let empty = "const parts = {};";
-    ensure!(script.contains(empty), "assets/chunks.js has no line `{empty}`");
-    script = script.replace(empty, &format!("const parts = {};", serde_json::to_string(parts)?));
+    let pictured: Vec<_> =
+        labs::LISTING.iter().filter(|lab| !lab.ring_only).map(|lab| lab.id).collect();
+    for (name, empty, value) in [("parts", "{}", json!(parts)), ("pictured", "[]", json!(pictured))]
+    {
+        let empty = format!("const {name} = {empty};");
+        ensure!(script.contains(&empty), "assets/chunks.js has no line `{empty}`");
+        script = script.replace(&empty, &format!("const {name} = {value};"));
+    }
     for part in parts.keys() {
         script += &format!("export const __wasm_split_load_{part} = loader(\"{part}\");\n");
     }

@@ -140,6 +140,7 @@ pub static LAB: Lab = Lab {
         },
     ],
     scenarios: SCENARIOS,
+    ring_only: true,
     start,
     ..Lab::EMPTY
 };

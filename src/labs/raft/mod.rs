@@ -259,6 +259,7 @@ pub static LAB: Lab = Lab {
     ],
     scenarios: scenarios::SCENARIOS,
     studies: scenarios::STUDIES,
+    ring_only: true,
     start,
     ..Lab::EMPTY
 };

@@ -89,6 +89,7 @@ pub static LAB: Lab = Lab {
     faults: node::FAULTS,
     scenarios: SCENARIOS,
     program: Some(variants::text),
+    ring_only: true,
     start,
     ..Lab::EMPTY
 };

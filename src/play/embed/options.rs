@@ -220,6 +220,12 @@ impl Default for Embed {
     }
 }
 
+/// The names of all options. Every lab has to know them, and only a frame needs the code that reads them.
+const NAMES: [&str; 17] = [
+    "ui", "panels", "controls", "actions", "theme", "motion", "keys", "lang", "t", "step", "until",
+    "speed", "play", "lock", "answers", "origin", "id",
+];
+
 impl Embed {
     /// So much of the page, and all else as usual.
     pub fn of(ui: Ui) -> Embed {
@@ -283,12 +289,13 @@ impl Embed {
 
     /// Whether a name in an address is about the embedding, and not about the run.
     pub fn knows(name: &str) -> bool {
-        !matches!(Embed::default().take(name, ""), Ok(false))
+        NAMES.contains(&name)
     }
 
     /// Takes one name; false if it is not about the embedding.
     fn take(&mut self, name: &str, value: &str) -> Result<bool, String> {
         match name {
+            _ if !Embed::knows(name) => return Ok(false),
             "ui" => {
                 self.ui = one(name, value, Ui::ALL)?;
                 (self.panels, self.controls) = shown(self.ui);
@@ -315,7 +322,7 @@ impl Embed {
                 origin?;
             }
             "id" => self.id = Some(short(name, value)?),
-            _ => return Ok(false),
+            _ => unreachable!("the option `{name}` is not read"),
         }
         Ok(true)
     }
@@ -469,6 +476,13 @@ fn short(name: &str, value: &str) -> Result<String, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn every_option_that_is_named_is_read() {
+        for name in NAMES {
+            assert_ne!(Embed::default().take(name, ""), Ok(false), "{name}");
+        }
+    }
     use crate::play::link::pairs;
 
     fn read(query: &str) -> Asked {

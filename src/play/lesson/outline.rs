@@ -20,7 +20,7 @@ pub fn outline(text: &str) -> Outline {
     for line in clean::lines(text) {
         let words = line.words();
         let [first, rest @ ..] = bare(&words) else { continue };
-        match first.text.to_lowercase().trim_end_matches(':') {
+        match clean::lowercase(first.text).trim_end_matches(':') {
             "lesson" | "challenge" if outline.title.is_empty() => outline.title = joined(rest),
             "minutes" => outline.minutes = values::whole(&joined(rest)).unwrap_or_default(),
             "seed" => outline.seed_from_name = true,

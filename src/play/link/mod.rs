@@ -396,7 +396,12 @@ fn digest(text: &str) -> Result<String, String> {
     Err("`d` is a digest of 16 hexadecimal digits; without it, the run is played unchecked".into())
 }
 
-/// The query with what is compressed in it (`z=`) unpacked, and a sentence for what is damaged.
+/// Whether a query has to be [unpacked](unpack) before it is read.
+pub fn is_packed(query: &[(String, String)]) -> bool {
+    query.iter().any(|(name, _)| name == "z" || name == PACKED_PROGRAM)
+}
+
+/// The query with what is compressed in it (`z=`, `zp=`) unpacked, and a sentence for what is damaged.
 pub fn unpack(query: &[(String, String)]) -> (Vec<(String, String)>, Vec<String>) {
     let (mut pairs, mut notices) = (Vec::new(), Vec::new());
     for (name, value) in query {

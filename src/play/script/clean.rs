@@ -37,6 +37,17 @@ pub(in crate::play) fn lines(text: &str) -> impl Iterator<Item = Clean<'_>> {
     })
 }
 
+/// A word in lower case. It knows the Latin alphabet and the two with letters that look like Latin ones; the tables of
+/// `str::to_lowercase` would add 17 kB to the main file.
+pub(in crate::play) fn lowercase(word: &str) -> String {
+    let small = |letter: char| match letter {
+        'Α'..='Ω' | 'А'..='Я' => char::from_u32(u32::from(letter) + 0x20),
+        'Ѐ'..='Џ' => char::from_u32(u32::from(letter) + 0x50),
+        _ => Some(letter.to_ascii_lowercase()),
+    };
+    word.chars().filter_map(small).collect()
+}
+
 /// A text of one line, such as what stands in a field.
 pub(super) fn clean(line: &str) -> Clean<'_> {
     if line.bytes().all(|byte| (b' '..=b'~').contains(&byte) || byte == b'\t') {
@@ -113,6 +124,13 @@ fn narrow(c: char) -> char {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn three_alphabets_are_put_in_lower_case_as_the_standard_library_does_it() {
+        for letter in (' '..='~').chain('Α'..='Ρ').chain('Σ'..='Ω').chain('Ѐ'..='я') {
+            assert_eq!(lowercase(&letter.to_string()), letter.to_lowercase().to_string());
+        }
+    }
 
     fn read(text: &str) -> Vec<(usize, String)> {
         lines(text).map(|line| (line.number, line.text.into_owned())).collect()

@@ -286,7 +286,7 @@ fn plain(word: &str) -> String {
         };
         TWINS.iter().find_map(place).unwrap_or(c)
     };
-    word.chars().flat_map(char::to_lowercase).map(twin).filter(|c| c.is_alphanumeric()).collect()
+    super::clean::lowercase(word).chars().map(twin).filter(|c| c.is_alphanumeric()).collect()
 }
 
 #[cfg(test)]

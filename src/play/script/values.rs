@@ -195,7 +195,7 @@ pub(super) fn tidy(text: &str) -> String {
 
 /// The unit as scripts write it.
 pub(super) fn written(unit: &str) -> Option<&'static str> {
-    let unit = unit.to_lowercase();
+    let unit = super::clean::lowercase(unit);
     UNITS.iter().find(|(_, names)| names.contains(&unit.as_str())).map(|(written, _)| *written)
 }
 

@@ -2,135 +2,61 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
-use crate::ui::piece::{Piece, folded, keyed};
+use crate::ui::piece::{Piece, keyed};
 
 use faultline::labs::Lab;
-use faultline::play::words::{SceneExt, brief, metric_words};
-use faultline::play::{About, METRICS_MAX};
+use faultline::play::About;
+use faultline::play::words::{SceneExt, brief};
 use faultline::sim::sorting;
 use faultline::sim::view::{Fate, Flight, SceneNode, SceneTimer};
-use faultline::sim::{Belief, Condition, Input, MsgId, NodeId, Panel, Scene, Time};
+use faultline::sim::{Belief, Condition, Input, MsgId, NodeId, Scene, Time};
 
-use crate::ui::parts::{Icon, LinkForm, NodeForm, node_panels, plain, prose, spark};
+use crate::ui::parts::{Icon, LinkForm, NodeForm, plain};
+use crate::ui::pictures::node_panels;
 use crate::ui::shared::Shared;
 use crate::ui::state::{Choose, Edit, Msg, Selection, Show};
 
 #[derive(Clone, PartialEq)]
-pub struct Inspector {
+pub struct Selected {
     pub scene: Shared<Scene>,
-    /// How the metrics went so far, each a series.
-    pub metrics: Shared<Vec<Panel>>,
     pub selection: Selection,
     pub lab: &'static Lab,
     pub dispatch: Callback<Msg>,
 }
 
-impl Piece for Inspector {
+impl Selected {
+    /// Whether there is anything to tell of a selection.
+    pub fn has(scene: &Scene, selection: Selection) -> bool {
+        match selection {
+            Selection::Node(id) => scene.node(id).is_some(),
+            Selection::Message(id) => flight(scene, id).is_some(),
+            Selection::Link(..) => true,
+            Selection::Nothing | Selection::Request(_) => false,
+        }
+    }
+}
+
+impl Piece for Selected {
     fn html(&self) -> Html {
-        view(self)
+        let Selected { scene, dispatch, .. } = self;
+        let shown = match self.selection {
+            Selection::Node(id) => scene.node(id).map(|node| of_node(self, node)),
+            Selection::Link(a, b) => Some(keyed(
+                format!("{a}-{b}"),
+                LinkForm { scene: scene.clone(), a, b, dispatch: dispatch.clone() },
+            )),
+            Selection::Message(id) => flight(scene, id).map(|flight| of_message(self, flight)),
+            Selection::Nothing | Selection::Request(_) => None,
+        };
+        shown.unwrap_or_default()
     }
 }
 
-fn view(props: &Inspector) -> Html {
-    match props.selection {
-        Selection::Node(id) => match props.scene.node(id) {
-            Some(node) => of_node(props, node),
-            None => overview(props),
-        },
-        Selection::Link(a, b) => keyed(
-            format!("{a}-{b}"),
-            LinkForm { scene: props.scene.clone(), a, b, dispatch: props.dispatch.clone() },
-        ),
-        Selection::Message(id) => of_message(props, id),
-        Selection::Nothing | Selection::Request(_) => overview(props),
-    }
+fn flight(scene: &Scene, id: MsgId) -> Option<&Flight> {
+    scene.messages.iter().find(|flight| flight.message.id == id)
 }
 
-/// With nothing selected: the system as a whole.
-fn overview(props: &Inspector) -> Html {
-    let scene = &props.scene;
-    // The first panel of a lab is its picture.
-    let (picture, others) = scene.panels.split_at(scene.panels.len().min(1));
-    html! {
-        <>
-            <p class="lead">{ prose(props.lab.summary) }</p>
-            { violations(props) }
-            { node_panels(picture) }
-            <section class="facts">
-                <h2>{ "The run so far" }</h2>
-                <dl class="metrics">
-                    { for scene.metrics.iter().take(METRICS_MAX).zip(0..).map(|(metric, place)| html! {
-                        <div>
-                            <dt>{ metric.name }</dt>
-                            <dd class="number">{ metric_words(metric) }{ props.metrics.get(place).map(spark) }</dd>
-                        </div>
-                    }) }
-                </dl>
-                { folded("Larger, and as tables", "", Metrics(props.metrics.clone())) }
-            </section>
-            { node_panels(others) }
-            <section class="facts">
-                <h2>{ "Nodes" }</h2>
-                <ul class="node-list">{ for scene.nodes.iter().map(|node| node_line(props, node)) }</ul>
-            </section>
-        </>
-    }
-}
-
-#[derive(PartialEq)]
-struct Metrics(Shared<Vec<Panel>>);
-
-impl Piece for Metrics {
-    fn html(&self) -> Html {
-        node_panels(&self.0)
-    }
-}
-
-fn violations(props: &Inspector) -> Html {
-    if props.scene.violations.is_empty() {
-        return html! {};
-    }
-    html! {
-        <ul class="stack">
-            { for props.scene.violations.iter().map(|violation| {
-                let step = violation.step;
-                let why = props.dispatch.reform(move |_: MouseEvent| Msg::Show(Show::Why(Some(About::Step(step)))));
-                html! {
-                    <li class="notice">
-                        <p><strong>{ violation.invariant.replace(['-', '_'], " ") }</strong>{ " is broken: " }{ &violation.why }</p>
-                        <button type="button" class="button small" onclick={why}>{ "Why?" }</button>
-                    </li>
-                }
-            }) }
-        </ul>
-    }
-}
-
-fn node_line(props: &Inspector, node: &SceneNode) -> Html {
-    let id = node.id;
-    let onclick =
-        props.dispatch.reform(move |_: MouseEvent| Msg::Choose(Choose::Pick(Selection::Node(id))));
-    let condition = match node.condition {
-        Condition::Up => node.view.role,
-        Condition::Paused => "paused",
-        Condition::Down => "crashed",
-    };
-    let icon = match node.condition {
-        Condition::Up => Icon::of_look(node.view.look),
-        Condition::Paused => Icon::Pause,
-        Condition::Down => Icon::Cross,
-    };
-    html! {
-        <li>
-            <button type="button" class="node-line" {onclick}>
-                { icon.html() }<span class="unseen">{ "Inspect " }</span><strong>{ id.to_string() }</strong><span>{ condition }</span>
-                <span class="soft">{ faultline::play::words::role_badge(node) }</span>
-            </button>
-        </li>
-    }
-}
-
-fn of_node(props: &Inspector, node: &SceneNode) -> Html {
+fn of_node(props: &Selected, node: &SceneNode) -> Html {
     let form = NodeForm {
         node: node.id,
         lab: props.lab,
@@ -185,7 +111,7 @@ fn beliefs(beliefs: &[Belief]) -> Html {
 }
 
 /// A value that tells, when it is clicked, what made it so.
-fn why_value(props: &Inspector, about: About, words: &str) -> Html {
+fn why_value(props: &Selected, about: About, words: &str) -> Html {
     let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Show(Show::Why(Some(about))));
     html! {
         <button type="button" class="why-value" {onclick} title="Why this value?">
@@ -194,7 +120,7 @@ fn why_value(props: &Inspector, about: About, words: &str) -> Html {
     }
 }
 
-fn fields(props: &Inspector, node: &SceneNode) -> Html {
+fn fields(props: &Selected, node: &SceneNode) -> Html {
     html! {
         <section class="facts">
             <h2>{ "State" }<span class="soft hint">{ "Click a value to see why" }</span></h2>
@@ -214,7 +140,7 @@ fn list(nodes: &[NodeId]) -> String {
     nodes.iter().map(NodeId::to_string).collect::<Vec<_>>().join(", ")
 }
 
-fn timers(props: &Inspector, node: &SceneNode) -> Html {
+fn timers(props: &Selected, node: &SceneNode) -> Html {
     if node.timers.is_empty() || node.condition == Condition::Down {
         return html! {};
     }
@@ -230,7 +156,7 @@ fn timers(props: &Inspector, node: &SceneNode) -> Html {
 const MAILBOX_MAX: usize = 8;
 
 /// What is on its way to the node or waits for it, the next first.
-fn mailbox(props: &Inspector, node: &SceneNode) -> Html {
+fn mailbox(props: &Selected, node: &SceneNode) -> Html {
     let its = props.scene.messages.iter().filter(|flight| flight.message.to == node.id);
     let mut its: Vec<&Flight> = its.collect();
     if its.is_empty() {
@@ -271,7 +197,7 @@ fn mailbox(props: &Inspector, node: &SceneNode) -> Html {
     }
 }
 
-fn timer_line(props: &Inspector, node: &SceneNode, timer: &SceneTimer) -> Html {
+fn timer_line(props: &Selected, node: &SceneNode, timer: &SceneTimer) -> Html {
     let now: Time = props.scene.time;
     let left = timer.due.since(now);
     let whole = timer.due.since(timer.set_at).us().max(1);
@@ -299,11 +225,8 @@ fn timer_line(props: &Inspector, node: &SceneNode, timer: &SceneTimer) -> Html {
     }
 }
 
-fn of_message(props: &Inspector, id: MsgId) -> Html {
-    let Some(flight) = props.scene.messages.iter().find(|flight| flight.message.id == id) else {
-        return overview(props);
-    };
-    let message = &flight.message;
+fn of_message(props: &Selected, flight: &Flight) -> Html {
+    let (message, id) = (&flight.message, flight.message.id);
     let left = message.arrives_at.since(props.scene.time);
     let why =
         props.dispatch.reform(move |_: MouseEvent| Msg::Show(Show::Why(Some(About::Message(id)))));

@@ -2,12 +2,14 @@
 
 mod inspector;
 mod log;
+mod overview;
 mod rules;
 mod script;
 mod why;
 
-pub use inspector::Inspector;
+pub use inspector::Selected;
 pub use log::{Log, Told};
+pub use overview::Overview;
 pub use rules::{Fired, Rules};
 pub use script::Script;
 pub use why::Why;

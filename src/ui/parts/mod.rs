@@ -1,15 +1,11 @@
 //! What several views use.
 
-mod charts;
 mod chip_form;
 mod compare;
 mod dialog;
-mod dialogs;
 mod forms;
 mod icon;
 mod more;
-mod panels_of_node;
-mod pictures;
 mod setup;
 mod table;
 mod toast;
@@ -23,12 +19,10 @@ use crate::ui::settings::Theme;
 pub use chip_form::ChipForm;
 pub use compare::CompareSheet;
 pub use dialog::{Ask, FaultList, Help, dialog};
-pub use dialogs::DIALOGS;
 pub use faultline::play::words::{plain, short};
 pub use forms::{LinkForm, NodeForm};
 pub use icon::Icon;
 pub use more::More;
-pub use panels_of_node::{node_panels, spark};
 pub use setup::SetupSheet;
 pub use table::TableSheet;
 pub use toast::Toasts;

@@ -11,11 +11,11 @@ use faultline::sim::view::{Flight, SceneLink, SceneNode};
 use faultline::sim::{Condition, Input, NodeId, Panel, Scene};
 
 use crate::ui::browser;
+use crate::ui::pictures::table;
 use crate::ui::shared::Shared;
 use crate::ui::state::{Edit, LogRow, Msg, Play};
 
 use super::dialog::fault_table;
-use super::panels_of_node::table;
 
 #[derive(Clone, PartialEq)]
 pub struct TableSheet {

@@ -17,7 +17,7 @@ use crate::ui::settings::Theme;
 use crate::ui::share::SHARE;
 use crate::ui::state::{Msg, Screen};
 
-use super::Player;
+use super::{COMPARE, Player};
 
 /// The address is written so many milliseconds after an act, after a move, and while time runs.
 const ACTED_MS: u32 = 0;
@@ -117,7 +117,7 @@ impl Player {
 
     /// The hash that leads back to what is shown. `None` while what writes it is being fetched.
     fn hash(&self) -> Option<String> {
-        let [side] = self.runs.sides() else { return Some(self.place_of_runs()) };
+        let [side] = self.runs.sides() else { return Some((COMPARE.get().place)(self)) };
         let session = side.session();
         if let (Some(opened), true) = (&self.address.opened, session.is_untouched()) {
             return Some(match session.position() == self.playback.begin.0 {

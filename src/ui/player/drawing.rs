@@ -6,15 +6,17 @@ use gloo_timers::callback::Timeout;
 use faultline::sim::Time;
 
 use crate::ui::by_key::begin_of;
+use crate::ui::chunk::Part;
 use crate::ui::diagram::window_at;
 use crate::ui::failed;
 use crate::ui::route::script_hash;
 use crate::ui::state::{Msg, Sheet, Show};
 use crate::ui::transport::Clock;
 
-use super::Player;
+use super::dialogs::DIALOGS;
 use super::reading::Wanted;
 use super::view::Moment;
+use super::{COMPARE, Player};
 
 /// How much of the page is drawn anew after a message.
 #[derive(Clone, Copy, PartialEq)]
@@ -114,7 +116,10 @@ impl Player {
                 lit: self.choice.lit_in(side),
                 playing: self.playback.is_playing(),
             };
-            view.reading.read(self.runs.session(side), &view.scene, &wanted);
+            view.reading.read(self.runs.session(side), &view.scene);
+            if DIALOGS.is_here() {
+                (DIALOGS.get().read)(&mut view.reading, self.runs.session(side), &wanted);
+            }
         }
         if !self.playback.is_playing() && self.views.iter().any(|view| view.reading.is_searching) {
             let dispatch = self.dispatch(0);
@@ -122,7 +127,7 @@ impl Player {
             self.panels.looking_on = Some(Timeout::new(0, look_on));
         }
         if let Some(comparing) = &mut self.comparing {
-            comparing.read(&self.runs);
+            (COMPARE.get().read)(comparing, &self.runs);
         }
         let last = self.views[0].reading.chips.len().saturating_sub(1);
         self.editing.chip = self.editing.chip.min(last);

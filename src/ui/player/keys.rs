@@ -8,7 +8,7 @@ use faultline::play::compare::Move;
 use faultline::sim::Input;
 
 use crate::ui::keys::{self, Command, Place, Press};
-use crate::ui::state::{ChipMsg, GroupEdit, Selection, Sheet, Tab};
+use crate::ui::state::{ChipMsg, GroupEdit, Selection, Sheet, Tab, Versus};
 use crate::ui::{browser, by_key};
 
 use super::Player;
@@ -118,7 +118,9 @@ impl Player {
                 let node = by_key::node_at(&self.views[side].scene, place);
                 node.into_iter().for_each(|node| self.focus_on(side, node));
             }
-            Command::Compare => self.compare_runs(),
+            Command::Compare => {
+                self.take_versus(Versus::Runs);
+            }
             Command::CycleLinks => {
                 let (selection, around) = (self.choice.selection, self.choice.around);
                 let next = by_key::next_link(&self.views[side].ring, selection, around);
@@ -205,6 +207,6 @@ impl Player {
             return;
         }
         self.panels.side_open = false;
-        self.close_comparison();
+        self.take_versus(Versus::Close);
     }
 }

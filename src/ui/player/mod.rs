@@ -18,11 +18,12 @@
 //!
 //! `view.rs` and `reading.rs` make what is drawn from a session, `drawing.rs` says when, and `address.rs` writes the
 //! address bar. The rest draws it: `page.rs` a lab, `runs.rs` several runs, `paper.rs` what is printed, and
-//! `bar.rs`, `sheets.rs`, `tables.rs` their parts.
+//! `bar.rs`, `side.rs`, `sheets.rs`, `tables.rs` their parts. `dialogs.rs` says which of these are fetched later.
 
 mod address;
 mod bar;
 mod choosing;
+mod dialogs;
 mod drawing;
 mod editing;
 mod keys;
@@ -35,6 +36,7 @@ mod reading;
 mod runs;
 mod screen;
 mod sheets;
+mod side;
 mod tables;
 mod tabs;
 mod versus;

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use faultline::labs::Lab;
 use faultline::play::compare::{self, Comparison};
 use faultline::play::headline::acts;
-use faultline::play::link::{CUT, other_version, unpack};
+use faultline::play::link::{CUT, other_version};
 use faultline::play::narrate::capital;
 use faultline::play::script::comments;
 use faultline::play::words::SceneExt;
@@ -19,7 +19,7 @@ use crate::ui::live::{Live, typical};
 use crate::ui::route::{Query, Request, scenario_hash};
 use crate::ui::settings::{Settings, Theme};
 use crate::ui::shared::Shared;
-use crate::ui::state::{FURTHER_ON, Msg, Tab, Toast};
+use crate::ui::state::{FURTHER_ON, Msg, Tab, Toast, Versus};
 use crate::ui::transport::Clock;
 
 use super::address::Address;
@@ -36,7 +36,14 @@ use super::{Player, PlayerProps};
 
 chunk! {
     /// What only several runs beside each other need.
-    pub COMPARE: Several = Several { open: runs, page: Player::runs_page }, in compare
+    pub COMPARE: Several = Several {
+        open: runs,
+        player: open_runs,
+        page: Player::runs_page,
+        take: Player::compare,
+        read: Comparing::read,
+        place: Player::place_of_runs,
+    }, in compare
 }
 
 /// Draws a comparison, with its settings, what changes them, and its host. An error is a sentence.
@@ -47,8 +54,16 @@ type OpenRuns = fn(At, Settings, Callback<Settings>, Option<HostRef>) -> Result<
 pub struct Several {
     /// Opens them, or says why there are none.
     pub open: OpenRuns,
-    /// The page on which a player shows them.
+    /// A player of them.
+    pub player: fn(&Context<Player>, &compare::Request) -> Player,
+    /// The page on which it shows them.
     pub page: fn(&Player, &Context<Player>) -> Html,
+    /// Does what is asked about them.
+    pub take: fn(&mut Player, Versus),
+    /// Reads their figures and differences.
+    pub read: fn(&mut Comparing, &Comparison),
+    /// Their address.
+    pub place: fn(&Player) -> String,
 }
 
 /// An address.
@@ -87,11 +102,9 @@ pub fn lab(
     host: Option<HostRef>,
 ) -> Html {
     let lab = at.labs[0];
-    let packed = at.query.iter().any(|(name, _)| name == "z");
-    let (query, mut notices) = if packed { unpack(&at.query) } else { (at.query, Vec::new()) };
+    let query = at.query;
     let mut request = Request::read(lab, &query);
-    notices.extend(at.notices);
-    request.notices.extend(notices);
+    request.notices.extend(at.notices);
     let (settings, request) = with_query(settings, request, &query);
     let mut key = lab.id.to_string();
     let run = query.iter().filter(|(name, _)| name != "theme");
@@ -163,7 +176,7 @@ impl Player {
     pub fn open(ctx: &Context<Player>) -> Player {
         let mut player = match &ctx.props().asked {
             Asked::Lab(request) => open_lab(ctx, request),
-            Asked::Runs(request) => open_runs(ctx, request),
+            Asked::Runs(request) => (COMPARE.get().player)(ctx, request),
         };
         player.draw(Draw::All);
         if player.runs.is_alone() {

@@ -12,18 +12,17 @@ use faultline::sim::{Input, Scene, Span};
 
 use crate::ui::diagram::DiagramView;
 use crate::ui::light;
-use crate::ui::panels::{Inspector, Log, Rules, Script, Why};
 use crate::ui::parts::Toasts;
+use crate::ui::pictures::{PICTURES, PartsStage};
 use crate::ui::piece::{Piece, piece};
 use crate::ui::script_bar::ScriptBar;
 use crate::ui::shared::Shared;
-use crate::ui::stage::{Legend, PartsStage, Stage, Tray};
-use crate::ui::state::{Msg, SPEEDS, Selection, Show, Tab};
+use crate::ui::stage::{Legend, Stage, Tray};
+use crate::ui::state::{Msg, SPEEDS, Selection, Show};
 use crate::ui::strip::Strip;
 use crate::ui::transport::Transport;
 
 use super::Player;
-use super::tabs::Tabs;
 
 impl Player {
     pub fn lab_page(&self, ctx: &Context<Player>) -> Html {
@@ -151,7 +150,7 @@ impl Player {
     pub fn stage(&self, side: usize) -> Html {
         let view = &self.views[side];
         if let Some(picture) = view.picture.as_ref().filter(|_| !self.shows_nodes(side)) {
-            return piece(PartsStage {
+            return (PICTURES.get().stage)(PartsStage {
                 who: AttrValue::from(self.runs.sides()[side].name.clone()),
                 picture: picture.clone(),
                 room: view.stage_size.1,
@@ -272,67 +271,6 @@ impl Player {
             zoom: self.playback.zoom,
             dispatch: self.dispatch(0),
         })
-    }
-
-    // ---- the panels ----
-
-    fn side(&self) -> Html {
-        let tab = self.panels.tab;
-        html! {
-            <aside class="side" id="region-side" tabindex="-1" aria-label="Panels">
-                { piece(Tabs { chosen: tab, beside: true, dispatch: self.dispatch(0) }) }
-                // Each panel begins at its top: with another key it is another element.
-                <div key={tab.id()} class="panel" role="tabpanel" id="panel" tabindex="0" aria-labelledby={format!("tab-{}", tab.id())}>
-                    if self.sees_side() { { self.panel(0) } }
-                </div>
-            </aside>
-        }
-    }
-
-    /// The panel that is open, as it is for one of the runs.
-    pub fn panel(&self, side: usize) -> Html {
-        let dispatch = self.dispatch(side);
-        let session = self.session(side);
-        let reading = &self.views[side].reading;
-        let lit = self.choice.lit_in(side);
-        match self.panels.tab {
-            Tab::Diagram | Tab::Inspector => piece(Inspector {
-                scene: reading.scene.clone(),
-                metrics: reading.metrics.clone(),
-                selection: match &self.host {
-                    Some(host) if !host.0.inspects() => Selection::Nothing,
-                    Some(_) | None => self.choice.selection_in(side),
-                },
-                lab: session.lab(),
-                dispatch,
-            }),
-            Tab::Rules => piece(Rules {
-                lab: session.lab(),
-                fired: reading.fired.clone(),
-                clock: reading.scene.time,
-                event: reading.told.clone(),
-                form: self.panels.rules_as,
-                printed: session.setup().variant().kind == faultline::labs::VariantKind::AsPrinted,
-                sources: self.panels.sources.clone(),
-                dispatch,
-            }),
-            Tab::Log => piece(Log {
-                rows: reading.log.clone(),
-                filter: self.panels.filter.clone(),
-                searching: reading.is_searching,
-                nodes: reading.scene.nodes.iter().map(|node| node.id).collect(),
-                lit,
-                event: reading.told.clone(),
-                dispatch,
-            }),
-            Tab::Why => piece(Why {
-                chain: reading.why.clone(),
-                position: session.position(),
-                chosen: self.panels.why_of.is_some(),
-                dispatch,
-            }),
-            Tab::Script => piece(Script { script: reading.script.clone(), dispatch }),
-        }
     }
 }
 

@@ -51,9 +51,9 @@ pub struct Wanted<'a> {
 }
 
 impl Reading {
-    pub fn new(scene: &Scene) -> Reading {
+    pub fn new(scene: &Shared<Scene>) -> Reading {
         Reading {
-            scene: Shared::new(scene.clone()),
+            scene: scene.clone(),
             metrics: Shared::new(Vec::new()),
             samples: Samples::default(),
             log: Shared::new(Vec::new()),
@@ -80,12 +80,16 @@ impl Reading {
         self.samples.note(scene.time, &scene.metrics);
     }
 
-    /// Reads the bars and what is open; `scene` is that of the present.
-    pub fn read(&mut self, session: &mut Session, scene: &Shared<Scene>, wanted: &Wanted) {
+    /// Reads the bars and the overview; `scene` is that of the present.
+    pub fn read(&mut self, session: &mut Session, scene: &Shared<Scene>) {
         self.scene = scene.clone();
         self.metrics.update(self.samples.panels(&scene.metrics));
         self.chips.update(session.chips());
         self.runs.update(session.runs());
+    }
+
+    /// Reads what the other panels and the tables show, if they are open.
+    pub fn read_open(&mut self, session: &mut Session, wanted: &Wanted) {
         if wanted.tables {
             self.timeline.update(LogRow::last_of(session));
         }

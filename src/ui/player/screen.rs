@@ -8,13 +8,14 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::Callback;
 
-use crate::ui::chunk::Part;
-use crate::ui::parts::DIALOGS;
+use crate::ui::chunk::{AUTOFOCUS, Part};
+use crate::ui::pictures::PICTURES;
 use crate::ui::settings::Settings;
 use crate::ui::share::SHARE;
 use crate::ui::state::{Layout, Msg, Say, Screen, Tab};
 use crate::ui::{bring, browser};
 
+use super::dialogs::DIALOGS;
 use super::{Draw, Player, keys};
 
 /// For so many milliseconds a lab has the line for itself, if there is one: a program in one file is here already.
@@ -81,6 +82,13 @@ impl Player {
                 self.screen.layout = Player::layout(self.host.as_ref());
                 true
             }
+            Screen::Fetched => {
+                // A dialog that opened without its fields gave the focus to something else.
+                if self.panels.sheet.is_some() && !browser::is_typing() {
+                    self.focus_next = Some(AUTOFOCUS.to_string());
+                }
+                true
+            }
             Screen::Hidden(true) => return self.hide(),
             Screen::Hidden(false) => false,
             Screen::Print(begins) => return self.print(begins),
@@ -93,7 +101,7 @@ impl Player {
     }
 }
 
-/// Fetches what has to be there at once when somebody asks for it: dialogs, since what is typed must not be lost, and
+/// Fetches what has to be there at once when somebody asks for it: dialogs and panels, since what is typed must not be lost, and
 /// what draws a link, since paper does not wait. In a frame hardly anybody types in the first moment.
 fn fetch_ahead(layout: Layout) {
     if layout != Layout::Frame {
@@ -105,6 +113,7 @@ fn fetch_ahead(layout: Layout) {
         spawn_local(async {
             DIALOGS.fetch().await;
             SHARE.fetch().await;
+            PICTURES.fetch().await;
         });
     };
     Timeout::new(AHEAD_MS, rest).forget();

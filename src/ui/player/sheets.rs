@@ -3,6 +3,7 @@
 use yew::prelude::{Context, Html, NodeRef, html};
 
 use faultline::labs::Scenario;
+use faultline::play::Chip;
 use faultline::play::link::{Link, Look};
 use faultline::play::program::places;
 use faultline::play::script::read_with;
@@ -11,7 +12,7 @@ use crate::ui::breaking::BREAKING;
 use crate::ui::chunk::{drawn, later};
 use crate::ui::number::decimal;
 use crate::ui::parts::{
-    Ask, ChipForm, CompareSheet, DIALOGS, FaultList, Help, More, SetupSheet, TableSheet, dialog,
+    Ask, ChipForm, CompareSheet, FaultList, Help, More, SetupSheet, TableSheet, dialog,
 };
 use crate::ui::piece::piece;
 use crate::ui::program::PROGRAM;
@@ -26,104 +27,81 @@ use super::tabs::Tabs;
 impl Player {
     pub fn sheet(&self, ctx: &Context<Player>) -> Html {
         let Some(sheet) = self.panels.sheet else { return html! {} };
-        let (side, alone) = (self.choice.side, self.runs.is_alone());
-        let (dispatch, lab) = (self.dispatch(side), self.session(side).lab());
-        let scene = self.views[side].scene.clone();
-        let (title, body) = match sheet {
+        let body = self.when_fetched(|dialogs| (dialogs.body)(self, ctx, sheet));
+        dialog(self.sheet_title(sheet), &self.dispatch(0), html! { <>{ body }{ self.toasts() }</> })
+    }
+
+    fn sheet_title(&self, sheet: Sheet) -> &'static str {
+        let alone = self.runs.is_alone();
+        match sheet {
+            Sheet::Help => "Keys",
+            Sheet::Share => "Share",
+            Sheet::Setup => "Settings",
+            Sheet::Table => "Everything as tables",
+            Sheet::Panels if self.panels.tab == Tab::Why => "Why did this happen?",
+            Sheet::Panels => self.panels.tab.word(),
+            Sheet::Ask(_) if alone => "Send a request",
+            Sheet::Ask(_) => "Send a request, in all runs",
+            Sheet::Compare => "Compare with",
+            Sheet::Seeds => "Many seeds",
+            Sheet::Break => "Break it for me",
+            Sheet::Program => "Program",
+            Sheet::Faults => "Faults of this run",
+            Sheet::More if alone => "More acts",
+            Sheet::More => "More acts, in all runs",
+            Sheet::Chip(place) if self.chip_at(place).is_some() => "Change an act",
+            Sheet::Chip(_) => "Add an act",
+        }
+    }
+
+    fn chip_at(&self, place: Option<usize>) -> Option<&Chip> {
+        self.views[self.choice.side].reading.chips.get(place?)
+    }
+
+    pub fn sheet_body(&self, ctx: &Context<Player>, sheet: Sheet) -> Html {
+        let side = self.choice.side;
+        let (dispatch, session) = (self.dispatch(side), self.session(side));
+        let (scene, lab, setup) =
+            (self.views[side].scene.clone(), session.lab(), session.setup().clone());
+        match sheet {
             Sheet::Help => {
                 let props = ctx.props();
                 let (settings, set_settings) = (props.settings.clone(), props.set_settings.clone());
-                (
-                    "Keys",
-                    drawn(
-                        &DIALOGS,
-                        |dialogs| dialogs.help,
-                        Help { settings, set_settings, several: !alone },
-                    ),
-                )
+                piece(Help { settings, set_settings, several: !self.runs.is_alone() })
             }
-            Sheet::Share => ("Share", drawn(&SHARE, |share| share.draw, self.shared(ctx, side))),
-            Sheet::Setup => {
-                let setup = self.session(side).setup().clone();
-                (
-                    "Settings",
-                    drawn(&DIALOGS, |dialogs| dialogs.setup, SetupSheet { setup, dispatch }),
-                )
-            }
-            Sheet::Table => {
-                ("Everything as tables", self.of_each(|player, side| player.tables_of(side)))
-            }
-            Sheet::Panels => (
-                match self.panels.tab {
-                    Tab::Why => "Why did this happen?",
-                    tab => tab.word(),
-                },
-                html! { <>
-                    { piece(Tabs { chosen: self.panels.tab, beside: false, dispatch }) }
-                    <div role="tabpanel" id="panel" aria-labelledby={format!("tab-{}", self.panels.tab.id())}>
-                        { self.of_each(|player, side| player.panel(side)) }
-                    </div>
-                </> },
-            ),
-            Sheet::Ask(node) => (
-                if alone { "Send a request" } else { "Send a request, in all runs" },
-                drawn(&DIALOGS, |dialogs| dialogs.ask, Ask { lab, node, dispatch }),
-            ),
-            Sheet::Compare => {
-                let setup = self.session(side).setup().clone();
-                (
-                    "Compare with",
-                    drawn(&DIALOGS, |dialogs| dialogs.compare, CompareSheet { setup, dispatch }),
-                )
-            }
+            Sheet::Share => drawn(&SHARE, |share| share.draw, self.shared(ctx, side)),
+            Sheet::Setup => piece(SetupSheet { setup, dispatch }),
+            Sheet::Table => self.of_each(Player::tables_of),
+            Sheet::Panels => html! { <>
+                { piece(Tabs { chosen: self.panels.tab, beside: false, dispatch }) }
+                <div role="tabpanel" id="panel" aria-labelledby={format!("tab-{}", self.panels.tab.id())}>
+                    { self.of_each(Player::panel) }
+                </div>
+            </> },
+            Sheet::Ask(node) => piece(Ask { lab, node, dispatch }),
+            Sheet::Compare => piece(CompareSheet { setup, dispatch }),
             Sheet::Seeds => {
-                let story = self.session(side).story().to_string();
-                let draw = move || SEEDS.get()(story.clone(), lab, dispatch.clone());
-                ("Many seeds", later(vec![&SEEDS], draw))
+                let story = session.story().to_string();
+                later(vec![&SEEDS], move || SEEDS.get()(story.clone(), lab, dispatch.clone()))
             }
             Sheet::Break => {
-                let session = self.session(side);
                 let (setup, run) = (session.setup_now(), session.run_id().name());
                 let draw = move || BREAKING.get()(setup.clone(), run.clone(), dispatch.clone());
-                ("Break it for me", later(vec![&BREAKING], draw))
+                later(vec![&BREAKING], draw)
             }
             Sheet::Program => {
-                let (setup, places) = (self.session(side).setup().clone(), places(&scene));
+                let places = places(&scene);
                 let draw = move || PROGRAM.get()(setup.clone(), places.clone(), dispatch.clone());
-                ("Program", later(vec![&PROGRAM], draw))
+                later(vec![&PROGRAM], draw)
             }
-            Sheet::Faults => (
-                "Faults of this run",
-                drawn(&DIALOGS, |dialogs| dialogs.faults, FaultList { scene, dispatch }),
-            ),
-            Sheet::More => {
-                let selection = self.choice.selection;
-                (
-                    if alone { "More acts" } else { "More acts, in all runs" },
-                    drawn(
-                        &DIALOGS,
-                        |dialogs| dialogs.more,
-                        More { scene, selection, lab, dispatch },
-                    ),
-                )
-            }
+            Sheet::Faults => piece(FaultList { scene, dispatch }),
+            Sheet::More => piece(More { scene, selection: self.choice.selection, lab, dispatch }),
             Sheet::Chip(place) => {
                 let nodes = scene.nodes.iter().map(|node| node.id.to_string()).collect();
-                let chips = &self.views[side].reading.chips;
-                let chip = place.and_then(|place| Some((place, chips.get(place)?.clone())));
-                let title = if chip.is_some() { "Change an act" } else { "Add an act" };
-                let now = self.runs.clock();
-                (
-                    title,
-                    drawn(
-                        &DIALOGS,
-                        |dialogs| dialogs.chip,
-                        ChipForm { chip, nodes, now, lab, dispatch },
-                    ),
-                )
+                let chip = place.zip(self.chip_at(place).cloned());
+                piece(ChipForm { chip, nodes, now: self.runs.clock(), lab, dispatch })
             }
-        };
-        dialog(title, &self.dispatch(0), html! { <>{ body }{ self.toasts() }</> })
+        }
     }
 
     /// The same of each run, beside each other where there is room.
@@ -146,11 +124,7 @@ impl Player {
     fn tables_of(&self, side: usize) -> Html {
         let view = &self.views[side];
         let (scene, log) = (view.scene.clone(), view.reading.timeline.clone());
-        let tables = drawn(
-            &DIALOGS,
-            |dialogs| dialogs.tables,
-            TableSheet { scene, log, dispatch: self.dispatch(side) },
-        );
+        let tables = piece(TableSheet { scene, log, dispatch: self.dispatch(side) });
         let (width, height) = view.diagram_size;
         let size = format!("width:{}px;height:{}px", decimal(width, 0), decimal(height, 0));
         html! { <>

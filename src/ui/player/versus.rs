@@ -91,18 +91,37 @@ pub fn playback() -> Playback {
 }
 
 impl Player {
+    /// What compares runs is fetched when it is first needed.
     pub fn take_versus(&mut self, msg: Versus) -> Draw {
+        let is_one_run = self.runs.alone().is_some_and(|session| session.runs().len() < 2);
+        match msg {
+            Versus::Runs if is_one_run => self.open_sheet(Sheet::Compare),
+            Versus::Close if self.below.is_none() => {}
+            msg if COMPARE.is_here() => (COMPARE.get().take)(self, msg),
+            msg => {
+                self.panels.sheet = None;
+                let dispatch = self.dispatch(0);
+                spawn_local(async move {
+                    dispatch.emit(match COMPARE.fetch().await {
+                        true => Msg::Versus(msg),
+                        false => Msg::Say(Say::Complain(MISSING.to_string())),
+                    });
+                });
+            }
+        }
+        Draw::All
+    }
+
+    pub fn compare(&mut self, msg: Versus) {
         match msg {
             Versus::Runs => self.compare_runs(),
             Versus::With(setup, witness) => self.compare_with(setup, witness),
-            Versus::Open(request) => self.open_comparison(request),
             Versus::Close => self.close_comparison(),
             Versus::Slice => self.slice(),
             Versus::Measure => self.measure(),
             Versus::CopyLink => self.copy(&browser::address(&self.place_of_runs()), "link"),
             Versus::CopyFrame => self.copy_frame(),
         }
-        Draw::All
     }
 
     /// Whether the runs are still being played for the first time.
@@ -112,12 +131,10 @@ impl Player {
 
     // ---- there and back ----
 
-    /// Shows the runs that are kept beside each other; if there is only one, asks what to compare with.
-    pub fn compare_runs(&mut self) {
-        let Some(session) = self.runs.alone() else { return };
-        match Request::of_runs(session) {
-            Some(request) => self.open_comparison(request),
-            None => self.open_sheet(Sheet::Compare),
+    /// Shows the runs that are kept beside each other.
+    fn compare_runs(&mut self) {
+        if let Some(request) = self.runs.alone().and_then(Request::of_runs) {
+            self.open_comparison(request);
         }
     }
 
@@ -146,19 +163,8 @@ impl Player {
         }
     }
 
-    /// Puts runs in the place of the lab, which is kept as it is. What shows them is fetched first.
+    /// Puts runs in the place of the lab, which is kept as it is.
     fn open_comparison(&mut self, request: Request) {
-        if !COMPARE.is_here() {
-            self.panels.sheet = None;
-            let dispatch = self.dispatch(0);
-            spawn_local(async move {
-                dispatch.emit(match COMPARE.fetch().await {
-                    true => Msg::Versus(Versus::Open(request)),
-                    false => Msg::Say(Say::Complain(MISSING.to_string())),
-                });
-            });
-            return;
-        }
         let mut runs = match Comparison::new(request.kind, &request.parts) {
             Ok(runs) => runs,
             Err(why) => return self.voice.refuse(&why),
@@ -187,7 +193,7 @@ impl Player {
 
     /// Back to the lab. What was done here is done in the run that it shows, too, unless a prepared story was
     /// played here.
-    pub fn close_comparison(&mut self) {
+    fn close_comparison(&mut self) {
         let Some(lab) = self.below.take() else { return };
         let told = self.comparing.take().is_some_and(|comparing| comparing.request.story.is_some());
         let deeds = if told { Vec::new() } else { self.runs.deeds() };

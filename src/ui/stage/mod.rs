@@ -9,7 +9,6 @@ mod flights;
 mod legend;
 mod nodes;
 mod painter;
-mod parts;
 mod ties;
 mod tray;
 
@@ -27,7 +26,7 @@ use faultline::sim::{Condition, NodeId, Scene, Step};
 
 use super::number::{decimal, px};
 use super::shared::Shared;
-use super::state::{Choose, Groups, Msg, Selection};
+use super::state::{Choose, Groups, Msg, Selection, named};
 
 pub use chosen::{cut_both, drop_request, isolation};
 use controls::{OverLinks, OverMessages, OverNodes, Owner};
@@ -35,7 +34,6 @@ use flights::{Flights, Traces, flows};
 pub use legend::Legend;
 use nodes::{Face, NodePicture};
 pub use painter::{Painter, Sweep};
-pub use parts::PartsStage;
 use ties::Ties;
 pub use tray::Tray;
 
@@ -139,16 +137,6 @@ fn view(props: &Stage) -> Html {
             { nobody_left(props) }
         </div>
     }
-}
-
-/// A name as it is said where several runs are on one page: `Run B, node 3, leader`.
-pub fn named(who: &str, name: &str) -> String {
-    if who.is_empty() {
-        return name.to_string();
-    }
-    let mut letters = name.chars();
-    let first = letters.next().map(|letter| letter.to_ascii_lowercase());
-    format!("{who}, {}{}", first.into_iter().collect::<String>(), letters.as_str())
 }
 
 /// Crossed lines for what is down.

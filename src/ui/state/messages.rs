@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline::labs::{Setup, Witness};
-use faultline::play::compare::{Move, Request};
+use faultline::play::compare::Move;
 use faultline::play::{About, ChipEdit, LogFilter, RunId, Session};
 use faultline::sim::{Input, MsgId, NodeId, StepIndex, Time};
 
@@ -118,8 +118,6 @@ pub enum Versus {
     Runs,
     /// This set-up beside the present one, on what happened here or on a script that tells them apart.
     With(Setup, Option<&'static Witness>),
-    /// These runs.
-    Open(Request),
     /// Back to the lab.
     Close,
     /// The next part of what takes long: the runs are played before they are shown.
@@ -152,6 +150,8 @@ pub enum Screen {
     Hidden(bool),
     /// The page is about to be printed (`true`), or has been.
     Print(bool),
+    /// The code of dialogs and panels has arrived, and one of them is waiting for it.
+    Fetched,
     /// It is time to write into the address bar what was done.
     Address,
 }

@@ -182,3 +182,13 @@ pub const ZOOMS: [Span; 10] = [
 
 /// What is said of a link to a moment that is further on than a lab plays by itself when it opens.
 pub const FURTHER_ON: &str = "The link leads further on: press Play.";
+
+/// A name as it is said where several runs are on one page: `Run B, node 3, leader`.
+pub fn named(who: &str, name: &str) -> String {
+    if who.is_empty() {
+        return name.to_string();
+    }
+    let mut letters = name.chars();
+    let first = letters.next().map(|letter| letter.to_ascii_lowercase());
+    format!("{who}, {}{}", first.into_iter().collect::<String>(), letters.as_str())
+}

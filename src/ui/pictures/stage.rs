@@ -12,13 +12,11 @@ use crate::ui::browser;
 use crate::ui::number::decimal;
 use crate::ui::piece::{Piece, keyed};
 use crate::ui::shared::Shared;
-use crate::ui::state::{Choose, Edit, Msg, Selection};
-
-use super::named;
+use crate::ui::state::{Choose, Edit, Msg, Selection, named};
 
 #[derive(PartialEq)]
 pub struct PartsStage {
-    /// As in [`Stage`](super::Stage).
+    /// As in [`Stage`](crate::ui::stage::Stage).
     pub who: AttrValue,
     pub picture: Shared<Picture>,
     /// The height that there is. A picture that is higher is drawn smaller, as long as it can be read.

@@ -2,17 +2,15 @@
 
 use yew::prelude::{Html, classes, html};
 
-use faultline::draw::spark_line;
 use faultline::sim::Panel;
 use faultline::sim::panel::{LogEntry, PanelTable};
 
 use crate::ui::piece::{Piece, folded};
 
 use super::charts::picture;
-use crate::ui::number::px;
 
 /// All panels of a node or of a lab.
-pub fn node_panels(panels: &[Panel]) -> Html {
+pub fn all(panels: &[Panel]) -> Html {
     html! { <>{ for panels.iter().map(panel) }</> }
 }
 
@@ -60,27 +58,6 @@ fn drawn(panel: &Panel) -> Html {
         | Panel::Page { .. }
         | Panel::Curve { .. } => picture(panel),
     }
-}
-
-/// Only the line of a series, as small as a word.
-pub fn spark(panel: &Panel) -> Html {
-    html! {
-        <svg class="spark" viewBox="0 0 100 30" preserveAspectRatio="none" aria-hidden="true">
-            <g class="curve first"><path d={path(&spark_line(panel))} /></g>
-        </svg>
-    }
-}
-
-/// A line through these points.
-pub fn path(points: &[(f64, f64)]) -> String {
-    let mut d = String::new();
-    for (x, y) in points {
-        d.push(if d.is_empty() { 'M' } else { 'L' });
-        d.push_str(&px(*x).to_string());
-        d.push(' ');
-        d.push_str(&px(*y).to_string());
-    }
-    d
 }
 
 /// A panel as a table, without its title.

@@ -7,17 +7,16 @@ use faultline::draw::{
 };
 use faultline::sim::Panel;
 
-use super::panels_of_node::path;
-use super::pictures;
-use crate::ui::number::px;
+use super::mechanisms;
+use crate::ui::number::{path, px};
 
 pub fn picture(panel: &Panel) -> Html {
     match panel {
-        Panel::Pools { pools, .. } => pictures::pools(panel, pools),
+        Panel::Pools { pools, .. } => mechanisms::pools(panel, pools),
         Panel::Switch { lever, since, note, recent, .. } => {
-            pictures::switch(panel, *lever, *since, note, recent)
+            mechanisms::switch(panel, *lever, *since, note, recent)
         }
-        Panel::Page { blocks, .. } => pictures::page(panel, blocks),
+        Panel::Page { blocks, .. } => mechanisms::page(panel, blocks),
         Panel::Queue { .. }
         | Panel::Gauge { .. }
         | Panel::Histogram { .. }
