@@ -78,9 +78,9 @@ fn raft_plays_after_500_kb_and_what_is_still_missing_can_be_asked_for_again() {
     page.click("Rules");
     page.wait_for_text("This part could not be fetched");
     block(&[]);
-    assert!(!page.console_errors().is_empty(), "the error is on the console, too");
     page.click("Try again");
     page.wait_for_text("votedFor");
+    assert!(!page.console_errors().is_empty(), "the error is on the console, too");
 }
 
 #[test]
