@@ -102,7 +102,7 @@ impl Guide {
 
     pub fn forget_programs(&self) {
         for card in self.playing.borrow().programs().keys() {
-            browser::keep(&program_place(self.lesson, *card), "");
+            browser::forget(&program_place(self.lesson, *card));
         }
     }
 

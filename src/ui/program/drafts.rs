@@ -14,8 +14,9 @@ pub fn of(setup: &Setup) -> Option<String> {
 
 /// Keeps a text as the draft of the program that runs, unless it is that program.
 pub fn keep(setup: &Setup, text: &str) {
-    forget(setup);
-    if checksum(text) != running(setup) {
+    if checksum(text) == running(setup) {
+        forget(setup);
+    } else {
         browser::keep(&key(setup), text);
     }
 }
