@@ -1,7 +1,7 @@
 //! What makes the site one that can be installed and opened without a network: `sw.js` with the list of
 //! this build's files, a manifest, and icons.
 
-use anyhow::{Context, Result, anyhow, ensure};
+use anyhow::{Context, Result, anyhow};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use resvg::{tiny_skia, usvg};
@@ -82,17 +82,12 @@ fn is_large(file: &str) -> bool {
 fn filled(script: &str, (files, large): &(Files, Files)) -> Result<String> {
     let list = serde_json::to_string(&(files, large))?;
     let build = format!("{:x}", Sha256::digest(&list));
-    let mut script = script.to_owned();
-    for (empty, value) in [
+    let constants = [
         ("const build = \"\";", json!(build[..12])),
         ("const files = {};", json!(files)),
         ("const large = {};", json!(large)),
-    ] {
-        ensure!(script.contains(empty), "assets/{WORKER} has no line `{empty}`");
-        let (name, _) = empty.split_once(" = ").expect("it is an assignment");
-        script = script.replace(empty, &format!("{name} = {value};"));
-    }
-    Ok(script)
+    ];
+    page::fill_in(WORKER, script, &constants)
 }
 
 /// A square picture as a PNG.

@@ -11,6 +11,7 @@ use crate::sources;
 use crate::split::{self, Parts};
 use crate::stubs::{self, Site};
 use anyhow::{Context, Result, ensure};
+use serde_json::Value;
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
@@ -196,6 +197,17 @@ fn linked(html: &str, program: &str) -> Result<String> {
             )
         }
     })
+}
+
+/// The script `assets/FILE` with a value in each of these empty declarations, such as `const parts = {};`.
+pub fn fill_in(file: &str, script: &str, constants: &[(&str, Value)]) -> Result<String> {
+    let mut script = script.to_owned();
+    for (empty, value) in constants {
+        ensure!(script.contains(empty), "assets/{file} has no line `{empty}`");
+        let (name, _) = empty.split_once(" = ").expect("it is an assignment");
+        script = script.replace(empty, &format!("{name} = {value};"));
+    }
+    Ok(script)
 }
 
 /// The names of the files in a folder, in order.

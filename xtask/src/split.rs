@@ -299,15 +299,12 @@ fn export(wasm: &[u8], names: &BTreeSet<String>) -> Result<Vec<u8>> {
 
 /// `assets/chunks.js` with this build's parts, and a function for each.
 fn script(parts: &Parts) -> Result<String> {
-    let mut script = lean::script(&fs::read_to_string("assets/chunks.js")?);
+    let script = lean::script(&fs::read_to_string("assets/chunks.js")?);
     let pictured: Vec<_> =
         labs::LISTING.iter().filter(|lab| !lab.ring_only).map(|lab| lab.id).collect();
-    for (name, empty, value) in [("parts", "{}", json!(parts)), ("pictured", "[]", json!(pictured))]
-    {
-        let empty = format!("const {name} = {empty};");
-        ensure!(script.contains(&empty), "assets/chunks.js has no line `{empty}`");
-        script = script.replace(&empty, &format!("const {name} = {value};"));
-    }
+    let constants =
+        [("const parts = {};", json!(parts)), ("const pictured = [];", json!(pictured))];
+    let mut script = page::fill_in(SCRIPT, &script, &constants)?;
     for part in parts.keys() {
         script += &format!("export const __wasm_split_load_{part} = loader(\"{part}\");\n");
     }
