@@ -207,7 +207,7 @@ impl Component for Lesson {
                 };
                 if has_failed(&self.shown) && !has_failed(&was) {
                     self.guide.tell(Msg::Play(Play::Run(false)));
-                    // On a phone it stands below what is in sight.
+                    // Focusing the missed goal scrolls to it: on a phone it is below the fold.
                     self.focus = Some("#lesson-missed");
                 }
                 self.focus = focus.or(self.focus);

@@ -30,7 +30,7 @@ pub struct Dialogs {
 }
 
 impl Player {
-    /// Draws one of them. If they are not here yet, it says so, and the page is drawn again when they are.
+    /// Draws a dialog or a panel. Until their code has arrived it shows "Loading…", and then redraws the page.
     pub fn when_fetched(&self, draw: impl FnOnce(Dialogs) -> Html) -> Html {
         if DIALOGS.is_here() {
             return draw(DIALOGS.get());

@@ -54,15 +54,15 @@ type OpenRuns = fn(At, Settings, Callback<Settings>, Option<HostRef>) -> Result<
 pub struct Several {
     /// Opens them, or says why there are none.
     pub open: OpenRuns,
-    /// A player of them.
+    /// Creates the player for a comparison.
     pub player: fn(&Context<Player>, &compare::Request) -> Player,
-    /// The page on which it shows them.
+    /// Draws the page of a comparison.
     pub page: fn(&Player, &Context<Player>) -> Html,
-    /// Does what is asked about them.
+    /// Handles a message about a comparison.
     pub take: fn(&mut Player, Versus),
     /// Reads their figures and differences.
     pub read: fn(&mut Comparing, &Comparison),
-    /// Their address.
+    /// The link to a comparison.
     pub place: fn(&Player) -> String,
 }
 

@@ -101,8 +101,9 @@ impl Player {
     }
 }
 
-/// Fetches what has to be there at once when somebody asks for it: dialogs and panels, since what is typed must not be lost, and
-/// what draws a link, since paper does not wait. In a frame hardly anybody types in the first moment.
+/// Fetches parts before they are asked for. Dialogs and panels come at once, since keys typed into a dialog that is
+/// still loading are lost; in a frame they wait, as hardly anybody types there in the first moment. Sharing and charts
+/// follow, since printing cannot wait for them.
 fn fetch_ahead(layout: Layout) {
     if layout != Layout::Frame {
         spawn_local(async {
