@@ -1,66 +1,50 @@
-// Fetches the parts of the program with which the page does not start.
-//
-// Each is a file of its own. What it shares with other parts lies in a file as sections called "shared",
-// each a module by itself, and is started once, whichever file brings it. `cargo xtask build` fills in
-// what this build's parts are; a program that is one file has none and does not need this.
+// Downloads the parts of the program. A part's file is a concatenation of wasm modules, some of which other parts
+// contain too. The splitter's loader requests single modules, and gets them from the `fetch` below.
 
-import { initSync } from "./page.js";
-
-// The shared modules in each part's file.
+/**
+ * For each part, the names and lengths of the modules in its file. `cargo xtask build` fills it in.
+ * @type {Record<string, [string, number][]>}
+ */
 const parts = {};
-// The labs that cannot be shown without the part "pictures".
-const pictured = [];
 
-const known = new Map();
+/** @type {Map<string, Promise<ArrayBuffer>>} */
+const downloads = new Map();
 
-// Does it once. A failure is not kept, so that one may try again.
-function once(key, act) {
-  if (!known.has(key)) {
-    const acting = act();
-    known.set(key, acting);
-    acting.catch(() => known.delete(key));
+/**
+ * Downloads a part once. A failure is forgotten, so that the download can be retried.
+ * @param {string} part
+ */
+function download(part) {
+  let bytes = downloads.get(part);
+  if (!bytes) {
+    bytes = globalThis.fetch(new URL(`./${part}.wasm`, import.meta.url)).then((response) => {
+      if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
+      return response.arrayBuffer();
+    });
+    bytes.catch(() => downloads.delete(part));
+    downloads.set(part, bytes);
   }
-  return known.get(key);
+  return bytes;
 }
 
-const compile = (part) =>
-  once("compile " + part, async () => {
-    const answer = await fetch(new URL(`./${part}.wasm`, import.meta.url));
-    if (!answer.ok) throw new Error(`${answer.url}: ${answer.status}`);
-    // Some hosts do not know what a .wasm file is.
-    const known = answer.headers.get("content-type") === "application/wasm";
-    return known ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer());
-  });
-
-// Begins to fetch a part and what comes with it. Whoever starts them hears of a failure.
-function askFor(part) {
-  if (Object.hasOwn(parts, part)) compile(part).catch(() => {});
-  if (pictured.includes(part)) askFor("pictures");
+/**
+ * Returns the module at `url` from the file of a part that contains it.
+ * @param {URL} url
+ */
+export async function fetch(url) {
+  const module = url.pathname.slice(url.pathname.lastIndexOf("/") + 1, -".wasm".length);
+  const owners = Object.keys(parts).filter((part) => parts[part].some(([name]) => name === module));
+  // The loader requests all modules of a part at once. Its unshared module decides which file is downloaded.
+  if (owners.length > 1) await Promise.resolve();
+  const part = owners.find((part) => downloads.has(part)) ?? owners[0];
+  const index = parts[part].findIndex(([name]) => name === module);
+  const start = parts[part].slice(0, index).reduce((sum, [, length]) => sum + length, 0);
+  const bytes = new Uint8Array(await download(part), start, parts[part][index][1]);
+  return new Response(bytes, { headers: { "content-type": "application/wasm" } });
 }
 
-const instantiate = (module) => WebAssembly.instantiate(module, { __wasm_split: initSync() });
-
-async function start(part) {
-  const module = await compile(part);
-  const shared = WebAssembly.Module.customSections(module, "shared");
-  await Promise.all(parts[part].map((name, place) => once(name, () => instantiate(shared[place]))));
-  await instantiate(module);
+// The parts of the first route are downloaded in parallel with the main file.
+const [, framed, route, lab] = location.hash.match(/^#\/(embed\/)?(lab|compare)\/(\w+)/) ?? [];
+for (const part of lab ? [lab, route, framed && "embed"] : ["front"]) {
+  if (Object.hasOwn(parts, part)) download(part);
 }
-
-// What the program calls: starts a part, then calls back and says whether it is here.
-const loader = (part) => async (callback, data) => {
-  let here = true;
-  askFor(part);
-  try {
-    await once("start " + part, () => start(part));
-  } catch (error) {
-    console.error(error);
-    here = false;
-  }
-  initSync().__indirect_function_table.get(callback)(data, here);
-};
-
-// What is opened first is fetched while the program itself is still on its way.
-const [, framed, place, lab] = location.hash.match(/^#\/(embed\/)?(lab|compare)\/(\w+)/) ?? [];
-const packed = /[?&]zp?=/.test(location.hash);
-for (const part of lab ? [lab, place, framed && "embed", packed && "unpack"] : ["front"]) askFor(part);

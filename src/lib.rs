@@ -1,32 +1,70 @@
 //! Faultline: break distributed systems and watch them recover.
 //!
-//! Real state machines run in a simulated world that can be stepped, rewound, forked and written down
-//! as a few lines of text. This library is all of it but the page: the page (`src/ui`, in the browser)
-//! and the command line (`src/bin/faultline.rs`) are two ways to use it.
+//! Real state machines run in a deterministic simulation that can be stepped, rewound, forked and saved as a few
+//! lines of text. This crate combines the workspace's libraries with the catalogue of all labs.
 //!
-//! To read it, begin with [`sim`], the world, and there with [`sim::Protocol`] and [`sim::Step`]: a
-//! protocol is what goes in, and steps are what comes out. Then a lab, the smallest first:
-//! [`labs::bully`]. Then [`play::Session`], which moves through time. [`docs`] has the plan of the
-//! house, how to add a lab, how to give it a
-//! stage, how to show one in another page, and the style.
+//! ```
+//! use faultline::play::{Limits, Script, run_script};
+//!
+//! let script: Script = "lab raft seed=1\n1s crash leader\n3s expect agreed".parse()?;
+//! let outcome = run_script(&script, Limits::default())?;
+//! assert!(outcome.problems.is_empty());
+//! # Ok::<(), faultline::play::ScriptError>(())
+//! ```
+//!
+//! Start with [`sim`]: a [`sim::Protocol`] goes in, and [`sim::Step`]s come out. Then read the smallest lab,
+//! [`labs::request`], and [`play::Session`], which moves through time. [`docs`] has the developer's manual.
+
+mod compat;
+#[path = "catalogue.rs"]
+pub mod labs;
+
+#[doc(inline)]
+pub use faultline_draw as draw;
+
+pub mod sim {
+    //! The deterministic simulation.
+
+    #[doc(hidden)]
+    pub use crate::compat::sorting;
+    pub use faultline_sim::*;
+}
+
+pub mod play {
+    //! Sessions, scripts, links, lessons, grading and the fault search.
+
+    #[doc(hidden)]
+    pub use crate::compat::frame;
+    #[doc(inline)]
+    pub use crate::compat::{course, export, lesson, selftest};
+    pub use faultline_play::*;
+}
 
 #[cfg(not(target_arch = "wasm32"))]
-pub mod cli;
-pub mod draw;
-pub mod labs;
-pub mod play;
-pub mod sim;
+pub mod cli {
+    //! The command line.
 
-/// The plan of the house, how to add to it, and how it is written.
+    pub use faultline_cli::*;
+
+    /// The built page, or no files if the program was built without it: see `build.rs`.
+    static PAGE: server::Files = include!(concat!(env!("OUT_DIR"), "/page.rs"));
+
+    /// Runs the command given by the program's arguments.
+    pub fn main() -> std::process::ExitCode {
+        run(PAGE)
+    }
+}
+
+/// The developer's manual.
 pub mod docs {
-    #[doc = include_str!("docs/architecture.md")]
+    #[doc = include_str!("../docs/architecture.md")]
     pub mod architecture {}
-    #[doc = include_str!("docs/adding_a_lab.md")]
+    #[doc = include_str!("../docs/adding_a_lab.md")]
     pub mod adding_a_lab {}
-    #[doc = include_str!("docs/stage.md")]
+    #[doc = include_str!("../docs/stage.md")]
     pub mod stage {}
-    #[doc = include_str!("docs/embedding.md")]
+    #[doc = include_str!("../docs/embedding.md")]
     pub mod embedding {}
-    #[doc = include_str!("docs/style.md")]
+    #[doc = include_str!("../docs/style.md")]
     pub mod style {}
 }

@@ -1,20 +1,18 @@
-//! The page: mounts the playground in the browser.
+//! The page with all labs.
+//!
+//! Clippy checks it natively, which saves checking every dependency again for wasm.
 
-#[cfg(target_arch = "wasm32")]
-mod ui;
-
-/// A run makes many small things: this allocator has free places of each size at hand.
-#[cfg(target_arch = "wasm32")]
-#[global_allocator]
-static ALLOCATOR: wasmalloc::WasmAlloc = wasmalloc::WasmAlloc::new();
-
-#[cfg(target_arch = "wasm32")]
-fn main() {
-    ui::install_panic_hook();
-    yew::Renderer::<ui::App>::new().render();
+#[cfg(any(target_arch = "wasm32", clippy))]
+macro_rules! page {
+    ($($lab:ident)*) => {
+        faultline_ui::page!(include_str!("../docs/lessons.md"); $($lab: faultline::labs::$lab::LAB),*);
+    };
 }
 
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(any(target_arch = "wasm32", clippy))]
+faultline::every_lab!(page);
+
+#[cfg(not(any(target_arch = "wasm32", clippy)))]
 fn main() {
     eprintln!("This program is a web page. Build and open it with: cargo xtask serve");
     std::process::exit(2);

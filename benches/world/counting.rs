@@ -1,5 +1,7 @@
 //! An allocator that knows how many bytes are in use.
 
+#![allow(unsafe_code, reason = "`GlobalAlloc` is an unsafe trait")]
+
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 

@@ -5,11 +5,12 @@ use std::path::Path;
 
 use serde::Serialize;
 
-use crate::labs::{self, Lab, Setup, Variant, Witness};
-use crate::play::Script;
-use crate::play::script::{self, lab_named, values};
-use crate::play::search::{Found, Hunt, LASTS, Plan, Progress, RUNS_MAX, Target};
-use crate::sim::{StepIndex, Time};
+use faultline_kit::catalogue;
+use faultline_kit::{Lab, Setup, Variant, Witness};
+use faultline_play::Script;
+use faultline_play::script::{self, lab_named, values};
+use faultline_play::search::{Found, Hunt, LASTS, Plan, Progress, RUNS_MAX, Target};
+use faultline_sim::{StepIndex, Time};
 
 use super::{BreakArgs, Code, placed, text_of};
 
@@ -66,7 +67,7 @@ fn setup_of(name: &str) -> Result<Setup, String> {
     let is_file = name == "-" || Path::new(name).is_file();
     match lab_named(name) {
         Ok(listing) if !is_file => {
-            let lab = labs::find(listing.id).expect("what is listed is there");
+            let lab = catalogue::find(listing.id).expect("what is listed is there");
             Ok(Setup::new(lab, 1))
         }
         Err(no_lab) if !is_file => Err(format!("{no_lab}; nor is there a file of that name")),
@@ -149,7 +150,7 @@ fn tell(hunt: &Hunt, args: &BreakArgs, out: &mut impl Write) -> io::Result<Code>
 /// Looks for every flaw of a lab that a witness shows, under the settings of that witness.
 fn flaws(args: &BreakArgs, out: &mut impl Write) -> io::Result<Code> {
     let labs: Vec<&'static Lab> = match (args.lab.as_str(), setup_of(&args.lab)) {
-        ("all", _) => labs::ALL.to_vec(),
+        ("all", _) => catalogue::labs(),
         (_, Ok(setup)) => vec![setup.lab()],
         (_, Err(wrong)) => {
             eprintln!("{wrong}");

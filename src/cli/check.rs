@@ -2,8 +2,9 @@
 
 use std::io::{self, Write};
 
-use crate::labs::{self, Lab, Rulebook};
-use crate::play::{lesson, script};
+use faultline_kit::catalogue;
+use faultline_kit::{Lab, Rulebook};
+use faultline_play::{lesson, script};
 
 use super::{CheckArgs, Code, name, placed, text_of};
 
@@ -27,12 +28,12 @@ pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<Code> 
         });
     }
     if args.files.is_empty() {
-        for lab in labs::ALL {
+        for lab in catalogue::labs() {
             for (name, text) in own_scripts(lab) {
                 add(errors_in(&name, text));
             }
         }
-        for lesson in lesson::LESSONS.iter().chain(lesson::CHALLENGES) {
+        for lesson in catalogue::lessons().iter().chain(catalogue::challenges()) {
             let text = lesson::text_of(lesson.id).unwrap_or_default();
             add(errors_in_lesson(&format!("{}/{}", lesson.lab, lesson.id), text));
         }
@@ -71,5 +72,5 @@ fn errors_in(name: &str, text: &str) -> Vec<String> {
 }
 
 fn errors_in_lesson(name: &str, text: &str) -> Vec<String> {
-    lesson::check(text, labs::ALL).iter().map(|error| placed(name, error)).collect()
+    lesson::check(text, &catalogue::labs()).iter().map(|error| placed(name, error)).collect()
 }

@@ -2,9 +2,10 @@
 
 use std::io::{self, Write};
 
-use crate::labs::{ALL, PAIRS, find_pair};
-use crate::play::compare::{Comparison, Figure, Request, Sweep};
-use crate::play::script::lab_named;
+use faultline_kit::catalogue;
+use faultline_play::compare::pairs::{PAIRS, find_pair};
+use faultline_play::compare::{Comparison, Figure, Request, Sweep};
+use faultline_play::script::lab_named;
 
 use super::{Code, CompareArgs, text_of};
 
@@ -27,7 +28,7 @@ type Written = Result<io::Result<()>, String>;
 
 fn runs(args: &CompareArgs, out: &mut impl Write) -> Written {
     let what = lab_named(&args.what).map_or(args.what.as_str(), |lab| lab.id);
-    let request = Request::read(what, &query(args)?, ALL)?;
+    let request = Request::read(what, &query(args)?, &catalogue::labs())?;
     if request.is_other {
         return Err(request.notices.join("\n"));
     }
@@ -103,7 +104,7 @@ fn table(args: &CompareArgs, out: &mut impl Write) -> Written {
         let pairs: Vec<&str> = PAIRS.iter().map(|pair| pair.id).collect();
         format!("`{}` has no table; {} has", args.what, pairs.join(", "))
     })?;
-    let mut sweep = Sweep::new(pair, ALL)?;
+    let mut sweep = Sweep::new(pair, &catalogue::labs())?;
     while sweep.run_next()? {}
     Ok(tell_table(&sweep, pair.labs, pair.source, out))
 }

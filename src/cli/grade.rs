@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
-use crate::labs;
-use crate::play::lesson::hand_in::{Grading, csv};
-use crate::play::lesson::is_lesson;
+use faultline_kit::catalogue;
+use faultline_play::lesson::hand_in::{Grading, csv};
+use faultline_play::lesson::is_lesson;
 
 use super::{Code, GradeArgs, text_of};
 
@@ -48,7 +48,7 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<Code> 
             Err(error) => complain(format!("cannot read {path}: {error}")),
         }
     }
-    while grading.go_on(labs::ALL) {}
+    while grading.go_on(&catalogue::labs()) {}
     let rows = grading.rows();
     let as_claimed = rows.iter().filter(|row| row.is_as_claimed).count();
     match args.json {

@@ -5,11 +5,11 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
-use crate::play::export::{Exporter, FORMATS};
-use crate::play::narrate::Narrator;
-use crate::play::script::{self, Finding};
-use crate::play::{Limits, Outcome, Problem, ProblemKind, Script, ScriptError, watch_script};
-use crate::sim::{Scene, Step, StepIndex, Time, Violation};
+use faultline_play::export::{Exporter, FORMATS};
+use faultline_play::narrate::Narrator;
+use faultline_play::script::{self, Finding};
+use faultline_play::{Limits, Outcome, Problem, ProblemKind, Script, ScriptError, watch_script};
+use faultline_sim::{Scene, Step, StepIndex, Time, Violation};
 
 use super::{Code, RunArgs, name, placed, text_of};
 

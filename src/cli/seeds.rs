@@ -5,9 +5,11 @@ use std::io::{self, IsTerminal, Write};
 
 use serde::Serialize;
 
-use crate::labs::Setup;
-use crate::play::batch::{Batch, Buckets, Curves, Measure, Played, Spread, Sweep, apart, figures};
-use crate::play::{Limits, Script, script};
+use faultline_kit::Setup;
+use faultline_play::batch::{
+    Batch, Buckets, Curves, Measure, Played, Spread, Sweep, apart, figures,
+};
+use faultline_play::{Limits, Script, script};
 
 use super::{Code, RunArgs, placed};
 

@@ -7,9 +7,6 @@ use clap::Args;
 use super::Code;
 use super::server::{Files, Server, Site};
 
-/// The built page, or nothing if this program was built without it: see `build/page.rs`.
-static PAGE: Files = include!(concat!(env!("OUT_DIR"), "/page.rs"));
-
 const NO_PAGE: &str = "\
 this program was built without the page. In a checkout, `cargo xtask serve` opens it, and \
 `cargo xtask install` installs a program that has it inside.";
@@ -24,12 +21,12 @@ pub struct ServeArgs {
     pub no_open: bool,
 }
 
-pub(super) fn serve(args: &ServeArgs, out: &mut impl Write) -> io::Result<Code> {
-    if PAGE.is_empty() {
+pub(super) fn serve(page: Files, args: &ServeArgs, out: &mut impl Write) -> io::Result<Code> {
+    if page.is_empty() {
         eprintln!("{NO_PAGE}");
         return Ok(Code::Wrong);
     }
-    if let Err(error) = open(Site::Files(PAGE), args, out) {
+    if let Err(error) = open(Site::Files(page), args, out) {
         eprintln!("{error}");
         return Ok(Code::Wrong);
     }

@@ -4,10 +4,10 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::Path;
 
-use crate::draw::slides::{Moments, PICTURES_MAX, Picture, Slide, captions, pictures, series};
-use crate::play::export::zip;
-use crate::play::{Script, Session};
-use crate::sim::{Span, Time};
+use faultline_draw::slides::{Moments, PICTURES_MAX, Picture, Slide, captions, pictures, series};
+use faultline_play::export::zip;
+use faultline_play::{Script, Session};
+use faultline_sim::{Span, Time};
 
 use super::{Code, SlidesArgs, story_of};
 

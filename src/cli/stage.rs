@@ -4,10 +4,10 @@ use std::hint::black_box;
 use std::io::{self, Write};
 use std::time::Instant;
 
-use crate::draw::stage::{picture, svg};
-use crate::play::Session;
-use crate::play::headline::{acts, headline};
-use crate::sim::{Span, Time};
+use faultline_draw::stage::{picture, svg};
+use faultline_play::Session;
+use faultline_play::headline::{acts, headline};
+use faultline_sim::{Span, Time};
 
 use super::{Code, StageArgs, story_of};
 

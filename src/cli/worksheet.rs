@@ -2,10 +2,10 @@
 
 use std::io::{self, Write};
 
-use crate::draw::worksheet::{Copy, document, worksheet as written};
-use crate::labs;
-use crate::play::ScriptError;
-use crate::play::lesson::{self, paper};
+use faultline_draw::worksheet::{Copy, document, worksheet as written};
+use faultline_kit::catalogue;
+use faultline_play::ScriptError;
+use faultline_play::lesson::{self, paper};
 
 use super::{Code, WorksheetArgs, placed, text_of};
 
@@ -28,7 +28,7 @@ fn sheet(args: &WorksheetArgs) -> Result<String, String> {
     let text = known.map_or_else(|| text_of(name), |text| Ok(text.to_string())).map_err(|why| {
         format!("{why}; nor is there a lesson of that name, such as `leader-in-the-minority`")
     })?;
-    let lesson = lesson::read(&text, labs::ALL).map_err(|error| placed(name, &error))?;
+    let lesson = lesson::read(&text, &catalogue::labs()).map_err(|error| placed(name, &error))?;
     let link = args.site.as_ref().map(|site| {
         let place = match known {
             Some(_) => format!("/learn/{name}"),

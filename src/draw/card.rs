@@ -1,10 +1,10 @@
 //! What stands beside a node on the stage: its role and what is the matter with it, what it believes,
 //! and the newest of what it keeps.
 
-use crate::sim::view::SceneNode;
-use crate::sim::{Belief, Condition, Look, Panel, Scene, Span, Standing, Value};
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Belief, Condition, Look, Panel, Scene, Span, Standing, Value};
 
-use crate::play::words::{SceneExt, node_states};
+use faultline_play::words::{SceneExt, node_states};
 
 /// The last entries of a log that a strip has room for.
 const ENTRIES: usize = 4;
@@ -161,7 +161,7 @@ fn strip(node: &SceneNode) -> Newest {
 fn newest(panel: &Panel) -> Option<Newest> {
     Some(match panel {
         Panel::Log { first, entries, committed, .. } => {
-            let entry = |(place, entry): (u64, &crate::sim::panel::LogEntry)| StripEntry {
+            let entry = |(place, entry): (u64, &faultline_sim::panel::LogEntry)| StripEntry {
                 index: place,
                 term: entry.term,
                 committed: place <= *committed,
@@ -204,9 +204,9 @@ fn percent(value: u64, max: u64) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::play::words::tests::scene;
-    use crate::sim::NodeId;
-    use crate::sim::panel::{LogEntry, Pool};
+    use faultline_sim::NodeId;
+    use faultline_sim::fixtures::scene;
+    use faultline_sim::panel::{LogEntry, Pool};
 
     fn belief(right: bool) -> Belief {
         let (believes, truth) = (NodeId::server(5).into(), Value::None);

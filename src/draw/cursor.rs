@@ -1,7 +1,7 @@
 //! Going through the space–time diagram by keys: from event to event, and from node to node.
 
-use crate::play::Marks;
-use crate::sim::{NodeId, StepIndex};
+use faultline_play::Marks;
+use faultline_sim::{NodeId, StepIndex};
 
 /// A place in the diagram: a node, and one of its events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,57 +75,4 @@ fn last_of(marks: &Marks, node: NodeId, position: StepIndex) -> Option<StepIndex
 fn next_of(marks: &Marks, node: NodeId, position: StepIndex) -> Option<StepIndex> {
     let own = marks.range(position..marks.len()).find(|(_, mark)| mark.node == Some(node));
     own.map(|(step, _)| step)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::labs::{self, Setup};
-    use crate::play::Session;
-    use crate::sim::Time;
-
-    fn session() -> Session {
-        let lab = labs::find("bully").expect("there is such a lab");
-        let mut session = Session::new(Setup::new(lab, 1)).expect("it starts");
-        session.seek_time(Time(500_000));
-        session
-    }
-
-    fn nodes(session: &Session) -> Vec<NodeId> {
-        session.scene().nodes.iter().map(|node| node.id).collect()
-    }
-
-    #[test]
-    fn left_and_right_go_over_every_event_of_the_node_and_no_other() {
-        let session = session();
-        let (marks, nodes) = (session.marks(), nodes(&session));
-        let own = marks.range(0..marks.len()).filter(|(_, mark)| mark.node == Some(nodes[1]));
-        let own: Vec<StepIndex> = own.map(|(step, _)| step).collect();
-        let mut cursor = Cursor::at(marks, nodes[1], 0).toward(marks, &nodes, Toward::First);
-        let mut seen = vec![cursor.step.unwrap()];
-        loop {
-            let next = cursor.toward(marks, &nodes, Toward::After);
-            if next == cursor {
-                break;
-            }
-            cursor = next;
-            seen.push(cursor.step.unwrap());
-        }
-        assert_eq!(seen, own);
-        assert_eq!(cursor, cursor.toward(marks, &nodes, Toward::Last));
-        let back = cursor.toward(marks, &nodes, Toward::Before);
-        assert_eq!(back.step, Some(own[own.len() - 2]));
-    }
-
-    #[test]
-    fn up_and_down_change_the_node_and_stay_near_in_time() {
-        let session = session();
-        let (marks, nodes) = (session.marks(), nodes(&session));
-        let cursor = Cursor::at(marks, nodes[0], marks.len());
-        let below = cursor.toward(marks, &nodes, Toward::Down);
-        assert_eq!(below.node, nodes[1]);
-        assert_eq!(marks.get(below.step.unwrap()).unwrap().node, Some(nodes[1]));
-        assert_eq!(below.toward(marks, &nodes, Toward::Up).node, nodes[0]);
-        assert_eq!(cursor.toward(marks, &nodes, Toward::Up), cursor, "above the first is nothing");
-    }
 }

@@ -1,8 +1,8 @@
 //! Where much happens in little room: how many messages arrive at each node, and how many get lost, in
 //! each small stretch of time.
 
-use crate::play::{MarkKind, Marks};
-use crate::sim::{NodeId, Span, Time};
+use faultline_play::{MarkKind, Marks};
+use faultline_sim::{NodeId, Span, Time};
 
 /// A window is divided into so many stretches, or one more.
 const STRETCHES: u64 = 100;
@@ -55,39 +55,5 @@ impl Density {
         }
         let most = lanes.iter().flatten().map(|heap| heap.arrived.max(heap.lost)).max();
         Density { stretch, most: most.unwrap_or(0), lanes }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::labs::{Setup, raft};
-    use crate::play::Session;
-
-    #[test]
-    fn heaps_count_every_message_that_ended_in_the_window_and_stand_still_while_it_moves() {
-        let mut session = Session::new(Setup::new(&raft::LAB, 1)).unwrap();
-        session.seek_time(Time(3_000_000));
-        let nodes: Vec<NodeId> = session.scene().nodes.iter().map(|node| node.id).collect();
-        let (from, to) = (Time(1_000_000), Time(3_000_000));
-        let density = Density::new(session.marks(), from, to, &nodes);
-
-        let ended = session.marks().range(session.marks().between(from, to));
-        let arrived = ended.filter(|(_, mark)| mark.kind == MarkKind::Deliver).count();
-        let counted: u32 = density.lanes.iter().flatten().map(|heap| heap.arrived).sum();
-        assert!(arrived > 100);
-        assert_eq!(counted as usize, arrived);
-        assert_eq!(
-            density.lanes.iter().flatten().map(|heap| heap.arrived).max(),
-            Some(density.most)
-        );
-
-        let later =
-            Density::new(session.marks(), from + Span::from_ms(7), to + Span::from_ms(7), &nodes);
-        let within = |density: &Density| -> Vec<Heap> {
-            let inner = |heap: &&Heap| heap.at > Time(1_100_000) && heap.at < Time(2_900_000);
-            density.lanes.iter().flatten().filter(inner).copied().collect()
-        };
-        assert_eq!(within(&density), within(&later));
     }
 }

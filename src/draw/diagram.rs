@@ -1,15 +1,15 @@
 //! The space–time diagram: a life line for each node, a slant for each message, one time axis.
 
-use litemap::LiteMap;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::sim::faults::FaultRecord;
-use crate::sim::trace::{Cause, Held, Loss, Step};
-use crate::sim::view::{Envelope, Fate, SceneNode, Value};
-use crate::sim::{Condition, Look, MsgId, NodeId, Scene, StepIndex, Time};
+use faultline_sim::faults::FaultRecord;
+use faultline_sim::trace::{Cause, Held, Loss, Step};
+use faultline_sim::view::{Envelope, Fate, SceneNode, Value};
+use faultline_sim::{Condition, Look, MsgId, NodeId, Scene, StepIndex, Time};
 
 use super::density::Density;
-use crate::play::words::initials;
+use faultline_play::words::initials;
 
 /// At most so many slants and as many points are drawn; the earliest make room.
 const MARKS_MAX: usize = 700;
@@ -125,7 +125,7 @@ impl Diagram {
         to: Time,
         scene: &Scene,
         steps: &[Rc<Step>],
-        looks: &LiteMap<&'static str, Look>,
+        looks: &BTreeMap<&'static str, Look>,
     ) -> Diagram {
         let mut diagram = Diagram {
             slants: slants(scene, steps),
@@ -142,7 +142,7 @@ impl Diagram {
         to: Time,
         scene: &Scene,
         steps: &[Rc<Step>],
-        looks: &LiteMap<&'static str, Look>,
+        looks: &BTreeMap<&'static str, Look>,
     ) -> Diagram {
         Diagram {
             from,
@@ -160,7 +160,7 @@ impl Diagram {
 
     /// Every kind of message in it with its letters, in the order of the alphabet.
     pub fn kinds(&self) -> Vec<(String, &'static str)> {
-        let mut kinds: LiteMap<&'static str, String> = LiteMap::new();
+        let mut kinds: BTreeMap<&'static str, String> = BTreeMap::new();
         for slant in &self.slants {
             kinds.entry(slant.kind).or_insert_with(|| initials(slant.kind));
         }
@@ -203,7 +203,7 @@ impl Tracing {
     }
 
     /// Takes one side of a change; `looks` says how a role is drawn.
-    fn take(&mut self, field: &str, value: &Value, looks: &LiteMap<&'static str, Look>) {
+    fn take(&mut self, field: &str, value: &Value, looks: &BTreeMap<&'static str, Look>) {
         match (field, value) {
             ("role", Value::Word(role)) => {
                 let look = looks.get(role).copied().unwrap_or(Look::Follower);
@@ -225,7 +225,7 @@ fn lanes(
     to: Time,
     scene: &Scene,
     steps: &[Rc<Step>],
-    looks: &LiteMap<&'static str, Look>,
+    looks: &BTreeMap<&'static str, Look>,
 ) -> Vec<Lane> {
     let done = steps.partition_point(|step| step.index < scene.next_step);
     let lane = |node: &SceneNode| {
@@ -253,7 +253,7 @@ fn trace(
     from: Time,
     to: Time,
     steps: &[Rc<Step>],
-    looks: &LiteMap<&'static str, Look>,
+    looks: &BTreeMap<&'static str, Look>,
 ) -> Lane {
     let id = tracing.id;
     let mut lane = Lane { id, states: Vec::new(), badges: Vec::new(), timers: Vec::new() };
@@ -276,7 +276,7 @@ fn trace(
 }
 
 fn slants(scene: &Scene, steps: &[Rc<Step>]) -> Vec<Slant> {
-    let mut slants: LiteMap<MsgId, Slant> = LiteMap::new();
+    let mut slants: BTreeMap<MsgId, Slant> = BTreeMap::new();
     for step in steps {
         let ahead = step.index >= scene.next_step;
         match &step.cause {
@@ -301,7 +301,7 @@ fn slants(scene: &Scene, steps: &[Rc<Step>]) -> Vec<Slant> {
         });
         slants.entry(flight.message.id).or_insert(slant);
     }
-    slants.into_iter().map(|(_, slant)| slant).collect()
+    slants.into_values().collect()
 }
 
 fn flying(message: &Envelope, fate: Fate, ahead: bool) -> Slant {
@@ -314,7 +314,7 @@ fn flying(message: &Envelope, fate: Fate, ahead: bool) -> Slant {
 
 /// A message ends in this step.
 fn end(
-    slants: &mut LiteMap<MsgId, Slant>,
+    slants: &mut BTreeMap<MsgId, Slant>,
     message: &Envelope,
     step: &Step,
     end: SlantEnd,
@@ -383,8 +383,8 @@ fn faults(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::play::words::tests::scene;
-    use crate::sim::trace::{Change, Sent};
+    use faultline_sim::fixtures::scene;
+    use faultline_sim::trace::{Change, Sent};
 
     fn step(index: u64, ms: u64, node: u8, cause: Cause) -> Step {
         Step {
@@ -422,8 +422,8 @@ mod tests {
         }
     }
 
-    fn looks() -> LiteMap<&'static str, Look> {
-        LiteMap::from_iter([("follower", Look::Follower), ("leader", Look::Leader)])
+    fn looks() -> BTreeMap<&'static str, Look> {
+        BTreeMap::from_iter([("follower", Look::Follower), ("leader", Look::Leader)])
     }
 
     fn diagram(steps: Vec<Step>, next_step: u64) -> Diagram {

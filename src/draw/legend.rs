@@ -1,8 +1,8 @@
 //! What the marks on the stage mean: those that can be seen now.
 
-use crate::play::words::{SceneExt, node_states, role_badge};
-use crate::sim::view::SceneNode;
-use crate::sim::{Condition, Look, Scene};
+use faultline_play::words::{SceneExt, node_states, role_badge};
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Condition, Look, Scene};
 
 use super::card::{Newest, NodeCard, in_brief};
 
@@ -97,26 +97,4 @@ fn signs(scene: &Scene, node: &SceneNode) -> Vec<(Sign, String)> {
         add(true, Sign::Text(brief), &badge);
     }
     signs
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::play::Session;
-    use crate::sim::{Span, Time};
-
-    use super::*;
-
-    #[test]
-    fn what_is_on_the_stage_is_explained_and_nothing_else() {
-        let script = "lab raft seed=1\n300ms crash leader\n2s stop\n".parse().unwrap();
-        let mut session = Session::play_script(&script).unwrap();
-        let means = |session: &Session| -> Vec<String> {
-            legend(&session.scene()).into_iter().map(|(_, means)| means).collect()
-        };
-        session.seek_time(Time::ZERO + Span::from_ms(290));
-        let before = means(&session);
-        assert!(before.contains(&"leader".to_string()) && !before.contains(&"crashed".to_string()));
-        session.follow_script(100_000);
-        assert!(means(&session).contains(&"crashed".to_string()));
-    }
 }

@@ -1,11 +1,11 @@
 //! What is written on links that are not as usual.
 
-use crate::sim::view::SceneLink;
-use crate::sim::{NodeId, Scene};
+use faultline_sim::view::SceneLink;
+use faultline_sim::{NodeId, Scene};
 
 use super::ring::{Point, Rect, Ring, line};
 use super::traffic::free_label;
-use crate::play::words::link_differences;
+use faultline_play::words::link_differences;
 
 /// Words on a link, and where they stand.
 #[derive(Clone, Debug, PartialEq)]
@@ -51,45 +51,4 @@ pub fn link_notes(scene: &Scene, ring: &Ring) -> Vec<LinkNote> {
 
 fn words(scene: &Scene, link: &SceneLink) -> Option<String> {
     Some(link_differences(link.settings.as_ref()?, &scene.default_link))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::draw::{Traffic, traffic};
-    use crate::play::Session;
-
-    /// Three links with settings of their own, one of them in one direction only.
-    fn altered() -> Scene {
-        let text = "lab raft seed=1 clients=0\n300ms link n1 n2 loss=30%\n0ms link n2 n1 loss=30%\n\
-                    0ms link n1 n3 latency=40ms loss=20%\n0ms link n4 n5 duplication=10%\n0ms link n5 n4 loss=5%\n320ms stop\n";
-        let mut session = Session::play_script(&text.parse().expect("it is a script")).unwrap();
-        session.seek_time(crate::sim::Time(310_000));
-        session.scene()
-    }
-
-    #[test]
-    fn both_directions_are_told_once_if_they_are_alike() {
-        let scene = altered();
-        let ring = Ring::new(&scene.nodes, 720.0, 430.0, 1.0);
-        let texts: Vec<_> = link_notes(&scene, &ring).into_iter().map(|note| note.text).collect();
-        let wanted = ["loss 30%", "n1→n3 40ms, loss 20%", "n4→n5 twice 10%", "n5→n4 loss 5%"];
-        assert_eq!(texts, wanted);
-    }
-
-    #[test]
-    fn words_on_links_lie_on_nothing_and_nothing_is_written_over_them() {
-        let scene = altered();
-        for (width, height) in [(720.0, 430.0), (500.0, 320.0), (390.0, 300.0)] {
-            let ring = Ring::new(&scene.nodes, width, height, 1.0);
-            let notes = link_notes(&scene, &ring);
-            for (place, note) in notes.iter().enumerate() {
-                assert!(ring.is_free(&note.rect), "{width}: {note:?}");
-                let others = &notes[place + 1..];
-                assert!(others.iter().all(|other| !other.rect.meets(&note.rect)), "{notes:?}");
-            }
-            let Traffic { taken, .. } = traffic(&scene, &ring, None, false, None, &[]);
-            assert!(notes.iter().all(|note| taken.contains(&note.rect)), "{width}");
-        }
-    }
 }

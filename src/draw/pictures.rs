@@ -1,10 +1,10 @@
 //! Pools as tanks of dots, and what any panel shows, said in one sentence.
 
-use crate::sim::panel::{Block, Passage, Pool};
-use crate::sim::{Panel, Span};
+use faultline_sim::panel::{Block, Passage, Pool};
+use faultline_sim::{Panel, Span};
 
 use super::chart::round_step;
-use crate::play::words::brief;
+use faultline_play::words::brief;
 
 /// What a chart shows, in one sentence, for those who do not see it.
 pub fn chart_name(panel: &Panel) -> String {
@@ -131,7 +131,7 @@ impl Tank {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::panel::Demand;
+    use faultline_sim::panel::Demand;
 
     #[test]
     fn a_pool_is_a_tank_of_dots_and_a_dot_of_a_large_one_stands_for_several() {

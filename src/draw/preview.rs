@@ -5,10 +5,10 @@
 
 use std::fmt::Write;
 
-use crate::draw::{Point, Ring};
-use crate::labs::{Lab, Setup};
-use crate::play::Session;
-use crate::sim::{Condition, Look, Scene, Time};
+use crate::{Point, Ring};
+use faultline_kit::{Lab, Setup};
+use faultline_play::Session;
+use faultline_sim::{Condition, Look, Scene, Time};
 
 pub const WIDTH: i64 = 320;
 pub const HEIGHT: i64 = 180;
@@ -115,29 +115,4 @@ fn whole(at: Point) -> (i64, i64) {
 fn put(svg: &mut String, part: std::fmt::Arguments<'_>) {
     // Writing into a text cannot fail.
     let _ = svg.write_fmt(part);
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::labs::ALL;
-
-    #[test]
-    fn every_lab_has_a_small_picture_with_all_its_nodes() {
-        for lab in ALL {
-            let file = file(lab);
-            let picture = roxmltree::Document::parse(&file).unwrap();
-            let is_node = |part: &roxmltree::Node<'_, '_>| part.has_attribute("stroke-width");
-            let nodes: Vec<_> = picture.descendants().filter(is_node).collect();
-            for node in &nodes {
-                let number = |name| node.attribute(name).unwrap().parse::<i64>().unwrap();
-                let (top, bottom) = (number("y"), number("y") + number("height"));
-                assert!(top > 1 && bottom < HEIGHT - 1, "{}: from {top} to {bottom}", lab.id);
-            }
-            let mut session = Session::new(Setup::new(lab, 1)).unwrap();
-            session.seek_time(BEGIN);
-            assert_eq!(nodes.len(), session.scene().nodes.len(), "{}", lab.id);
-            assert!(file.len() < 6_000, "{}: {} bytes", lab.id, file.len());
-        }
-    }
 }

@@ -8,8 +8,8 @@ mod seating;
 #[cfg(test)]
 mod tests;
 
-use crate::sim::NodeId;
-use crate::sim::view::SceneNode;
+use faultline_sim::NodeId;
+use faultline_sim::view::SceneNode;
 
 pub use boxes::{Card, Rect, Side};
 

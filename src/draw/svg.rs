@@ -8,11 +8,11 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
 
-use crate::draw::{Diagram, DiagramReader, Lane, LaneState, PointKind, Slant, SlantEnd};
-use crate::play::Session;
-use crate::sim::faults::Stage;
-use crate::sim::view::Fate;
-use crate::sim::{Look, NodeId, Span, Step, StepIndex, Time};
+use crate::{Diagram, DiagramReader, Lane, LaneState, PointKind, Slant, SlantEnd};
+use faultline_play::Session;
+use faultline_sim::faults::Stage;
+use faultline_sim::view::Fate;
+use faultline_sim::{Look, NodeId, Span, Step, StepIndex, Time};
 
 /// The width of the picture, in its own units.
 pub const WIDTH: i64 = 1_200;

@@ -1,16 +1,16 @@
 //! Messages on the stage: one by one while they are few, as a flow where a link carries many.
 
-use litemap::LiteMap;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::sim::trace::{Cause, Loss};
-use crate::sim::view::{Envelope, Fate, Flight};
-use crate::sim::{MsgId, NodeId, Scene, Step, Time, sorting};
+use faultline_sim::trace::{Cause, Loss};
+use faultline_sim::view::{Envelope, Fate, Flight};
+use faultline_sim::{MsgId, NodeId, Scene, Step, Time};
 
 use super::notes::link_notes;
 use super::pills::{Pill, pill_at, pill_half, pills};
 use super::ring::{Point, Rect, Ring, Seat, way};
-use crate::play::words::{initials, kind_words};
+use faultline_play::words::{initials, kind_words};
 
 /// From so many messages in one direction of a link on, a flow is drawn.
 const FLOW_MIN: usize = 5;
@@ -81,7 +81,7 @@ pub enum Amount {
 /// many pass that nobody could see each, this is what there is to see.
 pub fn streams(steps: &[Rc<Step>], since: Time, now: Time) -> Vec<Flow> {
     let time = now.since(since).us().max(1);
-    let mut links: LiteMap<(NodeId, NodeId), (Vec<&Envelope>, u64)> = LiteMap::new();
+    let mut links: BTreeMap<(NodeId, NodeId), (Vec<&Envelope>, u64)> = BTreeMap::new();
     for step in steps {
         let (message, lost) = match &step.cause {
             Cause::Deliver(message) => (message, 0),
@@ -121,7 +121,7 @@ pub fn traffic(
     streams: Option<&[Flow]>,
     recent: &[Rc<Step>],
 ) -> Traffic {
-    let mut links: LiteMap<(NodeId, NodeId), Vec<&Flight>> = LiteMap::new();
+    let mut links: BTreeMap<(NodeId, NodeId), Vec<&Flight>> = BTreeMap::new();
     for flight in &scene.messages {
         links.entry((flight.message.from, flight.message.to)).or_default().push(flight);
     }
@@ -209,9 +209,7 @@ pub fn traffic(
     }
     shown.taken = labels.taken;
     // Whoever has letters lies on top of whoever has none.
-    sorting::sort_by(&mut shown.singles, |one, other| {
-        other.tag.is_empty().cmp(&one.tag.is_empty())
-    });
+    shown.singles.sort_by_key(|single| !single.tag.is_empty());
     shown
 }
 
@@ -245,7 +243,7 @@ fn visible(fate: Fate) -> Option<&'static str> {
 }
 
 fn commonest(kinds: impl Iterator<Item = &'static str>) -> &'static str {
-    let mut counts: LiteMap<&'static str, usize> = LiteMap::new();
+    let mut counts: BTreeMap<&'static str, usize> = BTreeMap::new();
     for kind in kinds {
         *counts.entry(kind).or_default() += 1;
     }
@@ -357,8 +355,7 @@ pub fn loss_at(why: Loss) -> (&'static str, f64) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::play::Session;
-    use crate::play::words::tests::scene;
+    use faultline_sim::fixtures::scene;
 
     fn flight(id: u64, from: u8, to: u8, fate: Fate) -> Flight {
         let message = Envelope {
@@ -410,56 +407,6 @@ mod tests {
             (3, 3),
             "while it runs, the flow"
         );
-    }
-
-    #[test]
-    fn a_stream_tells_what_arrives_and_what_is_lost_each_second_and_hides_single_messages() {
-        let text = "lab breaker seed=1 rate=1000 threads=100\n1s link c1 g1 loss=20%\n3s stop\n";
-        let mut session = Session::play_script(&text.parse().unwrap()).unwrap();
-        session.seek_time(Time(2_900_000));
-        let now = session.scene();
-        let steps = session.steps(session.position() - 4_000..session.position());
-        let streams = streams(&steps, steps[0].time, now.time);
-        let (client, gateway, service) =
-            (NodeId::client(1), NodeId::new('g', 1), NodeId::new('s', 1));
-        let rate = |from, to| {
-            let flow = streams.iter().find(|flow| (flow.from, flow.to) == (from, to)).unwrap();
-            let Amount::Rate { arrived, lost } = flow.amount else { panic!("{flow:?}") };
-            assert!(flow.kind == "Request", "{flow:?}");
-            (arrived, lost)
-        };
-        let (arrived, lost) = rate(gateway, service);
-        assert!((700..=900).contains(&arrived) && lost == 0, "{arrived} {lost}");
-        let (arrived, lost) = rate(client, gateway);
-        let share = lost * 100 / (arrived + lost);
-        assert!((14..=26).contains(&share), "{share} % of the messages on a link that loses 20 %");
-
-        let ring = Ring::new(&now.nodes, 720.0, 430.0, 1.0);
-        let shown = traffic(&now, &ring, None, true, Some(&streams), &[]);
-        assert_eq!((shown.flows, shown.singles), (streams, Vec::new()));
-    }
-
-    #[test]
-    fn what_has_dried_up_is_no_stream() {
-        let text = "lab breaker seed=1 rate=1000 threads=100\n2s pause s1\n4s stop\n";
-        let mut session = Session::play_script(&text.parse().unwrap()).unwrap();
-        session.seek_time(Time(3_900_000));
-        let (since, now) = (Time(2_900_000), session.clock());
-        let steps = session.marks().between(since, now);
-        let steps = session.steps(steps);
-        let service = NodeId::new('s', 1);
-        let flows = streams(&steps, since, now);
-        assert!(!flows.is_empty());
-        assert!(flows.iter().all(|flow| flow.from != service), "{flows:?}");
-    }
-
-    #[test]
-    fn links_that_carry_a_message_now_and_then_are_no_streams_however_many_links_there_are() {
-        let script = "lab swim seed=1 members=50\n2s stop\n".parse().unwrap();
-        let mut session = Session::play_script(&script).unwrap();
-        session.seek_time(Time(2_000_000));
-        let steps = session.steps(session.position() - 800..session.position());
-        assert_eq!(streams(&steps, steps[0].time, session.clock()), []);
     }
 
     #[test]

@@ -6,7 +6,7 @@
 
 use std::ops::Range;
 
-use crate::sim::StepIndex;
+use faultline_sim::StepIndex;
 
 use super::Marks;
 

@@ -1,9 +1,9 @@
 //! The workloads of the benchmarks: the same natively (`benches/world`) and in the page (`#/bench`),
 //! so that the two can be compared.
 
-use crate::labs::{Lab, Run, Setup};
-use crate::sim::rng::{Purpose, Rng};
-use crate::sim::{Span, Time};
+use faultline_kit::{Lab, Run, Setup};
+use faultline_sim::rng::{Purpose, Rng};
+use faultline_sim::{Span, Time};
 
 use super::link::Link;
 use super::search::run_until;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::labs::Setup;
-use crate::sim::{Input, InputError, NodeId, Span, Time};
+use faultline_kit::Setup;
+use faultline_sim::{Input, InputError, NodeId, Span, Time};
 
 use super::testing::{RING, ms, script};
 use super::{ChipEdit, REPLAY_MAX, Session};
@@ -280,7 +280,7 @@ fn an_act_on_a_message_finds_the_same_message_in_the_new_run() {
     session.act(Input::Slow(n(3), Span::from_ms(5))).unwrap();
     session.seek_time(ms(150));
     let flying = |session: &Session| {
-        let from_two = |flight: &&crate::sim::view::Flight| flight.message.from == n(2);
+        let from_two = |flight: &&faultline_sim::view::Flight| flight.message.from == n(2);
         session.scene().messages.iter().find(from_two).map(|flight| flight.message.clone())
     };
     while flying(&session).is_none() {
@@ -293,7 +293,7 @@ fn an_act_on_a_message_finds_the_same_message_in_the_new_run() {
     let last = session.chips().pop().unwrap();
     assert_eq!(last.refused, None, "{last:?}");
     let step = session.step_at(last.step.unwrap()).unwrap();
-    let crate::sim::Cause::Input { message: Some(now), .. } = &step.cause else {
+    let faultline_sim::Cause::Input { message: Some(now), .. } = &step.cause else {
         panic!("{step:?}")
     };
     assert_eq!((now.kind, now.from, now.to), (message.kind, message.from, message.to));

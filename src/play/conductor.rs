@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use serde::Serialize;
 
-use crate::labs::{DOWN, Run};
-use crate::sim::{Cause, Input, LinkSettings, MsgId, NodeId, Step, StepIndex, Time, Value};
+use faultline_kit::{DOWN, Run};
+use faultline_sim::{Cause, Input, LinkSettings, MsgId, NodeId, Step, StepIndex, Time, Value};
 
 use super::script::{Act, Condition, Line, Names, Party, Script, Template, Trigger};
 use super::words::SceneExt;
@@ -458,9 +458,9 @@ fn listens(script: &Script) -> bool {
 /// duplicating each would never end.
 fn sent(step: &Step) -> impl Iterator<Item = Fresh> {
     let by_input = matches!(step.cause, Cause::Input { .. });
-    let own = move |sent: &&crate::sim::Sent| !(by_input && sent.copy_of.is_some());
+    let own = move |sent: &&faultline_sim::Sent| !(by_input && sent.copy_of.is_some());
     step.sent.iter().filter(own).map(|sent| {
-        let crate::sim::view::Envelope { id, from, to, kind, .. } = sent.message;
+        let faultline_sim::view::Envelope { id, from, to, kind, .. } = sent.message;
         Fresh { id, kind, from, to }
     })
 }

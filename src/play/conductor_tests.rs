@@ -1,13 +1,13 @@
 //! What a script does to a run, line by line, on the test lab.
 
-use crate::play::testing::{ms, script};
-use crate::play::{Limits, Outcome, ProblemKind, watch_script};
-use crate::sim::{Cause, Step, Time};
+use crate::testing::{ms, script};
+use crate::{Limits, Outcome, ProblemKind, watch_script};
+use faultline_sim::{Cause, Step, Time};
 
 use std::rc::Rc;
 
 use super::conductor::{Conductor, FIRINGS_MAX};
-use crate::play::runner::{Turn, start, turn};
+use crate::runner::{Turn, start, turn};
 
 /// Plays a script of the test lab; returns its inputs, each with its step and time.
 fn play(text: &str) -> (Vec<(u64, Time, String)>, Vec<Step>, Outcome) {
@@ -35,7 +35,7 @@ fn an_absolute_time_waits_for_all_that_is_due_until_then() {
 #[test]
 fn a_wait_begins_when_the_line_before_is_done() {
     let (inputs, ..) = play("lab ring\nwhen first: crash n1\n+250ms crash n2\n+1s stop\n");
-    assert_eq!(inputs[1].1.since(inputs[0].1), crate::sim::Span::from_ms(250));
+    assert_eq!(inputs[1].1.since(inputs[0].1), faultline_sim::Span::from_ms(250));
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn it_is_each_message_of_its_kind() {
     assert!(dropped.len() > 10);
     assert_eq!(inputs.iter().map(|(.., act)| act.clone()).collect::<Vec<_>>(), dropped);
     let view = &outcome.scene().nodes[0].view;
-    assert_eq!(view.fields[0].value, crate::sim::Value::Number(0));
+    assert_eq!(view.fields[0].value, faultline_sim::Value::Number(0));
 }
 
 #[test]
@@ -170,7 +170,7 @@ fn a_run_that_differs_from_the_recorded_one_is_told() {
 fn the_same_script_on_another_variant_breaks_its_invariant() {
     let good = script("lab ring\n1s stop\n").unwrap();
     let bad = good.with_variant("double").unwrap();
-    let run = |script| crate::play::run_script(script, Limits::default()).unwrap();
+    let run = |script| crate::run_script(script, Limits::default()).unwrap();
     assert!(run(&good).is_well() && run(&bad).has_broken("even-handed"));
     assert!(good.with_variant("none").is_err());
 }

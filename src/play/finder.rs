@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 use std::ops::Range;
 
-use crate::sim::{NodeId, StepIndex};
+use faultline_sim::{NodeId, StepIndex};
 
 use super::{Mark, MarkKind, RunId, Session};
 
@@ -118,9 +118,9 @@ impl Finder {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::Setup;
-    use crate::play::testing::RING;
-    use crate::sim::{Input, Span};
+    use crate::testing::RING;
+    use faultline_kit::Setup;
+    use faultline_sim::{Input, Span};
 
     /// A run of many thousands of events, in which n1 was killed at the beginning.
     fn long() -> Session {

@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
-use crate::labs::Run;
-use crate::sim::{SharedVec, Step, StepIndex, Time};
+use faultline_kit::Run;
+use faultline_sim::{SharedVec, Step, StepIndex, Time};
 
 use super::conductor::{Conductor, Problem, State};
 use super::script::Script;

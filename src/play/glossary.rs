@@ -1,6 +1,6 @@
 //! The words that the page uses, and what they mean: those of the field first, its own last.
 
-use crate::play::strip::{STAGES, stage_meaning};
+use crate::strip::{STAGES, stage_meaning};
 
 /// Words that belong together.
 struct Chapter {
@@ -391,13 +391,5 @@ mod tests {
             assert!(ids.insert(term.id()), "{} is there twice", term.name);
         }
         assert!(ids.contains("split-brain") && ids.contains("false-alarm"));
-    }
-
-    #[test]
-    fn words_lead_to_labs_that_are_there() {
-        for term in CHAPTERS.iter().flat_map(|chapter| chapter.terms) {
-            let known = |id: &&str| crate::labs::LISTING.iter().any(|lab| lab.id == *id);
-            assert!(term.labs.iter().all(known), "{}: {:?}", term.name, term.labs);
-        }
     }
 }

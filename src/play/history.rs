@@ -5,12 +5,12 @@
 //! goes and the interval doubles. So neither their number nor the way from one to the next grows
 //! without bound. Runs that share a past share its keyframes, marks and recorded steps.
 
-use litemap::LiteMap;
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 
-use crate::labs::{Run, Setup};
-use crate::sim::{Input, SharedVec, Step, StepIndex, Time};
+use faultline_kit::{Run, Setup};
+use faultline_sim::{Input, SharedVec, Step, StepIndex, Time};
 
 use super::marks::{Mark, Marks};
 
@@ -64,7 +64,7 @@ pub(super) struct History {
     tip: Option<Rc<dyn Run>>,
     /// The last moment that was seen.
     end: Time,
-    blocks: LiteMap<StepIndex, Block>,
+    blocks: BTreeMap<StepIndex, Block>,
     /// Counts the uses of blocks.
     uses: u64,
 }
@@ -104,7 +104,7 @@ impl History {
             interval: INTERVAL_FIRST,
             tip: None,
             end: Time::ZERO,
-            blocks: LiteMap::new(),
+            blocks: BTreeMap::new(),
             uses: 0,
         }
     }
@@ -202,7 +202,7 @@ impl History {
         fork.tip = None;
         fork.end = time;
         fork.blocks.retain(|&start, _| start < position);
-        if let Some((&start, block)) = fork.blocks.last()
+        if let Some((&start, block)) = fork.blocks.last_key_value()
             && start + block.steps.len() as StepIndex > position
         {
             let block = fork.blocks.get_mut(&start).expect("it is the last one");

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use crate::labs::Lab;
+use faultline_kit::Lab;
 
 use super::script::{Reviewed, ScriptError, TEXT_MAX, TEXT_MAX_IN_WORDS, lab_of, review};
 

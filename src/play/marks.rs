@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::sim::{Cause, NodeId, SharedVec, Step, StepIndex, Time};
+use faultline_sim::{Cause, NodeId, SharedVec, Step, StepIndex, Time};
 
 /// What is kept of every step, so that a diagram of the whole run needs no replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

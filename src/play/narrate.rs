@@ -4,13 +4,13 @@
 //! that the lab's rule book has for its rules (`say:`); and what differs since, from the changes that
 //! are turning points. What became of a fault, or a broken invariant, follows as a sentence of its own.
 
-use litemap::LiteMap;
+use std::collections::BTreeMap;
 
-use crate::labs::kit::words::listed;
-use crate::labs::{Lab, say_why};
-use crate::sim::faults::{Stage, StageChange};
-use crate::sim::view::Envelope;
-use crate::sim::{
+use faultline_kit::words::listed;
+use faultline_kit::{Lab, say_why};
+use faultline_sim::faults::{Stage, StageChange};
+use faultline_sim::view::Envelope;
+use faultline_sim::{
     Cause, Change, Held, Input, Latency, LinkSettings, Loss, NodeId, Ppm, Span, Step, Value,
 };
 
@@ -21,12 +21,12 @@ const WORDS_MAX: usize = 10;
 #[derive(Clone, Debug)]
 pub struct Narrator {
     /// What to say of a node when a rule fired, by the rule's name.
-    says: LiteMap<&'static str, &'static str>,
+    says: BTreeMap<&'static str, &'static str>,
 }
 
 impl Narrator {
     pub fn new(lab: &Lab) -> Narrator {
-        let mut narrator = Narrator { says: LiteMap::new() };
+        let mut narrator = Narrator { says: BTreeMap::new() };
         // No more of the rules is read than a page has that has just opened the lab.
         let mut rule = "";
         for line in lab.rules.lines() {
@@ -265,9 +265,9 @@ pub fn capital(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use crate::play::testing::script;
-    use crate::play::{Limits, watch_script};
-    use crate::sim::{Cause, Step};
+    use crate::testing::script;
+    use crate::{Limits, watch_script};
+    use faultline_sim::{Cause, Step};
 
     use super::Narrator;
 

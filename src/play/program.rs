@@ -4,9 +4,9 @@
 
 use std::ops::Range;
 
-use crate::labs::PROGRAM_PLACE;
-use crate::sim::view::SceneNode;
-use crate::sim::{NodeId, Panel, Scene, Value};
+use faultline_kit::PROGRAM_PLACE;
+use faultline_sim::view::SceneNode;
+use faultline_sim::{NodeId, Panel, Scene, Value};
 
 /// What one level of a Python text is set in by.
 const LEVEL: &str = "    ";

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::labs::{Claim, Lab, Run};
-use crate::sim::{Input, Scene, Span, Step, StepIndex, Time, Violation};
+use faultline_kit::{Claim, Lab, Run};
+use faultline_sim::{Input, Scene, Span, Step, StepIndex, Time, Violation};
 
 use super::conductor::{Conductor, Cue, Problem};
 use super::script::{Script, ScriptError, Trigger};

@@ -1,7 +1,7 @@
 //! How the metrics went over the time of a run, from samples that were taken as it was played.
 
-use crate::sim::panel::{Line, Scale};
-use crate::sim::{Metric, Panel, Span, Time};
+use faultline_sim::panel::{Line, Scale};
+use faultline_sim::{Metric, Panel, Span, Time};
 
 use super::session::{RUNS_MAX, RunId};
 

@@ -6,17 +6,20 @@
 
 use std::hash::Hasher;
 
-use crate::labs::kit::detection::phi::{Shape, phi};
-use crate::labs::{LISTING, Lab, Setup};
-use crate::sim::{Digest, Span};
+use faultline_kit::catalogue;
+use faultline_kit::detection::phi::{Shape, phi};
+use faultline_kit::{Lab, Setup};
+use faultline_sim::{Digest, Span};
 
 use super::search::{Attack, attack};
 
-/// How many runs there are.
-pub const RUNS: u64 = SPREAD + PRINTED;
+/// Returns the number of runs for a catalogue of `labs` labs.
+pub const fn runs(labs: usize) -> u64 {
+    PER_LAB * labs as u64 + PRINTED
+}
 
-/// The first runs go round all labs, and the last ones round the printed Python classes.
-const SPREAD: u64 = 5 * LISTING.len() as u64;
+/// The first runs cycle through the labs, and the last ones through the printed Python classes.
+const PER_LAB: u64 = 5;
 const PRINTED: u64 = 5;
 
 /// What one run came to.
@@ -49,13 +52,15 @@ pub fn run(n: u64, labs: &[&'static Lab]) -> Outcome {
     Outcome { setup: setup.to_string(), steps: attacked.run.next_step(), digest: digest.text() }
 }
 
-/// How the `n`th run begins.
-fn setup(n: u64, labs: &[&'static Lab]) -> Setup {
+/// Returns the setup of the `n`th run.
+pub fn setup(n: u64, labs: &[&'static Lab]) -> Setup {
+    let first_printed = PER_LAB * catalogue::listing().len() as u64;
     let programmed = labs.iter().find(|lab| lab.program.is_some());
-    if let Some(lab) = programmed.filter(|_| (SPREAD..RUNS).contains(&n)) {
+    if let Some(lab) = programmed.filter(|_| (first_printed..first_printed + PRINTED).contains(&n))
+    {
         let mut setup = Setup::new(lab, n);
         setup.set_variant("as-printed").expect("its classes are the course's");
-        return with_class(setup, n - SPREAD);
+        return with_class(setup, n - first_printed);
     }
     let (lab, round) = (labs[(n % labs.len() as u64) as usize], n / labs.len() as u64);
     let mut setup = Setup::new(lab, n);
@@ -72,18 +77,4 @@ fn with_class(mut setup: Setup, turn: u64) -> Setup {
     let class = &setup.lab().params[0];
     setup.set_param(class.name, turn % (class.range.1 + 1)).expect("it is in its range");
     setup
-}
-
-#[cfg(test)]
-mod tests {
-    use std::collections::BTreeSet;
-
-    use super::*;
-    use crate::labs::ALL;
-
-    #[test]
-    fn every_python_class_runs_mended_and_as_printed() {
-        let programs: BTreeSet<_> = (0..RUNS).filter_map(|n| setup(n, ALL).program()).collect();
-        assert_eq!(programs.len(), 10);
-    }
 }

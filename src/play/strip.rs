@@ -1,7 +1,7 @@
 //! The fault strip: one fault on its way from cause to recovery.
 
-use crate::sim::faults::{FaultRecord, Reached, Stage};
-use crate::sim::{Span, StepIndex};
+use faultline_sim::faults::{FaultRecord, Reached, Stage};
+use faultline_sim::{Span, StepIndex};
 
 use super::words::{brief, clock_words};
 
@@ -167,7 +167,7 @@ fn current_round(fault: &FaultRecord, stage: Stage) -> Option<&Reached> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::{FaultId, Time};
+    use faultline_sim::{FaultId, Time};
 
     fn fault(history: &[(Stage, u64)]) -> FaultRecord {
         let history = history.iter().map(|&(stage, ms)| Reached {

@@ -4,13 +4,15 @@ use std::borrow::Cow;
 use std::fmt;
 use std::str::FromStr;
 
-use crate::labs::{Claim, Lab, Param, Run, Running, Setup, Variant, VariantKind};
-use crate::sim::{
+use faultline_kit::{Claim, Lab, Param, Run, Running, Setup, Variant, VariantKind};
+use faultline_sim::{
     Belief, Broken, Cx, Field, Latency, LinkSettings, Look, Message, Metric, NodeId, NodeView,
     Protocol, Roster, Service, Span, Spec, Time, World, exactly,
 };
 
 use super::script::{Script, ScriptError};
+
+faultline_kit::register_catalogue!(faultline_kit::catalogue!(RING));
 
 pub static RING: Lab = Lab {
     id: "ring",

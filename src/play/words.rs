@@ -1,11 +1,11 @@
 //! The names of things on the stage, as a screen reader says them and a tooltip shows them.
 
-use crate::labs::kit::words::listed;
-use crate::play::narrate::capital;
+use crate::narrate::capital;
+use faultline_kit::words::listed;
 
-use crate::sim::faults::FaultRecord;
-use crate::sim::view::{Envelope, Fate, Flight, SceneNode};
-use crate::sim::{Condition, LinkSettings, Metric, NodeId, Scene, Span, Time};
+use faultline_sim::faults::FaultRecord;
+use faultline_sim::view::{Envelope, Fate, Flight, SceneNode};
+use faultline_sim::{Condition, LinkSettings, Metric, NodeId, Scene, Span, Time};
 
 /// Questions to a scene that more than one view asks.
 pub trait SceneExt {
@@ -291,55 +291,14 @@ pub fn brief(span: Span) -> String {
 }
 
 #[cfg(test)]
-pub(crate) mod tests {
+mod tests {
     use super::*;
-    use crate::sim::view::{Field, NodeView};
-    use crate::sim::{FaultId, Latency, LinkSettings, Look, Service};
-
-    pub fn node(id: NodeId, look: Look) -> SceneNode {
-        let fields = vec![Field::notable("term", 4)];
-        let role = if look == Look::Leader { "leader" } else { "follower" };
-        SceneNode {
-            id,
-            condition: Condition::Up,
-            slow: Span::ZERO,
-            slow_disk: Span::ZERO,
-            skew_ppm: 0,
-            view: NodeView { role, look, badge: "term", fields },
-            calls: None,
-            panels: Vec::new(),
-            timers: Vec::new(),
-            beliefs: Vec::new(),
-            standing: None,
-            suspects: Vec::new(),
-            waiting: 0,
-            ails: false,
-        }
-    }
-
-    pub fn scene(count: u8) -> Scene {
-        Scene {
-            time: Time(1_250_000),
-            next_step: 12,
-            nodes: (1..=count).map(|n| node(NodeId::server(n), Look::Follower)).collect(),
-            messages: Vec::new(),
-            links: Vec::new(),
-            default_link: LinkSettings::reliable(Latency::Constant(Span::from_ms(10))),
-            faults: Vec::new(),
-            false_alarms: Vec::new(),
-            error: None,
-            service: Service { users: "clients", failing: 0, total: 2, failed: false },
-            failures: Vec::new(),
-            violations: Vec::new(),
-            metrics: Vec::new(),
-            panels: Vec::new(),
-            stage: Default::default(),
-        }
-    }
+    use faultline_sim::FaultId;
+    use faultline_sim::fixtures::*;
 
     fn cut(scene: &mut Scene, from: u8, to: u8) {
         let (from, to) = (NodeId::server(from), NodeId::server(to));
-        scene.links.push(crate::sim::view::SceneLink { from, to, cut: true, settings: None });
+        scene.links.push(faultline_sim::view::SceneLink { from, to, cut: true, settings: None });
     }
 
     #[test]

@@ -133,16 +133,14 @@ impl FromStr for Latency {
             let (span, number) = text.split_once(',').ok_or_else(wrong)?;
             Ok((span.parse()?, parse_thousandths(number).ok_or_else(wrong)?))
         };
-        // Looked for by hand: the library's search for a text weighs a kilobyte in every lab's page.
-        let range = (0..text.len()).find(|&at| text.as_bytes()[at..].starts_with(b".."));
         let latency = if let Some(rest) = text.strip_prefix("lognormal:") {
             let (median, sigma) = shape(rest)?;
             Latency::LogNormal { median, sigma }
         } else if let Some(rest) = text.strip_prefix("pareto:") {
             let (min, alpha) = shape(rest)?;
             Latency::Pareto { min, alpha }
-        } else if let Some(at) = range {
-            Latency::Uniform { min: text[..at].parse()?, max: text[at + 2..].parse()? }
+        } else if let Some((min, max)) = text.split_once("..") {
+            Latency::Uniform { min: min.parse()?, max: max.parse()? }
         } else {
             Latency::Constant(text.parse()?)
         };
@@ -192,7 +190,7 @@ impl LinkSettings {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::rng::Purpose;
+    use crate::rng::Purpose;
 
     fn draws(latency: Latency) -> Vec<u64> {
         let mut all: Vec<u64> = (0..10_000)

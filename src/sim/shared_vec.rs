@@ -110,7 +110,7 @@ impl<T: Clone> Index<usize> for SharedVec<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::rng::{Purpose, Rng};
+    use crate::rng::{Purpose, Rng};
 
     fn of(list: &SharedVec<u64>) -> Vec<u64> {
         list.iter().copied().collect()

@@ -4,14 +4,15 @@ use gloo_events::EventListener;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::{Callback, Component, Context, Html, MouseEvent, html};
 
-use faultline::labs::{Lab, find_pair};
-use faultline::play::lesson;
-use faultline::play::link::{is_packed, unpack};
-use faultline::play::narrate::capital;
+use faultline_kit::Lab;
+use faultline_play::compare::pairs::find_pair;
+use faultline_play::lesson;
+use faultline_play::link::{is_packed, unpack};
+use faultline_play::narrate::capital;
 
 use super::bring;
 use super::browser;
-use super::chunk::{Chunk, Part, chunk, drawn, later};
+use super::chunk::{Chunk, Part, drawn, later};
 use super::embed::EMBED;
 use super::home::{FRONT, HomeProps};
 use super::labs;
@@ -22,11 +23,6 @@ use super::player::{self, At, COMPARE};
 use super::route::{Query, Route, known_labs, listed};
 use super::settings::Settings;
 use super::teach;
-
-chunk! {
-    /// Reads the links that are long enough to be compressed.
-    UNPACK: fn(&Query) -> (Vec<(String, String)>, Vec<String>) = unpack, in unpack
-}
 
 /// The whole page: one place at a time.
 pub struct App {
@@ -277,13 +273,11 @@ fn played(
 ) -> Html {
     let mut needs = by.to_vec();
     needs.extend(labs.iter().map(|lab| *lab as &dyn Part));
-    let packed = is_packed(query);
-    needs.extend(packed.then_some(&UNPACK as &dyn Part));
     let (what, query) = (what.to_string(), query.to_vec());
     later(needs, move || {
         let labs = labs.iter().map(|lab| lab.get()).collect();
         let (query, notices) =
-            if packed { UNPACK.get()(&query) } else { (query.clone(), Vec::new()) };
+            if is_packed(&query) { unpack(&query) } else { (query.clone(), Vec::new()) };
         let played = draw(At { what: what.clone(), query, labs, notices });
         played.unwrap_or_else(|why| drawn(&FRONT, |front| front.lost, why))
     })

@@ -8,11 +8,11 @@ use yew::prelude::{
     Callback, Component, Context, Event, Html, MouseEvent, Properties, SubmitEvent, html,
 };
 
-use faultline::labs::Setup;
-use faultline::play::Session;
-use faultline::play::narrate::capital;
-use faultline::play::script::values;
-use faultline::play::search::{Found, Hunt, LASTS, Plan, Progress, RUNS_MAX, Target};
+use faultline_kit::Setup;
+use faultline_play::Session;
+use faultline_play::narrate::capital;
+use faultline_play::script::values;
+use faultline_play::search::{Found, Hunt, LASTS, Plan, Progress, RUNS_MAX, Target};
 
 use super::browser;
 use super::chunk::chunk;

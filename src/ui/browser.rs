@@ -184,13 +184,12 @@ pub fn measure_again() {
     UNITS.set(None);
 }
 
-/// A number among the styles of the document's root. Whole ones will do, and reading a float weighs
-/// 15 kB.
+/// Returns a positive length or percentage from the styles of the document's root.
 fn root_size(name: &str) -> Option<f64> {
     let style = window().get_computed_style(&document().document_element()?).ok().flatten()?;
     let size = style.get_property_value(name).ok()?;
-    let number = size.trim().split(['.', 'p', '%']).next()?.parse::<u32>().ok()?;
-    (number > 0).then(|| f64::from(number))
+    let number = size.trim().trim_end_matches("px").trim_end_matches('%').parse::<f64>().ok()?;
+    (number > 0.0).then_some(number)
 }
 
 /// Width and height inside the border, in CSS pixels.

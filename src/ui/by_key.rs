@@ -1,12 +1,12 @@
 //! Going over a stage by keys, and what keys do to what is selected on it: the same on every page that has
 //! a stage.
 
-use faultline::draw::stage::Request;
-use faultline::draw::{Ring, Seat};
-use faultline::labs::Lab;
-use faultline::play::words::{SceneExt, link_name, node_name};
-use faultline::sim::view::SceneLink;
-use faultline::sim::{Cause, Condition, Input, MsgId, NodeId, Scene, Step};
+use faultline_draw::stage::Request;
+use faultline_draw::{Ring, Seat};
+use faultline_kit::Lab;
+use faultline_play::words::{SceneExt, link_name, node_name};
+use faultline_sim::view::SceneLink;
+use faultline_sim::{Cause, Condition, Input, MsgId, NodeId, Scene, Step};
 
 use super::browser;
 use super::stage::{cut_both, drop_request, isolation};

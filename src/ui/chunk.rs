@@ -1,6 +1,6 @@
 //! Parts of the program that are fetched when they are needed.
 //!
-//! Everything that is only reached through a [`chunk!`] stands in a file of its own: functions, tables
+//! Everything that is only reached through a `chunk!` stands in a file of its own: functions, tables
 //! and texts alike. `cargo xtask build` takes the program apart there (with the feature `split`); built
 //! otherwise the program is one file, and a chunk is always here at once.
 //!
@@ -43,7 +43,7 @@ impl<T: Copy> Chunk<T> {
 pub const MISSING: &str = "a part of the page could not be fetched: try again";
 
 /// What gets the focus in a dialog whose fields have just arrived.
-pub const AUTOFOCUS: &str = "dialog[open] [autofocus]";
+const AUTOFOCUS: &str = "dialog[open] [autofocus]";
 
 /// A chunk, whatever it gives.
 pub trait Part: Sync {
@@ -72,29 +72,39 @@ impl<T: Copy + Send + Sync> Part for Chunk<T> {
 macro_rules! chunk {
     ($(#[$doc:meta])* $visible:vis $name:ident: $type:ty = $value:expr, in $file:ident) => {
         $(#[$doc])*
-        $visible static $name: $crate::ui::chunk::Chunk<$type> = $crate::ui::chunk::Chunk::new(
-            $crate::ui::chunk::fetch!($type = $value, in $file)
+        $visible static $name: $crate::chunk::Chunk<$type> = $crate::chunk::Chunk::new(
+            $crate::fetch!($type = $value, in $file)
         );
     };
 }
 
-/// The function that fetches a value of a chunk.
+/// Expands to the function that downloads the value of a chunk.
+#[cfg(feature = "split")]
+#[doc(hidden)]
+#[macro_export]
 macro_rules! fetch {
     ($type:ty = $value:expr, in $file:ident) => {{
-        #[cfg(feature = "split")]
-        #[wasm_split_helpers::wasm_split($file, fallible)]
-        fn value() -> Result<$type, wasm_split_helpers::SplitLoaderError> {
-            Ok($value)
-        }
-        #[cfg(not(feature = "split"))]
-        async fn value() -> Result<$type, std::convert::Infallible> {
+        #[$crate::chunk::splitter::wasm_split($file, fallible, wasm_split_path = $crate::chunk::splitter)]
+        fn value() -> Result<$type, $crate::chunk::splitter::SplitLoaderError> {
             Ok($value)
         }
         || Box::pin(async { value().await.ok() })
     }};
 }
 
-pub(super) use {chunk, fetch};
+/// Expands to a function that returns the value of a chunk at once.
+#[cfg(not(feature = "split"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! fetch {
+    ($type:ty = $value:expr, in $file:ident) => {
+        || Box::pin(async { Some::<$type>($value) })
+    };
+}
+
+pub(super) use chunk;
+#[cfg(feature = "split")]
+pub use wasm_split_helpers as splitter;
 
 /// How things stand with the chunks of a [`later`].
 #[derive(Clone, Copy, PartialEq)]

@@ -8,18 +8,18 @@ mod marks;
 
 use yew::prelude::{Callback, Html, MouseEvent, NodeRef, PointerEvent, html};
 
-use crate::ui::piece::Piece;
+use crate::piece::Piece;
 
-use faultline::draw::{Cursor, Diagram};
-use faultline::play::WhyLink;
-use faultline::sim::{Span, StepIndex, Time};
+use faultline_draw::{Cursor, Diagram};
+use faultline_play::WhyLink;
+use faultline_sim::{Span, StepIndex, Time};
 
 use super::browser;
 use super::parts::{Icon, icon_button};
 use super::shared::Shared;
 use super::stage::Sweep;
 use super::state::{Edit, Msg, Play, Selection, Show, ZOOMS};
-use crate::ui::number::px;
+use crate::number::px;
 
 use axes::Axes;
 pub use axes::runs_down;

@@ -12,13 +12,13 @@ use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{Element, Event, HtmlAnchorElement};
 use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, html};
 
-use faultline::labs::find_pair;
-use faultline::play::embed::messages::Grade;
-use faultline::play::embed::options::{Action, Control, LOCKED, Open, Part};
-use faultline::play::embed::{Asked, Embed, Keys, Public, Ui};
-use faultline::play::link::Link;
-use faultline::play::{Forbids, Recorded, Session, Tried};
-use faultline::sim::{Input, StepIndex, Time};
+use faultline_play::compare::pairs::find_pair;
+use faultline_play::embed::messages::Grade;
+use faultline_play::embed::options::{Action, Control, LOCKED, Open, Part};
+use faultline_play::embed::{Asked, Embed, Keys, Public, Ui};
+use faultline_play::link::Link;
+use faultline_play::{Forbids, Recorded, Session, Tried};
+use faultline_sim::{Input, StepIndex, Time};
 
 use super::browser;
 use super::chunk::{Part as _, chunk};

@@ -9,8 +9,8 @@ use js_sys::{Array, Function, Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlDialogElement, HtmlElement};
 
-use faultline::play::link::pairs;
-use faultline::sim::rng::{Purpose, Rng};
+use faultline_play::link::pairs;
+use faultline_sim::rng::{Purpose, Rng};
 
 use super::browser;
 use super::keys::{Chord, MAP};

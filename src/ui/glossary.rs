@@ -2,7 +2,7 @@
 
 use yew::prelude::{Html, html};
 
-use faultline::play::glossary::{Term, chapters};
+use faultline_play::glossary::{Term, chapters};
 
 use super::route::lab_hash;
 use super::route::listed;

@@ -1,7 +1,7 @@
 //! Groups of a partition that is being put together.
 
-use faultline::sim::view::SceneNode;
-use faultline::sim::{Condition, Input, Look, NodeId, Scene};
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Condition, Input, Look, NodeId, Scene};
 
 use super::shared::Shared;
 use super::state::{GroupEdit, Groups, Preset};

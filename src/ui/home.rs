@@ -17,9 +17,10 @@ use super::player;
 use super::progress;
 use super::route::{compare_hash, lab_hash, learn_hash, listed};
 use super::settings::{Settings, Theme};
-use faultline::labs::{BREAKS, LISTING, Listing, PAIRS};
-use faultline::play::course::{Progress, sections};
-use faultline::play::lesson::LESSONS;
+use faultline_kit::catalogue;
+use faultline_kit::{BREAKS, Listing};
+use faultline_play::compare::pairs::available_pairs;
+use faultline_play::course::{Progress, sections};
 
 /// How the places are drawn that are not labs.
 #[derive(Clone, Copy)]
@@ -82,12 +83,18 @@ impl Component for Home {
     fn create(ctx: &Context<Home>) -> Home {
         // Where no pictures lie beside the page, all labs are in it, and draw their own.
         let alone = !browser::is_site();
-        for place in 0..if alone { LISTING.len() } else { 0 } {
+        for place in 0..if alone { catalogue::listing().len() } else { 0 } {
             fetch(place, ctx.link().callback(|()| HomeMsg::Here));
         }
         let (section, breaks) = (String::new(), None);
         let progress = progress::kept();
-        Home { asked: vec![alone; LISTING.len()], near: None, section, breaks, progress }
+        Home {
+            asked: vec![alone; catalogue::listing().len()],
+            near: None,
+            section,
+            breaks,
+            progress,
+        }
     }
 
     fn update(&mut self, ctx: &Context<Home>, msg: HomeMsg) -> bool {
@@ -153,7 +160,7 @@ impl Home {
                     { own::way(&self.progress, ctx.link().callback(HomeMsg::Progress)) }
                     { self.filter(ctx) }
                     <>{ for sections().map(|section| self.section(ctx, section)) }</>
-                    if !LISTING.iter().any(|lab| self.shows(lab)) {
+                    if !catalogue::listing().iter().any(|lab| self.shows(lab)) {
                         <p>{ "There is no such lab in this topic." }</p>
                     }
                     { side_by_side() }
@@ -209,7 +216,7 @@ impl Home {
     }
 
     fn card(&self, ctx: &Context<Home>, lab: &Listing) -> Html {
-        let place = LISTING.iter().position(|other| other == lab).unwrap_or_default();
+        let place = catalogue::listing().iter().position(|other| other == lab).unwrap_or_default();
         let near = ctx.link().callback(move |near| match near {
             true => HomeMsg::Near(place),
             false => HomeMsg::Away,
@@ -226,7 +233,7 @@ fn side_by_side() -> Html {
     html! { <>
         <h2 id="side-by-side">{ "Side by side" }</h2>
         <ul class="catalogue">
-            { for PAIRS.iter().map(|pair| {
+            { for available_pairs().map(|pair| {
                 let titles = pair.labs.map(|id| listed(id).map_or(id, |lab| lab.title));
                 html! {
                     <li><article class="card">
@@ -246,8 +253,8 @@ fn side_by_side() -> Html {
 const FIRST: (&str, &str) = ("raft", "?think_ms=100&client_timeout_ms=120");
 
 fn doors(progress: &Progress) -> Html {
-    let first = listed(FIRST.0).or(LISTING.first());
-    let next = progress.next().unwrap_or(&LESSONS[0]);
+    let first = listed(FIRST.0).or(catalogue::listing().first());
+    let next = progress.next().unwrap_or(&catalogue::lessons()[0]);
     let (lead, words) = match progress.0.is_empty() {
         true => (
             "Take a lesson",
@@ -329,7 +336,7 @@ fn lost(what: String) -> Html {
             <h1>{ "This link leads nowhere" }</h1>
             <p class="notice">{ what }</p>
             <ul class="row">
-                <>{ for LISTING.iter().map(|lab| html! {
+                <>{ for catalogue::listing().iter().map(|lab| html! {
                     <li><a class="button" href={format!("#{}", lab_hash(lab.id))}>{ lab.title }</a></li>
                 }) }</>
                 <li><a class="button main" href="#/">{ "All labs" }</a></li>

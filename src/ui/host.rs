@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use yew::prelude::Callback;
 
-use faultline::play::{Forbids, Session};
+use faultline_play::{Forbids, Session};
 
 use super::browser;
 use super::state::{Heard, Layout, Msg, Tab};

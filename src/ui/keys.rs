@@ -1,6 +1,6 @@
 //! The keyboard map: one table from which both the handler and the help dialog are made.
 
-use faultline::draw::Toward;
+use faultline_draw::Toward;
 
 /// What a key does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -331,3 +331,6 @@ impl Chord {
             && self.alt == press.alt
     }
 }
+
+#[cfg(test)]
+mod tests;

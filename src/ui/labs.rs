@@ -1,47 +1,41 @@
-//! The labs as the page has them: all are listed, and each is fetched when it is opened.
+//! The page's labs: all are listed in the catalogue, and each is downloaded when it is opened.
 
-use faultline::labs::{LISTING, Lab};
+use std::sync::OnceLock;
 
-use super::chunk::{Chunk, Fetching, Part, fetch};
-use super::pictures::PICTURES;
+use faultline_kit::{Lab, catalogue};
 
-macro_rules! chunks {
-    ($($lab:ident)*) => {
-        /// In the order of [`LISTING`].
-        static CHUNKS: [Chunk<&'static Lab>; LISTING.len()] = [$(Chunk::new(|| {
-            let fetch: fn() -> Fetching<Option<&'static Lab>> = fetch!(&'static Lab = &faultline::labs::$lab::LAB, in $lab);
-            with_pictures(fetch())
-        })),*];
-    };
+use super::chunk::{Chunk, Part};
+
+/// A lab that is downloaded on demand.
+pub type LabChunk = Chunk<&'static Lab>;
+
+static CHUNKS: OnceLock<&'static [LabChunk]> = OnceLock::new();
+
+/// Sets the page's labs, in the order of the catalogue.
+pub(crate) fn register(chunks: &'static [LabChunk]) {
+    CHUNKS.get_or_init(|| chunks);
 }
 
-/// A lab is here when what draws its stage is, too. `chunks.js` asks for both at once.
-fn with_pictures(lab: Fetching<Option<&'static Lab>>) -> Fetching<Option<&'static Lab>> {
-    Box::pin(async {
-        let lab = lab.await?;
-        (lab.ring_only || PICTURES.fetch().await).then_some(lab)
-    })
+fn chunks() -> &'static [LabChunk] {
+    CHUNKS.get().copied().unwrap_or_default()
 }
 
-faultline::every_lab!(chunks);
-
-/// The lab at a place in the list.
-pub fn at(place: usize) -> &'static Chunk<&'static Lab> {
-    &CHUNKS[place]
+/// Returns the lab at this index of the catalogue.
+pub fn at(index: usize) -> &'static LabChunk {
+    &chunks()[index]
 }
 
-/// The lab with this id.
-pub fn find(id: &str) -> Option<&'static Chunk<&'static Lab>> {
-    let place = LISTING.iter().position(|lab| lab.id == id)?;
-    Some(&CHUNKS[place])
+/// Returns the lab with this id.
+pub fn find(id: &str) -> Option<&'static LabChunk> {
+    catalogue::listing().iter().position(|lab| lab.id == id).map(at)
 }
 
-/// All labs, to be fetched together.
+/// Returns all labs, to be downloaded together.
 pub fn parts() -> impl Iterator<Item = &'static dyn Part> {
-    CHUNKS.iter().map(|chunk| chunk as &dyn Part)
+    chunks().iter().map(|chunk| chunk as &dyn Part)
 }
 
-/// All labs that have been fetched.
+/// Returns the labs that have been downloaded.
 pub fn all() -> Vec<&'static Lab> {
-    CHUNKS.iter().filter(|chunk| chunk.is_here()).map(Chunk::get).collect()
+    chunks().iter().filter(|chunk| chunk.is_here()).map(Chunk::get).collect()
 }

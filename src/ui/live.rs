@@ -3,10 +3,10 @@
 use gloo_render::AnimationFrame;
 use yew::prelude::*;
 
-use faultline::draw::preview;
-use faultline::labs::{Lab, Setup};
-use faultline::play::Session;
-use faultline::sim::{Latency, Span};
+use faultline_draw::preview;
+use faultline_kit::{Lab, Setup};
+use faultline_play::Session;
+use faultline_sim::{Latency, Span};
 
 use super::browser;
 

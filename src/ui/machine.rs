@@ -5,9 +5,9 @@
 use gloo_timers::callback::Timeout;
 use yew::prelude::{Component, Context, Html, Properties, html};
 
-use faultline::labs::Lab;
-use faultline::play::bench::{WORKLOADS, Workload};
-use faultline::play::selftest;
+use faultline_kit::Lab;
+use faultline_play::bench::{WORKLOADS, Workload};
+use faultline_play::selftest;
 
 use super::browser;
 use super::chunk::chunk;
@@ -56,7 +56,11 @@ struct MachineProps {
 
 impl MachineProps {
     fn slices(&self) -> usize {
-        if self.test { selftest::RUNS as usize } else { WORKLOADS.len() }
+        if self.test {
+            selftest::runs(faultline_kit::catalogue::listing().len()) as usize
+        } else {
+            WORKLOADS.len()
+        }
     }
 }
 

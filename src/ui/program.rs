@@ -9,8 +9,8 @@ use yew::prelude::{
     html,
 };
 
-use faultline::labs::Setup;
-use faultline::play::program::{Place, indent, new_line, outdent};
+use faultline_kit::Setup;
+use faultline_play::program::{Place, indent, new_line, outdent};
 
 use super::browser;
 use super::chunk::chunk;

@@ -1,7 +1,7 @@
 //! How far somebody has come in the course, as this browser remembers it: for each lesson and challenge the step at
 //! which they left, and whether they have ever been at its end.
 
-use faultline::play::course::{Place, Progress, tasks};
+use faultline_play::course::{Place, Progress, tasks};
 
 use super::browser;
 use super::settings::{DONE, lesson_place};

@@ -1,9 +1,10 @@
 //! Where in the page one is. A place is the hash of the address, so that any static host serves it.
 
-use faultline::labs::{LISTING, Lab, Listing, Scenario, Setup};
-use faultline::play::link::{Link, Look, Reader, Reading, other_version, pairs, read_acts};
-use faultline::play::script::{Script, read_with};
-use faultline::sim::StepIndex;
+use faultline_kit::catalogue;
+use faultline_kit::{Lab, Listing, Scenario, Setup};
+use faultline_play::link::{Link, Look, Reader, Reading, other_version, pairs, read_acts};
+use faultline_play::script::{Script, read_with};
+use faultline_sim::StepIndex;
 
 use super::browser;
 use super::settings::Theme;
@@ -223,11 +224,11 @@ pub fn compare_hash(what: &str, query: &[(String, String)]) -> String {
 
 /// What is listed of the lab with this id.
 pub fn listed(id: &str) -> Option<&'static Listing> {
-    LISTING.iter().find(|lab| lab.id == id)
+    catalogue::listing().iter().find(|lab| lab.id == id)
 }
 
 /// The labs by name, for a complaint about a wrong one.
 pub fn known_labs() -> String {
-    let titles: Vec<_> = LISTING.iter().map(|lab| lab.title).collect();
+    let titles: Vec<_> = catalogue::listing().iter().map(|lab| lab.title).collect();
     titles.join(", ")
 }

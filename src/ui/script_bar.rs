@@ -2,9 +2,9 @@
 
 use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, classes, html};
 
-use faultline::play::Chip;
-use faultline::play::words::clock_words;
-use faultline::sim::Time;
+use faultline_play::Chip;
+use faultline_play::words::clock_words;
+use faultline_sim::Time;
 
 use super::browser;
 use super::parts::{Icon, icon_button};

@@ -8,13 +8,13 @@ use yew::prelude::{
     Callback, Component, Context, Event, Html, MouseEvent, Properties, SubmitEvent, html,
 };
 
-use faultline::labs::{Lab, Setup, Study};
-use faultline::play::Limits;
-use faultline::play::batch::{
+use faultline_kit::{Lab, Setup, Study};
+use faultline_play::Limits;
+use faultline_play::batch::{
     Axes, Batch, Chart, Curve, Curves, Measure, SIDE, Shape, Spread, Sweep, Tick, apart, figures,
 };
-use faultline::play::narrate::capital;
-use faultline::play::script::{self, values};
+use faultline_play::narrate::capital;
+use faultline_play::script::{self, values};
 
 use super::browser;
 use super::chunk::chunk;

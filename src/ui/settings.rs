@@ -1,7 +1,7 @@
 //! What a person chose for all labs: colours, motion, keys, what is announced.
 
-use faultline::play::announce::Level;
-use faultline::play::embed::options::Motion;
+use faultline_play::announce::Level;
+use faultline_play::embed::options::Motion;
 
 use super::browser;
 

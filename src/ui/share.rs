@@ -9,12 +9,12 @@ use yew::prelude::{
     Callback, Component, Context, Event, Html, InputEvent, MouseEvent, Properties, html,
 };
 
-use faultline::draw::qr;
-use faultline::play::embed::options::{Action, Part, Theme};
-use faultline::play::embed::{Embed, Frame, SNIPPETS, Ui};
-use faultline::play::link::{HASH_MAX, Link, Look};
-use faultline::play::script::values;
-use faultline::sim::{StepIndex, Time};
+use faultline_draw::qr;
+use faultline_play::embed::options::{Action, Part, Theme};
+use faultline_play::embed::{Embed, Frame, SNIPPETS, Ui};
+use faultline_play::link::{HASH_MAX, Link, Look};
+use faultline_play::script::values;
+use faultline_sim::{StepIndex, Time};
 
 use super::browser;
 use super::chunk::chunk;

@@ -2,12 +2,12 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
-use crate::ui::piece::Piece;
+use crate::piece::Piece;
 
-use faultline::play::narrate::capitalized;
-use faultline::play::strip::{Cell, CellState, stage_meaning, strip_faults, strip_row};
-use faultline::sim::faults::{FaultRecord, Stage};
-use faultline::sim::{Scene, Service};
+use faultline_play::narrate::capitalized;
+use faultline_play::strip::{Cell, CellState, stage_meaning, strip_faults, strip_row};
+use faultline_sim::faults::{FaultRecord, Stage};
+use faultline_sim::{Scene, Service};
 
 use super::parts::Icon;
 use super::state::{Msg, Play, Sheet, Show};

@@ -4,9 +4,9 @@ use yew::prelude::{
     AttrValue, Callback, Event, Html, InputEvent, KeyboardEvent, MouseEvent, classes, html,
 };
 
-use faultline::play::compare::Move;
-use faultline::play::words::clock_words;
-use faultline::sim::{StepIndex, Time};
+use faultline_play::compare::Move;
+use faultline_play::words::clock_words;
+use faultline_sim::{StepIndex, Time};
 
 use super::browser;
 use super::diagram::zoom_span;

@@ -12,10 +12,9 @@
 //! where both have a figure. Then a lab is played, with the processor as it is and slowed down four
 //! times: how long a frame takes, and a press until the page is drawn again.
 
-use crate::page::{self, Profile};
-use crate::setup;
-use crate::shell::{cargo, run};
 use anyhow::{Context, Result, bail};
+use faultline_build::setup;
+use faultline_build::shell::{cargo, run, target};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs;
@@ -33,17 +32,16 @@ struct Figures {
     elements: Option<f64>,
 }
 
-pub fn bench() -> Result<()> {
+pub fn bench(dist: &Path) -> Result<()> {
     setup::chromium()?;
-    let dist = page::build(Profile::Release, None, &page::dist())?;
 
     let started = SystemTime::now();
     run(cargo().args(["bench", "--package", "faultline", "--bench", "*"]))?;
     let mut figures = BTreeMap::new();
-    native(&page::target().join("criterion"), started, &mut figures)?;
+    native(&target().join("criterion"), started, &mut figures)?;
 
     eprintln!("\nThe same in headless Chromium …");
-    let mut browser = browser(&dist);
+    let mut browser = browser(dist);
     let output = browser.arg("bench").stdout(Stdio::piped()).spawn()?.wait_with_output()?;
     if !output.status.success() {
         bail!("the page's benchmarks did not end");
@@ -55,14 +53,8 @@ pub fn bench() -> Result<()> {
 }
 
 /// Takes a picture of the page.
-pub fn shot(build: Option<Profile>, args: &[String]) -> Result<()> {
-    let dist = match build {
-        Some(profile) if !args.iter().any(|arg| arg == "--help") => {
-            page::build(profile, None, &page::dist())?
-        }
-        _ => page::dist(),
-    };
-    run(browser(&dist).arg("shot").args(args))
+pub fn shot(dist: &Path, args: &[String]) -> Result<()> {
+    run(browser(dist).arg("shot").args(args))
 }
 
 fn browser(dist: &Path) -> Command {

@@ -1,46 +1,21 @@
-//! `cargo xtask`: everything that is done to this repository, in one program.
+//! `cargo xtask`: every development task of this repository.
 //!
-//! | file | what it does |
-//! |---|---|
-//! | `page.rs` | builds the page into `dist/`: cargo, wasm-bindgen, the files that `index.html` lists |
-//! | `index.rs` | reads and rewrites `index.html` |
-//! | `single.rs` | the whole page in one file |
-//! | `offline.rs` | what makes the site one that can be installed, and opened without a network |
-//! | `stubs.rs` | a small static page for each lab, with pictures |
-//! | `lean.rs` | takes comments and indents from scripts and style sheets |
-//! | `split.rs` | takes the program apart into parts that are fetched when they are needed |
-//! | `sizes.rs` | compresses what was built and prints the table of sizes |
-//! | `sources.rs` | cuts the Rust source of each rule from the labs |
-//! | `tests.rs` | every check, in order |
-//! | `bench.rs` | the benchmarks, natively and in the browser; pictures of the page |
-//! | `setup.rs` | installs what is missing: wasm target, rustfmt, clippy, Chromium |
-//! | `programs.rs` | where the browsers and their drivers are |
-//! | `shell.rs` | runs a command and says so |
+//! This program does not depend on the library, so it compiles quickly. The steps that it shares with other tools are
+//! in `xtask/build`, and those that need the library are in `xtask/site`.
+
+mod bench;
+mod lab_page;
+mod serve;
+mod tests;
 
 use anyhow::Result;
 use clap::{Parser, Subcommand};
-use faultline::cli::serve::{self, ServeArgs};
-use faultline::cli::server;
-use page::Profile;
+use faultline_build::{page, shell};
+use serve::ServeArgs;
 use std::io;
 use std::path::PathBuf;
-use std::process::ExitCode;
-use stubs::Site;
-
-mod bench;
-mod index;
-mod lean;
-mod offline;
-mod page;
-mod programs;
-mod setup;
-mod shell;
-mod single;
-mod sizes;
-mod sources;
-mod split;
-mod stubs;
-mod tests;
+use std::process::{Command, ExitCode};
+use tests::Scope;
 
 /// Builds, serves, tests and measures the Faultline page.
 #[derive(Parser)]
@@ -52,17 +27,11 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Task {
-    /// Build the page and serve it on this computer.
+    /// Build the page quickly, serve it on this computer, and rebuild it when a source changes.
     ///
-    /// Adds the wasm target by rustup when it is missing. Serves with the strict content security
-    /// policy that the page promises to work under. Run it again to rebuild.
-    Serve {
-        #[command(flatten)]
-        how: ServeArgs,
-        /// Build without optimisation: quicker to build, slower to run. Leaves out the one file for download.
-        #[arg(long)]
-        dev: bool,
-    },
+    /// Adds the wasm target with rustup if it is missing. The page is served under the same strict content
+    /// security policy as in the tests. It is not optimized for size: use `build` for a deployment.
+    Serve(ServeArgs),
     /// Build the page into `dist/`, ready for any static host.
     ///
     /// All addresses in it are relative, so it works under any path. A `.br` and a `.gz` stand
@@ -83,7 +52,7 @@ enum Task {
         /// Programs that show a preview of a link need the whole address of its picture. All else works
         /// without.
         #[arg(long, value_name = "ADDRESS", conflicts_with = "single")]
-        site: Option<Site>,
+        site: Option<String>,
         /// Write it into this folder instead of `dist/`. What was built there before is replaced.
         #[arg(long, value_name = "FOLDER", conflicts_with = "single", value_parser = absolute)]
         out: Option<PathBuf>,
@@ -104,6 +73,9 @@ enum Task {
         /// Only format, lints and native tests: leaves out the documentation, the build and the browser.
         #[arg(long)]
         quick: bool,
+        /// Add the exhaustive tests: thousands of seeds, every lab and lesson at every size, and both installs.
+        #[arg(long, conflicts_with = "quick")]
+        full: bool,
     },
     /// Run the benchmarks natively (criterion) and in headless Chromium, and print both.
     ///
@@ -119,7 +91,7 @@ enum Task {
         /// Take `dist/` as it is.
         #[arg(long)]
         no_build: bool,
-        /// Build without optimisation: quicker to build, slower to run.
+        /// Use the quick page of `serve`, not the optimized one.
         #[arg(long)]
         dev: bool,
         /// ROUTE WIDTHxHEIGHT PICTURE.png and options.
@@ -134,48 +106,55 @@ fn absolute(path: &str) -> io::Result<PathBuf> {
 }
 
 fn main() -> ExitCode {
-    match run(Cli::parse().task) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            eprintln!("\nerror: {error:#}");
-            ExitCode::FAILURE
-        }
-    }
+    shell::exit_code(run(Cli::parse().task))
+}
+
+/// Returns the command that runs a task of `xtask/site`.
+fn site(task: &str) -> Command {
+    let mut command = shell::cargo();
+    command.args(["run", "--package", "site", "--", task]);
+    command
 }
 
 fn run(task: Task) -> Result<()> {
     std::env::set_current_dir(shell::root())?;
     match task {
-        Task::Serve { how, dev } => {
-            let dist = page::build(Profile::new(dev), None, &page::dist())?;
-            println!("Run this again to rebuild.");
-            Ok(serve::open(server::Site::Folder(dist), &how, &mut io::stdout())?)
-        }
-        Task::Build { single: true, .. } => {
-            setup::wasm_target()?;
-            std::fs::create_dir_all(page::dist())?;
-            single::write(&page::dist())
-        }
-        Task::Build { dev, whole, site, out, .. } => {
-            let profile = if whole { Profile::Whole } else { Profile::new(dev) };
-            page::build(profile, site.as_ref(), &out.unwrap_or_else(page::dist)).map(drop)
+        Task::Serve(args) => serve::serve(&args),
+        Task::Build { single: true, .. } => shell::run(&mut site("single")),
+        Task::Build { dev, whole, site: url, out, .. } => {
+            let mut build = site("build");
+            build.args(dev.then_some("--dev")).args(whole.then_some("--whole"));
+            build.args(url.map(|url| format!("--site={url}")));
+            shell::run(build.arg("--out").arg(out.unwrap_or_else(page::dist)))
         }
         Task::Install => {
-            // `build/page.rs` puts the page in.
-            let page = page::build(Profile::Release, None, &page::dist())?;
+            shell::run(&mut site("build"))?;
+            // `build.rs` embeds the page.
             let install = ["install", "--locked", "--path", "."];
-            shell::run(shell::cargo().args(install).env("FAULTLINE_PAGE", page))
+            shell::run(shell::cargo().args(install).env("FAULTLINE_PAGE", page::dist()))
         }
         Task::Package => {
-            page::build(Profile::Release, None, &page::dist())?;
-            // The page is not in git, which cargo calls dirty.
-            shell::run(shell::cargo().args(["package", "--locked", "--allow-dirty", "--no-verify"]))
+            shell::run(&mut site("build"))?;
+            shell::run(&mut site("archive"))
         }
-        Task::CompleteTrunk => page::complete_trunk(),
-        Task::Test { quick } => tests::test(quick),
-        Task::Bench => bench::bench(),
+        Task::CompleteTrunk => shell::run(&mut site("complete-trunk")),
+        Task::Test { quick: true, .. } => tests::test(Scope::Quick),
+        Task::Test { full: true, .. } => tests::test(Scope::Full),
+        Task::Test { .. } => tests::test(Scope::Default),
+        Task::Bench => {
+            shell::run(&mut site("build"))?;
+            bench::bench(&page::dist())
+        }
         Task::Shot { no_build, dev, args } => {
-            bench::shot((!no_build).then(|| Profile::new(dev)), &args)
+            let folder = if no_build || args.iter().any(|arg| arg == "--help") {
+                page::dist()
+            } else if dev {
+                serve::build_once()?
+            } else {
+                shell::run(&mut site("build"))?;
+                page::dist()
+            };
+            bench::shot(&folder, &args)
         }
     }
 }

@@ -1,88 +1,147 @@
-//! Every check, in the order in which a mistake is found soonest.
+//! `cargo xtask test`: every check, with the time that each stage takes.
 
-use crate::page::{self, Profile};
-use crate::setup::{self, WASM};
-use crate::shell::{cargo, run};
 use anyhow::Result;
+use faultline_build::npm;
+use faultline_build::page::{self, Profile};
+use faultline_build::setup::{self};
+use faultline_build::shell::{cargo, root, run, target};
 use std::panic;
-use std::path::Path;
+use std::process::Command;
+use std::sync::Mutex;
 use std::thread::{self, ScopedJoinHandle};
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
-pub fn test(quick: bool) -> Result<()> {
-    let started = Instant::now();
-    let stage =
-        |name: &str| eprintln!("\n── {name} ── (at {:.0} s)", started.elapsed().as_secs_f64());
+/// How much is tested.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Scope {
+    /// Format, lints and native tests.
+    Quick,
+    /// Also the documentation, the optimized site and the browser tests.
+    Default,
+    /// Also the exhaustive matrices and the installs.
+    Full,
+}
 
-    stage("what is needed");
-    setup::lints()?;
-    setup::wasm_target()?;
-
-    stage("format");
-    run(cargo().args(["fmt", "--all", "--check"]))?;
-
-    if quick {
-        stage("lints");
-        lints()?;
-        stage("native tests");
-        native()?;
-        eprintln!(
-            "\nquick tests passed in {:.0} s (left out: docs, build, browser)",
-            started.elapsed().as_secs_f64()
-        );
-        return Ok(());
-    }
-
-    // What is installed comes over a slow network, and lints of one package use one processor.
-    stage("lints; beside them, browsers and their drivers are installed if they are missing");
-    thread::scope(|scope| {
-        let browsers = scope.spawn(|| {
-            setup::chromium().and_then(|()| setup::fonts()).and_then(|()| setup::firefox())
-        });
-        lints()?;
-        joined(browsers)
-    })?;
-
-    // The page is linked by one processor, and the last test of each program runs alone: side by side, they
-    // fill each other's gaps.
-    stage("native tests and documentation; beside them, the page is built");
-    let dist = thread::scope(|scope| {
-        let page = scope.spawn(|| page::build(Profile::Release, None, &page::dist()));
-        native()?;
-        run(cargo().args(["doc", "--workspace", "--no-deps"]).env("RUSTDOCFLAGS", "-D warnings"))?;
-        joined(page)
-    })?;
-
-    stage("the page in a browser");
-    browser(&dist)?;
-
-    eprintln!("\nall tests passed in {:.0} s", started.elapsed().as_secs_f64());
+pub fn test(scope: Scope) -> Result<()> {
+    let stages = Stages { started: Instant::now(), done: Mutex::default() };
+    let result = run_stages(scope, &stages);
+    stages.print();
+    result?;
+    let omitted = if scope == Scope::Quick { " (omitted: docs, site, browser)" } else { "" };
+    eprintln!("\nall tests passed in {} s{omitted}", stages.started.elapsed().as_secs());
     Ok(())
 }
 
-/// What was done beside something else.
-fn joined<T>(other: ScopedJoinHandle<Result<T>>) -> Result<T> {
-    other.join().unwrap_or_else(|panic| panic::resume_unwind(panic))
+fn run_stages(scope: Scope, stages: &Stages) -> Result<()> {
+    stages.run("format", || {
+        setup::lints()?;
+        setup::wasm_target()?;
+        run(cargo().args(["fmt", "--all", "--check"]))?;
+        run(cargo().args(["fmt", "--check", "--manifest-path", "xtask/npm/Cargo.toml"]))
+    })?;
+    if scope == Scope::Quick {
+        stages.run("lints", lints)?;
+        return stages.run("native tests", || native(scope));
+    }
+
+    // Downloads, link-time optimization and the last test of each binary each leave a core idle, so two lines of work
+    // run side by side.
+    thread::scope(|threads| {
+        let page = threads.spawn(|| {
+            stages.run("install the browsers", || {
+                setup::chromium().and_then(|()| setup::fonts()).and_then(|()| setup::firefox())
+            })?;
+            stages.run("compile the page", || {
+                page::compile(Profile::Split)?;
+                page::compile(Profile::Whole).map(drop)
+            })
+        });
+        stages.run("lints", lints)?;
+        stages.run("compile the tests", || run(workspace("build").args(["--bins", "--tests"])))?;
+        stages.run("native tests", || native(scope))?;
+        stages.run("documentation", || {
+            run(workspace("doc").arg("--no-deps").env("RUSTDOCFLAGS", "-D warnings"))
+        })?;
+        joined(page)
+    })?;
+    // `cargo run` would select other features than the tests did, and compile the library again.
+    stages
+        .run("assemble the site", || run(Command::new(target().join("debug/site")).arg("build")))?;
+
+    // A test waits for its browser more than it computes.
+    let threads = 2 * thread::available_parallelism()?.get();
+    stages.run("browser tests", || browser("page", scope, threads))?;
+    if scope == Scope::Full {
+        stages.run("serve, package and install", || browser("delivery", scope, 1))?;
+    }
+    Ok(())
+}
+
+/// Returns a Cargo command for all crates. They all resolve the same features, and so share what is compiled.
+fn workspace(subcommand: &str) -> Command {
+    let mut command = cargo();
+    command.args([subcommand, "--workspace", "--locked"]);
+    command
 }
 
 fn lints() -> Result<()> {
     let strict = ["--", "-D", "warnings"];
-    run(cargo().args(["clippy", "--workspace", "--all-targets"]).args(strict))?;
-    let page =
-        ["clippy", "--package", "faultline", "--bin", "page", "--features=page", "--target", WASM];
-    run(cargo().args(page).args(strict))
+    run(workspace("clippy").args(["--all-targets", "--all-features"]).args(strict))?;
+    run(npm::installer("clippy").arg("--all-targets").args(strict))?;
+    let javascript = |package, program| npm::program(package, program).map(Command::new);
+    run(javascript("@biomejs/cli", "biome")?
+        .args(["lint", "--error-on-warnings"])
+        .current_dir(root()))?;
+    run(javascript("@typescript/typescript", "lib/tsc")?
+        .args(["--project", "jsconfig.json"])
+        .current_dir(root()))
 }
 
-fn native() -> Result<()> {
-    run(cargo().args(["test", "--package", "faultline", "--package", "xtask"]))
+/// Returns the command that runs the tests of all crates.
+fn tests(scope: Scope) -> Command {
+    let mut command = workspace("test");
+    command.envs((scope == Scope::Full).then_some(("FAULTLINE_FULL", "1")));
+    command
 }
 
-/// Runs the browser tests on a built page, twice as many at a time as there are processors: each waits
-/// more for its browser than it computes.
-fn browser(dist: &Path) -> Result<()> {
-    let threads = 2 * thread::available_parallelism()?.get();
-    let mut tests = cargo();
-    // With this program's package, the library is the one that is compiled already: see its `Cargo.toml`.
-    tests.args(["test", "--package", "browser", "--package", "xtask", "--test", "page", "--"]);
-    run(tests.arg(format!("--test-threads={threads}")).env("FAULTLINE_DIST", dist))
+fn native(scope: Scope) -> Result<()> {
+    run(tests(scope).arg("--no-fail-fast"))?;
+    run(&mut npm::installer("test"))
+}
+
+/// Runs one test binary of `tests/browser`.
+fn browser(binary: &str, scope: Scope, threads: usize) -> Result<()> {
+    let mut command = tests(scope);
+    command.args(["--test", binary, "--"]).arg(format!("--test-threads={threads}"));
+    run(command.env("FAULTLINE_DIST", page::dist()))
+}
+
+fn joined<T>(thread: ScopedJoinHandle<Result<T>>) -> Result<T> {
+    thread.join().unwrap_or_else(|panic| panic::resume_unwind(panic))
+}
+
+/// Records when each stage starts and how long it takes.
+struct Stages {
+    started: Instant,
+    done: Mutex<Vec<(Duration, Duration, &'static str)>>,
+}
+
+impl Stages {
+    fn run(&self, name: &'static str, stage: impl FnOnce() -> Result<()>) -> Result<()> {
+        let start = self.started.elapsed();
+        eprintln!("\n── {name} ── (at {} s)", start.as_secs());
+        let result = stage();
+        let row = (start, self.started.elapsed() - start, name);
+        self.done.lock().expect("no thread panics with the lock").push(row);
+        result
+    }
+
+    fn print(&self) {
+        let mut done = self.done.lock().expect("no thread panics with the lock");
+        done.sort();
+        eprintln!("\n{:<30}{:>10}{:>10}", "stage", "start, s", "took, s");
+        for (start, took, name) in done.iter() {
+            eprintln!("{name:<30}{:>10}{:>10}", start.as_secs(), took.as_secs());
+        }
+    }
 }

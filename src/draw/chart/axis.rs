@@ -1,7 +1,6 @@
 //! The axes of a chart: where they end, and the round figures beside them.
 
-use crate::sim::panel::Scale;
-use crate::sim::sorting;
+use faultline_sim::panel::Scale;
 
 use super::Tick;
 
@@ -30,7 +29,7 @@ pub fn round_step(range: u64, parts: u64) -> u64 {
 /// The round figure at which an axis from zero ends: above these values and levels, but for outliers. Those are fewer
 /// than one in twenty values, and far above the others.
 pub fn ceiling(mut values: Vec<u64>, level: u64) -> u64 {
-    sorting::sort(&mut values);
+    values.sort();
     let most = values.last().copied().unwrap_or(0);
     let usual = values.get(values.len() * 19 / 20).copied().unwrap_or(0).max(level);
     let high = match usual {

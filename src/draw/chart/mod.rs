@@ -14,10 +14,9 @@
 //! pictures have neither colours that follow the theme nor names for those who do not see them.
 
 mod axis;
-pub(crate) mod v0_1;
 
-use crate::sim::panel::{Line, Mark, Scale};
-use crate::sim::{Panel, Span, Time, sorting};
+use faultline_sim::panel::{Line, Mark, Scale};
+use faultline_sim::{Panel, Span, Time};
 
 use super::pictures::queue_words;
 pub(super) use axis::round_step;
@@ -328,7 +327,7 @@ fn in_rows(named: Vec<(f64, String)>, title: Option<&Words>) -> (Vec<Upright>, f
     let mut lines: Vec<(u32, f64)> = Vec::new();
     // From the right, where names have to stand before their lines.
     let mut order: Vec<usize> = (0..named.len()).collect();
-    sorting::sort_by(&mut order, |one, other| named[*other].0.total_cmp(&named[*one].0));
+    order.sort_by(|one, other| named[*other].0.total_cmp(&named[*one].0));
     let mut marks: Vec<(usize, Upright)> = Vec::new();
     for place in order {
         let (at, ref text) = named[place];
@@ -355,7 +354,7 @@ fn in_rows(named: Vec<(f64, String)>, title: Option<&Words>) -> (Vec<Upright>, f
         ));
     }
     let rows = taken.iter().map(|(row, ..)| row + 1).max().unwrap_or(0);
-    sorting::sort_by(&mut marks, |one, other| one.0.cmp(&other.0));
+    marks.sort_by_key(|item| item.0);
     (marks.into_iter().map(|(_, mark)| mark).collect(), f64::from(rows))
 }
 

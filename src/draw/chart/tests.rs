@@ -1,6 +1,6 @@
 use super::super::pictures::chart_name;
 use super::*;
-use crate::sim::panel::{Curve, Waiting};
+use faultline_sim::panel::{Curve, Waiting};
 
 fn series(lines: Vec<Line>, marks: Vec<Mark>) -> Panel {
     Panel::Series { title: "load", scale: Scale::whole("requests/s"), lines, marks }

@@ -2,8 +2,8 @@
 
 use std::f64::consts::TAU;
 
-use crate::sim::view::SceneNode;
-use crate::sim::{Look, NodeId};
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Look, NodeId};
 
 use super::boxes::{self, Buttons, Card, Side};
 use super::{Detail, Point, Ring, Seat, Tie};

@@ -1,9 +1,9 @@
 use std::collections::BTreeSet;
 
 use super::*;
-use crate::draw::label_of_node;
-use crate::play::words::tests::node;
-use crate::sim::Look;
+use crate::label_of_node;
+use faultline_sim::Look;
+use faultline_sim::fixtures::node;
 
 fn ring(members: u8, clients: u8, width: f64, height: f64) -> Ring {
     drawn(members, clients, (width, height, 1.0))
@@ -285,7 +285,7 @@ fn a_seat_does_not_move_while_a_node_changes() {
         vec![node(NodeId::server(1), Look::Follower), node(NodeId::server(2), Look::Follower)];
     let before = Ring::new(&nodes, 700.0, 400.0, 1.0);
     nodes[1].view.look = Look::Leader;
-    nodes[0].condition = crate::sim::Condition::Down;
+    nodes[0].condition = faultline_sim::Condition::Down;
     assert_eq!(Ring::new(&nodes, 700.0, 400.0, 1.0), before);
 }
 

@@ -14,13 +14,13 @@ use shapes::{Letters, Shapes};
 use super::stage::{Anchor, letters, picture};
 use super::svg::escaped;
 use super::{Detail, Point, Ring};
-use crate::labs::Lab;
-use crate::play::headline::headline;
-use crate::play::narrate::Narrator;
-use crate::play::words::clock_words;
-use crate::play::{Limits, REPLAY_MAX, Script, ScriptError, Session, watch_script};
-use crate::sim::stage::Saying;
-use crate::sim::{Scene, Span, Step, Time};
+use faultline_kit::Lab;
+use faultline_play::headline::headline;
+use faultline_play::narrate::Narrator;
+use faultline_play::words::clock_words;
+use faultline_play::{Limits, REPLAY_MAX, Script, ScriptError, Session, watch_script};
+use faultline_sim::stage::Saying;
+use faultline_sim::{Scene, Span, Step, Time};
 
 /// The size of a picture, in its own units.
 pub const WIDTH: f64 = 1_600.0;

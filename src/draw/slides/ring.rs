@@ -3,14 +3,14 @@
 use std::rc::Rc;
 
 use super::shapes::{Edge, Letters, Shapes};
-use crate::draw::stage::Anchor;
-use crate::draw::{
+use crate::stage::Anchor;
+use crate::{
     ARRIVED_AT, Detail, Newest, NodeCard, Point, Rect, Ring, Seat, Side, StripEntry, flight_at,
     in_brief, label_at, label_of_node, line, link_notes, loss_at, pill_half, tag, traffic, way,
 };
-use crate::play::words::{SceneExt, cropped, kind_words, role_badge};
-use crate::sim::view::{Envelope, Flight, SceneNode};
-use crate::sim::{Cause, Condition, Look, NodeId, Scene, Step, Time};
+use faultline_play::words::{SceneExt, cropped, kind_words, role_badge};
+use faultline_sim::view::{Envelope, Flight, SceneNode};
+use faultline_sim::{Cause, Condition, Look, NodeId, Scene, Step, Time};
 
 const INK: &str = "#1a1a1a";
 const SOFT: &str = "#4b5159";

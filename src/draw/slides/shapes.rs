@@ -3,9 +3,9 @@
 
 use std::fmt::{Arguments, Write};
 
-use crate::draw::stage::{Anchor, Box, Ink, Mark, Paint, svg};
-use crate::draw::svg::escaped;
-use crate::draw::{Point, Rect};
+use crate::stage::{Anchor, Box, Ink, Mark, Paint, svg};
+use crate::svg::escaped;
+use crate::{Point, Rect};
 
 /// What runs around a shape: colour, width, and dashes as SVG writes them, if it is dashed.
 pub(super) type Edge = (&'static str, f64, &'static str);

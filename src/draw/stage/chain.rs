@@ -1,6 +1,6 @@
 //! Steps that follow from each other, in boxes of one size.
 
-use crate::sim::stage::{Chain, Key, Size, Step, Tone, Touch, Way};
+use faultline_sim::stage::{Chain, Key, Size, Step, Tone, Touch, Way};
 
 use super::layout::{BELOW, Sheet, beside, stack};
 use super::mark::{Block, Box, Ink, Paint, Target};
@@ -80,7 +80,7 @@ fn arrow(line: &mut Block, key: Key, way: Way, y: f64, back: bool) {
         Way::None => (Paint::None, false),
     };
     if way != Way::None {
-        let through = vec![crate::draw::Point { x: from, y }, crate::draw::Point { x: to, y }];
+        let through = vec![crate::Point { x: from, y }, crate::Point { x: to, y }];
         line.mark(key, from, y, Ink::Line { through, paint, thick: 2.5, dashed, arrow: true });
     }
     line.width += ARROW;

@@ -1,7 +1,7 @@
 //! Values in columns and rows: the bits of a word, or disks with their blocks.
 
-use crate::draw::Rect;
-use crate::sim::stage::{Column, Grid, GridRow, Key, Size, Tone, Touch};
+use crate::Rect;
+use faultline_sim::stage::{Column, Grid, GridRow, Key, Size, Tone, Touch};
 
 use super::layout::{BELOW, Sheet, stack};
 use super::letters;

@@ -1,10 +1,10 @@
 //! Where everything stands: parts beside each other, below each other, and in tables.
 
-use litemap::LiteMap;
+use std::collections::BTreeMap;
 
-use crate::sim::stage::{Key, Part, Size, Tone, What};
-use crate::sim::view::Flight;
-use crate::sim::{Scene, Time};
+use faultline_sim::stage::{Key, Part, Size, Tone, What};
+use faultline_sim::view::Flight;
+use faultline_sim::{Scene, Time};
 
 use super::mark::{Block, Ink, Paint, Picture, Target};
 
@@ -126,7 +126,7 @@ fn drawn(sheet: &Sheet<'_>, parts: &[Part], (width, height): (f64, f64)) -> Pict
 
 /// Tells the marks of each part from each other.
 fn number(block: &mut Block) {
-    let mut seen: LiteMap<Key, u16> = LiteMap::new();
+    let mut seen: BTreeMap<Key, u16> = BTreeMap::new();
     for mark in &mut block.marks {
         let next = match seen.get_mut(&mark.key.0) {
             Some(next) => next,

@@ -1,7 +1,7 @@
 //! Parts in which time, or something else, runs to the right.
 
-use crate::sim::stage::{Key, Plot, Size, Ticks, Timeline, Tone};
-use crate::sim::{Span, Time};
+use faultline_sim::stage::{Key, Plot, Size, Ticks, Timeline, Tone};
+use faultline_sim::{Span, Time};
 
 use super::layout::{Sheet, stack};
 use super::letters;

@@ -1,7 +1,7 @@
 //! What a picture is made of once everything has its place.
 
-use crate::draw::{Point, Rect};
-use crate::sim::stage::{Key, Look, Sign, Touch};
+use crate::{Point, Rect};
+use faultline_sim::stage::{Key, Look, Sign, Touch};
 
 use super::layout::Grain;
 

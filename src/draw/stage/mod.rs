@@ -18,9 +18,7 @@ mod parts;
 mod ranges;
 pub mod svg;
 mod tables;
-#[cfg(test)]
-mod tests;
 
-pub use crate::sim::stage::*;
+pub use faultline_sim::stage::*;
 pub use layout::{Grain, SHRINKS_TO, next_picture, picture};
 pub use mark::{Anchor, Box, Ink, Mark, Paint, Picture, Target};

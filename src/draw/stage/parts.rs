@@ -1,13 +1,13 @@
 //! How each kind of part is drawn, from its left top corner.
 
-use crate::draw::{Point, Rect};
-use crate::sim::panel::Lever;
-use crate::sim::stage::{
+use crate::{Point, Rect};
+use faultline_sim::panel::Lever;
+use faultline_sim::stage::{
     Card, Cell, Cells, Key, Lane, Look, Machine, Part, PlaceKind, Places, Sign, Size, Tank, Tone,
     Touch, What,
 };
-use crate::sim::view::Flight;
-use crate::sim::{NodeId, Span};
+use faultline_sim::view::Flight;
+use faultline_sim::{NodeId, Span};
 
 use super::layout::{BELOW, Sheet, beside, stack};
 use super::letters;

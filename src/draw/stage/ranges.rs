@@ -1,6 +1,6 @@
 //! What figures may truly be: a dot for what was measured, and a bar that gets shorter the more is known.
 
-use crate::sim::stage::{Key, Range, Ranges, Size, Tone};
+use faultline_sim::stage::{Key, Range, Ranges, Size, Tone};
 
 use super::layout::{Sheet, stack};
 use super::mark::{Block, Box, Ink, Paint};

@@ -2,7 +2,7 @@
 
 use std::fmt::{Arguments, Write};
 
-use crate::sim::stage::{Look, Sign};
+use faultline_sim::stage::{Look, Sign};
 
 use super::mark::{Anchor, Box, Ink, Mark, Paint, Picture};
 

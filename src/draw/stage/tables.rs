@@ -1,6 +1,6 @@
 //! Parts in rows and columns, and parts under brackets.
 
-use crate::sim::stage::{Bracket, Key, Part, Size, Tone};
+use faultline_sim::stage::{Bracket, Key, Part, Size, Tone};
 
 use super::layout::{ASIDE, BELOW, Item, NARROWEST, Sheet, beside_from_top, grows, stack};
 use super::mark::{Block, Paint};

@@ -1,9 +1,9 @@
 //! What may be chosen, and what follows from it.
 
-use crate::labs::kit::params::params;
-use crate::labs::kit::path::{self, Arrivals, Plan, Room, Work, impossible, params};
-use crate::labs::{Param, SWITCH};
-use crate::sim::{Latency, LinkSettings, NodeId, Span};
+use faultline_kit::params;
+use faultline_kit::path::{self, Arrivals, Plan, Room, Work, impossible, params};
+use faultline_kit::{Param, SWITCH};
+use faultline_sim::{Latency, LinkSettings, NodeId, Span};
 
 use super::mechanism::{Kind, Settings};
 use super::retries::{Outermost, Retries};

@@ -3,11 +3,11 @@
 
 use std::collections::VecDeque;
 
-use crate::labs::kit::path::{
+use faultline_kit::path::{
     self, At, CallId, Job, Key, Mechanism, Outcome, Over, Rule as PathRule, Step, Timer, Verdict,
 };
-use crate::sim::panel::Passage;
-use crate::sim::{Field, NodeId, Span, Time, exactly};
+use faultline_sim::panel::Passage;
+use faultline_sim::{Field, NodeId, Span, Time, exactly};
 
 use super::config::Config;
 use super::mechanism::{Admission, Breaker, Result, Ruling, State, Ticket};

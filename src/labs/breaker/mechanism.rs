@@ -1,7 +1,7 @@
 //! The circuit breaker itself: no messages, no clock of its own. Whoever uses it says what time it is.
 
-use crate::labs::kit::params::choices;
-use crate::sim::{Span, Time};
+use faultline_kit::choices;
+use faultline_sim::{Span, Time};
 
 use super::variants::Flaw;
 use super::window::{Rates, Window};

@@ -3,7 +3,7 @@
 //! What the print leaves out, this stubs: `time` is not imported there and `CircuitBreakerOpenError` is
 //! not defined. `time.time()` is the wall clock of the machine, which can be set back.
 
-use crate::sim::{Span, Time};
+use faultline_sim::{Span, Time};
 
 /// `CircuitBreaker(failure_threshold, timeout)`.
 #[derive(Clone, Debug)]

@@ -2,10 +2,10 @@
 //! otherwise, each attempt asks the breaker and counts. With the breaker outermost it is asked once for the whole
 //! request, and hears only how the last attempt ended.
 
-use crate::labs::kit::params::choices;
-use crate::labs::kit::path::{self, At, Job, Outcome, Over, Step, Verdict};
-use crate::sim::panel::Passage;
-use crate::sim::{Span, Time};
+use faultline_kit::choices;
+use faultline_kit::path::{self, At, Job, Outcome, Over, Step, Verdict};
+use faultline_sim::panel::Passage;
+use faultline_sim::{Span, Time};
 
 use super::guard::{GATEWAY, Gate, Guard, PLAIN, Pass, SERVICE, call, own};
 use super::rules::Rule;

@@ -3,14 +3,14 @@
 use std::borrow::Cow;
 use std::rc::Rc;
 
-use crate::labs::Claim;
-use crate::labs::kit::path::flow::{Flow, Lasting};
-use crate::labs::kit::path::health::WELL;
-use crate::labs::kit::path::{self, Part, Rule as PathRule};
-use crate::sim::panel::moment;
-use crate::sim::stage::Stage;
-use crate::sim::world::Happening;
-use crate::sim::{
+use faultline_kit::Claim;
+use faultline_kit::path::flow::{Flow, Lasting};
+use faultline_kit::path::health::WELL;
+use faultline_kit::path::{self, Part, Rule as PathRule};
+use faultline_sim::panel::moment;
+use faultline_sim::stage::Stage;
+use faultline_sim::world::Happening;
+use faultline_sim::{
     Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, Time, Value, World,
 };
 

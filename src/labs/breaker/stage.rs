@@ -1,12 +1,12 @@
 //! The stage: users, the gateway with its threads, the breaker as a lever, and the services behind it.
 
-use crate::labs::kit::path::flow::Counts;
-use crate::labs::kit::path::{Part, stage};
-use crate::sim::panel::Lever;
-use crate::sim::stage::{
+use faultline_kit::path::flow::Counts;
+use faultline_kit::path::{Part, stage};
+use faultline_sim::panel::Lever;
+use faultline_sim::stage::{
     Act, Dot, Key, Look, Part as Shown, Places, Saying, Stage, Stream, Tank, Tone, Weight, What,
 };
-use crate::sim::{Input, NodeId, Span, World};
+use faultline_sim::{Input, NodeId, Span, World};
 
 use super::guard::{GATEWAY, Gate, Guard, SERVICE};
 use super::mechanism::{Breaker, Kind, Settings, State};

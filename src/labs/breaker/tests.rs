@@ -1,7 +1,7 @@
 //! Conformance with the named implementations, and the figures of the course's print.
 
-use crate::labs::{Run, Setup};
-use crate::sim::{Input, NodeId, Panel, Span, Time};
+use faultline_kit::{Run, Setup};
+use faultline_sim::{Input, NodeId, Panel, Span, Time};
 
 use super::guard::{GATEWAY, SERVICE};
 use super::mechanism::{Admission, Breaker, Kind, Result, Ruling, Settings, State, Ticket};
@@ -559,7 +559,7 @@ fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
     let as_printed = LAB.variant("as-printed").unwrap();
     for number in 1..=10 {
         let flaw = format!("CB-{number}");
-        let own = |rule: &&crate::labs::RuleText| {
+        let own = |rule: &&faultline_kit::RuleText| {
             rule.name.starts_with("printed_") && rule.cite.starts_with(&format!("{flaw}, "))
         };
         assert_eq!(rules.iter().filter(own).count(), 1, "{flaw}");

@@ -1,7 +1,7 @@
 //! What the gateway shows of its breaker.
 
-use crate::sim::panel::{Lever, Mark, Pool, Scale};
-use crate::sim::{Field, Panel, Value};
+use faultline_sim::panel::{Lever, Mark, Pool, Scale};
+use faultline_sim::{Field, Panel, Value};
 
 use super::guard::{Gate, Guard, Why};
 use super::mechanism::{Breaker, Kind, Probes, Ruling, Settings, State};

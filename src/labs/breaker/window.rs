@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use crate::sim::Time;
+use faultline_sim::Time;
 
 use super::mechanism::{Kind, Settings};
 

@@ -1,10 +1,11 @@
 //! What may be chosen, and what follows from it.
 
-use crate::labs::Param;
-use crate::labs::kit::params::{choices, params};
-use crate::labs::kit::path::mechanism::CLASS_DRAWS;
-use crate::labs::kit::path::{self, Arrivals, Class, Plan, Room, Work, impossible, params};
-use crate::sim::{Latency, LinkSettings, NodeId, Span};
+use faultline_kit::Param;
+use faultline_kit::choices;
+use faultline_kit::params;
+use faultline_kit::path::mechanism::CLASS_DRAWS;
+use faultline_kit::path::{self, Arrivals, Class, Plan, Room, Work, impossible, params};
+use faultline_sim::{Latency, LinkSettings, NodeId, Span};
 
 use super::variants::Flaw;
 

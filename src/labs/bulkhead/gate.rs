@@ -2,13 +2,13 @@
 
 use std::collections::VecDeque;
 
-use crate::labs::kit::path::shares::Ended;
-use crate::labs::kit::path::{
+use faultline_kit::path::shares::Ended;
+use faultline_kit::path::{
     self, At, CallId, Class, Job, Load, Mechanism, Next, Nothing, Numbered, Outcome, Over, Request,
     Rule as PathRule, Step, Turned, Verdict,
 };
-use crate::sim::panel::Pool;
-use crate::sim::{Field, NodeId, Panel, Span, Time};
+use faultline_sim::panel::Pool;
+use faultline_sim::{Field, NodeId, Panel, Span, Time};
 
 use super::config::{Config, DEPENDENCIES, Walls, behind};
 use super::mechanism::{Admission, Permits, has_waited_too_long};

@@ -1,7 +1,7 @@
 //! The bulkhead itself: permits for calls to each dependency, and how long anybody may wait. No messages, no
 //! clock of its own.
 
-use crate::sim::{Span, Time};
+use faultline_sim::{Span, Time};
 
 use super::config::DEPENDENCIES;
 use super::variants::Flaw;

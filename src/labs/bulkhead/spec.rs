@@ -2,13 +2,15 @@
 
 use std::borrow::Cow;
 
-use crate::labs::Claim;
-use crate::labs::kit::path::flow::{self, Flow};
-use crate::labs::kit::path::latency::{self, Latencies};
-use crate::labs::kit::path::shares::Shares;
-use crate::labs::kit::path::{self, Mechanism, Part, Rule as PathRule};
-use crate::sim::stage::Stage;
-use crate::sim::{Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Time, Value, World};
+use faultline_kit::Claim;
+use faultline_kit::path::flow::{self, Flow};
+use faultline_kit::path::latency::{self, Latencies};
+use faultline_kit::path::shares::Shares;
+use faultline_kit::path::{self, Mechanism, Part, Rule as PathRule};
+use faultline_sim::stage::Stage;
+use faultline_sim::{
+    Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Time, Value, World,
+};
 
 use super::config::{DEPENDENCIES, Walls};
 use super::gate::{GATEWAY, Gate, NAMES, dependency};

@@ -1,11 +1,11 @@
 //! The stage: the gateway's threads with the walls between them, the three services, and how their users fared.
 
-use crate::labs::kit::path::shares::Shares;
-use crate::labs::kit::path::{Part, stage};
-use crate::sim::stage::{
+use faultline_kit::path::shares::Shares;
+use faultline_kit::path::{Part, stage};
+use faultline_sim::stage::{
     Act, Dot, Key, Look, Part as Shown, Places, Saying, Stage, Stream, Tone, Weight, What,
 };
-use crate::sim::{Input, NodeId, World};
+use faultline_sim::{Input, NodeId, World};
 
 use super::config::{DEPENDENCIES, Walls, behind};
 use super::gate::{GATEWAY, Gate, NAMES};

@@ -1,9 +1,9 @@
 //! What walls are worth, in figures.
 
-use crate::labs::kit::path::Part;
-use crate::labs::{Run, Running, Setup};
-use crate::sim::panel::Pool;
-use crate::sim::{Input, NodeId, Panel, Span, Time, Value};
+use faultline_kit::path::Part;
+use faultline_kit::{Run, Running, Setup};
+use faultline_sim::panel::Pool;
+use faultline_sim::{Input, NodeId, Panel, Span, Time, Value};
 
 use super::gate::Gate;
 use super::spec::BulkheadSpec;

@@ -3,8 +3,8 @@
 //! The course draws bulkheads and prints no code for them, so there is no variant `as-printed`. Its
 //! picture is the setup with `walls=pools` and three pools of ten threads: the default.
 
-use crate::labs::kit::path;
-use crate::labs::kit::variants::variants;
+use faultline_kit::path;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Bulkheads as set.",

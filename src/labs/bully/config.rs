@@ -2,12 +2,12 @@
 
 use std::ops::Range;
 
-use crate::labs::Param;
-use crate::labs::kit::detection::phi::{Settings, Shape};
-use crate::labs::kit::detection::watch::{ALL_DETECTORS, Detector, Patience, Watch};
-use crate::labs::kit::jobs::{self, Jobs};
-use crate::labs::kit::params::params;
-use crate::sim::{Latency, LinkSettings, Span};
+use faultline_kit::Param;
+use faultline_kit::detection::phi::{Settings, Shape};
+use faultline_kit::detection::watch::{ALL_DETECTORS, Detector, Patience, Watch};
+use faultline_kit::jobs::{self, Jobs};
+use faultline_kit::params;
+use faultline_sim::{Latency, LinkSettings, Span};
 
 use super::variants::Flaw;
 

@@ -3,8 +3,8 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::labs::kit::jobs::{JobMsg, JobTimer};
-use crate::sim::Message;
+use faultline_kit::jobs::{JobMsg, JobTimer};
+use faultline_sim::Message;
 
 /// The number of a round of elections, from 1 upward. All that belongs to one round bears its number,
 /// so that a node can tell a new election from the echo of an old one.

@@ -3,10 +3,10 @@
 //! Every role has a timer that ends it if nothing else does, so nobody can wait for ever: a follower
 //! waits for a heartbeat, a candidate for an OK or a COORDINATOR, a leader for its own next heartbeat.
 
-use crate::labs::kit::detection::watch::Watch;
-use crate::labs::kit::jobs::Office;
-use crate::labs::kit::words::listed;
-use crate::sim::{Cx, NodeId, Span, Time, exactly};
+use faultline_kit::detection::watch::Watch;
+use faultline_kit::jobs::Office;
+use faultline_kit::words::listed;
+use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Command, Epoch, Fault, Kind, Msg, Timer};
 use super::part::Part;

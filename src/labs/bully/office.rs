@@ -1,11 +1,11 @@
-//! The leader's job, where it has one (see [`jobs`](crate::labs::kit::jobs)).
+//! The leader's job, where it has one (see [`jobs`](faultline_kit::jobs)).
 //!
 //! A leader of Bully keeps what it decides in memory, answers at once, and sends a copy to the others.
 //! Nobody waits for the copies: what has not arrived when the leader fails is forgotten, and two leaders
 //! decide apart from each other.
 
-use crate::labs::kit::jobs::{Answer, Decision, Employed, JobMsg, JobRule, Record, Request};
-use crate::sim::{Cx, NodeId};
+use faultline_kit::jobs::{Answer, Decision, Employed, JobMsg, JobRule, Record, Request};
+use faultline_sim::{Cx, NodeId};
 
 use super::message::Kind;
 use super::node::{Node, Role};

@@ -1,7 +1,7 @@
 //! The nodes of this lab: members, who elect; and, where the leader has a job, those who use it.
 
-use crate::labs::kit::jobs::{Employed, Jobs, Office, Outsider, Storage};
-use crate::sim::{Cx, NodeId, NodeView, Protocol};
+use faultline_kit::jobs::{Employed, Jobs, Office, Outsider, Storage};
+use faultline_sim::{Cx, NodeId, NodeView, Protocol};
 
 use super::config::Config;
 use super::message::{Command, Fault, Kind, Msg, Timer};

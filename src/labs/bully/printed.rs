@@ -21,7 +21,7 @@
 
 mod message;
 
-use crate::sim::{Cx, NodeId, NodeView, Protocol, Span, Time, exactly};
+use faultline_sim::{Cx, NodeId, NodeView, Protocol, Span, Time, exactly};
 
 use super::config::Config;
 use super::message::{Command, Fault};

@@ -2,7 +2,7 @@
 //!
 //! This is not Bully. It is the least that keeps a partition from having two leaders (BU-6).
 
-use crate::sim::{Cx, NodeId};
+use faultline_sim::{Cx, NodeId};
 
 use super::message::Kind;
 use super::node::{Node, Role};

@@ -1,8 +1,8 @@
 //! The rules: `rules.txt` names them and says what each does and why.
 
-use crate::labs::kit::jobs::JobRule;
+use faultline_kit::jobs::JobRule;
 
-crate::labs::kit::rules!(Rule in "bully", Job(JobRule));
+faultline_kit::rules!(Rule, Job(JobRule));
 
 impl Rule {
     /// Whether with this rule a node begins an election of its own.

@@ -4,11 +4,11 @@ mod elections;
 
 use std::borrow::Cow;
 
-use crate::labs::Claim;
-use crate::labs::kit::jobs::{self, Account, Employed, Jobs};
-use crate::sim::stage::{Act, Saying, Stage, Weight};
-use crate::sim::world::Happening;
-use crate::sim::{
+use faultline_kit::Claim;
+use faultline_kit::jobs::{self, Account, Employed, Jobs};
+use faultline_sim::stage::{Act, Saying, Stage, Weight};
+use faultline_sim::world::Happening;
+use faultline_sim::{
     Belief, Broken, Condition, Input, Metric, NodeId, Panel, Service, Span, Spec, Time, Value,
     World,
 };

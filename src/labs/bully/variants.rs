@@ -1,7 +1,7 @@
 //! The ways of electing: as it should be, as the course prints it, and with one decision broken.
 
-use crate::labs::Witness;
-use crate::labs::kit::variants::variants;
+use faultline_kit::Witness;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Answers first, holds one election per epoch, limits every wait, and never follows a lower id.",

@@ -1,9 +1,10 @@
 //! What may be chosen, and what the best choice is.
 
-use crate::labs::Param;
-use crate::labs::kit::detection::network::Network;
-use crate::labs::kit::params::{choices, params};
-use crate::sim::Span;
+use faultline_kit::Param;
+use faultline_kit::choices;
+use faultline_kit::detection::network::Network;
+use faultline_kit::params;
+use faultline_sim::Span;
 
 use super::variants::Flaw;
 use super::writer::{PRINTED, SAFE, Step, WITHOUT_SYNC};
@@ -40,7 +41,7 @@ params! {
         /// How many of the newest checkpoints stay on disk.
         keep: usize = Param::of("keep", "Checkpoints kept", "", (1, 5), 2);
         /// Whether every piece of work is also logged, so that none has to be repeated after a failure.
-        log: bool = Param::words("log", "Log", crate::labs::SWITCH, 0);
+        log: bool = Param::words("log", "Log", faultline_kit::SWITCH, 0);
         /// How the links are.
         network: Network = Network::LOSS, Network::LATENCY_MIN, Network::LATENCY_MAX;
     }

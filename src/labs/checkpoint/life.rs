@@ -1,6 +1,6 @@
 //! What became of the worker's time: saved, lost, or spent on saving. Known to the spec alone.
 
-use crate::sim::Time;
+use faultline_sim::Time;
 
 use super::worker::Process;
 

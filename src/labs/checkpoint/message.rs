@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::sim::{Message, Span};
+use faultline_sim::{Message, Span};
 
 use super::bank::Letter;
 

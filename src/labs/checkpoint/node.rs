@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol};
+use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol};
 
 use super::bank::{self, Branch};
 use super::config::Config;

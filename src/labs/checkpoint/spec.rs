@@ -2,12 +2,12 @@
 
 use std::borrow::Cow;
 
-use crate::labs::Claim;
-use crate::sim::panel::{Curve, Mark, Scale};
-use crate::sim::stage::Stage;
-use crate::sim::{Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, World};
+use faultline_kit::Claim;
+use faultline_sim::panel::{Curve, Mark, Scale};
+use faultline_sim::stage::Stage;
+use faultline_sim::{Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, World};
 
-use crate::sim::world::Happening;
+use faultline_sim::world::Happening;
 
 use super::bank::{self, judge};
 use super::config::System;

@@ -1,11 +1,11 @@
 //! The stage of the worker: its time, what the disk has of its checkpoints, and what each interval costs. The branches
 //! of a bank stand in a ring.
 
-use crate::sim::stage::{
+use faultline_sim::stage::{
     Act, Card, Cell, Column, Grid, GridRow, Key, Part as Shown, Plot, Post, Saying, Sign, Stage,
     Stretch, Timeline, Tone, Touch, Weight, What,
 };
-use crate::sim::{Condition, Input, NodeId, Span, Time, World};
+use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
 
 use super::bank::{self, judge};
 use super::config::Config;

@@ -1,7 +1,7 @@
 //! What saving costs, measured over many seeds; and what the printed code and a careless bank do.
 
-use crate::labs::{Run, Running, Setup};
-use crate::sim::{Input, Latency, LinkSettings, NodeId, Span, Time};
+use faultline_kit::{Run, Running, Setup};
+use faultline_sim::{Input, Latency, LinkSettings, NodeId, Span, Time};
 
 use super::bank::{FIRST, judge};
 use super::node::Part;

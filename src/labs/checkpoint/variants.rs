@@ -1,7 +1,7 @@
 //! The ways of writing checkpoints: as it should be, as the course prints it, and with one decision broken.
 
-use crate::labs::Witness;
-use crate::labs::kit::variants::variants;
+use faultline_kit::Witness;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Writes a temporary file, syncs it, renames it, and loads the newest complete one.",

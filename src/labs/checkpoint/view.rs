@@ -1,6 +1,6 @@
 //! What the nodes show of themselves.
 
-use crate::sim::{Field, Look, NodeView, Panel, Value};
+use faultline_sim::{Field, Look, NodeView, Panel, Value};
 
 use super::bank::Branch;
 use super::node::Part;

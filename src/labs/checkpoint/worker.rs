@@ -1,7 +1,7 @@
 //! The worker: does one piece of work after the other, and keeps what it has done where a failure cannot get
 //! at it.
 
-use crate::sim::{Cx, NodeId, Span, Time, exactly};
+use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::disk::{Disk, Name};
 use super::message::{Fault, Msg, Timer};

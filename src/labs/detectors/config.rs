@@ -2,10 +2,10 @@
 
 use std::ops::Range;
 
-use crate::labs::Param;
-use crate::labs::kit::detection::network::Network;
-use crate::labs::kit::params::params;
-use crate::sim::Span;
+use faultline_kit::Param;
+use faultline_kit::detection::network::Network;
+use faultline_kit::params;
+use faultline_sim::Span;
 
 use super::judges::{Kind, WORDS, first_due};
 use super::variants::Flaw;

@@ -2,11 +2,11 @@
 //!
 //! Each is asked one thing: is it up? They differ in when they say no.
 
-use crate::labs::Setup;
-use crate::labs::kit::detection::phi::{Settings, Shape};
-use crate::labs::kit::detection::watch::{Detector, Patience, Watch};
-use crate::labs::kit::params::Chosen;
-use crate::sim::{Span, Time};
+use faultline_kit::Setup;
+use faultline_kit::config::Chosen;
+use faultline_kit::detection::phi::{Settings, Shape};
+use faultline_kit::detection::watch::{Detector, Patience, Watch};
+use faultline_sim::{Span, Time};
 
 /// A way of detecting failures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,8 +3,8 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::labs::kit::detection::beat::Beat;
-use crate::sim::{Message, NodeId};
+use faultline_kit::detection::beat::Beat;
+use faultline_sim::{Message, NodeId};
 
 /// What is sent.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

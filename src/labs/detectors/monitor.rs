@@ -1,7 +1,7 @@
 //! The monitor: one pair of ears, and all judges behind it.
 
-use crate::labs::kit::detection::beat::{Beat, News};
-use crate::sim::{Cx, NodeId, Span, Time, exactly};
+use faultline_kit::detection::beat::{Beat, News};
+use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::config::Config;
 use super::judges::{Bench, Judges};

@@ -1,8 +1,8 @@
 //! The nodes that beat, answer pings and help, and all nodes of the lab as one type.
 
-use crate::labs::kit::Nothing;
-use crate::labs::kit::detection::beat::{Beat, next_life};
-use crate::sim::{Cx, NodeId, NodeView, Panel, Protocol};
+use faultline_kit::Nothing;
+use faultline_kit::detection::beat::{Beat, next_life};
+use faultline_sim::{Cx, NodeId, NodeView, Panel, Protocol};
 
 use super::config::Config;
 use super::message::{Command, Msg, Timer};
@@ -51,7 +51,7 @@ impl Protocol for Part {
         cx.fire(Rule::BeginLife, || {
             format!("{me} has started, and this is incarnation {incarnation}")
         });
-        cx.set_timer(Timer::Beat, crate::sim::Span::ZERO..cx.config().interval);
+        cx.set_timer(Timer::Beat, faultline_sim::Span::ZERO..cx.config().interval);
         Part::Node(Node { me, last: Beat { incarnation, number: 0 }, errands: Vec::new() })
     }
 

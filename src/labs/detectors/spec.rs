@@ -2,13 +2,13 @@
 
 use std::borrow::Cow;
 
-use crate::labs::Claim;
-use crate::labs::kit::detection::beat::Beat;
-use crate::labs::kit::detection::pairs::{self, Pairs, Verdict};
-use crate::sim::panel::{Curve, Mark, Scale, moment};
-use crate::sim::stage::Stage;
-use crate::sim::world::Happening;
-use crate::sim::{
+use faultline_kit::Claim;
+use faultline_kit::detection::beat::Beat;
+use faultline_kit::detection::pairs::{self, Pairs, Verdict};
+use faultline_sim::panel::{Curve, Mark, Scale, moment};
+use faultline_sim::stage::Stage;
+use faultline_sim::world::Happening;
+use faultline_sim::{
     Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, Time, World,
 };
 

@@ -1,11 +1,11 @@
 //! The stage: seven detectors hear the same heartbeats. On the left how often each was wrong, on the right how
 //! long it took to notice a crash.
 
-use crate::labs::kit::detection::stage;
-use crate::sim::stage::{
+use faultline_kit::detection::stage;
+use faultline_sim::stage::{
     Act, Dot, Key, Look, Part as Shown, Places, Saying, Size, Stage, Tank, Tone, Weight, What,
 };
-use crate::sim::{Condition, Input, LinkSettings, Ppm, Span, World};
+use faultline_sim::{Condition, Input, LinkSettings, Ppm, Span, World};
 
 use super::judges::Kind;
 use super::node::{MONITOR, Part};

@@ -1,6 +1,6 @@
 //! The ways of judging: as it should be, and with one decision broken.
 
-use crate::labs::kit::variants::variants;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Seven detectors with eight settings each, on the same heartbeats.",

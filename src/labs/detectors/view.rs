@@ -1,6 +1,6 @@
 //! What nodes show of themselves.
 
-use crate::sim::{Field, Look, NodeId, NodeView, Panel};
+use faultline_sim::{Field, Look, NodeId, NodeView, Panel};
 
 use super::judges::{Kind, SETTINGS};
 use super::monitor::Monitor;

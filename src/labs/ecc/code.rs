@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::labs::kit::params::choices;
+use faultline_kit::choices;
 
 use super::bits::Bits;
 use super::hamming::{self, Finding};

@@ -1,10 +1,11 @@
 //! What may be chosen.
 
-use crate::labs::kit::detection::network::Network;
-use crate::labs::kit::params::{Chosen, params};
-use crate::labs::kit::records::Pace;
-use crate::labs::{Param, Setup};
-use crate::sim::Span;
+use faultline_kit::config::Chosen;
+use faultline_kit::detection::network::Network;
+use faultline_kit::params;
+use faultline_kit::records::Pace;
+use faultline_kit::{Param, Setup};
+use faultline_sim::Span;
 
 use super::bits::Bits;
 use super::code::{Code, Label, Reading};

@@ -3,8 +3,8 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::labs::kit::records::{Answer, Request, Wait, parse_request};
-use crate::sim::Message;
+use faultline_kit::records::{Answer, Request, Wait, parse_request};
+use faultline_sim::Message;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Msg {

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::labs::kit::records::{Client, Memory, Pace, User};
-use crate::sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol};
+use faultline_kit::records::{Client, Memory, Pace, User};
+use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol};
 
 use super::config::Config;
 use super::message::{Command, Fault, Msg, Timer};

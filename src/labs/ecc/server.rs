@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
-use crate::labs::kit::records::{Answer, Number, Request};
-use crate::sim::{Cx, NodeId, Span, exactly};
+use faultline_kit::records::{Answer, Number, Request};
+use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::bits::Bits;
 use super::code::{Label, Reading};

@@ -3,13 +3,13 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use crate::labs::Claim;
-use crate::labs::kit::records::{Client, Number, Truth};
-use crate::sim::panel::Panel;
-use crate::sim::stage::Stage;
-use crate::sim::{Belief, Broken, Condition, Metric, NodeId, Service, Span, Spec, Value, World};
+use faultline_kit::Claim;
+use faultline_kit::records::{Client, Number, Truth};
+use faultline_sim::panel::Panel;
+use faultline_sim::stage::Stage;
+use faultline_sim::{Belief, Broken, Condition, Metric, NodeId, Service, Span, Spec, Value, World};
 
-use crate::sim::world::Happening;
+use faultline_sim::world::Happening;
 
 use super::bits::Bits;
 use super::code::{Label, Reading};

@@ -2,12 +2,12 @@
 
 use std::ops::Range;
 
-use crate::labs::kit::records::Number;
-use crate::sim::stage::{
+use faultline_kit::records::Number;
+use faultline_sim::stage::{
     Act, Card, Cell, Cells, Column, Grid, GridRow, Key, Part as Drawn, Saying, Sign, Size, Stage,
     Tone, Touch, Weight, What,
 };
-use crate::sim::{Condition, Input, NodeId, World};
+use faultline_sim::{Condition, Input, NodeId, World};
 
 use super::bits::Bits;
 use super::code::{Label, Reading};

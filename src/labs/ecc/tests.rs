@@ -1,7 +1,7 @@
 //! What the codes are worth when somebody lives with them.
 
-use crate::labs::{Run, Running, Setup};
-use crate::sim::{Input, NodeId, Time};
+use faultline_kit::{Run, Running, Setup};
+use faultline_sim::{Input, NodeId, Time};
 
 use super::node::{Part, SERVER};
 use super::spec::EccSpec;

@@ -1,8 +1,8 @@
 //! What may be chosen: how many generals there are, and by which rules they agree.
 
-use crate::labs::Param;
-use crate::labs::kit::params::params;
-use crate::sim::{Span, Time};
+use faultline_kit::Param;
+use faultline_kit::params;
+use faultline_sim::{Span, Time};
 
 use super::council::{Order, Plan, REPORTS_MAX};
 use super::variants::Flaw;
@@ -17,7 +17,7 @@ params! {
         /// traitor.
         reports: u8 = Param::of("reports", "Rounds of reports", "", (0, 2), 1).live();
         /// Whether each order is signed, so that nobody can change it on its way.
-        signed: bool = Param::words("signatures", "Signatures", crate::labs::SWITCH, 0).live();
+        signed: bool = Param::words("signatures", "Signatures", faultline_kit::SWITCH, 0).live();
         /// What the commander orders.
         order: Order = Param::words("order", "The order is", Order::WORDS, 0).live();
         /// How long a messenger takes.

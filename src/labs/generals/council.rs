@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use crate::labs::kit::params::choices;
-use crate::sim::NodeId;
+use faultline_kit::choices;
+use faultline_sim::NodeId;
 
 use super::variants::Flaw;
 

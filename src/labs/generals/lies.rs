@@ -3,7 +3,7 @@
 
 use std::collections::VecDeque;
 
-use crate::sim::NodeId;
+use faultline_sim::NodeId;
 
 use super::council::{COMMANDER, Council, GENERALS_MAX, Lie, Lies, News, Order, Plan, Way};
 use super::variants::Flaw;

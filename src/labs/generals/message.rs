@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::sim::{Message, NodeId};
+use faultline_sim::{Message, NodeId};
 
 use super::council::{COMMANDER, GENERALS_MAX, Lie, Order, Plan, Said, Way};
 

@@ -1,6 +1,6 @@
 //! A general, with messengers and a watch.
 
-use crate::sim::{Cx, Field, Look, NodeId, NodeView, Protocol, Time, exactly};
+use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, Time, exactly};
 
 use super::config::{Config, FIRST_ORDER};
 use super::council::{COMMANDER, Council, Lies, News, Order, Plan, Said, Way};

@@ -5,7 +5,7 @@
 //! anything else than what it knew itself counts as a liar. If there are no more liars than rounds of reports, and
 //! enough others, then all others must agree.
 
-use crate::sim::{Broken, NodeId, World};
+use faultline_sim::{Broken, NodeId, World};
 
 use super::council::{COMMANDER, Council, Order, Plan, Way};
 use super::node::General;

@@ -3,10 +3,12 @@
 use std::borrow::Cow;
 use std::rc::Rc;
 
-use crate::labs::Claim;
-use crate::sim::stage::Stage;
-use crate::sim::world::Happening;
-use crate::sim::{Belief, Broken, Condition, Metric, NodeId, Service, Span, Spec, Standing, World};
+use faultline_kit::Claim;
+use faultline_sim::stage::Stage;
+use faultline_sim::world::Happening;
+use faultline_sim::{
+    Belief, Broken, Condition, Metric, NodeId, Service, Span, Spec, Standing, World,
+};
 
 use super::council::{COMMANDER, Council, GENERALS_MAX, Order, Plan};
 use super::lies::{Tried, astray, try_every_lie};

@@ -1,12 +1,12 @@
 //! The stage: what each general has told each other one, and what they make of it. Whatever a general says can be
 //! changed with a click: then it lies.
 
-use crate::labs::kit::words::listed;
-use crate::sim::stage::{
+use faultline_kit::words::listed;
+use faultline_sim::stage::{
     Act, Card, Cell, Cells, Column, Grid, GridRow, Key, Part, Saying, Sign, Stage, Tone, Touch,
     Weight, What,
 };
-use crate::sim::{Condition, Input, NodeId, World};
+use faultline_sim::{Condition, Input, NodeId, World};
 
 use super::council::{COMMANDER, Lie, Order, Way};
 use super::lies::{AllLies, Tried, astray};

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::labs::{Run, Setup, run_until};
-use crate::sim::{Input, NodeId, Span, Time};
+use faultline_kit::{Run, Setup, run_until};
+use faultline_sim::{Input, NodeId, Span, Time};
 
 use super::LAB;
 use super::council::{COMMANDER, Lies, Order, Plan};

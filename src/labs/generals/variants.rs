@@ -1,6 +1,6 @@
 //! What can be wrong with how generals agree.
 
-use crate::labs::kit::variants::variants;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Everybody reports what it has heard, and does what most reports say.",

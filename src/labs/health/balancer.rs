@@ -1,6 +1,6 @@
 //! The balancer: sends requests to those in rotation, and decides who that is.
 
-use crate::sim::{Cx, NodeId, Span, Time, exactly};
+use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Command, Msg, Page, Probe, Timer, answer};
 use super::node::{CLIENT, OPERATOR, Part};

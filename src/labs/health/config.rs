@@ -1,9 +1,9 @@
 //! What may be chosen, and what follows from it.
 
-use crate::labs::kit::detection::network::Network;
-use crate::labs::kit::params::params;
-use crate::labs::{Param, SWITCH};
-use crate::sim::Span;
+use faultline_kit::detection::network::Network;
+use faultline_kit::params;
+use faultline_kit::{Param, SWITCH};
+use faultline_sim::Span;
 
 use super::variants::Flaw;
 

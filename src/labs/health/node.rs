@@ -1,6 +1,6 @@
 //! All nodes of the lab as one type; the client, the operator, and what servers depend on.
 
-use crate::sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, Span, exactly};
+use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, Span, exactly};
 
 use super::balancer::Balancer;
 use super::config::Config;

@@ -10,7 +10,7 @@
 //! * `import requests` and `check_business_logic` are there unless the parameters say otherwise.
 //! * `trigger_alert` tells the operator. An exception ends the loop.
 
-use crate::sim::{Cx, NodeId, Time, exactly};
+use faultline_sim::{Cx, NodeId, Time, exactly};
 
 use super::message::{Msg, Page, Timer};
 use super::node::{CLIENT, DATABASE, OPERATOR, OPTIONAL, Part};

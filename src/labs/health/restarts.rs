@@ -1,7 +1,7 @@
 //! How long to wait before a server is restarted again: Kubernetes' CrashLoopBackOff. No messages, no clock of
 //! its own.
 
-use crate::sim::{Span, Time};
+use faultline_sim::{Span, Time};
 
 /// Restarts of one server that came soon one after the other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

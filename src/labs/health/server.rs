@@ -1,6 +1,6 @@
 //! A server: pages for the client, and answers about itself.
 
-use crate::sim::{Cx, NodeId, Span, Time, exactly};
+use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Command, Fault, Msg, Page, Probe, Timer, answer};
 use super::node::{BALANCER, DATABASE, OPTIONAL, Part};

@@ -1,10 +1,10 @@
 //! The stage: users, the balancer, a gate for each server, and the database that the checks ask for.
 
-use crate::labs::kit::path::{flow::Counts, stage::fates};
-use crate::sim::stage::{
+use faultline_kit::path::{flow::Counts, stage::fates};
+use faultline_sim::stage::{
     Act, Card, Key, Machine, Part as Shown, Saying, Sign, Size, Stage, Tone, Touch, Weight, What,
 };
-use crate::sim::{Condition, Input, NodeId, World};
+use faultline_sim::{Condition, Input, NodeId, World};
 
 use super::node::{BALANCER, CLIENT, DATABASE, Part};
 

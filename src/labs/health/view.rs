@@ -1,6 +1,6 @@
 //! What nodes show of themselves.
 
-use crate::sim::{Field, Look, NodeId, NodeView, Panel, Value};
+use faultline_sim::{Field, Look, NodeId, NodeView, Panel, Value};
 
 use super::balancer::Balancer;
 use super::node::Part;

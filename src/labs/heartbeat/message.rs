@@ -3,8 +3,8 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::labs::kit::detection::beat::Beat;
-use crate::sim::{Message, NodeId, Span};
+use faultline_kit::detection::beat::Beat;
+use faultline_sim::{Message, NodeId, Span};
 
 /// A fencing token: who holds a greater one owns the shard. 0 is nobody's.
 pub type Token = u64;

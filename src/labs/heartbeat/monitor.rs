@@ -1,10 +1,10 @@
 //! The corrected monitor: one timer for each node, set anew at each heartbeat; and m1's recovery, which
 //! asks for a second opinion and fences the old owner off before there is a new one.
 
-use crate::labs::kit::detection::beat::{Beat, News};
-use crate::labs::kit::detection::pairs::Verdict;
-use crate::labs::kit::detection::{rest, still_due};
-use crate::sim::{Cx, NodeId, Span, Time, exactly};
+use faultline_kit::detection::beat::{Beat, News};
+use faultline_kit::detection::pairs::Verdict;
+use faultline_kit::detection::{rest, still_due};
+use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Msg, Timer, Token};
 use super::node::{Durable, Holding, Part, SPARE, STORE, ago, raise, token_of};

@@ -1,7 +1,7 @@
 //! The nodes that beat and own a shard each, the spare that takes over, and the store that both write to.
 
-use crate::labs::kit::detection::beat::{Beat, next_life};
-use crate::sim::{Cx, LinkSettings, NodeId, NodeView, Protocol, Span, Time, exactly};
+use faultline_kit::detection::beat::{Beat, next_life};
+use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Protocol, Span, Time, exactly};
 
 use super::config::Config;
 use super::message::{Command, Fault, Msg, Timer, Token};

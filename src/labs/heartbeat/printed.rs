@@ -9,9 +9,9 @@
 //!   while the loop is blocked. The counters have no lock (the fault `race`).
 //! * An exception ends the loop, as it ends a thread in Python.
 
-use crate::labs::kit::detection::beat::{Beat, News};
-use crate::labs::kit::detection::pairs::Verdict;
-use crate::sim::{Cx, NodeId, Span, Time, exactly};
+use faultline_kit::detection::beat::{Beat, News};
+use faultline_kit::detection::pairs::Verdict;
+use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Fault, Msg, Timer};
 use super::node::{Part, SPARE};

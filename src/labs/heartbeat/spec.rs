@@ -2,11 +2,11 @@
 
 use std::borrow::Cow;
 
-use crate::labs::Claim;
-use crate::labs::kit::detection::pairs::{self, Pairs, Verdict};
-use crate::labs::kit::detection::stage::Beats;
-use crate::sim::stage::Stage;
-use crate::sim::{
+use faultline_kit::Claim;
+use faultline_kit::detection::pairs::{self, Pairs, Verdict};
+use faultline_kit::detection::stage::Beats;
+use faultline_sim::stage::Stage;
+use faultline_sim::{
     Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, Time, World,
 };
 

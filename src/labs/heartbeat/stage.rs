@@ -1,10 +1,10 @@
 //! The stage: for each node what is true, what the monitor hears, and what it believes.
 
-use crate::labs::kit::detection::pairs::Verdict;
-use crate::labs::kit::detection::stage::{self, Beats};
-use crate::labs::kit::words::listed;
-use crate::sim::stage::{Act, Key, Part as Shown, Saying, Size, Stage, Tone, Weight, What};
-use crate::sim::{Condition, Input, NodeId, World};
+use faultline_kit::detection::pairs::Verdict;
+use faultline_kit::detection::stage::{self, Beats};
+use faultline_kit::words::listed;
+use faultline_sim::stage::{Act, Key, Part as Shown, Saying, Size, Stage, Tone, Weight, What};
+use faultline_sim::{Condition, Input, NodeId, World};
 
 use super::node::Part;
 

@@ -1,7 +1,7 @@
 //! The ways of watching: as it should be, as the course prints it, and with one decision broken.
 
-use crate::labs::Witness;
-use crate::labs::kit::variants::variants;
+use faultline_kit::Witness;
+use faultline_kit::variants;
 
 variants! {
     corrected: "A timer for each node, numbered heartbeats, a second opinion, and fencing before a \

@@ -1,6 +1,6 @@
 //! What nodes show of themselves.
 
-use crate::sim::{Field, Look, NodeId, NodeView, Value};
+use faultline_sim::{Field, Look, NodeId, NodeView, Value};
 
 use super::node::{Holding, Part, SPARE};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::sim::NodeId;
+use faultline_sim::NodeId;
 
 use super::message::{Account, Digest};
 
@@ -77,7 +77,7 @@ pub fn proposals(proofs: &[Rc<ViewChange>]) -> Vec<(u64, Digest)> {
 mod tests {
     use std::rc::Rc;
 
-    use crate::sim::NodeId;
+    use faultline_sim::NodeId;
 
     use super::super::message::{Digest, Request};
     use super::{Certificate, Checkpoint, ViewChange, proposals};

@@ -1,6 +1,6 @@
 //! A client. It believes no single replica: one of them may lie.
 
-use crate::sim::{Cx, NodeId, Span, exactly};
+use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{Done, Msg, Request, Timer};
 use super::node::Part;

@@ -1,8 +1,8 @@
 //! What may be chosen, and what follows from the number of replicas.
 
-use crate::labs::Param;
-use crate::labs::kit::params::params;
-use crate::sim::{NodeId, Span};
+use faultline_kit::Param;
+use faultline_kit::params;
+use faultline_sim::{NodeId, Span};
 
 use super::variants::Flaw;
 

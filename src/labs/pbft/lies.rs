@@ -5,7 +5,7 @@ use std::fmt;
 use std::rc::Rc;
 use std::str::FromStr;
 
-use crate::sim::NodeId;
+use faultline_sim::NodeId;
 
 use super::certificate::{Certificate, NewView, ViewChange};
 use super::log::Memory;

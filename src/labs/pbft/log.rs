@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::sim::NodeId;
+use faultline_sim::NodeId;
 
 use super::certificate::{Certificate, Checkpoint, NewView, ViewChange};
 use super::message::{Account, Digest, Request, Vote};

@@ -4,7 +4,7 @@ use std::fmt;
 use std::rc::Rc;
 use std::str::FromStr;
 
-use crate::sim::{Message, NodeId};
+use faultline_sim::{Message, NodeId};
 
 use super::certificate::{NewView, ViewChange};
 use super::lies::Lie;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
+use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 
 use super::client::Client;
 use super::config::Config;

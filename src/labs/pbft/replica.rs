@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::sim::{Cx, NodeId, Span, exactly};
+use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::certificate::{Certificate, Checkpoint};
 use super::lies::Lies;

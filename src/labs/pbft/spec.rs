@@ -4,9 +4,9 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::labs::Claim;
-use crate::sim::stage::Stage;
-use crate::sim::{
+use faultline_kit::Claim;
+use faultline_sim::stage::Stage;
+use faultline_sim::{
     Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, Time, Value, World,
 };
 

@@ -1,12 +1,12 @@
 //! The stage: for the newest number, what each replica has heard from each other, in both rounds of votes. A liar is a
 //! column that does not fit the others.
 
-use crate::labs::kit::words::listed;
-use crate::sim::stage::{
+use faultline_kit::words::listed;
+use faultline_sim::stage::{
     Act, Cell, Column, Grid, GridRow, Key, Part as Shown, Saying, Sign, Size, Stage, Tone, Touch,
     Weight, What,
 };
-use crate::sim::{Condition, Input, NodeId, Spec, World};
+use faultline_sim::{Condition, Input, NodeId, Spec, World};
 
 use super::lies::Lie;
 use super::message::Digest;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::labs::{Run, Setup, run_until};
-use crate::sim::{Input, NodeId, Panel, Span, Time, Value};
+use faultline_kit::{Run, Setup, run_until};
+use faultline_sim::{Input, NodeId, Panel, Span, Time, Value};
 
 use super::LAB;
 use super::config::Config;

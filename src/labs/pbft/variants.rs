@@ -1,6 +1,6 @@
 //! The ways of doing it: as it should be, and with one decision broken.
 
-use crate::labs::kit::variants::variants;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Agrees on each request as long as less than a third of the replicas lie.",

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::sim::{Cx, NodeId};
+use faultline_sim::{Cx, NodeId};
 
 use super::certificate::{NewView, ViewChange, is_signed, newest_checkpoint, proposals};
 use super::log::Memory;

@@ -3,11 +3,11 @@
 //! The monitor polls nothing. At each heartbeat it computes how long phi will stay below the threshold if
 //! nothing more comes, and sets a timer to that moment. When it fires, phi is looked at again.
 
-use crate::labs::kit::detection::beat::{Beat, News, next_life};
-use crate::labs::kit::detection::pairs::Verdict;
-use crate::labs::kit::detection::phi::Phi;
-use crate::labs::kit::detection::rest;
-use crate::sim::{Cx, LinkSettings, NodeId, NodeView, Protocol, Span, exactly};
+use faultline_kit::detection::beat::{Beat, News, next_life};
+use faultline_kit::detection::pairs::Verdict;
+use faultline_kit::detection::phi::Phi;
+use faultline_kit::detection::rest;
+use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Protocol, Span, exactly};
 
 use super::config::{Config, Waits};
 use super::message::{Command, Fault, Heartbeat, Timer};

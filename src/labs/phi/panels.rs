@@ -3,9 +3,9 @@
 
 use std::f64::consts::LN_10;
 
-use crate::labs::kit::detection::phi::{Phi, Settings, Shape};
-use crate::sim::panel::{Curve, Mark, NOW, Scale};
-use crate::sim::{NodeId, Panel, Span, Value, World};
+use faultline_kit::detection::phi::{Phi, Settings, Shape};
+use faultline_sim::panel::{Curve, Mark, NOW, Scale};
+use faultline_sim::{NodeId, Panel, Span, Value, World};
 
 use super::node::{Monitor, Part, Watched};
 use super::spec::MONITOR;

@@ -12,8 +12,8 @@
 use std::collections::VecDeque;
 use std::f64::consts::SQRT_2;
 
-use crate::labs::kit::detection::pairs::Verdict;
-use crate::sim::{Cx, NodeId, exactly};
+use faultline_kit::detection::pairs::Verdict;
+use faultline_sim::{Cx, NodeId, exactly};
 
 use super::config::Config;
 use super::message::Timer;
@@ -186,7 +186,7 @@ fn number(seconds: f64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::Setup;
+    use faultline_kit::Setup;
 
     const EPOCH: f64 = 1_700_000_000.0;
 

@@ -2,12 +2,12 @@
 
 use std::borrow::Cow;
 
-use crate::labs::Claim;
-use crate::labs::kit::detection::pairs::{self, Pairs, Verdict};
-use crate::labs::kit::detection::phi::Settings;
-use crate::sim::stage::Stage;
-use crate::sim::world::Happening;
-use crate::sim::{Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Time, World};
+use faultline_kit::Claim;
+use faultline_kit::detection::pairs::{self, Pairs, Verdict};
+use faultline_kit::detection::phi::Settings;
+use faultline_sim::stage::Stage;
+use faultline_sim::world::Happening;
+use faultline_sim::{Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Time, World};
 
 use super::node::{Monitor, Part};
 use super::panels;

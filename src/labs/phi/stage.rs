@@ -1,10 +1,10 @@
 //! The stage: for each node its earlier silences, the present one, and how suspicious that makes it.
 
-use crate::labs::kit::detection::stage;
-use crate::sim::stage::{
+use faultline_kit::detection::stage;
+use faultline_sim::stage::{
     Act, Card, Key, Part as Shown, Plot, Saying, Size, Stage, Tank, Tone, Touch, Weight, What,
 };
-use crate::sim::{Condition, Input, Latency, LinkSettings, NodeId, Span, World};
+use faultline_sim::{Condition, Input, Latency, LinkSettings, NodeId, Span, World};
 
 use super::node::{Monitor, Part, Watched};
 use super::panels::digits;

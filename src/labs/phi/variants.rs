@@ -1,7 +1,7 @@
 //! The ways of suspecting: as it should be, as the course prints it, and with one decision broken.
 
-use crate::labs::Witness;
-use crate::labs::kit::variants::variants;
+use faultline_kit::Witness;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Stores the last arrival separately, starts with an estimate, and ignores outages.",

@@ -1,8 +1,8 @@
 //! What may be chosen: the plan of the rollout, and what stands in front of it.
 
-use crate::labs::Param;
-use crate::labs::kit::params::params;
-use crate::sim::Span;
+use faultline_kit::Param;
+use faultline_kit::params;
+use faultline_sim::Span;
 
 use super::variants::Flaw;
 
@@ -18,11 +18,11 @@ params! {
         /// The additional share of requests that fail with a buggy version.
         damage: u64 = Param::of("bug_percent", "Failures by a bug", "%", (1, 100), 10).live();
         /// Whether a program checks the configuration before users get the new version.
-        validation: bool = Param::words("validation", "Validation", crate::labs::SWITCH, 1).live();
+        validation: bool = Param::words("validation", "Validation", faultline_kit::SWITCH, 1).live();
         /// Whether a person reviews the change before users get the new version.
-        review: bool = Param::words("review", "Review", crate::labs::SWITCH, 1).live();
+        review: bool = Param::words("review", "Review", faultline_kit::SWITCH, 1).live();
         /// Whether the code of the next version gets a feature flag, which can turn it off while it runs.
-        flag: bool = Param::words("flag", "Feature flag", crate::labs::SWITCH, 1).live();
+        flag: bool = Param::words("flag", "Feature flag", faultline_kit::SWITCH, 1).live();
         /// The share of the last step. After it all users get the new version.
         max: u64 = Param::of("max_percent", "Last step", "%", (1, 90), 50);
         /// The share of requests that fail with any version.

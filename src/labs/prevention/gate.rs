@@ -58,7 +58,7 @@ pub fn facts(old: Count, new: Count) -> String {
 
 #[cfg(test)]
 mod tests {
-    use crate::sim::rng::{Purpose, Rng};
+    use faultline_sim::rng::{Purpose, Rng};
 
     use super::{Count, is_worse};
 

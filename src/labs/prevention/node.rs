@@ -1,6 +1,6 @@
 //! All nodes of the lab as one type.
 
-use crate::sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
+use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 
 use super::change::{Build, Change};
 use super::config::Config;

@@ -1,6 +1,6 @@
 //! The release service: takes a change past its barriers and then, step by step, to the users.
 
-use crate::sim::{Cx, NodeId, Span, StepIndex, Time, exactly};
+use faultline_sim::{Cx, NodeId, Span, StepIndex, Time, exactly};
 
 use super::change::{Barrier, Build, Change, Flag};
 use super::gate::{Count, facts, is_worse};

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use crate::sim::{Cx, NodeId, Span, Time};
+use faultline_sim::{Cx, NodeId, Span, Time};
 
 use super::gate::Count;
 use super::message::Msg;

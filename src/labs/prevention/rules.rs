@@ -1,3 +1,3 @@
 //! The rules: `rules.txt` names them and says what each does and why.
 
-crate::labs::kit::rules!(Rule in "prevention");
+faultline_kit::rules!(Rule);

@@ -1,6 +1,6 @@
 //! A server, which runs one version.
 
-use crate::sim::Cx;
+use faultline_sim::Cx;
 
 use super::change::Build;
 use super::gate::Count;

@@ -1,11 +1,11 @@
 //! The stage: the barriers on the way of a change, the hundred users who have the old or the new version, and what the
 //! gate can know of both.
 
-use crate::sim::stage::{
+use faultline_sim::stage::{
     Act, Cell, Cells, Chain, Key, Part as Shown, Range, Ranges, Saying, Sign, Size, Stage, Step,
     Tone, Touch, Way, Weight, What,
 };
-use crate::sim::{Condition, Input, World};
+use faultline_sim::{Condition, Input, World};
 
 use super::change::{Barrier, Build, Flag};
 use super::gate::Count;

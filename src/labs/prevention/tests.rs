@@ -1,8 +1,8 @@
 //! The samples: how long plans take, what each barrier sees, and how quick each way back is.
 
-use crate::labs::{Run, Setup, run_until};
-use crate::sim::faults::{Reached, Stage};
-use crate::sim::{Input, NodeId, Span, Time};
+use faultline_kit::{Run, Setup, run_until};
+use faultline_sim::faults::{Reached, Stage};
+use faultline_sim::{Input, NodeId, Span, Time};
 
 use super::LAB;
 use super::config::Config;

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use crate::sim::{Cx, NodeId, Span, exactly};
+use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::gate::Count;
 use super::message::{Msg, Timer};

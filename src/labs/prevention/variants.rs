@@ -1,6 +1,6 @@
 //! What can be wrong with a rollout.
 
-use crate::labs::kit::variants::variants;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Each step waits for enough requests, a failed gate triggers a rollback, and the \

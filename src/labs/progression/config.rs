@@ -1,8 +1,8 @@
 //! What may be chosen: the conditions, and the cuts that are settings.
 
-use crate::labs::Param;
-use crate::labs::kit::params::params;
-use crate::sim::Span;
+use faultline_kit::Param;
+use faultline_kit::params;
+use faultline_sim::Span;
 
 use super::variants::Flaw;
 
@@ -20,6 +20,6 @@ params! {
         /// How long the website waits for an answer of the order service.
         timeout: Span = Param::of("timeout_ms", "Website timeout", "ms", (150, 60_000), 30_000).live();
         /// Whether the website sends an order to a second server if the first one fails.
-        spare: bool = Param::words("spare", "Second server", crate::labs::SWITCH, 0).live();
+        spare: bool = Param::words("spare", "Second server", faultline_kit::SWITCH, 0).live();
     }
 }

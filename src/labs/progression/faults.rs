@@ -2,7 +2,7 @@
 
 use std::str::FromStr;
 
-use crate::labs::Claim;
+use faultline_kit::Claim;
 
 /// What has to come before a fault has an effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! The people who use the website.
 
-use crate::sim::{Cx, Span, Time};
+use faultline_sim::{Cx, Span, Time};
 
 use super::message::{Msg, PERSONS, Timer, Visit};
 use super::node::{Part, WEBSITE};

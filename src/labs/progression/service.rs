@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use crate::sim::{Cx, NodeId, Span, StepIndex, Time, exactly};
+use faultline_sim::{Cx, NodeId, Span, StepIndex, Time, exactly};
 
 use super::faults::{Condition, Fault, Kind};
 use super::message::{Command, Msg, Timer, Visit};

@@ -1,11 +1,11 @@
 //! The stage: the four links of the chain from fault to failure, and where each can be cut. When the order service
 //! fails, a second chain begins below: that failure is the fault of the website.
 
-use crate::sim::stage::{
+use faultline_sim::stage::{
     Act, Card, Chain, Dot, Key, Look, Part as Shown, Places, Saying, Sign, Size, Stage, Step, Tank,
     Tone, Touch, Way, Weight, What,
 };
-use crate::sim::{Condition as Up, Input, World};
+use faultline_sim::{Condition as Up, Input, World};
 
 use super::config::{NIGHT, SALE};
 use super::faults::{Condition, KINDS, Kind};

@@ -1,8 +1,8 @@
 //! Each fault that the course lists comes all the way, in order, and each link can be cut.
 
-use crate::labs::{Run, Setup, run_until};
-use crate::sim::faults::Stage;
-use crate::sim::{Input, NodeId, Span};
+use faultline_kit::{Run, Setup, run_until};
+use faultline_sim::faults::Stage;
+use faultline_sim::{Input, NodeId, Span};
 
 use super::LAB;
 use super::config::SALE;

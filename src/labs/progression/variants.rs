@@ -1,6 +1,6 @@
 //! What can be wrong with how faults, errors and failures follow from each other.
 
-use crate::labs::kit::variants::variants;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Faults wait for their condition, a restart clears the damage, and the website has \

@@ -1,7 +1,7 @@
 //! The website: shows pages, and asks the order service when somebody orders. Each order takes one of its threads
 //! until the answer is there.
 
-use crate::sim::{Cx, NodeId, Span, Time, exactly};
+use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Msg, Timer, Visit};
 use super::node::{PEOPLE, Part, SERVICE, SPARE};

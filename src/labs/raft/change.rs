@@ -1,7 +1,7 @@
 //! Membership changes: one server at a time, or any number through a joint configuration, and learners
 //! that catch up first (Raft §6; dissertation §4).
 
-use crate::sim::{Cx, NodeId, Time};
+use faultline_sim::{Cx, NodeId, Time};
 
 use super::config::Changes;
 use super::log::{Entry, Index, Payload};

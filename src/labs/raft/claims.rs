@@ -1,7 +1,7 @@
 //! What the lab claims, in words: invariants, goals, and the words that stand for a server.
 
-use crate::labs::Claim;
-use crate::labs::kit::jobs;
+use faultline_kit::Claim;
+use faultline_kit::jobs;
 
 use super::spec;
 

@@ -5,7 +5,7 @@
 
 use std::collections::VecDeque;
 
-use crate::sim::{Cx, NodeId, exactly};
+use faultline_sim::{Cx, NodeId, exactly};
 
 use super::config::Config;
 use super::kv::{Answer, Command, Key, Serial};

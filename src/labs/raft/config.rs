@@ -2,12 +2,13 @@
 
 use std::ops::Range;
 
-use crate::labs::kit::detection::phi::{Settings, Shape};
-use crate::labs::kit::detection::watch::{ALL_DETECTORS, Detector, Patience, Watch};
-use crate::labs::kit::jobs::{self, Jobs};
-use crate::labs::kit::params::{choices, params};
-use crate::labs::{Param, SWITCH};
-use crate::sim::Span;
+use faultline_kit::choices;
+use faultline_kit::detection::phi::{Settings, Shape};
+use faultline_kit::detection::watch::{ALL_DETECTORS, Detector, Patience, Watch};
+use faultline_kit::jobs::{self, Jobs};
+use faultline_kit::params;
+use faultline_kit::{Param, SWITCH};
+use faultline_sim::Span;
 
 use super::node::Servers;
 use super::variants::Flaw;

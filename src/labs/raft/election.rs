@@ -1,7 +1,7 @@
 //! Terms and elections (Raft §5.1, §5.2, §5.4.1; Figure 2, "RequestVote RPC" and "Rules for Servers").
 
-use crate::labs::kit::detection::watch::Detector;
-use crate::sim::{Cx, NodeId, Span, exactly};
+use faultline_kit::detection::watch::Detector;
+use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::log::{Entry, Payload, Position, Term};
 use super::message::{Msg, RequestVote, RequestVoteReply};

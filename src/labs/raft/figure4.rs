@@ -1,6 +1,6 @@
 //! Which roles may follow on which (Raft, Figure 4), and what a leader may commit by counting (§5.4.2).
 
-use crate::sim::{Broken, NodeId};
+use faultline_sim::{Broken, NodeId};
 
 use super::log::{Index, Term};
 use super::node::Server;

@@ -1,6 +1,6 @@
 //! Whether a goal holds at a moment, and which server a word stands for.
 
-use crate::sim::{Condition, NodeId, World};
+use faultline_sim::{Condition, NodeId, World};
 
 use super::node::{Part, Role, Server};
 use super::spec::RaftSpec;

@@ -4,13 +4,12 @@
 //! the newest request that took effect and its answer, so that a request which the client repeated
 //! takes effect once, however often it stands in the log.
 
+use std::collections::BTreeMap;
 use std::fmt::{self, Write as _};
 use std::str::FromStr;
 
-use litemap::LiteMap;
-
-use crate::labs::kit::jobs::Record;
-use crate::sim::NodeId;
+use faultline_kit::jobs::Record;
+use faultline_sim::NodeId;
 
 /// A name in the store: one to eight lower-case letters or digits.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -57,7 +56,7 @@ pub struct Store {
     /// In the order of the clients.
     sessions: Vec<Session>,
     /// What the leader decided about its job: the last word on each thing.
-    records: LiteMap<(u8, u32), Record>,
+    records: BTreeMap<(u8, u32), Record>,
     /// How many commands of clients took effect so far.
     effects: u64,
 }
@@ -366,7 +365,8 @@ mod tests {
     fn of_what_the_leader_decided_the_last_word_is_kept() {
         let (w1, w2) = (NodeId::new('w', 1), NodeId::new('w', 2));
         let row = |number| Record::Row { writer: w1, number };
-        let grant = |holder, token| Record::Grant { holder, token, asked: crate::sim::Time::ZERO };
+        let grant =
+            |holder, token| Record::Grant { holder, token, asked: faultline_sim::Time::ZERO };
         let mut store = Store::default();
         let late = [row(1), Record::Free { holder: w1, token: 2 }];
         for record in [row(1), grant(w1, 2), row(2), grant(w2, 5)].into_iter().chain(late) {

@@ -6,7 +6,7 @@
 //! newest of its rounds that this follower has heard, and from the majority's newest it follows up to
 //! which moment nobody else can have been elected. No clock is compared with another server's.
 
-use crate::sim::{Cx, NodeId, Span, Time};
+use faultline_sim::{Cx, NodeId, Span, Time};
 
 use super::config::Reads;
 use super::node::{Part, Progress, Role, Server, Timer};

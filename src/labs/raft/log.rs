@@ -11,9 +11,9 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use crate::labs::kit::jobs::Record;
-use crate::sim::rng::mix;
-use crate::sim::trace::Digest;
+use faultline_kit::jobs::Record;
+use faultline_sim::rng::mix;
+use faultline_sim::trace::Digest;
 
 use super::kv::{Command, RequestId};
 use super::membership::Membership;

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::sim::{NodeId, Standing};
+use faultline_sim::{NodeId, Standing};
 
 use super::log::{Index, Payload};
 use super::node::{Server, Servers};

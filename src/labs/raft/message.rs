@@ -6,8 +6,8 @@
 
 use std::fmt;
 
-use crate::labs::kit::jobs::{JobMsg, JobTimer};
-use crate::sim::{Message, NodeId, Time};
+use faultline_kit::jobs::{JobMsg, JobTimer};
+use faultline_sim::{Message, NodeId, Time};
 
 use super::kv::{Answer, Command, Item, Serial};
 use super::log::{Entries, Index, Position, Term};

@@ -6,10 +6,10 @@
 use std::fmt;
 use std::rc::Rc;
 
-use crate::labs::kit::Nothing;
-use crate::labs::kit::detection::watch::Watch;
-use crate::labs::kit::jobs::{JobTimer, Office, Outsider, Storage};
-use crate::sim::{Cx, NodeId, NodeView, Panel, Protocol, Span, Time};
+use faultline_kit::Nothing;
+use faultline_kit::detection::watch::Watch;
+use faultline_kit::jobs::{JobTimer, Office, Outsider, Storage};
+use faultline_sim::{Cx, NodeId, NodeView, Panel, Protocol, Span, Time};
 
 use super::change::Wanted;
 use super::client::Client;

@@ -1,13 +1,13 @@
-//! The leader's job, where it has one (see [`jobs`](crate::labs::kit::jobs)).
+//! The leader's job, where it has one (see [`jobs`](faultline_kit::jobs)).
 //!
 //! What the leader decides becomes an entry of the log. It is answered when the entry is applied, and every
 //! server that applies it knows of it. So a new leader knows all that was ever answered, and a token is the
 //! index of its entry, which no other has. A leader that was deposed without knowing it confirms nothing: its
 //! entries are never committed.
 
-use crate::labs::kit::jobs::{Answer, Decision, Employed, JobMsg, JobRule, Jobs, Office, Outsider};
-use crate::labs::kit::jobs::{Record, Request, Storage};
-use crate::sim::{Cx, NodeId, Time};
+use faultline_kit::jobs::{Answer, Decision, Employed, JobMsg, JobRule, Jobs, Office, Outsider};
+use faultline_kit::jobs::{Record, Request, Storage};
+use faultline_sim::{Cx, NodeId, Time};
 
 use super::config::Config;
 use super::log::{Entry, Payload};
@@ -148,11 +148,11 @@ mod tests {
     use std::rc::Rc;
 
     use super::*;
-    use crate::labs::raft::kv::Item;
-    use crate::labs::raft::log::{Index, Position, Term};
-    use crate::labs::raft::membership::Membership;
-    use crate::labs::raft::node::{Durable, Servers};
-    use crate::labs::raft::snapshot::Snapshot;
+    use crate::kv::Item;
+    use crate::log::{Index, Position, Term};
+    use crate::membership::Membership;
+    use crate::node::{Durable, Servers};
+    use crate::snapshot::Snapshot;
 
     /// A follower was away while the lock changed hands and was given back: the snapshot only says that it is
     /// free.

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::sim::{Cx, NodeId};
+use faultline_sim::{Cx, NodeId};
 
 use super::kv::Command;
 use super::node::{Part, Server, Servers};

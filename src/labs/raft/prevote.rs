@@ -1,6 +1,6 @@
 //! PreVote: a server asks whether it could win before it begins a new term (dissertation §9.6).
 
-use crate::sim::{Cx, NodeId};
+use faultline_sim::{Cx, NodeId};
 
 use super::election::{Occasion, up_to_date};
 use super::log::Term;

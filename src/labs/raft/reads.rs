@@ -4,7 +4,7 @@
 //! time; a *lease* relies on clocks for a while. Either way a new leader first has to commit an entry of
 //! its own term, since before that it does not know how far its log is committed.
 
-use crate::sim::{Cx, Time};
+use faultline_sim::{Cx, Time};
 
 use super::config::Reads;
 use super::kv::{Answer, Key, RequestId};

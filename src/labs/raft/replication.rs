@@ -1,7 +1,7 @@
 //! Log replication (Raft §5.3, §5.4.2; Figure 2, "AppendEntries RPC" and "Rules for Servers").
 
-use crate::labs::kit::detection::watch::Watch;
-use crate::sim::{Cx, NodeId, exactly, sorting};
+use faultline_kit::detection::watch::Watch;
+use faultline_sim::{Cx, NodeId, exactly};
 
 use super::log::{Entry, Index, Log, Payload, Position, Term};
 use super::message::{AppendEntries, AppendEntriesReply, Appended, Conflict, Hint, Msg};
@@ -251,7 +251,7 @@ impl Server {
         let Role::Leader { followers, .. } = &self.role else { return Index(0) };
         let mut held: Vec<Index> = followers.iter().map(|follower| follower.matched).collect();
         held.push(last);
-        sorting::sort(&mut held);
+        held.sort();
         held[held.len().saturating_sub(quorum as usize)]
     }
 

@@ -1,7 +1,7 @@
 //! The rules: `rules.txt` and `extensions.txt` name them and say what each does and why.
 
-use crate::labs::kit::jobs::JobRule;
+use faultline_kit::jobs::JobRule;
 
 use super::printed;
 
-crate::labs::kit::rules!(Rule in "raft", Printed(printed::Rule), Job(JobRule));
+faultline_kit::rules!(Rule, Printed(printed::Rule), Job(JobRule));

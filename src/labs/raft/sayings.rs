@@ -1,8 +1,8 @@
 //! What only Raft can say of a moment in a sentence.
 
-use crate::labs::kit::words::listed;
-use crate::sim::stage::{Saying, Weight};
-use crate::sim::{NodeId, World};
+use faultline_kit::words::listed;
+use faultline_sim::stage::{Saying, Weight};
+use faultline_sim::{NodeId, World};
 
 use super::goals::live;
 use super::node::{Part, Role, Server, Servers};

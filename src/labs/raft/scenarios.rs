@@ -1,6 +1,6 @@
 //! The stories that this lab can tell.
 
-use crate::labs::{Scenario, Study};
+use faultline_kit::{Scenario, Study};
 
 /// The time without a leader after a crash, for different ranges of the timeouts.
 pub static STUDIES: &[Study] = &[Study {

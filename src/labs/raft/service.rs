@@ -1,6 +1,6 @@
 //! What servers do for clients: accept commands, apply what is committed, answer (Raft §5.3, §8).
 
-use crate::sim::{Cx, NodeId};
+use faultline_sim::{Cx, NodeId};
 
 use super::config::Reads;
 use super::kv::{Answer, Command, Known, RequestId};

@@ -4,7 +4,7 @@
 use std::fmt;
 use std::rc::Rc;
 
-use crate::sim::{Cx, NodeId, Time};
+use faultline_sim::{Cx, NodeId, Time};
 
 use super::kv::{Item, Store};
 use super::log::{Log, Position, Term};

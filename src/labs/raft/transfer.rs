@@ -1,6 +1,6 @@
 //! Leadership transfer: a leader hands over to a server of its choice (dissertation §3.10).
 
-use crate::sim::{Cx, NodeId, Time};
+use faultline_sim::{Cx, NodeId, Time};
 
 use super::election::Occasion;
 use super::log::Term;

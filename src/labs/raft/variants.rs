@@ -1,6 +1,6 @@
 //! The ways of running Raft: as it should be, and with one decision broken.
 
-use crate::labs::kit::variants::variants;
+use faultline_kit::variants;
 
 use super::{printed, spec};
 

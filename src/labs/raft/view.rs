@@ -1,8 +1,8 @@
 //! What servers and clients show of themselves.
 
-use crate::labs::kit::jobs::Record;
-use crate::sim::panel::{LogEntry, Scale};
-use crate::sim::{Field, Look, NodeId, NodeView, Panel, Value};
+use faultline_kit::jobs::Record;
+use faultline_sim::panel::{LogEntry, Scale};
+use faultline_sim::{Field, Look, NodeId, NodeView, Panel, Value};
 
 use super::client::Client;
 use super::log::Index;

@@ -1,10 +1,11 @@
 //! What may be chosen.
 
-use crate::labs::kit::detection::network::Network;
-use crate::labs::kit::params::{choices, params};
-use crate::labs::kit::records::Pace;
-use crate::labs::{Param, Setup};
-use crate::sim::{NodeId, Span};
+use faultline_kit::choices;
+use faultline_kit::detection::network::Network;
+use faultline_kit::params;
+use faultline_kit::records::Pace;
+use faultline_kit::{Param, Setup};
+use faultline_sim::{NodeId, Span};
 
 use super::code::{Chunk, Code};
 use super::message::{ARRAY, Sector, Stripe};

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use crate::sim::{Cx, Time, exactly};
+use faultline_sim::{Cx, Time, exactly};
 
 use super::message::{ARRAY, Fault, Msg, Sector, Timer};
 use super::node::{Durable, Part};

@@ -1,5 +1,5 @@
 //! The rules: `rules.txt` names them and says what each does and why.
 
-use crate::labs::kit::records::RecordRule;
+use faultline_kit::records::RecordRule;
 
-crate::labs::kit::rules!(Rule in "raid", Client(RecordRule));
+faultline_kit::rules!(Rule, Client(RecordRule));

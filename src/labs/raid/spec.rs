@@ -3,14 +3,14 @@
 use std::borrow::Cow;
 use std::rc::Rc;
 
-use crate::labs::Claim;
-use crate::labs::kit::records::{Client, Truth};
-use crate::sim::stage::Stage;
-use crate::sim::{
+use faultline_kit::Claim;
+use faultline_kit::records::{Client, Truth};
+use faultline_sim::stage::Stage;
+use faultline_sim::{
     Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, Time, Value, World,
 };
 
-use crate::sim::world::Happening;
+use faultline_sim::world::Happening;
 
 use super::array::{Array, Deed, Kept, Solved};
 use super::code::Chunk;

@@ -1,11 +1,11 @@
 //! The stage: disks with their blocks, the equation that was solved last, and how users fare beside the rebuild.
 
-use crate::labs::kit::words::listed;
-use crate::sim::stage::{
+use faultline_kit::words::listed;
+use faultline_sim::stage::{
     Act, Cell, Column, Grid, GridRow, Key, Part as Shown, Saying, Sign, Size, Stage, Tank, Tone,
     Touch, Weight, What,
 };
-use crate::sim::{Condition, Input, NodeId, Span, World};
+use faultline_sim::{Condition, Input, NodeId, Span, World};
 
 use super::array::{Kept, Solved};
 use super::code::Code;

@@ -1,7 +1,7 @@
 //! What the array does to one stripe.
 
-use crate::labs::kit::records::Number;
-use crate::sim::NodeId;
+use faultline_kit::records::Number;
+use faultline_sim::NodeId;
 
 use super::code::Chunk;
 use super::message::Stripe;

@@ -1,7 +1,7 @@
 //! What each scheme bears, tried.
 
-use crate::labs::{Run, Running, Setup};
-use crate::sim::{Input, NodeId, Time};
+use faultline_kit::{Run, Running, Setup};
+use faultline_sim::{Input, NodeId, Time};
 
 use super::node::Part;
 use super::spec::RaidSpec;
@@ -83,7 +83,7 @@ fn a_disk_that_lies_loses_a_sector_or_is_slow_misleads_nobody() {
     let lie = || Input::Fault(disk, "lie".into());
     let lost = Input::Fault(disk, "lose-sector 1".into());
     let flip = Input::Fault(disk, "flip 1 3".into());
-    let slow = Input::Slow(disk, crate::sim::Span::from_ms(500));
+    let slow = Input::Slow(disk, faultline_sim::Span::from_ms(500));
     for fault in [lie(), lost, flip, slow] {
         let mut run = begin(&[("read_ms", "20")]);
         run.apply(&fault).unwrap();

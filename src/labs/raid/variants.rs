@@ -1,6 +1,6 @@
 //! The ways of running the array: as it should be, and with one decision broken.
 
-use crate::labs::kit::variants::variants;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Has a journal and a checksum for each chunk, and knows which writes a disk has \

@@ -1,7 +1,7 @@
 //! What the nodes show of themselves.
 
-use crate::labs::kit::records::Client;
-use crate::sim::{Field, Look, NodeView, Panel, Value};
+use faultline_kit::records::Client;
+use faultline_sim::{Field, Look, NodeView, Panel, Value};
 
 use super::array::Array;
 use super::disk::Disk;

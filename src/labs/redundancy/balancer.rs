@@ -1,6 +1,6 @@
 //! The balancer: gives each server that is there and wants requests an equal share of them.
 
-use crate::sim::{Cx, NodeId, Span, exactly};
+use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{Group, Msg, Timer};
 use super::node::{Part, SERVERS_MAX, USERS, place, server};

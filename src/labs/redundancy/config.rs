@@ -1,8 +1,9 @@
 //! What may be chosen: the arrangement, the load, and how sure a standby has to be.
 
-use crate::labs::Param;
-use crate::labs::kit::params::{choices, params};
-use crate::sim::Span;
+use faultline_kit::Param;
+use faultline_kit::choices;
+use faultline_kit::params;
+use faultline_sim::Span;
 
 use super::variants::Flaw;
 
@@ -36,9 +37,9 @@ params! {
         /// Active-passive: after how many missing heartbeats the standby takes over.
         missed: u64 = Param::of("missed", "Takes over after", "missed heartbeats", (2, 10), 3);
         /// Active-passive: whether the storage refuses writes with an old epoch. This is called fencing.
-        fencing: bool = Param::words("fencing", "Storage checks the epoch", crate::labs::SWITCH, 1).live();
+        fencing: bool = Param::words("fencing", "Storage checks the epoch", faultline_kit::SWITCH, 1).live();
         /// Active-passive: whether the storage has a vote. Then nobody takes over while it still gets writes from the primary.
-        vote: bool = Param::words("vote", "Storage has a vote", crate::labs::SWITCH, 0).live();
+        vote: bool = Param::words("vote", "Storage has a vote", faultline_kit::SWITCH, 0).live();
     }
 }
 

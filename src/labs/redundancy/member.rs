@@ -1,6 +1,6 @@
 //! A server of the active-passive arrangement: the primary writes, and the standby waits until it hears nothing more.
 
-use crate::sim::{Cx, NodeId, exactly};
+use faultline_sim::{Cx, NodeId, exactly};
 
 use super::message::{Group, Msg, Timer, Write};
 use super::node::{BALANCER, Part, STORAGE, server};

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::sim::{Message, NodeId};
+use faultline_sim::{Message, NodeId};
 
 /// Requests that came within a tenth of a second and travel together. Later groups have greater numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

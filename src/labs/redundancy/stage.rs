@@ -1,10 +1,10 @@
 //! The stage: three tanks that fill when one of them is gone, or two servers that both believe that they are primary.
 
-use crate::sim::stage::{
+use faultline_sim::stage::{
     Act, Card, Key, Lane, Look, Machine, Part as Shown, Saying, Sign, Size, Stage, Stream, Tank,
     Tone, Touch, Weight, What,
 };
-use crate::sim::{Condition, Input, NodeId, Span, World};
+use faultline_sim::{Condition, Input, NodeId, Span, World};
 
 use super::config::RATES;
 use super::node::{BALANCER, Part, STORAGE, USERS, server};

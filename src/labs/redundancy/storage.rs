@@ -1,6 +1,6 @@
 //! The storage that both servers of a pair write to. It gives out epochs, and refuses writes with an old one.
 
-use crate::sim::{Cx, NodeId, Time};
+use faultline_sim::{Cx, NodeId, Time};
 
 use super::message::{Msg, Write};
 use super::node::Part;

@@ -1,7 +1,7 @@
 //! What the lab claims, measured: how much load a group of servers bears when one dies, and what an epoch is good for.
 
-use crate::labs::{Run, Setup, run_until};
-use crate::sim::{Input, NodeId, Span, Value};
+use faultline_kit::{Run, Setup, run_until};
+use faultline_sim::{Input, NodeId, Span, Value};
 
 use super::LAB;
 

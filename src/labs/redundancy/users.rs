@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use crate::sim::{Cx, NodeId, Span, Time, exactly};
+use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Group, Msg, Timer};
 use super::node::{BALANCER, Part, SERVERS_MAX, place};

@@ -1,7 +1,7 @@
 //! The ways of doing it: as it should be, as the course draws it, and with one decision broken.
 
-use crate::labs::Witness;
-use crate::labs::kit::variants::variants;
+use faultline_kit::Witness;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Each primary has an epoch of its own, and steps down when it learns of a newer one.",

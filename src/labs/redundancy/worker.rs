@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use crate::sim::{Cx, Span, exactly};
+use faultline_sim::{Cx, Span, exactly};
 
 use super::message::{Group, Msg, Timer};
 use super::node::{BALANCER, Part};

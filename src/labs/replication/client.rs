@@ -1,6 +1,6 @@
 //! A client: sends its users' writes, one message at a time, and reads what is there.
 
-use crate::sim::{Cx, NodeId, Span, exactly};
+use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::config::{Config, PATIENCE};
 use super::log::Version;

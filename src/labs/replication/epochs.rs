@@ -1,6 +1,6 @@
 //! What primaries have confirmed, epoch by epoch, and what a failover loses of it. Known to the spec alone.
 
-use crate::sim::{Broken, NodeId};
+use faultline_sim::{Broken, NodeId};
 
 use super::log::{Log, Version};
 use super::replica::Replica;

@@ -1,6 +1,6 @@
 //! The failover manager: asks the primary whether it is there, and makes another replica the primary if it is not.
 
-use crate::sim::{Cx, NodeId, exactly};
+use faultline_sim::{Cx, NodeId, exactly};
 
 use super::log::Version;
 use super::message::{Msg, Timer};

@@ -1,7 +1,7 @@
 //! All nodes of the lab as one type.
 
-use crate::labs::kit::Nothing;
-use crate::sim::{Cx, Field, LinkSettings, Look, NodeId, NodeView, Protocol, Value};
+use faultline_kit::Nothing;
+use faultline_sim::{Cx, Field, LinkSettings, Look, NodeId, NodeView, Protocol, Value};
 
 use super::client::{Client, Memory};
 use super::config::Config;

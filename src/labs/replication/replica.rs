@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use crate::sim::{Cx, NodeId, Time, exactly};
+use faultline_sim::{Cx, NodeId, Time, exactly};
 
 use super::log::{Log, Version};
 use super::message::{MANAGER, Msg, Number, Timer};

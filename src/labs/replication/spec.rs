@@ -2,10 +2,10 @@
 
 use std::borrow::Cow;
 
-use crate::labs::Claim;
-use crate::sim::stage::Stage;
-use crate::sim::world::Happening;
-use crate::sim::{
+use faultline_kit::Claim;
+use faultline_sim::stage::Stage;
+use faultline_sim::world::Happening;
+use faultline_sim::{
     Belief, Broken, Condition, Metric, NodeId, Service, Span, Spec, Time, Value, World,
 };
 

@@ -1,11 +1,11 @@
 //! The replicas with what they have, who has confirmed the last write, and who has answered the last read.
 
-use crate::labs::kit::words::listed;
-use crate::sim::stage::{
+use faultline_kit::words::listed;
+use faultline_sim::stage::{
     Act, Bracket, Cell, Cells, Column, Grid, GridRow, Key, Machine, Part as Shown, Saying, Size,
     Stage, Tone, Touch, Weight, What,
 };
-use crate::sim::{Condition, Input, NodeId, Span, World};
+use faultline_sim::{Condition, Input, NodeId, Span, World};
 
 use super::config::Config;
 use super::log::Version;

@@ -1,7 +1,7 @@
 //! What is claimed of replication, measured.
 
-use crate::labs::{Run, Running, Setup};
-use crate::sim::{Input, NodeId, Time};
+use faultline_kit::{Run, Running, Setup};
+use faultline_sim::{Input, NodeId, Time};
 
 use super::node::Part;
 use super::spec::ReplicationSpec;
@@ -19,7 +19,7 @@ fn begin(seed: u64, words: &[(&str, u64)]) -> Replicated {
 
 fn go_on(run: &mut Replicated, ms: u64) {
     let end = Time(run.now().0 + ms * 1_000);
-    crate::labs::run_until(run, end);
+    faultline_kit::run_until(run, end);
     assert_eq!(run.violations(), []);
 }
 

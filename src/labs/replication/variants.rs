@@ -1,6 +1,6 @@
 //! The ways of replicating: as it should be, and with one decision broken.
 
-use crate::labs::kit::variants::variants;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Counts each replica once, and takes nothing from a primary whose epoch is over.",

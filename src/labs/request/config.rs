@@ -1,8 +1,8 @@
 //! What may be chosen.
 
-use crate::labs::Param;
-use crate::labs::kit::params::params;
-use crate::sim::Span;
+use faultline_kit::Param;
+use faultline_kit::params;
+use faultline_sim::Span;
 
 use super::node::PATIENCE;
 use super::variants::Flaw;

@@ -3,8 +3,8 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::labs::kit::Nothing;
-use crate::sim::{Cx, Field, Look, Message, NodeId, NodeView, Protocol, exactly};
+use faultline_kit::Nothing;
+use faultline_sim::{Cx, Field, Look, Message, NodeId, NodeView, Protocol, exactly};
 
 use super::config::Config;
 use super::rules::Rule;

@@ -2,8 +2,8 @@
 
 use std::borrow::Cow;
 
-use crate::labs::Claim;
-use crate::sim::{Belief, Broken, Metric, NodeId, Service, Span, Spec, World};
+use faultline_kit::Claim;
+use faultline_sim::{Belief, Broken, Metric, NodeId, Service, Span, Spec, World};
 
 use super::node::{CLIENT, Client, PATIENCE, Part};
 use super::rules::Rule;

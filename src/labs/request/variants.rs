@@ -1,6 +1,6 @@
 //! What can be wrong with request and reply.
 
-use crate::labs::kit::variants::variants;
+use faultline_kit::variants;
 
 variants! {
     corrected: "The client repeats its request until it gets a reply, and the server remembers the last request.",

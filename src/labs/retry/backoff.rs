@@ -1,7 +1,7 @@
 //! How long to wait before trying again: backoff × jitter.
 
-use crate::labs::kit::params::choices;
-use crate::sim::Span;
+use faultline_kit::choices;
+use faultline_sim::Span;
 
 choices! {
     /// How the wait grows.

@@ -1,7 +1,7 @@
 //! How many retries a caller may make, all in all. Every caller has a budget of its own.
 
-use crate::labs::kit::params::choices;
-use crate::labs::kit::path::Outcome;
+use faultline_kit::choices;
+use faultline_kit::path::Outcome;
 
 choices! {
     /// Which rule a budget follows.

@@ -1,7 +1,7 @@
 //! Whether a caller tries again, and when. No messages, no clock of its own.
 
-use crate::labs::kit::path::Outcome;
-use crate::sim::Span;
+use faultline_kit::path::Outcome;
+use faultline_sim::Span;
 
 use super::backoff::{Backoff, Waits};
 use super::budget::{Budget, Entry, Taken};

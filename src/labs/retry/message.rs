@@ -2,7 +2,7 @@
 
 use std::str::FromStr;
 
-use crate::sim::Span;
+use faultline_sim::Span;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {

@@ -1,8 +1,8 @@
 //! The metastable failure (Bronson, Aghayev, Charapko and Zhu 2021): it outlasts its trigger, and what gets out
 //! of it does so on every seed.
 
-use crate::labs::{Run, Setup};
-use crate::sim::{Input, Panel, Span};
+use faultline_kit::{Run, Setup};
+use faultline_sim::{Input, Panel, Span};
 
 use super::budget::Kind;
 use super::config::DATABASE;

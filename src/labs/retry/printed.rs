@@ -5,10 +5,10 @@
 //! gets a TimeoutError; here that is the newest call under way or, if there is none, the newest request that
 //! sleeps. A part of the path is one process.
 
-use crate::labs::kit::path::{
+use faultline_kit::path::{
     self, At, CallId, Job, Numbered, Outcome, Over, Step, Timer, Verdict, unit,
 };
-use crate::sim::{NodeId, Span, Time, exactly};
+use faultline_sim::{NodeId, Span, Time, exactly};
 
 use super::mechanism::hopeless;
 use super::retrier::{Decision, Note, PATIENT, Pass, Retrier, WORKER, own};

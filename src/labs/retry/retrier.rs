@@ -2,11 +2,11 @@
 
 use std::collections::VecDeque;
 
-use crate::labs::kit::path::{
+use faultline_kit::path::{
     self, At, CallId, Job, Key, Load, Mechanism, Nature, Next, Numbered, Outcome, Over, Request,
     Rule as PathRule, Step, Turned, Verdict, unit,
 };
-use crate::sim::{Field, NodeId, Panel, Span, Time};
+use faultline_sim::{Field, NodeId, Panel, Span, Time};
 
 use super::budget::{Budget, Entry, Taken};
 use super::config::{Config, is_database};

@@ -2,13 +2,13 @@
 
 use std::borrow::Cow;
 
-use crate::labs::Claim;
-use crate::labs::kit::path::flow::{self, Flow};
-use crate::labs::kit::path::{self, Outcome, Part, Rule as PathRule};
-use crate::sim::panel::{Mark, Scale};
-use crate::sim::stage::Stage;
-use crate::sim::world::Happening;
-use crate::sim::{Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Time, World};
+use faultline_kit::Claim;
+use faultline_kit::path::flow::{self, Flow};
+use faultline_kit::path::{self, Outcome, Part, Rule as PathRule};
+use faultline_sim::panel::{Mark, Scale};
+use faultline_sim::stage::Stage;
+use faultline_sim::world::Happening;
+use faultline_sim::{Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Time, World};
 
 use super::backoff::Jitter;
 use super::budget::{Budget, Kind};

@@ -1,11 +1,11 @@
 //! The stage: users and their retries on the way to the database, who waits there, and how users fared.
 
-use crate::labs::kit::path::flow::{Counts, Flow};
-use crate::labs::kit::path::{CLIENT, Config as _, Job, Part, stage};
-use crate::sim::stage::{
+use faultline_kit::path::flow::{Counts, Flow};
+use faultline_kit::path::{CLIENT, Config as _, Job, Part, stage};
+use faultline_sim::stage::{
     Act, Key, Look, Part as Shown, Plot, Saying, Size, Stage, Stream, Tone, Weight, What,
 };
-use crate::sim::{Condition, Input, NodeId, Span, Time, World};
+use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
 
 use super::config::DATABASE;
 use super::retrier::{PATIENT, Retrier};

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::labs::kit::path::{At, Job, Key, Outcome, Step};
-use crate::sim::Time;
+use faultline_kit::path::{At, Job, Key, Outcome, Step};
+use faultline_sim::Time;
 
 use super::retrier::{Note, Pass, Retrier, is_invalid, own};
 use super::rules::Rule;

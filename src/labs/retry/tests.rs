@@ -1,8 +1,8 @@
 //! Conformance with the named sources, the experiment of AWS's article, and amplification.
 
-use crate::labs::kit::path::{Msg, Part};
-use crate::labs::{Run, Running, Setup};
-use crate::sim::{Input, NodeId, Span, Time};
+use faultline_kit::path::{Msg, Part};
+use faultline_kit::{Run, Running, Setup};
+use faultline_sim::{Input, NodeId, Span, Time};
 
 use super::backoff::{Backoff, Jitter, Waits};
 use super::budget::{Budget, Entry, Kind, TOKEN, Taken};
@@ -503,7 +503,7 @@ fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
     for kind in ["RT", "TO"] {
         for number in 1..=6 {
             let flaw = format!("{kind}-{number}");
-            let own = |rule: &&crate::labs::RuleText| {
+            let own = |rule: &&faultline_kit::RuleText| {
                 rule.name.starts_with("printed_") && rule.cite.starts_with(&format!("{flaw}, "))
             };
             assert_eq!(rules.iter().filter(own).count(), 1, "{flaw}");

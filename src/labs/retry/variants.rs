@@ -1,8 +1,8 @@
 //! The variants of the lab, each with the scripts that tell it from the corrected one.
 
-use crate::labs::Witness;
-use crate::labs::kit::path;
-use crate::labs::kit::variants::variants;
+use faultline_kit::Witness;
+use faultline_kit::path;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Calls carry deadlines, and only useful retries are made, within a budget.",

@@ -1,7 +1,7 @@
 //! What callers and the database show.
 
-use crate::sim::panel::{Mark, Scale};
-use crate::sim::{Field, Panel};
+use faultline_sim::panel::{Mark, Scale};
+use faultline_sim::{Field, Panel};
 
 use super::budget::TOKEN;
 use super::config::is_database;

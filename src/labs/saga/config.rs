@@ -1,8 +1,9 @@
 //! What may be chosen.
 
-use crate::labs::Param;
-use crate::labs::kit::params::{choices, params};
-use crate::sim::Span;
+use faultline_kit::Param;
+use faultline_kit::choices;
+use faultline_kit::params;
+use faultline_sim::Span;
 
 use super::variants::Flaw;
 
@@ -22,7 +23,7 @@ params! {
         /// Orchestration: one service requests every step. Choreography: each step requests the next.
         style: Style = Param::words("style", "Coordination", Style::WORDS, 0);
         /// Whether money is locked until the transfer is final. Locked money cannot be spent.
-        locks: bool = Param::words("locks", "Lock unconfirmed money", crate::labs::SWITCH, 0).live();
+        locks: bool = Param::words("locks", "Lock unconfirmed money", faultline_kit::SWITCH, 0).live();
         /// The pause between two transfers.
         pause: Span = Param::of("pause_ms", "Pause between transfers", "ms", (100, 60_000), 3_000).live();
         /// How long the transfer service waits for an answer.

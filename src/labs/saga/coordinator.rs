@@ -1,7 +1,7 @@
 //! The transfer service. It writes down what it is about to do before it asks for it, so that a crash at any moment
 //! leaves behind where to go on.
 
-use crate::sim::{Cx, NodeId, exactly};
+use faultline_sim::{Cx, NodeId, exactly};
 
 use super::message::{Deed, Msg, STEPS, Timer, node_of};
 use super::node::{Durable, Part};

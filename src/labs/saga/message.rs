@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::sim::{Message, NodeId};
+use faultline_sim::{Message, NodeId};
 
 /// How many steps a transfer has, and who does them: a notebook, two banks, and a mail service.
 pub const STEPS: usize = 4;

@@ -1,11 +1,11 @@
 //! The stage: the steps run to the right, their undoing to the left below them, and the purses always add up,
 //! "nowhere" included.
 
-use crate::sim::stage::{
+use faultline_sim::stage::{
     Act, Chain, Key, Machine, Part as Shown, Saying, Sign, Size, Stage, Step as Box, Tone, Touch,
     Way, Weight, What,
 };
-use crate::sim::{Condition, Input, NodeId, World};
+use faultline_sim::{Condition, Input, NodeId, World};
 
 use super::coordinator::{Journal, Phase};
 use super::message::{ANNA, BEN, Deed, Msg, STEPS, TRANSFERS, node_of};

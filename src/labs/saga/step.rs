@@ -1,7 +1,7 @@
 //! One step: a notebook, a bank with an account, or a mail service. Each remembers what it has done for which transfer,
 //! so that it does nothing twice, whatever the network does.
 
-use crate::sim::{Cx, NodeId, exactly};
+use faultline_sim::{Cx, NodeId, exactly};
 
 use super::message::{
     AMOUNT, ANNA, BEN, Command, Deed, Fault, Msg, STEPS, TRANSFERS, Timer, node_of, step_of,

@@ -1,7 +1,7 @@
 //! The samples of the literature, and a crash at every step with every answer lost or doubled.
 
-use crate::labs::{Run, Setup, run_until};
-use crate::sim::{Input, NodeId, Span, Time};
+use faultline_kit::{Run, Setup, run_until};
+use faultline_sim::{Input, NodeId, Span, Time};
 
 use super::LAB;
 use super::message::{ANNA, BEN, TRANSFERS};

@@ -1,7 +1,7 @@
 //! The ways of doing it: as it should be, as the course prints it, and with one decision broken.
 
-use crate::labs::Witness;
-use crate::labs::kit::variants::variants;
+use faultline_kit::Witness;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Saves each step before it is requested, carries it out once, and retries an undo \

@@ -1,7 +1,7 @@
 //! Controlled delay, as folly's `Codel` has it and "Fail at Scale" (Maurer, 2015) describes it: a queue
 //! whose shortest delay over a whole interval stays above the target is a standing one.
 
-use crate::sim::{Span, Time};
+use faultline_sim::{Span, Time};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Codel {

@@ -1,8 +1,8 @@
 //! Adaptive limits on how many requests are in hand, as in Netflix's concurrency-limits: AIMD, Vegas and
 //! Gradient2. All look at how long requests took.
 
-use crate::labs::kit::params::choices;
-use crate::sim::Span;
+use faultline_kit::choices;
+use faultline_sim::Span;
 
 choices! {
     pub enum Kind {

@@ -1,6 +1,6 @@
 //! The shedder itself: who is let in, and who of those that wait is served. No messages, no clock of its own.
 
-use crate::sim::{Span, Time};
+use faultline_sim::{Span, Time};
 
 use super::codel::Codel;
 use super::config::{Config, Policy};
@@ -113,8 +113,8 @@ fn limit(config: &Config) -> Limit {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::Setup;
-    use crate::labs::shed::LAB;
+    use crate::LAB;
+    use faultline_kit::Setup;
 
     /// Four threads, a bound of forty, and this.
     fn config(params: &[(&str, &str)]) -> Config {

@@ -3,13 +3,13 @@
 use std::collections::VecDeque;
 use std::str::FromStr;
 
-use crate::labs::kit::path::shares::Ended;
-use crate::labs::kit::path::{
+use faultline_kit::path::shares::Ended;
+use faultline_kit::path::{
     self, At, CallId, Class, Job, Load, Mechanism, Next, Nothing, Numbered, Outcome, Over, Request,
     Rule as PathRule, Step, Turned, Verdict,
 };
-use crate::sim::panel::{Mark, Scale};
-use crate::sim::{Field, NodeId, Panel, Span, Time};
+use faultline_sim::panel::{Mark, Scale};
+use faultline_sim::{Field, NodeId, Panel, Span, Time};
 
 use super::config::{Config, HIGHEST, IMPORTANT, Policy, rank};
 use super::mechanism::{Comer, Door, Turn, is_newest_next};

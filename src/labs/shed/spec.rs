@@ -2,13 +2,13 @@
 
 use std::borrow::Cow;
 
-use crate::labs::kit::path::flow::{self, Flow};
-use crate::labs::kit::path::shares::{CLASSES, Shares};
-use crate::labs::kit::path::{self, Part, Rule as PathRule};
-use crate::labs::{Claim, Setup};
-use crate::sim::panel::{Curve, Mark, Scale};
-use crate::sim::stage::Stage;
-use crate::sim::{Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Time, World};
+use faultline_kit::path::flow::{self, Flow};
+use faultline_kit::path::shares::{CLASSES, Shares};
+use faultline_kit::path::{self, Part, Rule as PathRule};
+use faultline_kit::{Claim, Setup};
+use faultline_sim::panel::{Curve, Mark, Scale};
+use faultline_sim::stage::Stage;
+use faultline_sim::{Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Time, World};
 
 use super::config::{IMPORTANT, Policy, rank};
 use super::rules::Rule;

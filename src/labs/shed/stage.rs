@@ -1,11 +1,11 @@
 //! The stage: users, the service with its queue and its threads, and how ten users fared.
 
-use crate::labs::kit::path::flow::Counts;
-use crate::labs::kit::path::{Part, stage};
-use crate::sim::stage::{
+use faultline_kit::path::flow::Counts;
+use faultline_kit::path::{Part, stage};
+use faultline_sim::stage::{
     Act, Key, Look, Part as Shown, Saying, Size, Stage, Stream, Tone, Weight, What,
 };
-use crate::sim::{NodeId, World};
+use faultline_sim::{NodeId, World};
 
 use super::config::Policy;
 use super::shedder::{SERVICE, Shedder};

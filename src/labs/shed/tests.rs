@@ -1,10 +1,10 @@
 //! Conformance with the named sources, and the figures of the course's print.
 
-use crate::labs::kit::path::Part;
-use crate::labs::{Run, Running, Setup};
-use crate::sim::panel::Curve;
-use crate::sim::rng::{Purpose, Rng};
-use crate::sim::{Input, NodeId, Panel, Span, Spec as _, Time};
+use faultline_kit::path::Part;
+use faultline_kit::{Run, Running, Setup};
+use faultline_sim::panel::Curve;
+use faultline_sim::rng::{Purpose, Rng};
+use faultline_sim::{Input, NodeId, Panel, Span, Spec as _, Time};
 
 use super::codel::Codel;
 use super::limit::{Kind, Limit};
@@ -529,7 +529,7 @@ fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
     let as_printed = LAB.variant("as-printed").unwrap();
     for number in 1..=8 {
         let flaw = format!("LS-{number}");
-        let own = |rule: &&crate::labs::RuleText| {
+        let own = |rule: &&faultline_kit::RuleText| {
             rule.name.starts_with("printed_") && rule.cite.starts_with(&format!("{flaw}, "))
         };
         assert_eq!(rules.iter().filter(own).count(), 1, "{flaw}");

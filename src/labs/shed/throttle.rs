@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use crate::sim::Time;
+use faultline_sim::Time;
 
 /// The client looks back so far, in seconds.
 const WINDOW_SECS: u64 = 120;

@@ -2,10 +2,11 @@
 
 use std::ops::Range;
 
-use crate::labs::kit::detection::network::Network;
-use crate::labs::kit::params::{choices, params};
-use crate::labs::{Param, SWITCH};
-use crate::sim::Span;
+use faultline_kit::choices;
+use faultline_kit::detection::network::Network;
+use faultline_kit::params;
+use faultline_kit::{Param, SWITCH};
+use faultline_sim::Span;
 
 use super::variants::Flaw;
 

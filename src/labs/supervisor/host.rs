@@ -1,6 +1,6 @@
 //! A machine and the process that it runs.
 
-use crate::sim::{Cx, NodeId, Time, exactly};
+use faultline_sim::{Cx, NodeId, Time, exactly};
 
 use super::message::{Command, Fault, Life, Msg, Timer};
 use super::node::{Durable, Part, SUPERVISOR};
@@ -161,7 +161,7 @@ impl Host {
         let (life, waited, takes) = (process.life, now.since(process.since), cx.config().start);
         if waited < takes {
             cx.fire(Rule::NotYet, || format!("only {waited} of {takes} have passed"));
-            return cx.set_timer(Timer::Up, exactly(crate::sim::Span(takes.0 - waited.0)));
+            return cx.set_timer(Timer::Up, exactly(faultline_sim::Span(takes.0 - waited.0)));
         }
         process.state = State::Ready;
         cx.fire(Rule::BecomeReady, || format!("life {life} can serve requests"));

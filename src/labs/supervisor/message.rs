@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::sim::{Message, NodeId, Span};
+use faultline_sim::{Message, NodeId, Span};
 
 /// The number of a life of a process: that of the order that began it. A greater one is later.
 pub type Life = u64;

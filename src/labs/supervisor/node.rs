@@ -1,6 +1,6 @@
 //! All nodes of the lab as one type; the client and the operator.
 
-use crate::sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, Span, exactly};
+use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, Span, exactly};
 
 use super::config::Config;
 use super::host::Host;

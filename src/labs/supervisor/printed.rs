@@ -10,7 +10,7 @@
 //! * `time.time()` is the node's clock, less what the fault `clock-back` took away.
 //! * The constructor starts nothing, so whoever made it starts the services.
 
-use crate::sim::{Cx, NodeId, Span, Time, exactly};
+use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Life, Msg, Timer};
 use super::node::Part;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::sim::{Span, Time};
+use faultline_sim::{Span, Time};
 
 /// The attempts to restart something, on the clock of whoever makes them. It is cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

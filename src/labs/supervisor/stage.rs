@@ -1,10 +1,10 @@
 //! The stage: what each process did in the last seconds, the restarts that count, and the operator.
 
-use crate::sim::stage::{
+use faultline_sim::stage::{
     Act, Card, Dot, Key, Look, Part as Shown, PlaceKind, Places, Post, Saying, Sign, Size, Stage,
     Stretch, Timeline, Tone, Touch, Weight, What,
 };
-use crate::sim::{Condition, Input, NodeId, Span, Time, World};
+use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
 
 use super::message::Life;
 use super::node::{Part, SUPERVISOR};

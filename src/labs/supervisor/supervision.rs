@@ -1,6 +1,6 @@
 //! The supervisor: starts processes in order, restarts what fails, and knows when to give up.
 
-use crate::sim::{Cx, NodeId, Span, Time, exactly};
+use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Life, Msg, Timer};
 use super::node::{Durable, OPERATOR, Part};

@@ -1,7 +1,7 @@
 //! The ways of restarting: as it should be, as the course prints it, and with one decision broken.
 
-use crate::labs::Witness;
-use crate::labs::kit::variants::variants;
+use faultline_kit::Witness;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Counts every attempt before it is made, backs off, waits until a process is ready, and escalates once.",

@@ -1,7 +1,7 @@
 //! What nodes show of themselves.
 
-use crate::sim::panel::{Mark, Scale};
-use crate::sim::{Field, Look, NodeView, Panel, Value};
+use faultline_sim::panel::{Mark, Scale};
+use faultline_sim::{Field, Look, NodeView, Panel, Value};
 
 use super::host::{Host, State};
 use super::node::Part;

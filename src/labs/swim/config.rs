@@ -1,10 +1,10 @@
 //! What may be chosen, and what follows from it.
 
-use crate::labs::Param;
-use crate::labs::kit::detection::network::Network;
-use crate::labs::kit::detection::{still_due, suspicion};
-use crate::labs::kit::params::params;
-use crate::sim::Span;
+use faultline_kit::Param;
+use faultline_kit::detection::network::Network;
+use faultline_kit::detection::{still_due, suspicion};
+use faultline_kit::params;
+use faultline_sim::Span;
 
 use super::variants::Flaw;
 

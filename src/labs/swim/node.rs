@@ -1,12 +1,10 @@
 //! A member: probes one other each period, asks others to try, suspects, refutes, and passes news on.
 
-use crate::labs::kit::detection::beat::Beat;
-use crate::labs::kit::detection::pairs::Verdict;
-use crate::labs::kit::detection::suspicion::Suspicion;
-use crate::labs::kit::detection::{rest, still_due};
-use crate::sim::{
-    Cx, Field, LinkSettings, Look, NodeId, NodeView, Protocol, Time, exactly, sorting,
-};
+use faultline_kit::detection::beat::Beat;
+use faultline_kit::detection::pairs::Verdict;
+use faultline_kit::detection::suspicion::Suspicion;
+use faultline_kit::detection::{rest, still_due};
+use faultline_sim::{Cx, Field, LinkSettings, Look, NodeId, NodeView, Protocol, Time, exactly};
 
 use super::config::{Config, Waits};
 use super::message::{Command, Fault, Kind, Msg, Status, Timer, Update};
@@ -390,7 +388,7 @@ impl Node {
             let Member { node, status, incarnation, .. } = *member;
             news.push(Update { node, status, incarnation, by: self.me });
         }
-        sorting::sort_by(&mut self.news, |(_, one), (_, other)| one.cmp(other));
+        self.news.sort_by_key(|(_, passed)| *passed);
         for (update, passed) in self.news.iter_mut().take(NEWS_MAX) {
             *passed += 1;
             news.push(*update);

@@ -1,8 +1,8 @@
 //! What a member thinks of the others, and of what is said of itself.
 
-use crate::labs::kit::detection::rest;
-use crate::labs::kit::detection::suspicion::Suspicion;
-use crate::sim::{Cx, NodeId, Span, exactly};
+use faultline_kit::detection::rest;
+use faultline_kit::detection::suspicion::Suspicion;
+use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{Status, Timer, Update};
 use super::news::{Effect, effect, refuted};

@@ -3,11 +3,11 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use crate::labs::Claim;
-use crate::labs::kit::detection::pairs::{self, Pairs};
-use crate::sim::stage::Stage;
-use crate::sim::world::Happening;
-use crate::sim::{
+use faultline_kit::Claim;
+use faultline_kit::detection::pairs::{self, Pairs};
+use faultline_sim::stage::Stage;
+use faultline_sim::world::Happening;
+use faultline_sim::{
     Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, Time, Value, World,
 };
 

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use crate::sim::stage::{
+use faultline_sim::stage::{
     Act, Card, Cell, Cells, Key, Part, Saying, Sign, Size, Stage, Tone, Touch, Weight, What,
 };
-use crate::sim::world::Happening;
-use crate::sim::{Condition, Input, NodeId, Span, Time, World};
+use faultline_sim::world::Happening;
+use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
 
 use super::message::Status;
 use super::node::Node;

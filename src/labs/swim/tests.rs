@@ -1,8 +1,8 @@
 //! What a suspicion comes to with the settings of the lab, against the test suite of memberlist.
 
-use crate::labs::Setup;
-use crate::labs::kit::detection::suspicion::Suspicion;
-use crate::sim::{NodeId, Span, Time};
+use faultline_kit::Setup;
+use faultline_kit::detection::suspicion::Suspicion;
+use faultline_sim::{NodeId, Span, Time};
 
 use super::LAB;
 use super::config::Config;

@@ -1,7 +1,7 @@
 //! The ways of gossiping about who is up: as it should be, and with one decision broken. The course
 //! prints no code for this.
 
-use crate::labs::kit::variants::variants;
+use faultline_kit::variants;
 
 variants! {
     corrected: "Probes directly and through helpers, suspects first, and lets a suspect refute \

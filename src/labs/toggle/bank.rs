@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::labs::kit::path::{At, Job, Key, Nature, Outcome, Step};
-use crate::sim::Time;
+use faultline_kit::path::{At, Job, Key, Nature, Outcome, Step};
+use faultline_sim::Time;
 
 use super::rules::Rule;
 use super::shop::{Note, Pass, Shop, own};

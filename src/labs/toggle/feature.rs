@@ -1,6 +1,6 @@
 //! The features of the shop, and what each is worth to a user.
 
-use crate::sim::{NodeId, Span};
+use faultline_sim::{NodeId, Span};
 
 /// Something that a page may have in full, or in a simple form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,11 +1,11 @@
 //! The toggle itself: what the operator wants, how the feature is, and whether there is room for it. No
 //! messages, no clock of its own.
 
-use crate::labs::Setup;
-use crate::labs::kit::params::Chosen;
+use faultline_kit::Setup;
+use faultline_kit::config::Chosen;
 use std::collections::VecDeque;
 
-use crate::sim::{Span, Time};
+use faultline_sim::{Span, Time};
 
 use super::feature::{Feature, PAGE};
 use super::variants::Flaw;

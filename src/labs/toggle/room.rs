@@ -1,6 +1,6 @@
 //! What the gateway leaves out when its threads do not suffice.
 
-use crate::labs::kit::path::At;
+use faultline_kit::path::At;
 
 use super::config::Config;
 use super::feature::{Feature, PAGE};

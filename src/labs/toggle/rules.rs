@@ -1,3 +1,3 @@
 //! The rules: `rules.txt` names them and says what each does and why.
 
-crate::labs::kit::rules!(Rule in "toggle");
+faultline_kit::rules!(Rule);

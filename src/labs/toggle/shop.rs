@@ -1,12 +1,12 @@
 //! The toggles wired into the path: the gateway puts pages together, the services do the features, and
 //! the bank charges.
 
-use crate::labs::kit::path::shares::Ended;
-use crate::labs::kit::path::{
+use faultline_kit::path::shares::Ended;
+use faultline_kit::path::{
     At, CallId, Job, Load, Mechanism, Nature, Nothing, Outcome, Over, Request, Rule as PathRule,
     Step, Timer, Turned, Verdict,
 };
-use crate::sim::{Field, NodeId, Panel, Span, Time, exactly};
+use faultline_sim::{Field, NodeId, Panel, Span, Time, exactly};
 
 use super::bank::Bank;
 use super::config::{BUY, Config};
@@ -257,7 +257,7 @@ impl Mechanism for Shop {
         if self.me == GATEWAY { vec![view::page(&self.gateway)] } else { Vec::new() }
     }
 
-    fn class_word(class: crate::labs::kit::path::Class) -> &'static str {
+    fn class_word(class: faultline_kit::path::Class) -> &'static str {
         if class == BUY { "purchase" } else { "page" }
     }
 }

@@ -2,13 +2,13 @@
 
 use std::borrow::Cow;
 
-use crate::labs::Claim;
-use crate::labs::kit::path::flow::{self, Flow, Lasting};
-use crate::labs::kit::path::shares::Shares;
-use crate::labs::kit::path::{self, Part, Rule as PathRule};
-use crate::sim::panel::Scale;
-use crate::sim::stage::Stage;
-use crate::sim::{Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Value, World};
+use faultline_kit::Claim;
+use faultline_kit::path::flow::{self, Flow, Lasting};
+use faultline_kit::path::shares::Shares;
+use faultline_kit::path::{self, Part, Rule as PathRule};
+use faultline_sim::panel::Scale;
+use faultline_sim::stage::Stage;
+use faultline_sim::{Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Value, World};
 
 use super::feature::{ALL, Feature};
 use super::mechanism::Health;

@@ -1,12 +1,12 @@
 //! The stage: the gateway's threads, the page with a switch for each feature, and how users fared.
 
-use crate::labs::kit::path::flow::Counts;
-use crate::labs::kit::path::{Part, stage};
-use crate::sim::panel::{Form, Panel};
-use crate::sim::stage::{
+use faultline_kit::path::flow::Counts;
+use faultline_kit::path::{Part, stage};
+use faultline_sim::panel::{Form, Panel};
+use faultline_sim::stage::{
     Act, Key, Machine, Part as Shown, Saying, Size, Stage, Tank, Tone, Touch, Weight, What,
 };
-use crate::sim::{Input, World};
+use faultline_sim::{Input, World};
 
 use super::feature::{ALL, Feature};
 use super::shop::{GATEWAY, Gateway, Shop};

@@ -1,8 +1,8 @@
 //! What toggles are worth, in figures.
 
-use crate::labs::kit::path::{Config as _, Work};
-use crate::labs::{Run, Setup};
-use crate::sim::{Input, NodeId, Ppm, Span, Time};
+use faultline_kit::path::{Config as _, Work};
+use faultline_kit::{Run, Setup};
+use faultline_sim::{Input, NodeId, Ppm, Span, Time};
 
 use super::feature::{ALL, Feature};
 use super::mechanism::{Toggle, Way};
@@ -37,10 +37,10 @@ fn worth_with_capacity(order: &str, left: Ppm, seed: u64) -> u64 {
     run.apply(&Input::Fault(GATEWAY, format!("capacity {left}"))).unwrap();
     run_for(&mut run, Span::from_secs(5));
     let sum = |run: &dyn Fn(NodeId) -> u64| (run(GATEWAY), run(NodeId::client(1)));
-    let count = |world: &crate::sim::World<_>| {
+    let count = |world: &faultline_sim::World<_>| {
         sum(&|id| {
             let place = if id == GATEWAY { WORTH } else { POSSIBLE };
-            let part: &crate::labs::kit::path::Part<super::shop::Shop> = world.node(id).unwrap();
+            let part: &faultline_kit::path::Part<super::shop::Shop> = world.node(id).unwrap();
             part.mech.counts.good[place]
         })
     };
@@ -191,7 +191,7 @@ fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
     let as_printed = LAB.variant("as-printed").unwrap();
     for number in 1..=6 {
         let flaw = format!("FT-{number}");
-        let own = |rule: &crate::labs::RuleText| {
+        let own = |rule: &faultline_kit::RuleText| {
             rule.name.starts_with("printed_") && rule.cite.starts_with(&format!("{flaw}, "))
         };
         assert!(rules.iter().any(own), "{flaw}");

@@ -1,8 +1,8 @@
 //! The variants of the lab, each with the scripts that tell it from the corrected one.
 
-use crate::labs::Witness;
-use crate::labs::kit::path;
-use crate::labs::kit::variants::variants;
+use faultline_kit::Witness;
+use faultline_kit::path;
+use faultline_kit::variants;
 
 variants! {
     corrected: "The operator's decision, failures and a lack of threads are separate reasons to turn a feature off, and each can end.",

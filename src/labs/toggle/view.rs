@@ -1,7 +1,7 @@
 //! What the parts of the shop show: the gateway its page, the bank its charges.
 
-use crate::sim::panel::{Block, Form};
-use crate::sim::{Field, Panel};
+use faultline_sim::panel::{Block, Form};
+use faultline_sim::{Field, Panel};
 
 use super::feature::{ALL, Feature};
 use super::mechanism::Health;

@@ -1,8 +1,9 @@
 //! What may be chosen: how answers are guarded, and how often versions err.
 
-use crate::labs::Param;
-use crate::labs::kit::params::{choices, params};
-use crate::sim::Span;
+use faultline_kit::Param;
+use faultline_kit::choices;
+use faultline_kit::params;
+use faultline_sim::Span;
 
 use super::programs::Numbers;
 use super::variants::Flaw;

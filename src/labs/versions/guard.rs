@@ -1,6 +1,6 @@
 //! Stands between the versions and the users: no answer goes out that it has not checked.
 
-use crate::sim::{Cx, NodeId, exactly};
+use faultline_sim::{Cx, NodeId, exactly};
 
 use super::config::{Config, Method};
 use super::message::{Msg, Timer};

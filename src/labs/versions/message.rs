@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::sim::Message;
+use faultline_sim::Message;
 
 use super::programs::Numbers;
 

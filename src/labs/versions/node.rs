@@ -1,6 +1,6 @@
 //! All nodes of the lab as one type.
 
-use crate::sim::{Cx, Field, Look, NodeId, NodeView, Protocol, StepIndex};
+use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, StepIndex};
 
 use super::config::{Config, Method};
 use super::guard::{Decision, Guard, Try};

@@ -6,8 +6,6 @@ use std::fmt;
 use std::rc::Rc;
 use std::str::FromStr;
 
-use crate::sim::sorting;
-
 /// A few numbers in an order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Numbers(Rc<[i16]>);
@@ -24,7 +22,7 @@ impl Numbers {
     /// In the right order.
     pub fn sorted(&self) -> Numbers {
         let mut numbers = self.0.to_vec();
-        sorting::sort(&mut numbers);
+        numbers.sort();
         numbers.into()
     }
 
@@ -136,9 +134,7 @@ impl Program {
         match self {
             Program::Set => numbers.into_iter().collect::<BTreeSet<i16>>().into_iter().collect(),
             Program::Text => {
-                sorting::sort_by(&mut numbers, |one, other| {
-                    one.to_string().cmp(&other.to_string())
-                });
+                numbers.sort_by_key(ToString::to_string);
                 numbers
             }
             Program::Swaps => {

@@ -2,9 +2,9 @@
 
 use std::borrow::Cow;
 
-use crate::labs::Claim;
-use crate::sim::stage::Stage;
-use crate::sim::{Belief, Broken, Metric, NodeId, Service, Span, Spec, World};
+use faultline_kit::Claim;
+use faultline_sim::stage::Stage;
+use faultline_sim::{Belief, Broken, Metric, NodeId, Service, Span, Spec, World};
 
 use super::config::{Config, Method, Mistakes, Test};
 use super::guard::{Decision, Guard, Try};

@@ -1,11 +1,11 @@
 //! The stage: what is asked, what each version makes of it, and what goes out beside what is right. When requests come
 //! too fast to be followed, the last hundred stand there instead.
 
-use crate::sim::stage::{
+use faultline_sim::stage::{
     Act, Card, Cell, Cells, Key, Part as Shown, Saying, Sign, Size, Stage, Tank, Tone, Touch,
     Weight, What,
 };
-use crate::sim::{Condition, Input, NodeId, Span, World};
+use faultline_sim::{Condition, Input, NodeId, Span, World};
 
 use super::config::{Config, Method, Mistakes, Test};
 use super::guard::{Decision, Guard, Try};

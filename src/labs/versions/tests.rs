@@ -1,7 +1,7 @@
 //! The figures of the course's claims, measured: how often a vote and a recovery block have no right answer.
 
-use crate::labs::{Run, Setup, run_until};
-use crate::sim::{Input, Span, Time};
+use faultline_kit::{Run, Setup, run_until};
+use faultline_sim::{Input, Span, Time};
 
 use super::LAB;
 use super::config::{Config, Test};

@@ -1,6 +1,6 @@
 //! Those who want numbers sorted, one request after the other.
 
-use crate::sim::{Cx, Span, exactly};
+use faultline_sim::{Cx, Span, exactly};
 
 use super::message::{Msg, Timer};
 use super::node::{GUARD, Part};

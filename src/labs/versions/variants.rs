@@ -1,7 +1,7 @@
 //! What can be wrong with a vote and with a recovery block.
 
-use crate::labs::Witness;
-use crate::labs::kit::variants::variants;
+use faultline_kit::Witness;
+use faultline_kit::variants;
 
 variants! {
     corrected: "A vote needs a majority of all versions. A recovery block tests each answer and restores the numbers.",

@@ -1,6 +1,6 @@
 //! One version of the program that sorts, on a machine of its own.
 
-use crate::sim::{Cx, Span, StepIndex};
+use faultline_sim::{Cx, Span, StepIndex};
 
 use super::config::Mistakes;
 use super::message::{Msg, Timer};

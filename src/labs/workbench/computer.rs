@@ -6,8 +6,10 @@ use std::sync::Arc;
 
 use monty_types::{ExcType, ExtFunctionResult, MontyException, MontyObject};
 
-use crate::labs::PROGRAM_PLACE;
-use crate::sim::{Cx, Field, Look, NodeId, NodeView, Panel, Span, StepIndex, Time, Value, exactly};
+use faultline_kit::PROGRAM_PLACE;
+use faultline_sim::{
+    Cx, Field, Look, NodeId, NodeView, Panel, Span, StepIndex, Time, Value, exactly,
+};
 
 use super::config::Class;
 use super::message::{Data, Error, Msg, RECOVER};

@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
-use crate::labs::Param;
-use crate::labs::kit::params::{choices, params};
-use crate::sim::{Latency, Roster, Span};
+use faultline_kit::Param;
+use faultline_kit::choices;
+use faultline_kit::params;
+use faultline_sim::{Latency, Roster, Span};
 
 use super::node::{COMPUTERS, SERVICE, USERS};
 use super::variants::Flaw;

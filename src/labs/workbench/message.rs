@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use monty_types::{ExcType, MontyException, MontyObject};
 
-use crate::sim::Message;
+use faultline_sim::Message;
 
 /// The word with which a monitor starts the recovery of a worker.
 pub const RECOVER: &str = "RECOVER";

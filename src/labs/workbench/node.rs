@@ -4,8 +4,8 @@ use std::fmt;
 use std::rc::Rc;
 use std::str::FromStr;
 
-use crate::labs::Claim;
-use crate::sim::{Cx, NodeId, NodeView, Panel, Ppm, Protocol, SharedVec, Span};
+use faultline_kit::Claim;
+use faultline_sim::{Cx, NodeId, NodeView, Panel, Ppm, Protocol, SharedVec, Span};
 
 use super::computer::Computer;
 use super::config::Config;

@@ -2,8 +2,8 @@
 
 use monty_types::MontyObject;
 
-use crate::sim::rng::mix;
-use crate::sim::{Field, Look, NodeId, NodeView, Ppm, SharedVec};
+use faultline_sim::rng::mix;
+use faultline_sim::{Field, Look, NodeId, NodeView, Ppm, SharedVec};
 
 use super::message::{Data, Error, Msg};
 use super::node::{Context, Disk};

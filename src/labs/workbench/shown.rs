@@ -2,7 +2,7 @@
 
 use monty_types::MontyObject;
 
-use crate::sim::{Cx, NodeId};
+use faultline_sim::{Cx, NodeId};
 
 use super::message::entry;
 use super::node::{COMPUTERS, Node};

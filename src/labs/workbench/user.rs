@@ -1,6 +1,6 @@
 //! A user who places one order after another, and is served when the receipt comes back.
 
-use crate::sim::{Field, Look, NodeId, NodeView, Span, exactly};
+use faultline_sim::{Field, Look, NodeId, NodeView, Span, exactly};
 
 use super::config::Class;
 use super::message::{Data, Msg};

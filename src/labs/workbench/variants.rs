@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use crate::labs::kit::params::Chosen;
-use crate::labs::kit::variants::variants;
-use crate::labs::{Setup, VariantKind, Witness};
+use faultline_kit::config::Chosen;
+use faultline_kit::variants;
+use faultline_kit::{Setup, VariantKind, Witness};
 
 use super::config::Class;
 

@@ -15,12 +15,12 @@
 
 use std::fmt;
 
-use crate::labs::{Lab, Run};
-use crate::play::conductor::holds;
-use crate::play::script::{Condition, Script, read_condition};
-use crate::sim::faults::{FaultRecord, Stage};
-use crate::sim::view::Metric;
-use crate::sim::{Span, Time};
+use crate::conductor::holds;
+use crate::script::{Condition, Script, read_condition};
+use faultline_kit::{Lab, Run};
+use faultline_sim::faults::{FaultRecord, Stage};
+use faultline_sim::view::Metric;
+use faultline_sim::{Span, Time};
 
 /// Something that can be measured of every run of a script.
 #[derive(Clone, Debug, PartialEq)]

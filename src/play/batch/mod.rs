@@ -11,9 +11,9 @@ mod sweep;
 
 use serde::Serialize;
 
-use crate::labs::{Param, Setup};
-use crate::sim::view::Metric;
-use crate::sim::{StepIndex, Time};
+use faultline_kit::{Param, Setup};
+use faultline_sim::view::Metric;
+use faultline_sim::{StepIndex, Time};
 
 use super::runner::{Limits, Player, Turn};
 use super::script::{Script, ScriptError};

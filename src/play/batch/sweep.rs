@@ -1,7 +1,7 @@
 //! One parameter swept: each set-up with one value of it after another, so that a measure can be drawn as
 //! curves over it.
 
-use crate::labs::{Formula, Lab, Param, Setup};
+use faultline_kit::{Formula, Lab, Param, Setup};
 
 use super::chart::{Axis, SIDE, Tick};
 use super::{Batch, Measure};

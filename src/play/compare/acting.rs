@@ -1,8 +1,8 @@
 //! Acting in all runs at once, taking that back, and doing it again.
 
-use crate::play::{Deed, RunId};
-use crate::sim::view::Envelope;
-use crate::sim::{Input, InputError, StepIndex, Time};
+use crate::{Deed, RunId};
+use faultline_sim::view::Envelope;
+use faultline_sim::{Input, InputError, StepIndex, Time};
 
 use super::track::Rest;
 use super::{Comparison, Side};
@@ -156,7 +156,7 @@ impl Side {
     fn take_back(&mut self, taken: Taken, place: (StepIndex, Time)) {
         let Taken { run, steps, mut rest } = taken;
         for step in steps.into_iter().rev() {
-            let own = |made: &crate::play::Recorded| made.step == step && !made.is_scripted();
+            let own = |made: &crate::Recorded| made.step == step && !made.is_scripted();
             // It may be gone with a run that had to make room.
             if self.session.inputs().any(own) {
                 self.session.seek_step(step + 1);

@@ -1,7 +1,7 @@
 //! Where two runs part: the first step that is not the same in both.
 
-use crate::play::words::clock_words;
-use crate::sim::{Cause, Change, Held, NodeId, Step, StepIndex, Time};
+use crate::words::clock_words;
+use faultline_sim::{Cause, Change, Held, NodeId, Step, StepIndex, Time};
 
 use super::{Comparison, Outcome, Side};
 

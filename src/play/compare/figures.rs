@@ -1,8 +1,8 @@
 //! Figures and verdicts beside each other.
 
-use crate::play::words::brief;
-use crate::sim::faults::FaultRecord;
-use crate::sim::{Metric, Scene, Span};
+use crate::words::brief;
+use faultline_sim::faults::FaultRecord;
+use faultline_sim::{Metric, Scene, Span};
 
 use super::{Comparison, Kind, Side, Tally};
 

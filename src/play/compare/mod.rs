@@ -9,6 +9,7 @@
 mod acting;
 mod difference;
 mod figures;
+pub mod pairs;
 mod playing;
 mod request;
 mod table;
@@ -16,8 +17,8 @@ mod track;
 
 use std::rc::Rc;
 
-use crate::labs::Pair;
-use crate::sim::{NodeId, Span, Step, StepIndex, Time, sorting};
+use crate::compare::pairs::Pair;
+use faultline_sim::{NodeId, Span, Step, StepIndex, Time};
 
 use super::script::{Line, Script, TIME_MAX, Trigger};
 use super::{CHANGE_MAX, Forbids, Halt, STEPS_MAX, Session};
@@ -226,7 +227,7 @@ impl Comparison {
         // Whoever is behind goes first: where steps run out again and again, all come on together.
         let mut order: Vec<usize> = (0..self.sides.len()).collect();
         let clock = |side: &usize| self.sides[*side].session.clock();
-        sorting::sort_by(&mut order, |one, other| clock(one).cmp(&clock(other)));
+        order.sort_by_key(clock);
         let mut there = true;
         for side in order {
             there &= self.sides[side].advance(time, left);

@@ -4,8 +4,8 @@
 //! With one run, a step is an event, and a changed past is kept as another run. With several, a step is a moment
 //! at which something happens in any of them, and whatever is done is done in all.
 
-use crate::play::{Halt, RunId, Session};
-use crate::sim::{Input, InputError, NodeId, Span, StepIndex, Time};
+use crate::{Halt, RunId, Session};
+use faultline_sim::{Input, InputError, NodeId, Span, StepIndex, Time};
 
 use super::track::Track;
 use super::{ActedAll, Comparison, Kind, Side};
@@ -214,79 +214,4 @@ impl Comparison {
 
 fn in_all(what: String) -> Reversal {
     Reversal { what, kept: None, refused: Vec::new() }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::labs::{Setup, raft};
-    use crate::play::compare::Request;
-
-    fn session() -> Session {
-        let mut session = Session::new(Setup::new(&raft::LAB, 1)).unwrap();
-        session.seek_time(Time(500_000));
-        session
-    }
-
-    fn two() -> Comparison {
-        let script = session().script();
-        let mut other = script.setup.clone();
-        other.seed = 2;
-        let request = Request::of_setups(&script, &[script.setup.clone(), other]);
-        let mut runs = Comparison::new(request.kind, &request.parts).unwrap();
-        while !runs.prepare(10_000) {}
-        runs
-    }
-
-    /// What a learner does, and what must come of it whether one run is played or several.
-    fn is_played(mut runs: Comparison) {
-        runs.go(Move::Step, None);
-        let begin = (runs.sides()[0].session().position(), runs.clock());
-        let (crash, restart) =
-            (Input::Crash(NodeId::new('n', 1)), Input::Restart(NodeId::new('n', 1)));
-        assert!(!runs.make(0, std::slice::from_ref(&crash)).is_refused());
-        assert!(runs.make(0, std::slice::from_ref(&crash)).is_refused(), "it is down already");
-        let crashed = runs.clock();
-        runs.play_for(Span::from_ms(100), 10_000);
-        assert!(!runs.make(0, std::slice::from_ref(&restart)).is_refused());
-        // Until something else has happened: the last step is where one stands.
-        runs.play_for(Span::from_ms(100), 10_000);
-
-        let mut changes = Vec::new();
-        while runs.clock() > crashed {
-            runs.go(Move::LastChange, None);
-            changes.push(runs.clock());
-        }
-        assert!(changes.len() > 1 && changes.is_sorted_by(|one, next| one >= next), "{changes:?}");
-        for change in changes.iter().rev().skip(1) {
-            runs.go(Move::NextChange, None);
-            assert_eq!(runs.clock(), *change, "the changes there are those of the way back");
-        }
-
-        let made = |runs: &Comparison, input: &Input| {
-            runs.sides().iter().all(|side| side.session().inputs().any(|made| made.input == *input))
-        };
-        runs.go_to(Time(u64::MAX));
-        assert!(made(&runs, &restart) && runs.can_reverse() == (true, false));
-        assert!(runs.take_back().is_ok() && !made(&runs, &restart));
-        assert!(runs.can_reverse().1 && runs.make_again().is_ok() && made(&runs, &restart));
-        runs.begin_again(begin);
-        assert!(!made(&runs, &crash));
-        assert_eq!(runs.clock(), begin.1);
-    }
-
-    #[test]
-    fn one_run_is_played_as_several_are() {
-        is_played(Comparison::of_one(session()));
-        is_played(two());
-    }
-
-    #[test]
-    fn a_changed_past_of_one_run_is_kept() {
-        let mut runs = Comparison::of_one(session());
-        runs.go(Move::Back, None);
-        let acted = runs.make(0, &[Input::Crash(NodeId::new('n', 1))]);
-        assert!(acted.changed_past);
-        assert_eq!(runs.sides()[0].session().runs().len(), 2);
-    }
 }

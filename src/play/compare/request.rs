@@ -12,12 +12,14 @@
 //!
 //! `at=1250` is where to open, in milliseconds. A name that is not known is told, and stays in the address.
 
-use crate::labs::{LISTING, Lab, PAIRS, Pair, Setup, Story, Variant, VariantKind, find_pair};
-use crate::play::embed::Embed;
-use crate::play::link::{Arrival, CUT, seal, unseal};
-use crate::play::script::{change_setup, choose, no_scenario, read_with, values};
-use crate::play::{RunId, Script, Session};
-use crate::sim::Time;
+use crate::compare::pairs::{PAIRS, Pair, Story, find_pair};
+use crate::embed::Embed;
+use crate::link::{Arrival, CUT, seal, unseal};
+use crate::script::{change_setup, choose, no_scenario, read_with, values};
+use crate::{RunId, Script, Session};
+use faultline_kit::catalogue;
+use faultline_kit::{Lab, Setup, Variant, VariantKind};
+use faultline_sim::Time;
 
 use super::{Comparison, Kind, Part, SIDES_MAX};
 
@@ -174,7 +176,7 @@ fn is_known(name: &str) -> bool {
 
 fn unknown(what: &str) -> String {
     let pairs = PAIRS.iter().map(|pair| pair.id);
-    let all: Vec<&str> = LISTING.iter().map(|lab| lab.id).chain(pairs).collect();
+    let all: Vec<&str> = catalogue::listing().iter().map(|lab| lab.id).chain(pairs).collect();
     format!("There is nothing called “{what}” to compare. There are: {}.", all.join(", "))
 }
 

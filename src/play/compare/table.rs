@@ -4,11 +4,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::labs::{Aspect, Lab, Measure, Pair, Run};
-use crate::play::script::{Act, read_with};
-use crate::play::words::brief;
-use crate::play::{Limits, Problem, ProblemKind, Script, watch_script};
-use crate::sim::{Cause, Condition, Look, NodeId, Span, Step, Time, sorting};
+use crate::compare::pairs::{Aspect, Measure, Pair};
+use crate::script::{Act, read_with};
+use crate::words::brief;
+use crate::{Limits, Problem, ProblemKind, Script, watch_script};
+use faultline_kit::{Lab, Run};
+use faultline_sim::{Cause, Condition, Look, NodeId, Span, Step, Time};
 
 /// The seeds that an experiment is done with.
 const SEEDS: std::ops::RangeInclusive<u64> = 1..=20;
@@ -413,7 +414,7 @@ fn spread(values: Vec<u64>, say: impl Fn(u64) -> String) -> String {
 }
 
 fn sorted(mut values: Vec<u64>) -> Vec<u64> {
-    sorting::sort(&mut values);
+    values.sort();
     values
 }
 

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use crate::sim::{Cause, Condition, Look, NodeId, Span, Step, Time};
+use faultline_sim::{Cause, Condition, Look, NodeId, Span, Step, Time};
 
-use crate::play::Session;
+use crate::Session;
 
 /// How a run fares at a moment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -34,23 +34,3 @@ pub const TEXT: &[Heading] = &[
     ("Raft Algorithm", &["raft", "workbench"]),
     ("Comparison: Bully vs Raft", &["bully", "raft"]),
 ];
-
-#[cfg(test)]
-mod tests {
-    use crate::labs::LISTING;
-
-    use super::*;
-
-    #[test]
-    fn every_heading_leads_to_a_lab_and_the_labs_follow_the_text() {
-        assert!(TEXT.iter().all(|(_, labs)| !labs.is_empty()));
-        let mut met: Vec<&str> = Vec::new();
-        for lab in TEXT.iter().flat_map(|(_, labs)| *labs) {
-            if !met.contains(lab) {
-                met.push(lab);
-            }
-        }
-        let labs: Vec<&str> = LISTING.iter().map(|lab| lab.id).collect();
-        assert_eq!(met, labs, "every lab once, in the order of the text");
-    }
-}

@@ -1,7 +1,7 @@
 //! What a script expects, in sentences for the learner who has to reach it.
 
-use crate::labs::{Claim, Lab};
-use crate::play::script::{Act, Condition, Line, Trigger};
+use crate::script::{Act, Condition, Line, Trigger};
+use faultline_kit::{Claim, Lab};
 
 /// A sentence for each expectation that counts for the grade, in the order in which they are tried.
 pub fn goals(lab: &Lab, lines: &[Line]) -> Vec<String> {
@@ -52,26 +52,4 @@ where
 /// `next-in-line` as people write it.
 fn spaced(name: &str) -> String {
     name.replace('-', " ")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::labs;
-    use crate::play::script;
-
-    #[test]
-    fn each_expectation_that_counts_is_a_sentence() {
-        let text = "lab bully seed=1\n1s crash n5\n3s expect not agreed\n+500ms expect leader n4\n\
-                    every agreed: expect led\nwhen leader: expect agreed\n9s stop";
-        let script: script::Script = text.parse().expect("it is a script");
-        let lab = labs::find("bully").expect("it is there");
-        let agreed = "Every live node follows the highest live node, which believes it is leader.";
-        let expected = [
-            format!("At 3.000 s: This is not so: {agreed}"),
-            "500 ms later: n4 is the leader.".to_string(),
-            format!("As soon as this is so: There is a leader. Then: {agreed}"),
-        ];
-        assert_eq!(goals(lab, &script.lines), expected);
-    }
 }

@@ -27,9 +27,9 @@
 //! | `view` | the panel that is open: `diagram`, `inspector`, `rules`, `log`, `why` or `script` |
 //! | `fuzz`, `fuzzboard` | a seed: somebody without a plan plays with the page, by pointer or by keys |
 
-use crate::play::link::{SPEEDS, encode};
-use crate::play::script::values;
-use crate::sim::{Input, Span, StepIndex, Time};
+use crate::link::{SPEEDS, encode};
+use crate::script::values;
+use faultline_sim::{Input, Span, StepIndex, Time};
 
 /// How an embedded page looks and behaves.
 #[derive(Clone, Debug, PartialEq)]
@@ -483,7 +483,7 @@ mod tests {
             assert_ne!(Embed::default().take(name, ""), Ok(false), "{name}");
         }
     }
-    use crate::play::link::pairs;
+    use crate::link::pairs;
 
     fn read(query: &str) -> Asked {
         Embed::read(&pairs(query))
@@ -553,19 +553,6 @@ mod tests {
     }
 
     #[test]
-    fn every_option_is_an_attribute_of_the_element() {
-        let element = include_str!("../../../assets/embed.js");
-        let (_, list) = element.split_once("const OPTIONS = [").unwrap();
-        let (list, _) = list.split_once(']').unwrap();
-        let rows =
-            include_str!("options.rs").lines().filter_map(|line| line.strip_prefix("//! | `"));
-        let names = rows.flat_map(|row| row.split_once("` |").unwrap().0.split("`, `"));
-        // The element's own name is that of the frame.
-        let missing = |name: &&str| *name != "id" && !list.contains(&format!("\"{name}\""));
-        assert_eq!(names.filter(missing).collect::<Vec<_>>(), [""; 0]);
-    }
-
-    #[test]
     fn another_run_stands_in_the_same_frame_and_opens_where_it_says() {
         let frame = read("ui=full&lock=1&t=1250&origin=https://lms.example.org").embed;
         let options = "ui=full&lock=1&origin=https://lms.example.org";
@@ -577,8 +564,8 @@ mod tests {
 
     #[test]
     fn a_frame_forbids_what_is_switched_off_and_a_locked_one_everything() {
-        let node = crate::sim::NodeId::server(1);
-        let (crash, cut) = (Input::Crash(node), Input::Cut(node, crate::sim::NodeId::server(2)));
+        let node = faultline_sim::NodeId::server(1);
+        let (crash, cut) = (Input::Crash(node), Input::Cut(node, faultline_sim::NodeId::server(2)));
         let forbids = |query: &str, input| read(query).embed.forbids(input);
         assert_eq!(forbids("", &crash), None);
         assert_eq!(forbids("actions=kill", &crash), None);

@@ -17,9 +17,9 @@
 
 use std::hash::Hasher;
 
-use crate::play::export::zip;
-use crate::play::link::pairs;
-use crate::sim::trace::Digest;
+use crate::export::zip;
+use crate::link::pairs;
+use faultline_sim::trace::Digest;
 
 /// What a package is made of.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,12 +50,12 @@ pub struct Task {
 const STORY: [&str; 4] = ["f", "z", "script", "scenario"];
 
 const SCRIPTS: [(&str, &str); 3] = [
-    ("scorm.js", include_str!("../../../assets/package/scorm.js")),
-    ("xapi.js", include_str!("../../../assets/package/xapi.js")),
-    ("lms.js", include_str!("../../../assets/package/lms.js")),
+    ("scorm.js", include_str!("package/scorm.js")),
+    ("xapi.js", include_str!("package/xapi.js")),
+    ("lms.js", include_str!("package/lms.js")),
 ];
 
-const INDEX: &str = include_str!("../../../assets/package/index.html");
+const INDEX: &str = include_str!("package/index.html");
 
 impl Package<'_> {
     /// The bytes of the zip, without a task above the lab. The same package gives the same bytes.

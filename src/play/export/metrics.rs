@@ -1,7 +1,7 @@
 //! A run's metrics as a table: one row for each moment that was looked at, one column for each metric.
 
-use crate::play::Session;
-use crate::sim::Metric;
+use crate::Session;
+use faultline_sim::Metric;
 
 use super::quoted;
 

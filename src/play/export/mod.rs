@@ -11,12 +11,8 @@ mod shiviz;
 pub use archive::zip;
 pub use metrics::metrics;
 
-/// Their names in version 0.1.
-#[doc(hidden)]
-pub use crate::draw::{preview as card, svg};
-
-use crate::labs::Lab;
-use crate::sim::{Cause, Step};
+use faultline_kit::Lab;
+use faultline_sim::{Cause, Step};
 
 use super::narrate::Narrator;
 use super::script::Script;

@@ -12,8 +12,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::play::narrate::Narrator;
-use crate::sim::{Cause, MsgId, NodeId, Step};
+use crate::narrate::Narrator;
+use faultline_sim::{Cause, MsgId, NodeId, Step};
 
 /// How many events of each node are known.
 type Clock = BTreeMap<NodeId, u64>;

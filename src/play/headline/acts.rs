@@ -1,8 +1,8 @@
 //! What to do now: the lab's own acts, or, where nodes stand in a ring, those that every such lab has.
 
-use crate::labs::Lab;
-use crate::sim::stage::Act;
-use crate::sim::{Condition, Input, NodeId, Scene};
+use faultline_kit::Lab;
+use faultline_sim::stage::Act;
+use faultline_sim::{Condition, Input, NodeId, Scene};
 
 /// At most so many acts are offered.
 pub const ACTS_MAX: usize = 3;

@@ -8,18 +8,16 @@
 //! crashed, whether users are served) is said here. Of all that is true, the heaviest [`Weight`] is told.
 
 mod acts;
-#[cfg(test)]
-mod tests;
 
 use std::cmp::Reverse;
 
-use crate::labs::Lab;
-use crate::labs::kit::words::listed;
-use crate::play::narrate::capitalized;
-use crate::sim::faults::NOT_SERVED;
-use crate::sim::stage::{Saying, Weight};
-use crate::sim::view::{NodeView, SceneNode};
-use crate::sim::{Condition, Look, NodeId, Scene, Span, Time, Value};
+use crate::narrate::capitalized;
+use faultline_kit::Lab;
+use faultline_kit::words::listed;
+use faultline_sim::faults::NOT_SERVED;
+use faultline_sim::stage::{Saying, Weight};
+use faultline_sim::view::{NodeView, SceneNode};
+use faultline_sim::{Condition, Look, NodeId, Scene, Span, Time, Value};
 
 pub use acts::acts;
 

@@ -1,8 +1,8 @@
 //! Assignments: tasks in which the script brings the faults, and the learner changes the program.
 
-use crate::labs::Setup;
-use crate::play::script;
-use crate::sim::Time;
+use crate::script;
+use faultline_kit::Setup;
+use faultline_sim::Time;
 
 use super::{Card, Proof, Then};
 

@@ -1,8 +1,8 @@
 //! Holds a lesson to its word: whatever it says of a run is found out by playing.
 
-use crate::labs::{Lab, Run};
-use crate::play::conductor::shows;
-use crate::play::script::{Condition, ScriptError};
+use crate::conductor::shows;
+use crate::script::{Condition, ScriptError};
+use faultline_kit::{Lab, Run};
 
 use super::hand_in::why_not;
 use super::judge::{end_of, verdict};
@@ -153,7 +153,7 @@ fn why_failed(task: &Task) -> String {
 /// What a proof names that is not there.
 fn unknown(card: &Card, proof: &Proof) -> Option<String> {
     let mut run = card.script.setup.start().ok()?;
-    while run.next_at() == Some(crate::sim::Time::ZERO) {
+    while run.next_at() == Some(faultline_sim::Time::ZERO) {
         run.skip();
     }
     let nodes: Vec<_> = run.scene().nodes.iter().map(|node| node.id).collect();

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use crate::labs::{Run, say_why};
-use crate::play::runner::{Limits, Player, Turn};
-use crate::play::script::{Act, Script};
-use crate::play::words::clock_words;
-use crate::play::{Forbids, Halt, Recorded, RunId, Session};
-use crate::sim::{Input, NodeId, Span, StepIndex, Time};
+use crate::runner::{Limits, Player, Turn};
+use crate::script::{Act, Script};
+use crate::words::clock_words;
+use crate::{Forbids, Halt, Recorded, RunId, Session};
+use faultline_kit::{Run, say_why};
+use faultline_sim::{Input, NodeId, Span, StepIndex, Time};
 
 use super::watch::Watch;
 use super::{Card, Deed, Missed, Offers, Proof, Question, Task};

@@ -1,8 +1,8 @@
 //! What somebody may have meant who wrote a line that cannot be read.
 
-use crate::labs::Lab;
-use crate::play::script::act::{Word, Wrong};
-use crate::play::script::suggest;
+use crate::script::act::{Word, Wrong};
+use crate::script::suggest;
+use faultline_kit::Lab;
 
 use super::read::{TIMED, WORDS};
 

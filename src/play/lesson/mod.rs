@@ -63,18 +63,17 @@ pub mod paper;
 mod playing;
 mod proof;
 mod read;
-#[cfg(test)]
-mod tests;
 mod trial;
 mod watch;
 
-use crate::sim::{NodeId, Span, Time};
+use faultline_sim::{NodeId, Span, Time};
 
 use super::script::{Condition, Script};
 
 pub use assignment::{Assignment, Version};
 pub use check::check;
-pub use library::{CHALLENGES, LESSONS, Listed, listed, text_of};
+pub use faultline_kit::catalogue::Listed;
+pub use library::{listed, text_of};
 pub use outline::{Outline, outline};
 pub use playing::{
     Missed, Move, Outcome, Playing, Shown, ShownGoal, ShownQuestion, ShownSeeds, ShownTask,

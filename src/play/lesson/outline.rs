@@ -1,7 +1,7 @@
 //! What a lesson's text says of itself before any lab is here.
 
-use crate::play::script::parse::joined;
-use crate::play::script::{clean, lab_of, values};
+use crate::script::parse::joined;
+use crate::script::{clean, lab_of, values};
 
 use super::read::bare;
 
@@ -20,7 +20,7 @@ pub fn outline(text: &str) -> Outline {
     for line in clean::lines(text) {
         let words = line.words();
         let [first, rest @ ..] = bare(&words) else { continue };
-        match clean::lowercase(first.text).trim_end_matches(':') {
+        match first.text.to_lowercase().trim_end_matches(':') {
             "lesson" | "challenge" if outline.title.is_empty() => outline.title = joined(rest),
             "minutes" => outline.minutes = values::whole(&joined(rest)).unwrap_or_default(),
             "seed" => outline.seed_from_name = true,

@@ -1,9 +1,9 @@
 //! What a sheet of paper needs of a lesson: each card with all that its run has to tell, the answers included.
 
-use crate::play::Session;
-use crate::play::link::Link;
-use crate::play::script::{Act, Script};
-use crate::sim::{Span, StepIndex, Time};
+use crate::Session;
+use crate::link::Link;
+use crate::script::{Act, Script};
+use faultline_sim::{Span, StepIndex, Time};
 
 use super::judge::{Attempt, carry_out, named, open, verdict};
 use super::{Card, Lesson, Question, Task, Then};

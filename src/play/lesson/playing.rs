@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::play::embed::options::Action;
-use crate::play::{Forbids, Session};
-use crate::sim::{Input, Span, StepIndex, Time};
+use crate::embed::options::Action;
+use crate::{Forbids, Session};
+use faultline_sim::{Input, Span, StepIndex, Time};
 
 use super::hand_in::Record;
 use super::judge::{Attempt, Verdict, carry_out, deadline, lasts, named, open, permits, verdict};

@@ -1,10 +1,10 @@
 //! Reading the condition of a choice or a goal.
 
-use crate::labs::Lab;
-use crate::play::script::act::{Read, Word, Wrong};
-use crate::play::script::parse::{condition_as_meant, end, wrong};
-use crate::play::script::{Condition, suggest, values};
-use crate::sim::{NodeId, Span};
+use crate::script::act::{Read, Word, Wrong};
+use crate::script::parse::{condition_as_meant, end, wrong};
+use crate::script::{Condition, suggest, values};
+use faultline_kit::Lab;
+use faultline_sim::{NodeId, Span};
 
 use super::Proof;
 

@@ -1,11 +1,11 @@
 //! Reading a lesson.
 
-use crate::labs::{Lab, Setup};
-use crate::play::script::act::{Read, Word, Wrong};
-use crate::play::script::clean;
-use crate::play::script::parse::{end, joined, line_as_meant, spoken, wrong};
-use crate::play::script::{Act, Line, Script, ScriptError, Trigger, setup, suggest, values};
-use crate::sim::Span;
+use crate::script::act::{Read, Word, Wrong};
+use crate::script::clean;
+use crate::script::parse::{end, joined, line_as_meant, spoken, wrong};
+use crate::script::{Act, Line, Script, ScriptError, Trigger, setup, suggest, values};
+use faultline_kit::{Lab, Setup};
+use faultline_sim::Span;
 
 use super::assignment::{Assignment, Version, program_of};
 use super::meant::{self, check_names};

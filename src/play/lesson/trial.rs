@@ -2,8 +2,8 @@
 
 use std::collections::VecDeque;
 
-use crate::play::{Halt, Session};
-use crate::sim::{Span, Time};
+use crate::{Halt, Session};
+use faultline_sim::{Span, Time};
 
 use super::judge::{Attempt, deadline, open, permits};
 use super::{Card, Deed, Missed, ShownSeeds, Task, Then};

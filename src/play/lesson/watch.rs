@@ -1,8 +1,8 @@
 //! What conditions ask of the past of a run, for somebody who goes along with it.
 
-use crate::labs::Run;
-use crate::play::conductor::holds;
-use crate::sim::{Cause, NodeId, Span, Step, Time};
+use crate::conductor::holds;
+use faultline_kit::Run;
+use faultline_sim::{Cause, NodeId, Span, Step, Time};
 
 use super::Proof;
 

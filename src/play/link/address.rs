@@ -3,8 +3,8 @@
 
 use percent_encoding::percent_decode_str;
 
-use crate::play::script::TEXT_MAX;
-use crate::sim::StepIndex;
+use crate::script::TEXT_MAX;
+use faultline_sim::StepIndex;
 
 use super::seal::Query;
 

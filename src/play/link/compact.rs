@@ -15,9 +15,9 @@
 //! | `x12` | cut n1 n2 | `h12` | heal n1 n2 |
 //! | `e` | stop | `h` | heal all |
 
-use crate::labs::Lab;
-use crate::play::script::{Act, LINES_MAX, Line, Trigger, read_line};
-use crate::sim::{Input, MsgId, NodeId, Span, Time};
+use crate::script::{Act, LINES_MAX, Line, Trigger, read_line};
+use faultline_kit::Lab;
+use faultline_sim::{Input, MsgId, NodeId, Span, Time};
 
 /// The lines, with `~` between them.
 pub fn write(lines: &[Line]) -> String {

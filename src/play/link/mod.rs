@@ -21,9 +21,9 @@ mod seal;
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
-use crate::labs::{Lab, Scenario, Setup};
-use crate::play::embed::Embed;
-use crate::sim::{Span, StepIndex};
+use crate::embed::Embed;
+use faultline_kit::{Lab, Scenario, Setup};
+use faultline_sim::{Span, StepIndex};
 
 use super::script::{
     Act, Line, Script, ScriptError, Trigger, choose, no_scenario, read_with, values,

@@ -6,7 +6,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
-use crate::play::script::TEXT_MAX;
+use crate::script::TEXT_MAX;
 
 /// The best compression that there is; the texts are short.
 const LEVEL: u8 = 9;

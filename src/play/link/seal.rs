@@ -7,7 +7,7 @@
 //! So is a short link without acts, such as `seed=42&nodes=7`: people type and change it by hand, and it is too
 //! short for any program to cut it.
 
-use crate::play::embed::Embed;
+use crate::embed::Embed;
 
 /// Names and values, decoded.
 pub type Query = Vec<(String, String)>;

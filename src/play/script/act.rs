@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::sim::{Input, LinkSettings, MsgId, NodeId, Span};
+use faultline_sim::{Input, LinkSettings, MsgId, NodeId, Span};
 
 use super::{suggest, values};
 
@@ -34,19 +34,19 @@ enum Form {
 
 /// A word of a line and the column at which it begins, from 1 upward.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::play) struct Word<'a> {
+pub(crate) struct Word<'a> {
     pub column: usize,
     pub text: &'a str,
 }
 
 /// What is wrong, and at which column.
 #[derive(Debug)]
-pub(in crate::play) struct Wrong {
+pub(crate) struct Wrong {
     pub column: usize,
     pub message: String,
 }
 
-pub(in crate::play) type Read<T> = Result<T, Wrong>;
+pub(crate) type Read<T> = Result<T, Wrong>;
 
 impl Template {
     /// What is to be done, with every word taken for what it means now.

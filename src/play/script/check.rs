@@ -1,8 +1,8 @@
 //! What can be wrong with a script that reads well: a set-up that makes no sense as a whole, and lines that
 //! can never be done as they are written.
 
-use crate::labs::{Lab, Run};
-use crate::sim::{Input, NodeId, Time};
+use faultline_kit::{Lab, Run, catalogue};
+use faultline_sim::{Input, NodeId, Time};
 
 use super::act::{Word, Wrong};
 use super::{
@@ -29,7 +29,7 @@ pub struct Finding {
 /// Reads a script and checks it against the lab that it is for, without playing it. At most one error a
 /// line; of what cannot be read, the first.
 pub fn check(text: &str) -> Vec<ScriptError> {
-    match review(text, crate::labs::ALL) {
+    match review(text, &catalogue::labs()) {
         Ok(reviewed) => reviewed.findings.into_iter().map(|finding| finding.error).collect(),
         Err(error) => vec![error],
     }
@@ -96,7 +96,7 @@ impl Course {
         }
         match line.trigger {
             Trigger::At(time) if time < self.earliest => {
-                let (before, after) = (self.earliest, crate::sim::Span(time.0).to_script());
+                let (before, after) = (self.earliest, faultline_sim::Span(time.0).to_script());
                 let message = format!(
                     "{after} is before the line above, which is done at {before}; did you mean +{after}?"
                 );

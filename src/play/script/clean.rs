@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use super::act::{Word, words};
 
 /// A line of a text, ready to be read.
-pub(in crate::play) struct Clean<'a> {
+pub(crate) struct Clean<'a> {
     /// From 1 upward, as an editor counts.
     pub number: usize,
     pub text: Cow<'a, str>,
@@ -17,7 +17,7 @@ pub(in crate::play) struct Clean<'a> {
 }
 
 /// The lines of a text. The fences around code in a chat or in Markdown are empty lines.
-pub(in crate::play) fn lines(text: &str) -> impl Iterator<Item = Clean<'_>> {
+pub(crate) fn lines(text: &str) -> impl Iterator<Item = Clean<'_>> {
     // What a reader makes of the mark at the start of a UTF-16 file that it takes for UTF-8.
     let mut rest = Some(text.trim_start_matches(['\u{feff}', '\u{fffd}']));
     let next = move || {
@@ -35,17 +35,6 @@ pub(in crate::play) fn lines(text: &str) -> impl Iterator<Item = Clean<'_>> {
         let line = if fence { "" } else { typed };
         Clean { number: place + 1, typed, ..clean(line) }
     })
-}
-
-/// A word in lower case. It knows the Latin alphabet and the two with letters that look like Latin ones; the tables of
-/// `str::to_lowercase` would add 17 kB to the main file.
-pub(in crate::play) fn lowercase(word: &str) -> String {
-    let small = |letter: char| match letter {
-        'Α'..='Ω' | 'А'..='Я' => char::from_u32(u32::from(letter) + 0x20),
-        'Ѐ'..='Џ' => char::from_u32(u32::from(letter) + 0x50),
-        _ => Some(letter.to_ascii_lowercase()),
-    };
-    word.chars().filter_map(small).collect()
 }
 
 /// A text of one line, such as what stands in a field.
@@ -128,7 +117,7 @@ mod tests {
     #[test]
     fn three_alphabets_are_put_in_lower_case_as_the_standard_library_does_it() {
         for letter in (' '..='~').chain('Α'..='Ρ').chain('Σ'..='Ω').chain('Ѐ'..='я') {
-            assert_eq!(lowercase(&letter.to_string()), letter.to_lowercase().to_string());
+            assert_eq!(letter.to_string().to_lowercase(), letter.to_lowercase().to_string());
         }
     }
 

@@ -4,11 +4,10 @@
 //! was ever written in the language's own form, keeps its meaning. What has more than one meaning stays as it
 //! is, and the reader says what is wrong with it.
 
-use crate::labs::Lab;
-use crate::sim::{Latency, LinkSettings, Span};
+use faultline_kit::Lab;
+use faultline_sim::{Latency, LinkSettings, Span};
 
 use super::act::Word;
-use super::clean::lowercase;
 use super::{suggest, values};
 
 /// The words of a mended line, each with its column in the original.
@@ -60,7 +59,7 @@ pub(super) fn condition(words: &[Word<'_>]) -> Mended {
 pub(super) fn setup(words: &[Word<'_>], names: &[(&str, &'static str)]) -> Mended {
     let mut done: Vec<Token> = Vec::new();
     for token in without_mark(tokens(words)) {
-        let text = lowercase(token.text.trim_end_matches([',', ';']));
+        let text = token.text.trim_end_matches([',', ';']).to_lowercase();
         match done.last_mut() {
             Some(last) if continues(&last.text, &text) => last.text.push_str(&text),
             _ => done.push(Token { column: token.column, text }),
@@ -183,7 +182,7 @@ fn moment(tokens: &[Token]) -> (Vec<Token>, usize) {
             return (vec![Token { column: tokens[0].column, text }], count);
         }
     }
-    let first = Token { text: lowercase(&tokens[0].text), ..tokens[0].clone() };
+    let first = Token { text: tokens[0].text.to_lowercase(), ..tokens[0].clone() };
     (vec![first], 1)
 }
 
@@ -210,7 +209,7 @@ fn with_nodes(tokens: &[Token]) -> Vec<Token> {
         let two = tokens.get(place + 1).filter(|_| called);
         let two = two.and_then(|next| node(&format!("{} {}", token.text, next.text)));
         place += if two.is_some() { 2 } else { 1 };
-        let text = two.or_else(|| node(&token.text)).unwrap_or_else(|| lowercase(&token.text));
+        let text = two.or_else(|| node(&token.text)).unwrap_or_else(|| token.text.to_lowercase());
         if text != "the" {
             done.push(Token { column: token.column, text });
         }
@@ -228,7 +227,7 @@ fn from_to(tokens: &[Token]) -> Vec<Token> {
 
 fn act_tokens(tokens: &[Token], lab: &Lab) -> Vec<Token> {
     let Some((first, rest)) = tokens.split_first() else { return Vec::new() };
-    let verb = match lowercase(&first.text).as_str() {
+    let verb = match first.text.to_lowercase().as_str() {
         // The page's own word.
         "kill" => "crash".to_string(),
         verb => verb.to_string(),
@@ -273,7 +272,7 @@ fn request(tokens: &[Token]) -> Vec<Token> {
     let verb = done.len();
     done.extend_from_slice(own);
     if let Some(verb) = done.get_mut(verb) {
-        verb.text = lowercase(&verb.text);
+        verb.text = verb.text.to_lowercase();
     }
     done
 }
@@ -283,7 +282,7 @@ fn set(tokens: &[Token], lab: &Lab) -> Vec<Token> {
     let Some(first) = tokens.first() else { return Vec::new() };
     let text = joined(tokens);
     let (name, value) = text.split_once(['=', ' ']).unwrap_or((&text, ""));
-    let (name, value) = (lowercase(name), value.trim_start_matches(['=', ' ']));
+    let (name, value) = (name.to_lowercase(), value.trim_start_matches(['=', ' ']));
     let read = lab.param(&name).and_then(|param| values::param(param, value).ok());
     let value = read.map_or_else(|| value.to_string(), |value| value.to_string());
     let column =
@@ -340,7 +339,7 @@ fn link(tokens: &[Token]) -> Vec<Token> {
 
 /// `loss=20 %` as scripts write it.
 pub(super) fn link_setting(typed: &str) -> String {
-    let text = lowercase(typed.trim_end_matches(','));
+    let text = typed.trim_end_matches(',').to_lowercase();
     if LinkSettings::reliable(Latency::Constant(Span(1))).set(&text).is_ok() {
         return text;
     }

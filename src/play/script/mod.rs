@@ -61,8 +61,9 @@ pub mod values;
 use std::fmt;
 use std::str::FromStr;
 
-use crate::labs::{self, Claim, Lab, Listing, Setup};
-use crate::sim::{Input, NodeId, Span, StepIndex, Time};
+use faultline_kit::catalogue;
+use faultline_kit::{Claim, Lab, Listing, Setup};
+use faultline_sim::{Input, NodeId, Span, StepIndex, Time};
 
 pub use act::{Names, Template};
 pub use check::{Finding, Reviewed, check, find, review};
@@ -268,7 +269,7 @@ impl FromStr for Script {
     type Err = ScriptError;
 
     fn from_str(text: &str) -> Result<Script, ScriptError> {
-        parse::script(text, labs::ALL)
+        parse::script(text, &catalogue::labs())
     }
 }
 

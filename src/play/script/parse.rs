@@ -1,7 +1,7 @@
 //! Reading a script.
 
-use crate::labs::{Claim, Lab, check_live_param};
-use crate::sim::{Input, Latency, LinkSettings, MsgId, NodeId, Span, StepIndex, Time};
+use faultline_kit::{Claim, Lab, check_live_param};
+use faultline_sim::{Input, Latency, LinkSettings, MsgId, NodeId, Span, StepIndex, Time};
 
 use super::act::{Names, Read, Template, Word, Wrong, at, words};
 use super::setup::first_line;
@@ -105,10 +105,7 @@ pub(super) fn single_condition(text: &str, lab: &'static Lab) -> Result<Conditio
 }
 
 /// A line as it stands, or else as it was meant.
-pub(in crate::play) fn line_as_meant(
-    words: &[Word<'_>],
-    lab: &'static Lab,
-) -> Read<(Trigger, Act)> {
+pub(crate) fn line_as_meant(words: &[Word<'_>], lab: &'static Lab) -> Read<(Trigger, Act)> {
     if let Some((trigger, place)) = spoken(words, &["say"], lab) {
         return Ok((trigger, Act::Say(joined(&words[place + 1..]))));
     }
@@ -121,7 +118,7 @@ pub(in crate::play) fn line_as_meant(
 }
 
 /// A trigger, and the place of one of these verbs, after which stands a text of which nothing is mended.
-pub(in crate::play) fn spoken(
+pub(crate) fn spoken(
     words: &[Word<'_>],
     verbs: &[&str],
     lab: &'static Lab,
@@ -141,7 +138,7 @@ pub(in crate::play) fn spoken(
 }
 
 /// A condition as it stands, or else as it was meant; it is expected at `column`.
-pub(in crate::play) fn condition_as_meant(
+pub(crate) fn condition_as_meant(
     words: &[Word<'_>],
     column: usize,
     lab: &'static Lab,
@@ -151,7 +148,7 @@ pub(in crate::play) fn condition_as_meant(
 }
 
 /// Words with one space between them.
-pub(in crate::play) fn joined(words: &[Word<'_>]) -> String {
+pub(crate) fn joined(words: &[Word<'_>]) -> String {
     words.iter().map(|word| word.text).collect::<Vec<_>>().join(" ")
 }
 
@@ -160,17 +157,17 @@ pub(super) fn not_empty(words: &[Word<'_>], expected: &str) -> Read<()> {
 }
 
 impl Wrong {
-    pub(in crate::play) fn on(self, line: usize) -> ScriptError {
+    pub(crate) fn on(self, line: usize) -> ScriptError {
         ScriptError { line, column: self.column, message: self.message }
     }
 }
 
-pub(in crate::play) fn wrong<T>(column: usize, message: impl Into<String>) -> Read<T> {
+pub(crate) fn wrong<T>(column: usize, message: impl Into<String>) -> Read<T> {
     Err(Wrong { column, message: message.into() })
 }
 
 /// The column after the last word.
-pub(in crate::play) fn end(words: &[Word<'_>]) -> usize {
+pub(crate) fn end(words: &[Word<'_>]) -> usize {
     words.last().map_or(1, |word| word.column + word.text.chars().count() + 1)
 }
 
@@ -453,8 +450,8 @@ impl Names for Unknown {
 
 #[cfg(test)]
 mod tests {
-    use crate::play::testing;
-    use crate::sim::rng::{Purpose, Rng};
+    use crate::testing;
+    use faultline_sim::rng::{Purpose, Rng};
 
     /// A line of every form, as it is printed.
     const ALL_FORMS: &str = "\

@@ -1,6 +1,7 @@
 //! Reading the first line of a script: the lab and what is chosen for it.
 
-use crate::labs::{LISTING, Lab, Listing, Setup};
+use faultline_kit::catalogue;
+use faultline_kit::{Lab, Listing, Setup};
 
 use super::act::{Read, Word, at};
 use super::parse::{end, moment, not_empty, wrong};
@@ -8,8 +9,10 @@ use super::{clean, mend, suggest, values};
 
 /// The lab that a script is for, whether it is here or not.
 pub(super) fn lab_of(text: &str) -> Result<&'static Listing, String> {
-    let names: Vec<(&str, &'static str)> =
-        LISTING.iter().flat_map(|lab| [(lab.id, lab.id), (lab.title, lab.id)]).collect();
+    let names: Vec<(&str, &'static str)> = catalogue::listing()
+        .iter()
+        .flat_map(|lab| [(lab.id, lab.id), (lab.title, lab.id)])
+        .collect();
     let first = clean::lines(text).find(|line| !line.words().is_empty());
     let mended = first.as_ref().map(|line| mend::setup(&line.words(), &names));
     let words = mended.as_ref().map(mend::Mended::words).unwrap_or_default();
@@ -22,7 +25,7 @@ pub(super) fn lab_of(text: &str) -> Result<&'static Listing, String> {
 }
 
 /// The first line as it stands, or else as it was meant.
-pub(in crate::play) fn first_line(words: &[Word<'_>], labs: &[&'static Lab]) -> Read<Setup> {
+pub(crate) fn first_line(words: &[Word<'_>], labs: &[&'static Lab]) -> Read<Setup> {
     setup(words, labs).or_else(|_| {
         let names: Vec<(&str, &'static str)> =
             labs.iter().flat_map(|lab| [(lab.id, lab.id), (lab.title, lab.id)]).collect();

@@ -1,7 +1,8 @@
 //! What somebody may have meant who wrote something that cannot be read: one suggestion, or none.
 
-use crate::labs::{Claim, LISTING, Lab, Listing};
-use crate::sim::NodeId;
+use faultline_kit::catalogue;
+use faultline_kit::{Claim, Lab, Listing};
+use faultline_sim::NodeId;
 
 use super::act::{Word, Wrong};
 use super::parse::joined;
@@ -31,10 +32,7 @@ const OTHERS: &[(&str, &str)] = &[
 
 /// The one of these words that was most likely meant: the same but for capitals, dashes and spaces, or for a
 /// letter or two.
-pub(in crate::play) fn nearest<'a>(
-    word: &str,
-    known: impl Iterator<Item = &'a str>,
-) -> Option<&'a str> {
+pub(crate) fn nearest<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let typed = plain(word);
     let room = match typed.chars().count() {
         0..=2 => 0,
@@ -73,17 +71,19 @@ pub(super) fn is_same(one: &str, other: &str) -> bool {
 /// A lab by its id or its title, however it is written: `raft`, `Raft`, `Phi accrual`.
 pub fn lab_named(name: &str) -> Result<&'static Listing, String> {
     let name = values::tidy(name);
-    let found = LISTING.iter().find(|lab| is_same(lab.id, &name) || is_same(lab.title, &name));
+    let found =
+        catalogue::listing().iter().find(|lab| is_same(lab.id, &name) || is_same(lab.title, &name));
     found.ok_or_else(|| {
-        let names = LISTING.iter().flat_map(|lab| [lab.id, lab.title]);
+        let names = catalogue::listing().iter().flat_map(|lab| [lab.id, lab.title]);
         let near = nearest(&name, names);
-        let near =
-            near.and_then(|near| LISTING.iter().find(|lab| [lab.id, lab.title].contains(&near)));
+        let near = near.and_then(|near| {
+            catalogue::listing().iter().find(|lab| [lab.id, lab.title].contains(&near))
+        });
         let name: String = name.chars().take(30).collect();
         match near {
             Some(lab) => format!("there is no lab `{name}`; did you mean `{}`?", lab.id),
             None => {
-                let ids: Vec<&str> = LISTING.iter().map(|lab| lab.id).collect();
+                let ids: Vec<&str> = catalogue::listing().iter().map(|lab| lab.id).collect();
                 format!("there is no lab `{name}`; there are {}", ids.join(", "))
             }
         }
@@ -103,7 +103,7 @@ pub fn no_scenario(lab: &Lab, id: &str) -> String {
 }
 
 /// Every verb of an act.
-pub(in crate::play) fn verbs() -> impl Iterator<Item = &'static str> {
+pub(crate) fn verbs() -> impl Iterator<Item = &'static str> {
     ACTS.iter().filter_map(|act| act.name.split(' ').next())
 }
 
@@ -286,7 +286,7 @@ fn plain(word: &str) -> String {
         };
         TWINS.iter().find_map(place).unwrap_or(c)
     };
-    super::clean::lowercase(word).chars().map(twin).filter(|c| c.is_alphanumeric()).collect()
+    word.to_lowercase().chars().map(twin).filter(|c| c.is_alphanumeric()).collect()
 }
 
 #[cfg(test)]
@@ -308,18 +308,5 @@ mod tests {
             assert_eq!(nearest(word, known()), meant, "{word}");
         }
         assert!(did_you_mean("аgreed", known()).contains("Cyrillic"));
-    }
-
-    #[test]
-    fn a_lab_is_found_by_its_id_and_its_title() {
-        for lab in LISTING {
-            for name in [lab.id.to_uppercase(), lab.title.to_string(), lab.title.replace(' ', "-")]
-            {
-                assert_eq!(lab_named(&name), Ok(lab), "{name}");
-            }
-        }
-        assert!(lab_named("rafd").unwrap_err().contains("did you mean `raft`"));
-        let unknown = lab_named("paxos").unwrap_err();
-        assert!(LISTING.iter().all(|lab| unknown.contains(lab.id)), "{unknown}");
     }
 }

@@ -5,8 +5,8 @@
 //! text names none: `50` in a field that shows `ms` is 50 ms. Where no unit is shown it is empty, and the text
 //! must name one. An error is a sentence that names the text and one way to write it.
 
-use crate::labs::Param;
-use crate::sim::{NodeId, Ppm, Span, Time};
+use faultline_kit::Param;
+use faultline_sim::{NodeId, Ppm, Span, Time};
 
 use super::TIME_MAX;
 use super::clean::clean;
@@ -195,7 +195,7 @@ pub(super) fn tidy(text: &str) -> String {
 
 /// The unit as scripts write it.
 pub(super) fn written(unit: &str) -> Option<&'static str> {
-    let unit = super::clean::lowercase(unit);
+    let unit = unit.to_lowercase();
     UNITS.iter().find(|(_, names)| names.contains(&unit.as_str())).map(|(written, _)| *written)
 }
 

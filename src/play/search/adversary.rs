@@ -3,10 +3,10 @@
 //! Every adversary has a taste: it knows only some kinds of acts. One that does everything undoes its
 //! own work too soon, and many that each do little find more (swarm testing, Groce et al. 2012).
 
-use crate::labs::{Claim, Lab, Param, Run, Setup};
-use crate::sim::rng::{Purpose, Rng};
-use crate::sim::view::{Fate, SceneNode};
-use crate::sim::{Condition, Input, Latency, Look, NodeId, Ppm, Scene, Span};
+use faultline_kit::{Claim, Lab, Param, Run, Setup};
+use faultline_sim::rng::{Purpose, Rng};
+use faultline_sim::view::{Fate, SceneNode};
+use faultline_sim::{Condition, Input, Latency, Look, NodeId, Ppm, Scene, Span};
 
 use super::Attack;
 

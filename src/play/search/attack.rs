@@ -1,7 +1,7 @@
 //! One adversary on one run, and what it did as a script.
 
-use crate::labs::{Run, Setup, run_until};
-use crate::sim::{Input, Span, Time, Violation};
+use faultline_kit::{Run, Setup, run_until};
+use faultline_sim::{Input, Span, Time, Violation};
 
 use super::adversary::Adversary;
 

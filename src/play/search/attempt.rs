@@ -1,7 +1,7 @@
 //! One run of a search: an adversary that does a little, and then lets the system come to terms with it.
 
-use crate::labs::Setup;
-use crate::sim::{Span, StepIndex, Time};
+use faultline_kit::Setup;
+use faultline_sim::{Span, StepIndex, Time};
 
 use super::adversary::Adversary;
 use super::healing::healing;

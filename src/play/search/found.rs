@@ -2,12 +2,12 @@
 
 use std::fmt;
 
-use crate::labs::Setup;
-use crate::play::headline::headline;
-use crate::play::narrate::capital;
-use crate::play::script::{Act as Doing, Condition, Line, Script, Trigger};
-use crate::sim::stage::Saying;
-use crate::sim::{Broken, StepIndex, Time, Violation};
+use crate::headline::headline;
+use crate::narrate::capital;
+use crate::script::{Act as Doing, Condition, Line, Script, Trigger};
+use faultline_kit::Setup;
+use faultline_sim::stage::Saying;
+use faultline_sim::{Broken, StepIndex, Time, Violation};
 
 use super::shrink::Shrinking;
 use super::trial::Aim;

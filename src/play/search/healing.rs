@@ -1,7 +1,7 @@
 //! The end of every fault that can be ended.
 
-use crate::labs::{Run, Setup};
-use crate::sim::{Input, Span};
+use faultline_kit::{Run, Setup};
+use faultline_sim::{Input, Span};
 
 use super::adversary::live;
 

@@ -1,7 +1,7 @@
 //! Tries one run after the other until something breaks, and shrinks what broke it.
 
-use crate::labs::Setup;
-use crate::sim::Span;
+use faultline_kit::Setup;
+use faultline_sim::Span;
 
 use super::attempt::Attempt;
 use super::found::Found;

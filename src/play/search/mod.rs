@@ -19,7 +19,7 @@ mod target;
 mod trial;
 mod watched;
 
-pub use crate::labs::run_until;
+pub use faultline_kit::run_until;
 
 pub use attack::{Act, Attack, Attacked, Failure, attack, replay, script};
 pub use found::Found;

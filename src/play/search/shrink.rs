@@ -1,7 +1,7 @@
 //! Takes away what a failure does not need.
 
-use crate::labs::Setup;
-use crate::sim::Time;
+use faultline_kit::Setup;
+use faultline_sim::Time;
 
 use super::trial::{Aim, Trial, Verdict};
 use super::watched::Broken;

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use crate::labs::{Claim, Lab, Setup};
-use crate::play::script::suggest::nearest;
-use crate::sim::{Span, Time};
+use crate::script::suggest::nearest;
+use faultline_kit::{Claim, Lab, Setup};
+use faultline_sim::{Span, Time};
 
 /// How long a goal has to be missed, or users not served, before it counts, unless somebody says otherwise.
 pub const LASTS: Span = Span::from_secs(5);

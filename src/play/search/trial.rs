@@ -1,7 +1,7 @@
 //! Acts that are played again, to see whether they still break the target.
 
-use crate::labs::Setup;
-use crate::sim::{Span, Time};
+use faultline_kit::Setup;
+use faultline_sim::{Span, Time};
 
 use super::watched::{Broken, Came, Watched};
 use super::{Act, Target};

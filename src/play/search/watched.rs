@@ -1,7 +1,7 @@
 //! A run that is watched for what is to be broken.
 
-use crate::labs::{Run, Setup};
-use crate::sim::{Input, Span, StepIndex, Time, Violation};
+use faultline_kit::{Run, Setup};
+use faultline_sim::{Input, Span, StepIndex, Time, Violation};
 
 use super::Target;
 

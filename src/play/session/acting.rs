@@ -1,12 +1,12 @@
 //! Acting: now, in the past (which makes a new run), taking an act back, and doing it again.
 
-use crate::sim::{Cause, Input, InputError, StepIndex, Time};
+use faultline_sim::{Cause, Input, InputError, StepIndex, Time};
 
 use super::{Acted, Changed, Fork, Kept, Left, Origin, RUNS_MAX, RunId, Session, Undone};
-use crate::play::conductor;
-use crate::play::history::Recorded;
-use crate::play::runner::is_crowded;
-use crate::play::script::{self, Act, Template};
+use crate::conductor;
+use crate::history::Recorded;
+use crate::runner::is_crowded;
+use crate::script::{self, Act, Template};
 
 impl Session {
     /// Does something to the world now. In the past this makes a new run, and the old one is kept. A

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use crate::labs::Run;
-use crate::play::script::{Act, Script};
-use crate::sim::Step;
+use crate::script::{Act, Script};
+use faultline_kit::Run;
+use faultline_sim::Step;
 
 use super::Session;
 
@@ -48,17 +48,17 @@ impl Session {
     }
 
     /// The run as it is now, for somebody who goes along with it by [`Session::again`].
-    pub(in crate::play) fn copy(&self) -> Box<dyn Run> {
+    pub(crate) fn copy(&self) -> Box<dyn Run> {
         self.run.snapshot()
     }
 
     /// The run at the present.
-    pub(in crate::play) fn now(&self) -> &dyn Run {
+    pub(crate) fn now(&self) -> &dyn Run {
         self.run.as_ref()
     }
 
     /// Takes a [copy](Session::copy) one step further along the known run; `None` at its end.
-    pub(in crate::play) fn again(&self, copy: &mut dyn Run) -> Option<Box<Step>> {
+    pub(crate) fn again(&self, copy: &mut dyn Run) -> Option<Box<Step>> {
         (copy.next_step() < self.end().0).then(|| self.history().replay(copy))
     }
 }

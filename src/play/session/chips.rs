@@ -7,14 +7,14 @@
 
 use std::cmp::Reverse;
 
-use crate::sim::view::Envelope;
-use crate::sim::{Cause, Input, InputError, MsgId, StepIndex, Time};
+use faultline_sim::view::Envelope;
+use faultline_sim::{Cause, Input, InputError, MsgId, StepIndex, Time};
 
 use super::moving::{Go, REPLAY_MAX};
 use super::{Acted, Changed, Chip, ChipEdit, Halt, Left, Refused, RunId, Session};
-use crate::play::history::Recorded;
-use crate::play::script::{Act, TIME_MAX, Template};
-use crate::play::{Problem, ProblemKind};
+use crate::history::Recorded;
+use crate::script::{Act, TIME_MAX, Template};
+use crate::{Problem, ProblemKind};
 
 /// One chip with what it takes to do it again.
 struct Entry {

@@ -17,9 +17,9 @@ mod tempo;
 use std::ops::Range;
 use std::rc::Rc;
 
-use crate::labs::{Lab, Run, Setup};
-use crate::sim::view::Envelope;
-use crate::sim::{Input, Metric, NodeId, Scene, Service, Step, StepIndex, Time};
+use faultline_kit::{Lab, Run, Setup};
+use faultline_sim::view::Envelope;
+use faultline_sim::{Input, Metric, NodeId, Scene, Service, Step, StepIndex, Time};
 
 use super::conductor::{Problem, ProblemKind};
 use super::following::Following;

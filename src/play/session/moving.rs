@@ -2,13 +2,13 @@
 
 use std::ops::Range;
 
-use crate::sim::{Cause, NodeId, Span, Step, StepIndex, Time};
+use faultline_sim::{Cause, NodeId, Span, Step, StepIndex, Time};
 
 use super::{Halt, Kept, Moved, Session};
-use crate::play::MarkKind;
-use crate::play::history::Recorded;
-use crate::play::runner::{Scripted, Turn, turn};
-use crate::play::script::{Act, TIME_MAX};
+use crate::MarkKind;
+use crate::history::Recorded;
+use crate::runner::{Scripted, Turn, turn};
+use crate::script::{Act, TIME_MAX};
 
 /// A run to the next change goes at most so far.
 pub const CHANGE_MAX: Span = Span::from_secs(10);

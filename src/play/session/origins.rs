@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use crate::play::{Mark, MarkKind};
-use crate::sim::{MsgId, NodeId, Step, StepIndex, Time};
+use crate::{Mark, MarkKind};
+use faultline_sim::{MsgId, NodeId, Step, StepIndex, Time};
 
 use super::Session;
 

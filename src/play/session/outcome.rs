@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use crate::sim::{NodeId, Step, StepIndex, Time};
+use faultline_sim::{NodeId, Step, StepIndex, Time};
 
 /// Names a run of the session, in the order of making. Never used twice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

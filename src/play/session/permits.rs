@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
-use crate::play::script;
-use crate::sim::{Input, InputError};
+use crate::script;
+use faultline_sim::{Input, InputError};
 
 use super::Session;
 

@@ -1,7 +1,7 @@
 //! A run that is left and taken up again somewhere else, with the story that it follows.
 
-use crate::play::script::{Act, Line, Script, Trigger};
-use crate::sim::StepIndex;
+use crate::script::{Act, Line, Script, Trigger};
+use faultline_sim::StepIndex;
 
 use super::Session;
 

@@ -1,7 +1,7 @@
 //! How a story is played: slow where something happens, quick in between, and neither too short nor too long.
 
-use crate::play::runner::{Limits, Player, Turn};
-use crate::sim::{Cause, Span, Time};
+use crate::runner::{Limits, Player, Turn};
+use faultline_sim::{Cause, Span, Time};
 
 use super::Session;
 

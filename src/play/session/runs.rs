@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use crate::labs::Run;
-use crate::sim::{Cause, Step, StepIndex, Time};
+use faultline_kit::Run;
+use faultline_sim::{Cause, Step, StepIndex, Time};
 
 use super::{Fork, Kept, Left, RunId, RunTab, Session, WhyLink};
-use crate::play::following::Following;
-use crate::play::history::{History, Recorded};
-use crate::play::marks::{Mark, MarkKind};
-use crate::play::runner;
-use crate::play::script::{Act, Line, Script, ScriptError, Trigger};
+use crate::following::Following;
+use crate::history::{History, Recorded};
+use crate::marks::{Mark, MarkKind};
+use crate::runner;
+use crate::script::{Act, Line, Script, ScriptError, Trigger};
 
 /// The longest way back that "why?" goes, in steps.
 const WHY_MAX: usize = 1_000;
@@ -166,13 +166,13 @@ impl Session {
 
     /// How many messages the snapshots of the shown run hold, all together.
     #[cfg(test)]
-    pub(in crate::play) fn messages_kept(&self) -> usize {
+    pub(crate) fn messages_kept(&self) -> usize {
         self.history().messages_kept()
     }
 
     /// How many snapshots the shown run keeps, and in how many blocks its recorded steps lie.
     #[cfg(test)]
-    pub(in crate::play) fn kept(&self) -> (usize, usize) {
+    pub(crate) fn kept(&self) -> (usize, usize) {
         self.history().kept()
     }
 }

@@ -1,8 +1,8 @@
 //! What was done in a run, told so that it makes sense with other luck too.
 
-use crate::play::history::Recorded;
-use crate::play::script::{Act, Condition, Line, Script, Template, Trigger, read_act};
-use crate::sim::{Input, NodeId, Time};
+use crate::history::Recorded;
+use crate::script::{Act, Condition, Line, Script, Template, Trigger, read_act};
+use faultline_sim::{Input, NodeId, Time};
 
 use super::{REPLAY_MAX, Session};
 
@@ -138,7 +138,7 @@ fn one_node(input: &Input) -> Option<NodeId> {
 }
 
 /// The same act, on whoever has this part.
-fn renamed(input: &Input, part: &str, lab: &'static crate::labs::Lab) -> Option<Act> {
+fn renamed(input: &Input, part: &str, lab: &'static faultline_kit::Lab) -> Option<Act> {
     let text = Template::from(input.clone()).to_string();
     let mut words: Vec<&str> = text.split(' ').collect();
     *words.get_mut(1)? = part;

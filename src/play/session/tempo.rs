@@ -1,6 +1,6 @@
 //! How fast a lab lives: a second may bring hundreds of messages or one.
 
-use crate::sim::{Cause, Span};
+use faultline_sim::{Cause, Span};
 
 use super::Session;
 

@@ -1,8 +1,8 @@
 //! Acts in the present and in the past, and the runs that they make.
 
-use crate::play::testing::{ms, script};
-use crate::play::{ChipEdit, RunId};
-use crate::sim::{Input, Span, Time};
+use crate::testing::{ms, script};
+use crate::{ChipEdit, RunId};
+use faultline_sim::{Input, Span, Time};
 
 use super::{assert_reproducible, here, n, session};
 

@@ -1,8 +1,8 @@
 //! A run that follows a script.
 
-use crate::play::testing::{ms, script};
-use crate::play::{Halt, Limits, STEPS_PER_MOVE_MAX, Session, Tried, watch_script};
-use crate::sim::{Cause, Input, Span};
+use crate::testing::{ms, script};
+use crate::{Halt, Limits, STEPS_PER_MOVE_MAX, Session, Tried, watch_script};
+use faultline_sim::{Cause, Input, Span};
 
 use super::{here, n, session};
 

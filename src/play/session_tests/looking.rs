@@ -1,8 +1,8 @@
 //! Looking back: why something happened, and what became of a fault.
 
-use crate::play::{About, MarkKind};
-use crate::sim::faults::Stage;
-use crate::sim::{Input, Span};
+use crate::{About, MarkKind};
+use faultline_sim::faults::Stage;
+use faultline_sim::{Input, Span};
 
 use super::{n, session};
 

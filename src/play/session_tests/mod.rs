@@ -6,8 +6,8 @@ mod looking;
 mod moving;
 mod wandering;
 
-use crate::labs::Setup;
-use crate::sim::{NodeId, Time};
+use faultline_kit::Setup;
+use faultline_sim::{NodeId, Time};
 
 use super::testing::{RING, script};
 use super::{Limits, Session, run_script};

@@ -1,9 +1,9 @@
 //! Moving through time, and what it costs to remember it.
 
-use crate::labs::Setup;
-use crate::play::testing::{RING, ms};
-use crate::play::{Halt, MarkKind, Session};
-use crate::sim::{Cause, Input, Span, Time};
+use crate::testing::{RING, ms};
+use crate::{Halt, MarkKind, Session};
+use faultline_kit::Setup;
+use faultline_sim::{Cause, Input, Span, Time};
 
 use super::{here, n, session};
 

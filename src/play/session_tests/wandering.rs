@@ -1,10 +1,10 @@
 //! Whatever a learner does: the recording gives the same run.
 
-use crate::labs::Setup;
-use crate::play::testing::{RING, script};
-use crate::play::{ChipEdit, Session};
-use crate::sim::rng::{Purpose, Rng};
-use crate::sim::{Span, Time};
+use crate::testing::{RING, script};
+use crate::{ChipEdit, Session};
+use faultline_kit::Setup;
+use faultline_sim::rng::{Purpose, Rng};
+use faultline_sim::{Span, Time};
 
 use super::{assert_reproducible, n};
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::sim::time::{Span, Time};
+use crate::time::{Span, Time};
 
 use super::{Act, FaultRecord, Ledger, Moment, SETUP, START, Stage, StageChange};
 

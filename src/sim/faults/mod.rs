@@ -83,7 +83,7 @@ struct Act {
 const ACTS_MAX: usize = 32;
 
 /// The error of which nothing more is known than that it is a failure.
-pub(crate) const NOT_SERVED: &str = "users are not served";
+pub const NOT_SERVED: &str = "users are not served";
 
 /// At most so many faults and alarms are kept; older ones that are over make room.
 pub const RECORDS_MAX: usize = 256;

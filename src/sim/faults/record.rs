@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 
-use crate::sim::id::{FaultId, NodeId, StepIndex};
-use crate::sim::time::{Span, Time};
+use crate::id::{FaultId, NodeId, StepIndex};
+use crate::time::{Span, Time};
 
 use super::stage::Stage;
 

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::sim::id::{FaultId, NodeId};
+use crate::id::{FaultId, NodeId};
 
 /// How far a fault has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]

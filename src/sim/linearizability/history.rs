@@ -2,7 +2,7 @@
 
 use std::fmt::{Debug, Display};
 
-use crate::sim::{SharedVec, Time};
+use crate::{SharedVec, Time};
 
 use super::OpId;
 

@@ -19,8 +19,8 @@
 //! * Cloning is cheap: the keys share what has not changed, and a key usually has one configuration.
 //!
 //! ```
-//! use faultline::sim::NodeId;
-//! use faultline::sim::linearizability::{Act, Answer, OpId, Store};
+//! use faultline_sim::NodeId;
+//! use faultline_sim::linearizability::{Act, Answer, OpId, Store};
 //!
 //! let op = |client, number| OpId { client: NodeId::client(client), number };
 //! let mut store: Store<char> = Store::default();

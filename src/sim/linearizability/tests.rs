@@ -1,5 +1,5 @@
 use super::*;
-use crate::sim::rng::{Purpose, Rng};
+use crate::rng::{Purpose, Rng};
 
 /// What happens to one key, in order.
 #[derive(Clone, Copy, Debug)]

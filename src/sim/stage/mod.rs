@@ -1,7 +1,7 @@
 //! What the stage of a lab shows, as plain data: the parts of its one large picture.
 //!
 //! The set is closed, so that a lab brings no drawing code, and adding a lab adds none to the page. A lab
-//! says which [`Part`]s there are at a moment; [`draw::stage`](crate::draw::stage) gives them places.
+//! says which [`Part`]s there are at a moment; `faultline-draw` gives them places.
 //!
 //! Some rules hold for all parts. A request is a dot whose [`Look`] tells its fate. What can run out is drawn
 //! as places, free ones too. A [`Sign`] has one meaning everywhere. A name such as `n1` says what it names
@@ -556,7 +556,7 @@ impl Part {
     fn requests(&self, requests: &mut Vec<(Request, Look)>) {
         if let What::Places(places) = &self.what {
             let mut dots: Vec<&Dot> = places.dots.iter().collect();
-            super::sorting::sort_by(&mut dots, |one, other| one.place.cmp(&other.place));
+            dots.sort_by_key(|item| item.place);
             requests.extend(dots.into_iter().filter_map(|dot| match dot.touch {
                 Some(Touch::Request(request)) => Some((request, dot.look)),
                 _ => None,

@@ -1,10 +1,10 @@
 //! Checking an input before anything is done: a refused one changes nothing.
 
-use crate::sim::id::{MsgId, NodeId};
-use crate::sim::input::{DELAY_MAX, Input, InputError, SKEW_MAX_PPM};
-use crate::sim::network::LinkSettings;
-use crate::sim::time::Span;
-use crate::sim::view::{Condition, Fate};
+use crate::id::{MsgId, NodeId};
+use crate::input::{DELAY_MAX, Input, InputError, SKEW_MAX_PPM};
+use crate::network::LinkSettings;
+use crate::time::Span;
+use crate::view::{Condition, Fate};
 
 use super::core::{Core, Link};
 use super::nodes::Nodes;

@@ -8,14 +8,14 @@ use std::hash::{Hash, Hasher};
 use std::ops::Range;
 use std::rc::Rc;
 
-use crate::sim::faults::{Ledger, Moment};
-use crate::sim::id::{FaultId, MsgId, NodeId, StepIndex};
-use crate::sim::network::LinkSettings;
-use crate::sim::protocol::Roster;
-use crate::sim::rng::{Purpose, Rng};
-use crate::sim::time::{Span, Time};
-use crate::sim::trace::{Cause, Change, Digest, Held, Loss, Step, TimerSet};
-use crate::sim::view::{Condition, Envelope, Fate, Look, NodeView};
+use crate::faults::{Ledger, Moment};
+use crate::id::{FaultId, MsgId, NodeId, StepIndex};
+use crate::network::LinkSettings;
+use crate::protocol::Roster;
+use crate::rng::{Purpose, Rng};
+use crate::time::{Span, Time};
+use crate::trace::{Cause, Change, Digest, Held, Loss, Step, TimerSet};
+use crate::view::{Condition, Envelope, Fate, Look, NodeView};
 
 use super::nodes::{Call, Nodes};
 use super::queue::{Event, Queue, What};

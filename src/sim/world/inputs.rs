@@ -2,13 +2,12 @@
 
 use std::hash::Hasher;
 
-use crate::sim::id::{FaultId, StepIndex};
-use crate::sim::input::{Input, InputError};
-use crate::sim::network::LinkSettings;
-use crate::sim::sorting;
-use crate::sim::time::Time;
-use crate::sim::trace::{Cause, Change};
-use crate::sim::view::{Condition, Fate};
+use crate::id::{FaultId, StepIndex};
+use crate::input::{Input, InputError};
+use crate::network::LinkSettings;
+use crate::time::Time;
+use crate::trace::{Cause, Change};
+use crate::view::{Condition, Fate};
 
 use super::Happening;
 use super::check::{Checked, Tamper};
@@ -367,7 +366,7 @@ impl Core {
 
     /// Ends those of these faults of which nothing is left on any link.
     fn end_gone(&mut self, mut faults: Vec<FaultId>) {
-        sorting::sort(&mut faults);
+        faults.sort();
         faults.dedup();
         for fault in faults {
             let cut = self.links.iter().any(|link| link.cut_by == Some(fault));

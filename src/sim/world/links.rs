@@ -2,12 +2,12 @@
 
 use std::hash::Hasher;
 
-use crate::sim::id::{FaultId, MsgId, NodeId};
-use crate::sim::network::LinkSettings;
-use crate::sim::rng::{Purpose, Rng};
-use crate::sim::time::{Span, Time};
-use crate::sim::trace::Sent;
-use crate::sim::view::Fate;
+use crate::id::{FaultId, MsgId, NodeId};
+use crate::network::LinkSettings;
+use crate::rng::{Purpose, Rng};
+use crate::time::{Span, Time};
+use crate::trace::Sent;
+use crate::view::Fate;
 
 use super::IN_FLIGHT_MAX;
 use super::core::{Core, Flight};

@@ -8,12 +8,12 @@ use std::fmt::Display;
 use std::hash::Hash;
 use std::rc::Rc;
 
-use crate::sim::id::NodeId;
-use crate::sim::input::Input;
-use crate::sim::network::LinkSettings;
-use crate::sim::protocol::{Cx, Effects, Message, Protocol, TimerEffect};
-use crate::sim::trace::Firing;
-use crate::sim::view::NodeView;
+use crate::id::NodeId;
+use crate::input::Input;
+use crate::network::LinkSettings;
+use crate::protocol::{Cx, Effects, Message, Protocol, TimerEffect};
+use crate::trace::Firing;
+use crate::view::NodeView;
 
 use super::core::{Core, Flight};
 

@@ -3,8 +3,8 @@
 use std::cmp::{Ordering, Reverse};
 use std::collections::{BinaryHeap, VecDeque};
 
-use crate::sim::time::Time;
-use crate::sim::view::{Condition, Fate};
+use crate::time::Time;
+use crate::view::{Condition, Fate};
 
 use super::core::{Core, Pending, Slot};
 

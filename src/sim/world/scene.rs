@@ -1,9 +1,8 @@
 //! The world as plain data, for drawing.
 
-use crate::sim::sorting;
-use crate::sim::spec::{Service, Violation};
-use crate::sim::stage::Stage;
-use crate::sim::view::{Flight, NodeView, Scene, SceneLink, SceneNode, SceneTimer};
+use crate::spec::{Service, Violation};
+use crate::stage::Stage;
+use crate::view::{Flight, NodeView, Scene, SceneLink, SceneNode, SceneTimer};
 
 use super::core::Core;
 use super::nodes::Nodes;
@@ -41,7 +40,7 @@ impl Core {
                 fate: flight.fate,
             })
             .collect();
-        sorting::sort_by(&mut flights, |one, other| one.message.id.cmp(&other.message.id));
+        flights.sort_by_key(|item| item.message.id);
         flights
     }
 
@@ -77,7 +76,7 @@ impl Core {
                 due: pending.due,
             })
             .collect();
-        sorting::sort_by(&mut timers, |one, other| one.name.cmp(&other.name));
+        timers.sort_by(|one, other| one.name.cmp(&other.name));
         SceneNode {
             id: slot.id,
             condition: slot.condition,

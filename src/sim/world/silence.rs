@@ -1,8 +1,8 @@
 //! Suspicions: whether one is right, and what has kept the suspect silent.
 
-use crate::sim::faults::{Alarm, Moment};
-use crate::sim::id::{FaultId, NodeId, StepIndex};
-use crate::sim::view::{Condition, Look};
+use crate::faults::{Alarm, Moment};
+use crate::id::{FaultId, NodeId, StepIndex};
+use crate::view::{Condition, Look};
 
 use super::core::{Core, Link, Slot};
 use super::nodes::Nodes;

@@ -2,11 +2,11 @@
 
 use yew::prelude::{Classes, Html, html};
 
-use faultline::draw::Diagram;
-use faultline::sim::Time;
+use faultline_draw::Diagram;
+use faultline_sim::Time;
 
-use crate::ui::browser;
-use crate::ui::number::{decimal, px};
+use crate::browser;
+use crate::number::{decimal, px};
 
 /// The room for the times below the lanes.
 pub const BOTTOM: f64 = 20.0;

@@ -2,10 +2,10 @@
 
 use yew::prelude::{Html, html};
 
-use faultline::draw::{Density, Diagram, Heap};
-use faultline::play::words::brief;
+use faultline_draw::{Density, Diagram, Heap};
+use faultline_play::words::brief;
 
-use crate::ui::number::px;
+use crate::number::px;
 
 use super::axes::Axes;
 

@@ -2,18 +2,18 @@
 
 use yew::prelude::{Callback, Html, PointerEvent, classes, html};
 
-use faultline::draw::{Diagram, LanePoint, PointKind, Slant, SlantEnd};
-use faultline::play::WhyLink;
-use faultline::play::words::initials;
-use faultline::sim::view::Fate;
-use faultline::sim::{NodeId, StepIndex, Time};
+use faultline_draw::{Diagram, LanePoint, PointKind, Slant, SlantEnd};
+use faultline_play::WhyLink;
+use faultline_play::words::initials;
+use faultline_sim::view::Fate;
+use faultline_sim::{NodeId, StepIndex, Time};
 
-use crate::ui::browser;
-use crate::ui::number::px;
-use crate::ui::parts::Icon;
-use crate::ui::piece::{Piece, keyed};
-use crate::ui::shared::Shared;
-use crate::ui::state::{Choose, Edit, Msg, Play, Selection};
+use crate::browser;
+use crate::number::px;
+use crate::parts::Icon;
+use crate::piece::{Piece, keyed};
+use crate::shared::Shared;
+use crate::state::{Choose, Edit, Msg, Play, Selection};
 
 use super::axes::Axes;
 

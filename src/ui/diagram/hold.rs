@@ -3,7 +3,7 @@
 
 use yew::prelude::{Html, classes, html};
 
-use crate::ui::number::px;
+use crate::number::px;
 
 use super::DiagramView;
 use super::axes::Axes;
@@ -12,7 +12,7 @@ use super::axes::Axes;
 pub fn cursor(props: &DiagramView, axes: Axes) -> Html {
     let diagram = &*props.diagram;
     let Some(cursor) = props.cursor else { return html! {} };
-    let at_step = |point: &&faultline::draw::LanePoint| Some(point.step) == cursor.step;
+    let at_step = |point: &&faultline_draw::LanePoint| Some(point.step) == cursor.step;
     let by_point = diagram.points.iter().find(at_step).map(|point| point.time);
     let by_slant = || {
         let ended = diagram.slants.iter().find(|slant| slant.step == cursor.step);

@@ -2,13 +2,13 @@
 
 use yew::prelude::{Html, classes, html};
 
-use faultline::draw::{Diagram, Lane, LaneState, Stretch};
-use faultline::sim::{Look, Span, Time};
+use faultline_draw::{Diagram, Lane, LaneState, Stretch};
+use faultline_sim::{Look, Span, Time};
 
-use crate::ui::number::px;
-use crate::ui::parts::Icon;
-use crate::ui::piece::piece;
-use crate::ui::state::Selection;
+use crate::number::px;
+use crate::parts::Icon;
+use crate::piece::piece;
+use crate::state::Selection;
 
 use super::DiagramView;
 use super::axes::{Axes, BOTTOM};

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-use crate::ui::browser::{self, SizeWatch};
+use crate::browser::{self, SizeWatch};
 
 /// What stands above and below stage and diagram. What is not shown has no height.
 const BARS: [&str; 8] = [

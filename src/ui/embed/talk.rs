@@ -6,10 +6,10 @@ use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::MessageEvent;
 
-use faultline::play::embed::messages::{NAMESPACE, Public, Topic};
+use faultline_play::embed::messages::{NAMESPACE, Public, Topic};
 
-use crate::ui::browser;
-use crate::ui::state::Heard;
+use crate::browser;
+use crate::state::Heard;
 
 /// Who listens, and to what.
 pub struct Talk {

@@ -1,16 +1,16 @@
 //! What host and page say to each other, read and written.
 
-use faultline::play::compare::Move;
-use faultline::play::embed::messages::{Grade, Letter, Notice, Request, Unread, Verb, statement};
-use faultline::play::link::Link;
-use faultline::play::{Session, Tried};
-use faultline::sim::Time;
-use faultline::sim::faults::StageChange;
+use faultline_play::compare::Move;
+use faultline_play::embed::messages::{Grade, Letter, Notice, Request, Unread, Verb, statement};
+use faultline_play::link::Link;
+use faultline_play::{Session, Tried};
+use faultline_sim::Time;
+use faultline_sim::faults::StageChange;
 
-use crate::ui::browser;
-use crate::ui::route::lab_hash;
-use crate::ui::settings::Theme;
-use crate::ui::state::{Edit, Heard, Msg, Play, Screen};
+use crate::browser;
+use crate::route::lab_hash;
+use crate::settings::Theme;
+use crate::state::{Edit, Heard, Msg, Play, Screen};
 
 use super::talk::{Talk, reply};
 use super::{Frame, acts, lead};

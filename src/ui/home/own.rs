@@ -2,23 +2,24 @@
 
 use yew::prelude::{Callback, Component, Context, Html, InputEvent, MouseEvent, Properties, html};
 
-use faultline::labs::Listing;
-use faultline::play::course::{Progress, challenges_of, lessons_of, tasks, tasks_of};
-use faultline::play::lesson::{CHALLENGES, LESSONS, Listed};
-use faultline::play::narrate::capital;
+use faultline_kit::Listing;
+use faultline_kit::catalogue;
+use faultline_play::course::{Progress, challenges_of, lessons_of, tasks, tasks_of};
+use faultline_play::lesson::Listed;
+use faultline_play::narrate::capital;
 
-use crate::ui::browser::{copy, value_of};
-use crate::ui::parts::Icon;
-use crate::ui::progress;
-use crate::ui::route::learn_hash;
+use crate::browser::{copy, value_of};
+use crate::parts::Icon;
+use crate::progress;
+use crate::route::learn_hash;
 
 /// How much of the course is done.
 pub fn way(progress: &Progress, changed: Callback<Progress>) -> Html {
     let done = |list: &[Listed]| list.iter().filter(|task| progress.is_done(task.id)).count();
-    let (lessons, challenges) = (done(LESSONS), done(CHALLENGES));
+    let (lessons, challenges) = (done(catalogue::lessons()), done(catalogue::challenges()));
     html! {
         <section class="own-way" aria-label="What you have done">
-            <p>{ format!("You have done {lessons} of {} lessons and {challenges} of {} challenges.", LESSONS.len(), CHALLENGES.len()) }</p>
+            <p>{ format!("You have done {lessons} of {} lessons and {challenges} of {} challenges.", catalogue::lessons().len(), catalogue::challenges().len()) }</p>
             <progress max={tasks().count().to_string()} value={(lessons + challenges).to_string()} aria-hidden="true" />
             { html! { <Along progress={progress.clone()} {changed} /> } }
         </section>

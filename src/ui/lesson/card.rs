@@ -3,16 +3,16 @@
 use yew::html::Scope;
 use yew::prelude::{Callback, Event, Html, MouseEvent, SubmitEvent, classes, html};
 
-use faultline::labs::{Lab, Param};
-use faultline::play::embed::options::Action;
-use faultline::play::lesson::{
+use faultline_kit::{Lab, Param};
+use faultline_play::embed::options::Action;
+use faultline_play::lesson::{
     Listed, Missed, Move, Outcome, Shown, ShownQuestion, ShownSeeds, ShownTask,
 };
-use faultline::sim::StepIndex;
+use faultline_sim::StepIndex;
 
-use crate::ui::browser::value_of;
-use crate::ui::parts::{Icon, logo};
-use crate::ui::route::{course_hash, lab_hash};
+use crate::browser::value_of;
+use crate::parts::{Icon, logo};
+use crate::route::{course_hash, lab_hash};
 
 use super::class::{self, Class};
 use super::{Lesson, LessonMsg};

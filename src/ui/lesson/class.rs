@@ -5,14 +5,14 @@ use web_sys::KeyboardEvent;
 use yew::html::Scope;
 use yew::prelude::{Callback, Event, Html, MouseEvent, classes, html};
 
-use faultline::play::lesson::{Shown, ShownQuestion};
-use faultline::play::link::pairs;
+use faultline_play::lesson::{Shown, ShownQuestion};
+use faultline_play::link::pairs;
 
-use crate::ui::browser;
-use crate::ui::chunk::later;
-use crate::ui::parts::{Icon, dialog};
-use crate::ui::share::SHARE;
-use crate::ui::state::Msg;
+use crate::browser;
+use crate::chunk::later;
+use crate::parts::{Icon, dialog};
+use crate::share::SHARE;
+use crate::state::Msg;
 
 use super::card::lines;
 use super::{Lesson, LessonMsg};

@@ -4,14 +4,15 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::{Component, Context, Event, Html, MouseEvent, html};
 
-use faultline::play::lesson::hand_in::{SEEDS_TRIED, why_not_with};
-use faultline::play::lesson::{CHALLENGES, LESSONS, Listed, listed, read, text_of};
+use faultline_kit::catalogue;
+use faultline_play::lesson::hand_in::{SEEDS_TRIED, why_not_with};
+use faultline_play::lesson::{Listed, listed, read, text_of};
 
-use crate::ui::browser::{self, checked, value_of};
-use crate::ui::chunk::{MISSING, Part};
-use crate::ui::labs;
-use crate::ui::parts::Icon;
-use crate::ui::route::learn_hash;
+use crate::browser::{self, checked, value_of};
+use crate::chunk::{MISSING, Part};
+use crate::labs;
+use crate::parts::Icon;
+use crate::route::learn_hash;
 
 pub struct GiveOut {
     task: &'static Listed,
@@ -47,7 +48,7 @@ impl Component for GiveOut {
     type Properties = ();
 
     fn create(_ctx: &Context<GiveOut>) -> GiveOut {
-        GiveOut { task: &LESSONS[0], names: Names::No, said: "", next: None }
+        GiveOut { task: &catalogue::lessons()[0], names: Names::No, said: "", next: None }
     }
 
     fn update(&mut self, ctx: &Context<GiveOut>, msg: GiveOutMsg) -> bool {
@@ -111,8 +112,8 @@ impl Component for GiveOut {
             <div class="stack">
                 <label class="field"><span>{ "Task" }</span>
                     <select onchange={choose}>
-                        <>{ for options("Lesson", LESSONS) }</>
-                        <>{ for options("Challenge", CHALLENGES) }</>
+                        <>{ for options("Lesson", catalogue::lessons()) }</>
+                        <>{ for options("Challenge", catalogue::challenges()) }</>
                     </select>
                 </label>
                 <label class="check">

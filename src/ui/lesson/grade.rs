@@ -7,13 +7,13 @@ use web_sys::{DragEvent, File};
 use yew::html::Scope;
 use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, SubmitEvent, html};
 
-use faultline::labs::Lab;
-use faultline::play::lesson::hand_in::{Grading, Row, Share, csv};
+use faultline_kit::Lab;
+use faultline_play::lesson::hand_in::{Grading, Row, Share, csv};
 
-use crate::ui::chunk::{MISSING, Part};
-use crate::ui::files::{chosen, dropped, files_in, save_text, text_of};
-use crate::ui::parts::Icon;
-use crate::ui::{browser, labs};
+use crate::chunk::{MISSING, Part};
+use crate::files::{chosen, dropped, files_in, save_text, text_of};
+use crate::parts::Icon;
+use crate::{browser, labs};
 
 use super::give_out::GiveOut;
 

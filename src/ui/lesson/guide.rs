@@ -6,15 +6,15 @@ use std::rc::Rc;
 
 use yew::prelude::Callback;
 
-use faultline::play::lesson::hand_in::Work;
-use faultline::play::lesson::{Move, Playing, Shown};
-use faultline::play::{Forbids, REPLAY_MAX, Session};
-use faultline::sim::Span;
+use faultline_play::lesson::hand_in::Work;
+use faultline_play::lesson::{Move, Playing, Shown};
+use faultline_play::{Forbids, REPLAY_MAX, Session};
+use faultline_sim::Span;
 
-use crate::ui::browser;
-use crate::ui::host::Host;
-use crate::ui::settings::lesson_place;
-use crate::ui::state::{Heard, Layout, Lead, Msg, Play, SPEEDS, Say, Show, Tab};
+use crate::browser;
+use crate::host::Host;
+use crate::settings::lesson_place;
+use crate::state::{Heard, Layout, Lead, Msg, Play, SPEEDS, Say, Show, Tab};
 
 /// The way to an answer takes about so many seconds on screen, and so does what a goal has to last.
 const SECONDS: u64 = 6;

@@ -6,17 +6,17 @@ use gloo_timers::callback::Timeout;
 use yew::html::Scope;
 use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, SubmitEvent, html};
 
-use faultline::play::lesson::Lesson;
-use faultline::play::lesson::hand_in::{
+use faultline_play::lesson::Lesson;
+use faultline_play::lesson::hand_in::{
     About, HandIn, Key, Replay, Work, find, kept, tidy_name, write,
 };
 
-use crate::ui::browser;
-use crate::ui::files::save_text;
-use crate::ui::parts::{Icon, dialog};
-use crate::ui::settings::lesson_place;
-use crate::ui::shared::Shared;
-use crate::ui::state::Msg;
+use crate::browser;
+use crate::files::save_text;
+use crate::parts::{Icon, dialog};
+use crate::settings::lesson_place;
+use crate::shared::Shared;
+use crate::state::Msg;
 
 use super::LessonMsg;
 

@@ -21,11 +21,11 @@ use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use yew::prelude::{Callback, Component, Context, Html, Properties, classes, html};
 
-use faultline::labs::Lab;
-use faultline::play::lesson::hand_in::About;
-use faultline::play::lesson::{self, Listed, Move, Playing, Shown};
-use faultline::play::script::values;
-use faultline::sim::{Input, StepIndex};
+use faultline_kit::Lab;
+use faultline_play::lesson::hand_in::About;
+use faultline_play::lesson::{self, Listed, Move, Playing, Shown};
+use faultline_play::script::values;
+use faultline_sim::{Input, StepIndex};
 
 use super::browser;
 use super::chunk::chunk;

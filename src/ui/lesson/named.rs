@@ -2,13 +2,13 @@
 
 use yew::prelude::{Callback, Component, Context, Html, Properties, SubmitEvent, html};
 
-use faultline::labs::Lab;
-use faultline::play::lesson::hand_in::{for_name, tidy_name};
-use faultline::play::lesson::{Listed, outline, read};
-use faultline::play::link::pairs;
+use faultline_kit::Lab;
+use faultline_play::lesson::hand_in::{for_name, tidy_name};
+use faultline_play::lesson::{Listed, outline, read};
+use faultline_play::link::pairs;
 
-use crate::ui::browser;
-use crate::ui::settings::Settings;
+use crate::browser;
+use crate::settings::Settings;
 
 use super::hand_in::kept_name;
 use super::written::text_of;

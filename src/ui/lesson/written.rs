@@ -2,8 +2,8 @@
 
 use std::cell::RefCell;
 
-use faultline::play::lesson::hand_in::About;
-use faultline::play::lesson::{self, Listed, Outline, outline};
+use faultline_play::lesson::hand_in::About;
+use faultline_play::lesson::{self, Listed, Outline, outline};
 
 thread_local! {
     /// Those that were opened. They stay, as the lessons that come with Faultline do.

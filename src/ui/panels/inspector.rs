@@ -2,19 +2,18 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
-use crate::ui::piece::{Piece, keyed};
+use crate::piece::{Piece, keyed};
 
-use faultline::labs::Lab;
-use faultline::play::About;
-use faultline::play::words::{SceneExt, brief};
-use faultline::sim::sorting;
-use faultline::sim::view::{Fate, Flight, SceneNode, SceneTimer};
-use faultline::sim::{Belief, Condition, Input, MsgId, NodeId, Scene, Time};
+use faultline_kit::Lab;
+use faultline_play::About;
+use faultline_play::words::{SceneExt, brief};
+use faultline_sim::view::{Fate, Flight, SceneNode, SceneTimer};
+use faultline_sim::{Belief, Condition, Input, MsgId, NodeId, Scene, Time};
 
-use crate::ui::parts::{Icon, LinkForm, NodeForm, plain};
-use crate::ui::pictures::node_panels;
-use crate::ui::shared::Shared;
-use crate::ui::state::{Choose, Edit, Msg, Selection, Show};
+use crate::parts::{Icon, LinkForm, NodeForm, plain};
+use crate::pictures::node_panels;
+use crate::shared::Shared;
+use crate::state::{Choose, Edit, Msg, Selection, Show};
 
 #[derive(Clone, PartialEq)]
 pub struct Selected {
@@ -162,7 +161,7 @@ fn mailbox(props: &Selected, node: &SceneNode) -> Html {
     if its.is_empty() {
         return html! {};
     }
-    sorting::sort_by(&mut its, |one, other| one.message.arrives_at.cmp(&other.message.arrives_at));
+    its.sort_by_key(|item| item.message.arrives_at);
     let line = |flight: &&Flight| {
         let message = &flight.message;
         let id = message.id;

@@ -2,15 +2,15 @@
 
 use yew::prelude::{Callback, Event, Html, InputEvent, MouseEvent, classes, html};
 
-use crate::ui::piece::Piece;
+use crate::piece::Piece;
 
-use faultline::play::words::clock_words;
-use faultline::play::{LogFilter, MarkKind};
-use faultline::sim::{NodeId, StepIndex, Time};
+use faultline_play::words::clock_words;
+use faultline_play::{LogFilter, MarkKind};
+use faultline_sim::{NodeId, StepIndex, Time};
 
-use crate::ui::browser;
-use crate::ui::shared::Shared;
-use crate::ui::state::{LogRow, Msg, Play, Show};
+use crate::browser;
+use crate::shared::Shared;
+use crate::state::{LogRow, Msg, Play, Show};
 
 #[derive(Clone, PartialEq)]
 pub struct Log {

@@ -2,19 +2,19 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
-use faultline::draw::spark_line;
-use faultline::labs::Lab;
-use faultline::play::words::metric_words;
-use faultline::play::{About, METRICS_MAX};
-use faultline::sim::view::SceneNode;
-use faultline::sim::{Condition, Panel, Scene};
+use faultline_draw::spark_line;
+use faultline_kit::Lab;
+use faultline_play::words::metric_words;
+use faultline_play::{About, METRICS_MAX};
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Condition, Panel, Scene};
 
-use crate::ui::number::path;
-use crate::ui::parts::{Icon, prose};
-use crate::ui::pictures::node_panels;
-use crate::ui::piece::{Piece, folded};
-use crate::ui::shared::Shared;
-use crate::ui::state::{Choose, Msg, Selection, Show};
+use crate::number::path;
+use crate::parts::{Icon, prose};
+use crate::pictures::node_panels;
+use crate::piece::{Piece, folded};
+use crate::shared::Shared;
+use crate::state::{Choose, Msg, Selection, Show};
 
 #[derive(PartialEq)]
 pub struct Overview {
@@ -108,7 +108,7 @@ fn node_line(props: &Overview, node: &SceneNode) -> Html {
         <li>
             <button type="button" class="node-line" {onclick}>
                 { icon.html() }<span class="unseen">{ "Inspect " }</span><strong>{ id.to_string() }</strong><span>{ condition }</span>
-                <span class="soft">{ faultline::play::words::role_badge(node) }</span>
+                <span class="soft">{ faultline_play::words::role_badge(node) }</span>
             </button>
         </li>
     }

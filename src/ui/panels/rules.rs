@@ -2,17 +2,17 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
-use crate::ui::piece::Piece;
+use crate::piece::Piece;
 
-use faultline::labs::{Lab, RuleText, Rulebook};
-use faultline::play::About;
-use faultline::play::sources::Source;
-use faultline::play::words::{brief, clock_words};
-use faultline::sim::{NodeId, StepIndex, Time};
+use faultline_kit::{Lab, RuleText, Rulebook};
+use faultline_play::About;
+use faultline_play::sources::Source;
+use faultline_play::words::{brief, clock_words};
+use faultline_sim::{NodeId, StepIndex, Time};
 
-use crate::ui::parts::{Icon, prose};
-use crate::ui::shared::Shared;
-use crate::ui::state::{Msg, Play, RulesAs, Show};
+use crate::parts::{Icon, prose};
+use crate::shared::Shared;
+use crate::state::{Msg, Play, RulesAs, Show};
 
 use super::Told;
 

@@ -2,11 +2,11 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
-use crate::ui::piece::Piece;
+use crate::piece::Piece;
 
-use crate::ui::parts::Icon;
-use crate::ui::shared::Shared;
-use crate::ui::state::{Msg, Say, Sheet, Show};
+use crate::parts::Icon;
+use crate::shared::Shared;
+use crate::state::{Msg, Say, Sheet, Show};
 
 #[derive(Clone, PartialEq)]
 pub struct Script {

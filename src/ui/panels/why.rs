@@ -2,14 +2,14 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
-use crate::ui::piece::Piece;
+use crate::piece::Piece;
 
-use faultline::play::WhyLink;
-use faultline::play::words::clock_words;
-use faultline::sim::StepIndex;
+use faultline_play::WhyLink;
+use faultline_play::words::clock_words;
+use faultline_sim::StepIndex;
 
-use crate::ui::shared::Shared;
-use crate::ui::state::{Msg, Show};
+use crate::shared::Shared;
+use crate::state::{Msg, Show};
 
 #[derive(Clone, PartialEq)]
 pub struct Why {

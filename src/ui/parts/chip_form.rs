@@ -2,15 +2,15 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 
-use faultline::draw::{ActField, FieldKind, GROUPS, act_fields, act_words};
-use faultline::labs::Lab;
-use faultline::play::script::{ACTS, Line, Trigger, read_line, values};
-use faultline::play::{Chip, ChipEdit};
-use faultline::sim::Time;
+use faultline_draw::{ActField, FieldKind, GROUPS, act_fields, act_words};
+use faultline_kit::Lab;
+use faultline_play::script::{ACTS, Line, Trigger, read_line, values};
+use faultline_play::{Chip, ChipEdit};
+use faultline_sim::Time;
 
-use crate::ui::browser;
-use crate::ui::piece::Piece;
-use crate::ui::state::{ChipMsg, Edit, Msg, Say};
+use crate::browser;
+use crate::piece::Piece;
+use crate::state::{ChipMsg, Edit, Msg, Say};
 
 use super::Icon;
 

@@ -2,13 +2,14 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 
-use faultline::labs::{Lab, PAIRS, Setup, Variant, VariantKind};
-use faultline::play::script::change_setup;
+use faultline_kit::{Lab, Setup, Variant, VariantKind};
+use faultline_play::compare::pairs::available_pairs;
+use faultline_play::script::change_setup;
 
-use crate::ui::browser;
-use crate::ui::piece::Piece;
-use crate::ui::route::{compare_hash, listed};
-use crate::ui::state::{Msg, Say, Versus};
+use crate::browser;
+use crate::piece::Piece;
+use crate::route::{compare_hash, listed};
+use crate::state::{Msg, Say, Versus};
 
 use super::prose;
 
@@ -131,7 +132,7 @@ fn variant(props: &CompareSheet, variant: &Variant) -> Html {
 
 /// Another lab that solves the same problem.
 fn pairs(lab: &Lab) -> Html {
-    let own = PAIRS.iter().filter(|pair| pair.labs.contains(&lab.id));
+    let own = available_pairs().filter(|pair| pair.labs.contains(&lab.id));
     html! {
         <>
             { for own.map(|pair| {

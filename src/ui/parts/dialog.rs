@@ -2,20 +2,20 @@
 
 use yew::prelude::{Callback, Event, Html, MouseEvent, SubmitEvent, html};
 
-use crate::ui::piece::Piece;
+use crate::piece::Piece;
 
-use faultline::labs::Lab;
-use faultline::play::announce::Level;
-use faultline::play::embed::options::Motion;
-use faultline::play::strip::{STAGES, stage_meaning, strip_row};
-use faultline::sim::faults::FaultRecord;
-use faultline::sim::{NodeId, Scene};
+use faultline_kit::Lab;
+use faultline_play::announce::Level;
+use faultline_play::embed::options::Motion;
+use faultline_play::strip::{STAGES, stage_meaning, strip_row};
+use faultline_sim::faults::FaultRecord;
+use faultline_sim::{NodeId, Scene};
 
-use crate::ui::browser;
-use crate::ui::keys::{Binding, Chord, MAP, Scope};
-use crate::ui::settings::{Settings, Theme, read_motion};
-use crate::ui::shared::Shared;
-use crate::ui::state::{Choose, Edit, Msg, Play, Show};
+use crate::browser;
+use crate::keys::{Binding, Chord, MAP, Scope};
+use crate::settings::{Settings, Theme, read_motion};
+use crate::shared::Shared;
+use crate::state::{Choose, Edit, Msg, Play, Show};
 
 use super::{Icon, icon_button, plain, prose};
 

@@ -2,15 +2,15 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 
-use crate::ui::piece::Piece;
+use crate::piece::Piece;
 
-use faultline::labs::{Claim, Lab};
-use faultline::play::script::values;
-use faultline::sim::{Input, LinkSettings, NodeId, Scene};
+use faultline_kit::{Claim, Lab};
+use faultline_play::script::values;
+use faultline_sim::{Input, LinkSettings, NodeId, Scene};
 
-use crate::ui::browser;
-use crate::ui::shared::Shared;
-use crate::ui::state::{Edit, Msg, Say};
+use crate::browser;
+use crate::shared::Shared;
+use crate::state::{Edit, Msg, Say};
 
 use super::{plain, prose, short};
 

@@ -2,10 +2,10 @@
 
 use yew::prelude::{Html, html};
 
-use faultline::sim::Look;
-use faultline::sim::faults::Stage;
+use faultline_sim::Look;
+use faultline_sim::faults::Stage;
 
-use crate::ui::number::px;
+use crate::number::px;
 
 /// An idea with a picture. Drawn on a field of 24 by 24.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

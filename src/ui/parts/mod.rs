@@ -12,14 +12,14 @@ mod toast;
 
 use yew::prelude::{Callback, Event, Html, MouseEvent, classes, html};
 
-use crate::ui::browser;
-use crate::ui::host::go;
-use crate::ui::settings::Theme;
+use crate::browser;
+use crate::host::go;
+use crate::settings::Theme;
 
 pub use chip_form::ChipForm;
 pub use compare::CompareSheet;
 pub use dialog::{Ask, FaultList, Help, dialog};
-pub use faultline::play::words::{plain, short};
+pub use faultline_play::words::{plain, short};
 pub use forms::{LinkForm, NodeForm};
 pub use icon::Icon;
 pub use more::More;

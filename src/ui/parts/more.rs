@@ -2,16 +2,16 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 
-use faultline::labs::Lab;
-use faultline::play::script::values;
-use faultline::play::words::{SceneExt, brief};
-use faultline::sim::view::{SceneNode, SceneTimer};
-use faultline::sim::{Condition, Input, MsgId, Scene};
+use faultline_kit::Lab;
+use faultline_play::script::values;
+use faultline_play::words::{SceneExt, brief};
+use faultline_sim::view::{SceneNode, SceneTimer};
+use faultline_sim::{Condition, Input, MsgId, Scene};
 
-use crate::ui::browser;
-use crate::ui::piece::{Piece, piece};
-use crate::ui::shared::Shared;
-use crate::ui::state::{Edit, Msg, Say, Selection};
+use crate::browser;
+use crate::piece::{Piece, piece};
+use crate::shared::Shared;
+use crate::state::{Edit, Msg, Say, Selection};
 
 use super::forms::presets;
 use super::{LinkForm, NodeForm, plain};

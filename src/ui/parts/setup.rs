@@ -2,13 +2,13 @@
 
 use yew::prelude::{Callback, Event, Html, MouseEvent, SubmitEvent, html};
 
-use faultline::labs::{Param, Setup, Variant, VariantKind};
-use faultline::play::script::values;
-use faultline::sim::Input;
+use faultline_kit::{Param, Setup, Variant, VariantKind};
+use faultline_play::script::values;
+use faultline_sim::Input;
 
-use crate::ui::browser;
-use crate::ui::piece::Piece;
-use crate::ui::state::{Edit, Msg, Say};
+use crate::browser;
+use crate::piece::Piece;
+use crate::state::{Edit, Msg, Say};
 
 use super::prose;
 

@@ -2,18 +2,18 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
-use crate::ui::piece::Piece;
+use crate::piece::Piece;
 
-use faultline::play::words::{
+use faultline_play::words::{
     SceneExt, brief, clock_words, link_differences, metric_words, node_states,
 };
-use faultline::sim::view::{Flight, SceneLink, SceneNode};
-use faultline::sim::{Condition, Input, NodeId, Panel, Scene};
+use faultline_sim::view::{Flight, SceneLink, SceneNode};
+use faultline_sim::{Condition, Input, NodeId, Panel, Scene};
 
-use crate::ui::browser;
-use crate::ui::pictures::table;
-use crate::ui::shared::Shared;
-use crate::ui::state::{Edit, LogRow, Msg, Play};
+use crate::browser;
+use crate::pictures::table;
+use crate::shared::Shared;
+use crate::state::{Edit, LogRow, Msg, Play};
 
 use super::dialog::fault_table;
 
@@ -35,7 +35,7 @@ fn view(props: &TableSheet) -> Html {
     let print = Callback::from(|_: MouseEvent| browser::print());
     html! {
         <>
-            <p>{ faultline::play::words::summary(&props.scene) }</p>
+            <p>{ faultline_play::words::summary(&props.scene) }</p>
             { nodes(props) }
             { links(props) }
             { messages(props) }

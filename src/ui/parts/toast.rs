@@ -2,9 +2,9 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
-use crate::ui::piece::Piece;
+use crate::piece::Piece;
 
-use crate::ui::state::{Edit, Msg, Say, Toast};
+use crate::state::{Edit, Msg, Say, Toast};
 
 use super::{Icon, icon_button};
 

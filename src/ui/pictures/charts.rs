@@ -2,13 +2,13 @@
 
 use yew::prelude::{Html, classes, html};
 
-use faultline::draw::{
+use faultline_draw::{
     CHART_SAMPLE, CHART_WIDTH, Chart, Ink, Limit, Polyline, Upright, Words, chart, chart_name,
 };
-use faultline::sim::Panel;
+use faultline_sim::Panel;
 
 use super::mechanisms;
-use crate::ui::number::{path, px};
+use crate::number::{path, px};
 
 pub fn picture(panel: &Panel) -> Html {
     match panel {

@@ -2,12 +2,12 @@
 
 use yew::prelude::{Html, classes, html};
 
-use faultline::draw::{Tank, chart_name, passages};
-use faultline::play::words::clock_words;
-use faultline::sim::panel::{Block, Form, Lever, Passage, Pool};
-use faultline::sim::{Panel, Time};
+use faultline_draw::{Tank, chart_name, passages};
+use faultline_play::words::clock_words;
+use faultline_sim::panel::{Block, Form, Lever, Passage, Pool};
+use faultline_sim::{Panel, Time};
 
-use crate::ui::number::px;
+use crate::number::px;
 
 /// A picture whose parts a screen reader need not go through: its name says it all.
 fn figure(class: &'static str, panel: &Panel, inner: Html) -> Html {

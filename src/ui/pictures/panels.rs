@@ -2,10 +2,10 @@
 
 use yew::prelude::{Html, classes, html};
 
-use faultline::sim::Panel;
-use faultline::sim::panel::{LogEntry, PanelTable};
+use faultline_sim::Panel;
+use faultline_sim::panel::{LogEntry, PanelTable};
 
-use crate::ui::piece::{Piece, folded};
+use crate::piece::{Piece, folded};
 
 use super::charts::picture;
 

@@ -1,22 +1,22 @@
-//! A lab's own stage: the parts that it names, each where [`faultline::draw::stage`] puts it.
+//! A lab's own stage: the parts that it names, each where [`faultline_draw::stage`] puts it.
 //!
 //! As on the ring, the picture says nothing to a screen reader; over it lie real buttons for all that can be
 //! clicked, with words of their own.
 
 use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef, html};
 
-use faultline::draw::stage::{Mark, Picture, SHRINKS_TO, Target, Touch, svg};
-use faultline::draw::{Point, Rect};
+use faultline_draw::stage::{Mark, Picture, SHRINKS_TO, Target, Touch, svg};
+use faultline_draw::{Point, Rect};
 
-use crate::ui::browser;
-use crate::ui::number::decimal;
-use crate::ui::piece::{Piece, keyed};
-use crate::ui::shared::Shared;
-use crate::ui::state::{Choose, Edit, Msg, Selection, named};
+use crate::browser;
+use crate::number::decimal;
+use crate::piece::{Piece, keyed};
+use crate::shared::Shared;
+use crate::state::{Choose, Edit, Msg, Selection, named};
 
 #[derive(PartialEq)]
 pub struct PartsStage {
-    /// As in [`Stage`](crate::ui::stage::Stage).
+    /// As in [`Stage`](crate::stage::Stage).
     pub who: AttrValue,
     pub picture: Shared<Picture>,
     /// The height that there is. A picture that is higher is drawn smaller, as long as it can be read.

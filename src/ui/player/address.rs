@@ -6,16 +6,16 @@
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
-use faultline::play::Session;
-use faultline::play::compare::Side;
-use faultline::play::link::{Link, Look, opened_at};
-use faultline::sim::StepIndex;
+use faultline_play::Session;
+use faultline_play::compare::Side;
+use faultline_play::link::{Link, Look, opened_at};
+use faultline_sim::StepIndex;
 
-use crate::ui::browser;
-use crate::ui::chunk::Part;
-use crate::ui::settings::Theme;
-use crate::ui::share::SHARE;
-use crate::ui::state::{Msg, Screen};
+use crate::browser;
+use crate::chunk::Part;
+use crate::settings::Theme;
+use crate::share::SHARE;
+use crate::state::{Msg, Screen};
 
 use super::{COMPARE, Player};
 

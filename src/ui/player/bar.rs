@@ -2,19 +2,19 @@
 
 use yew::prelude::{Callback, Context, Html, MouseEvent, html};
 
-use faultline::labs::{LISTING, Setup, VariantKind};
-use faultline::play::RunTab;
-use faultline::play::compare::Kind;
-use faultline::play::lesson::LESSONS;
+use faultline_kit::catalogue;
+use faultline_kit::{Setup, VariantKind};
+use faultline_play::RunTab;
+use faultline_play::compare::Kind;
 
-use crate::ui::parts::{Icon, icon_button, logo, place_menu, theme_menu};
-use crate::ui::piece::{Piece, piece};
-use crate::ui::route::{
+use crate::parts::{Icon, icon_button, logo, place_menu, theme_menu};
+use crate::piece::{Piece, piece};
+use crate::route::{
     compare_hash, course_hash, lab_hash, learn_hash, scenario_hash, setup_hash, teach_hash,
 };
-use crate::ui::settings::{Settings, Theme};
-use crate::ui::shared::Shared;
-use crate::ui::state::{Edit, Layout, Msg, Sheet, Show, Tab, Versus};
+use crate::settings::{Settings, Theme};
+use crate::shared::Shared;
+use crate::state::{Edit, Layout, Msg, Sheet, Show, Tab, Versus};
 
 use super::Player;
 use super::versus::Comparing;
@@ -159,7 +159,7 @@ impl Bar {
     }
 
     fn lab_menu(&self) -> Html {
-        let labs = LISTING.iter().map(|lab| (lab_hash(lab.id), lab.title)).collect();
+        let labs = catalogue::listing().iter().map(|lab| (lab_hash(lab.id), lab.title)).collect();
         place_menu("Lab", labs, &lab_hash(self.setup.lab().id))
     }
 
@@ -184,7 +184,7 @@ impl Bar {
                 </a>
             }
         };
-        let lesson = LESSONS.iter().find(|lesson| lesson.lab == self.setup.lab().id);
+        let lesson = catalogue::lessons().iter().find(|lesson| lesson.lab == self.setup.lab().id);
         html! {
             <>
                 if let Some(lesson) = lesson {

@@ -1,13 +1,13 @@
 //! What is selected and pointed at: all views speak of it.
 
-use faultline::draw::{Cursor, Toward};
-use faultline::play::MarkKind;
-use faultline::play::words::{SceneExt, summary};
-use faultline::sim::{Cause, MsgId, NodeId, StepIndex, Time};
+use faultline_draw::{Cursor, Toward};
+use faultline_play::MarkKind;
+use faultline_play::words::{SceneExt, summary};
+use faultline_sim::{Cause, MsgId, NodeId, StepIndex, Time};
 
-use crate::ui::by_key::{self, FIRST_ACT, Offer, is_flying, is_in_hand, node_of, offer};
-use crate::ui::diagram::runs_down;
-use crate::ui::state::{Choose, Selection, Tab};
+use crate::by_key::{self, FIRST_ACT, Offer, is_flying, is_in_hand, node_of, offer};
+use crate::diagram::runs_down;
+use crate::state::{Choose, Selection, Tab};
 
 use super::{Draw, Player};
 

@@ -3,17 +3,15 @@
 
 use gloo_timers::callback::Timeout;
 
-use faultline::sim::Time;
+use faultline_sim::Time;
 
-use crate::ui::by_key::begin_of;
-use crate::ui::chunk::Part;
-use crate::ui::diagram::window_at;
-use crate::ui::failed;
-use crate::ui::route::script_hash;
-use crate::ui::state::{Msg, Sheet, Show};
-use crate::ui::transport::Clock;
+use crate::by_key::begin_of;
+use crate::diagram::window_at;
+use crate::failed;
+use crate::route::script_hash;
+use crate::state::{Msg, Sheet, Show};
+use crate::transport::Clock;
 
-use super::dialogs::DIALOGS;
 use super::reading::Wanted;
 use super::view::Moment;
 use super::{COMPARE, Player};
@@ -117,9 +115,7 @@ impl Player {
                 playing: self.playback.is_playing(),
             };
             view.reading.read(self.runs.session(side), &view.scene);
-            if DIALOGS.is_here() {
-                (DIALOGS.get().read)(&mut view.reading, self.runs.session(side), &wanted);
-            }
+            view.reading.read_open(self.runs.session(side), &wanted);
         }
         if !self.playback.is_playing() && self.views.iter().any(|view| view.reading.is_searching) {
             let dispatch = self.dispatch(0);
@@ -188,7 +184,7 @@ impl Player {
         let shown = sides[self.choice.side].session();
         if self.pace.written != written {
             self.pace.written = written;
-            let script = |side: &faultline::play::compare::Side| match sides {
+            let script = |side: &faultline_play::compare::Side| match sides {
                 [_] => side.session().script().to_string(),
                 _ => side.session().resumable().to_string(),
             };

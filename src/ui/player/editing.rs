@@ -1,17 +1,17 @@
 //! What the learner does to the runs: acts, groups of a partition, undo, and the chips of the script bar.
 
-use faultline::play::link::Link;
-use faultline::play::script::Act;
-use faultline::play::words::clock_words;
-use faultline::play::{Changed, ChipEdit, RunId};
-use faultline::sim::{Input, Span, StepIndex, Time};
+use faultline_play::link::Link;
+use faultline_play::script::Act;
+use faultline_play::words::clock_words;
+use faultline_play::{Changed, ChipEdit, RunId};
+use faultline_sim::{Input, Span, StepIndex, Time};
 
-use crate::ui::by_key;
-use crate::ui::groups::{self, Edited, ONE_GROUP};
-use crate::ui::host::go;
-use crate::ui::route::setup_hash;
-use crate::ui::shared::Shared;
-use crate::ui::state::{ChipMsg, Edit, GroupEdit, Groups, Selection, Sheet};
+use crate::by_key;
+use crate::groups::{self, Edited, ONE_GROUP};
+use crate::host::go;
+use crate::route::setup_hash;
+use crate::shared::Shared;
+use crate::state::{ChipMsg, Edit, GroupEdit, Groups, Selection, Sheet};
 
 use super::voice::sentence;
 use super::{Draw, Player};
@@ -343,7 +343,7 @@ impl Player {
                 Some(place) => self.panels.sheet = Some(Sheet::Chip(Some(place))),
                 None => self.close_sheet(),
             },
-            _ if crate::ui::browser::focus_is_in("#region-script") => self.focus_chip(),
+            _ if crate::browser::focus_is_in("#region-script") => self.focus_chip(),
             _ => {}
         }
     }
@@ -416,7 +416,7 @@ impl Player {
     /// Does what a key means for what is selected, or says why there is nothing to do it to.
     pub fn act_on_selection(
         &mut self,
-        meant: impl Fn(&faultline::sim::Scene, Selection) -> by_key::Meant,
+        meant: impl Fn(&faultline_sim::Scene, Selection) -> by_key::Meant,
     ) {
         let side = self.choice.side;
         match meant(&self.views[side].scene, self.choice.selection) {

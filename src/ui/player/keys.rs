@@ -2,14 +2,14 @@
 
 use web_sys::KeyboardEvent;
 
-use faultline::play::About;
-use faultline::play::ChipEdit;
-use faultline::play::compare::Move;
-use faultline::sim::Input;
+use faultline_play::About;
+use faultline_play::ChipEdit;
+use faultline_play::compare::Move;
+use faultline_sim::Input;
 
-use crate::ui::keys::{self, Command, Place, Press};
-use crate::ui::state::{ChipMsg, GroupEdit, Selection, Sheet, Tab, Versus};
-use crate::ui::{browser, by_key};
+use crate::keys::{self, Command, Place, Press};
+use crate::state::{ChipMsg, GroupEdit, Selection, Sheet, Tab, Versus};
+use crate::{browser, by_key};
 
 use super::Player;
 
@@ -82,9 +82,9 @@ impl Player {
         let side = self.side_here();
         match command {
             Command::PlayPause => self.toggle_play(),
-            Command::Reset => drop(self.take_play(side, crate::ui::state::Play::Reset)),
-            Command::Undo => drop(self.take_edit(side, crate::ui::state::Edit::Undo)),
-            Command::Redo => drop(self.take_edit(side, crate::ui::state::Edit::Redo)),
+            Command::Reset => drop(self.take_play(side, crate::state::Play::Reset)),
+            Command::Undo => drop(self.take_edit(side, crate::state::Edit::Undo)),
+            Command::Redo => drop(self.take_edit(side, crate::state::Edit::Redo)),
             Command::Help => self.open_sheet(Sheet::Help),
             Command::Leave => self.leave(),
             Command::NextRegion => by_key::region(self.regions(), 1),

@@ -23,7 +23,6 @@
 mod address;
 mod bar;
 mod choosing;
-mod dialogs;
 mod drawing;
 mod editing;
 mod keys;
@@ -45,9 +44,9 @@ mod voice;
 
 use yew::prelude::*;
 
-use faultline::play::Session;
-use faultline::play::compare::Comparison;
-use faultline::sim::StepIndex;
+use faultline_play::Session;
+use faultline_play::compare::Comparison;
+use faultline_sim::StepIndex;
 
 use super::host::HostRef;
 use super::settings::Settings;

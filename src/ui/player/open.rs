@@ -2,25 +2,25 @@
 
 use yew::prelude::*;
 
-use faultline::labs::Lab;
-use faultline::play::compare::{self, Comparison};
-use faultline::play::headline::acts;
-use faultline::play::link::{CUT, other_version};
-use faultline::play::narrate::capital;
-use faultline::play::script::comments;
-use faultline::play::words::SceneExt;
-use faultline::play::{Script, Session};
-use faultline::sim::{Look, Span, Time};
+use faultline_kit::Lab;
+use faultline_play::compare::{self, Comparison};
+use faultline_play::headline::acts;
+use faultline_play::link::{CUT, other_version};
+use faultline_play::narrate::capital;
+use faultline_play::script::comments;
+use faultline_play::words::SceneExt;
+use faultline_play::{Script, Session};
+use faultline_sim::{Look, Span, Time};
 
-use crate::ui::browser;
-use crate::ui::chunk::chunk;
-use crate::ui::host::HostRef;
-use crate::ui::live::{Live, typical};
-use crate::ui::route::{Query, Request, scenario_hash};
-use crate::ui::settings::{Settings, Theme};
-use crate::ui::shared::Shared;
-use crate::ui::state::{FURTHER_ON, Msg, Tab, Toast, Versus};
-use crate::ui::transport::Clock;
+use crate::browser;
+use crate::chunk::chunk;
+use crate::host::HostRef;
+use crate::live::{Live, typical};
+use crate::route::{Query, Request, scenario_hash};
+use crate::settings::{Settings, Theme};
+use crate::shared::Shared;
+use crate::state::{FURTHER_ON, Msg, Tab, Toast, Versus};
+use crate::transport::Clock;
 
 use super::address::Address;
 use super::choosing::Choice;

@@ -2,25 +2,25 @@
 
 use yew::prelude::{AttrValue, Context, Html, MouseEvent, NodeRef, classes, html};
 
-use faultline::draw::legend;
-use faultline::labs::Lab;
-use faultline::play::MarkKind;
-use faultline::play::announce::Level;
-use faultline::play::headline::{acts, leader};
-use faultline::play::words::{clock_words, summary};
-use faultline::sim::{Input, Scene, Span};
+use faultline_draw::legend;
+use faultline_kit::Lab;
+use faultline_play::MarkKind;
+use faultline_play::announce::Level;
+use faultline_play::headline::{acts, leader};
+use faultline_play::words::{clock_words, summary};
+use faultline_sim::{Input, Scene, Span};
 
-use crate::ui::diagram::DiagramView;
-use crate::ui::light;
-use crate::ui::parts::Toasts;
-use crate::ui::pictures::{PICTURES, PartsStage};
-use crate::ui::piece::{Piece, piece};
-use crate::ui::script_bar::ScriptBar;
-use crate::ui::shared::Shared;
-use crate::ui::stage::{Legend, Stage, Tray};
-use crate::ui::state::{Msg, SPEEDS, Selection, Show};
-use crate::ui::strip::Strip;
-use crate::ui::transport::Transport;
+use crate::diagram::DiagramView;
+use crate::light;
+use crate::parts::Toasts;
+use crate::pictures::PartsStage;
+use crate::piece::{Piece, piece};
+use crate::script_bar::ScriptBar;
+use crate::shared::Shared;
+use crate::stage::{Legend, Stage, Tray};
+use crate::state::{Msg, SPEEDS, Selection, Show};
+use crate::strip::Strip;
+use crate::transport::Transport;
 
 use super::Player;
 
@@ -150,7 +150,7 @@ impl Player {
     pub fn stage(&self, side: usize) -> Html {
         let view = &self.views[side];
         if let Some(picture) = view.picture.as_ref().filter(|_| !self.shows_nodes(side)) {
-            return (PICTURES.get().stage)(PartsStage {
+            return piece(PartsStage {
                 who: AttrValue::from(self.runs.sides()[side].name.clone()),
                 picture: picture.clone(),
                 room: view.stage_size.1,

@@ -3,18 +3,18 @@
 use gloo_timers::callback::Timeout;
 use web_sys::Element;
 
-use faultline::labs::VariantKind;
-use faultline::play::{
+use faultline_kit::VariantKind;
+use faultline_play::{
     About, LogFilter, Session,
     sources::{self, Source},
 };
-use faultline::sim::StepIndex;
+use faultline_sim::StepIndex;
 
-use crate::ui::browser;
-use crate::ui::by_key::spot;
-use crate::ui::chunk::MISSING;
-use crate::ui::shared::Shared;
-use crate::ui::state::{Layout, Msg, RulesAs, Say, Selection, Sheet, Show, Tab};
+use crate::browser;
+use crate::by_key::spot;
+use crate::chunk::MISSING;
+use crate::shared::Shared;
+use crate::state::{Layout, Msg, RulesAs, Say, Selection, Sheet, Show, Tab};
 
 use super::{Draw, Player};
 

@@ -5,13 +5,13 @@
 
 use yew::prelude::{Html, html};
 
-use faultline::play::words::clock_words;
+use faultline_play::words::clock_words;
 
-use crate::ui::browser;
-use crate::ui::chunk::Part;
-use crate::ui::settings::Theme;
-use crate::ui::share::SHARE;
-use crate::ui::state::{self, Layout, Sheet};
+use crate::browser;
+use crate::chunk::Part;
+use crate::settings::Theme;
+use crate::share::SHARE;
+use crate::state::{self, Layout, Sheet};
 
 use super::{Draw, Player};
 
@@ -68,10 +68,7 @@ impl Player {
             state::Screen::Stage(width, height) => screen.stage = (width, height),
             state::Screen::Diagram(width, height) => screen.diagram = (width, height),
             state::Screen::Resized => {}
-            state::Screen::Hidden(_)
-            | state::Screen::Print(_)
-            | state::Screen::Fetched
-            | state::Screen::Address => {
+            state::Screen::Hidden(_) | state::Screen::Print(_) | state::Screen::Address => {
                 return false;
             }
         }

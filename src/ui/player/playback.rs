@@ -4,15 +4,15 @@ use std::ops::Range;
 
 use gloo_render::AnimationFrame;
 
-use faultline::play::compare::Move;
-use faultline::play::words::clock_words;
-use faultline::play::{Halt, Rhythm};
-use faultline::sim::{Condition, Span, StepIndex, Time};
+use faultline_play::compare::Move;
+use faultline_play::words::clock_words;
+use faultline_play::{Halt, Rhythm};
+use faultline_sim::{Condition, Span, StepIndex, Time};
 
-use crate::ui::browser;
-use crate::ui::by_key::node_of;
-use crate::ui::diagram::zoom_span;
-use crate::ui::state::{Msg, Play, SPEEDS, ZOOMS};
+use crate::browser;
+use crate::by_key::node_of;
+use crate::diagram::zoom_span;
+use crate::state::{Msg, Play, SPEEDS, ZOOMS};
 
 use super::{Draw, Player};
 

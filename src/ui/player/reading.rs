@@ -1,13 +1,13 @@
 //! What panels and bars tell of one run, read from its session.
 
-use litemap::LiteMap;
+use std::collections::BTreeMap;
 
-use faultline::play::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink};
-use faultline::sim::{Panel, Scene, Step, StepIndex};
+use faultline_play::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink};
+use faultline_sim::{Panel, Scene, Step, StepIndex};
 
-use crate::ui::panels::{Fired, Told};
-use crate::ui::shared::Shared;
-use crate::ui::state::{LogRow, Tab};
+use crate::panels::{Fired, Told};
+use crate::shared::Shared;
+use crate::state::{LogRow, Tab};
 
 /// When the rules are opened, their last firings are looked for in so many events.
 const FIRINGS_READ: u64 = 5_000;
@@ -156,7 +156,7 @@ impl Reading {
         if let Some(step) = focus.and_then(|focus| session.step_at(focus)) {
             take_firings(&mut last, &step, true);
         }
-        self.fired.update(last.into_iter().map(|(_, fired)| fired).collect());
+        self.fired.update(last.into_values().collect());
     }
 }
 
@@ -166,10 +166,10 @@ struct Firings {
     run: Option<RunId>,
     /// The position up to which they are read.
     until: StepIndex,
-    last: LiteMap<&'static str, Fired>,
+    last: BTreeMap<&'static str, Fired>,
 }
 
-fn take_firings(last: &mut LiteMap<&'static str, Fired>, step: &Step, now: bool) {
+fn take_firings(last: &mut BTreeMap<&'static str, Fired>, step: &Step, now: bool) {
     for firing in &step.fired {
         let because = firing.because.clone();
         let (step, time, node) = (step.index, step.time, step.node);

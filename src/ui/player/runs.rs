@@ -2,13 +2,13 @@
 
 use yew::prelude::{Context, Html, MouseEvent, classes, html};
 
-use faultline::play::compare::{Kind, NOT_APPLICABLE, story_for};
-use faultline::play::words::{clock_words, summary};
-use faultline::sim::Time;
+use faultline_play::compare::{Kind, NOT_APPLICABLE, story_for};
+use faultline_play::words::{clock_words, summary};
+use faultline_sim::Time;
 
-use crate::ui::light;
-use crate::ui::parts::{Icon, prose};
-use crate::ui::state::{Edit, Msg, Play, Selection, Versus};
+use crate::light;
+use crate::parts::{Icon, prose};
+use crate::state::{Edit, Msg, Play, Selection, Versus};
 
 use super::Player;
 use super::versus::Comparing;

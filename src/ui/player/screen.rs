@@ -8,14 +8,12 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::Callback;
 
-use crate::ui::chunk::{AUTOFOCUS, Part};
-use crate::ui::pictures::PICTURES;
-use crate::ui::settings::Settings;
-use crate::ui::share::SHARE;
-use crate::ui::state::{Layout, Msg, Say, Screen, Tab};
-use crate::ui::{bring, browser};
+use crate::chunk::Part;
+use crate::settings::Settings;
+use crate::share::SHARE;
+use crate::state::{Layout, Msg, Say, Screen, Tab};
+use crate::{bring, browser};
 
-use super::dialogs::DIALOGS;
 use super::{Draw, Player, keys};
 
 /// For so many milliseconds a lab has the line for itself, if there is one: a program in one file is here already.
@@ -36,7 +34,7 @@ pub struct Page {
 impl Page {
     pub fn new(settings: &Settings, layout: Layout, dispatch: &Callback<Msg>) -> Page {
         let letters = Rc::new(Cell::new(settings.letters));
-        fetch_ahead(layout);
+        fetch_ahead();
         Page {
             layout,
             _listeners: listeners(dispatch, &letters),
@@ -82,13 +80,6 @@ impl Player {
                 self.screen.layout = Player::layout(self.host.as_ref());
                 true
             }
-            Screen::Fetched => {
-                // A dialog that opened without its fields gave the focus to something else.
-                if self.panels.sheet.is_some() && !browser::is_typing() {
-                    self.focus_next = Some(AUTOFOCUS.to_string());
-                }
-                true
-            }
             Screen::Hidden(true) => return self.hide(),
             Screen::Hidden(false) => false,
             Screen::Print(begins) => return self.print(begins),
@@ -101,23 +92,14 @@ impl Player {
     }
 }
 
-/// Fetches parts before they are asked for. Dialogs and panels come at once, since keys typed into a dialog that is
-/// still loading are lost; in a frame they wait, as hardly anybody types there in the first moment. Sharing and charts
-/// follow, since printing cannot wait for them.
-fn fetch_ahead(layout: Layout) {
-    if layout != Layout::Frame {
+/// Downloads the sharing code in advance, because printing uses it and cannot wait for it.
+fn fetch_ahead() {
+    let fetch = || {
         spawn_local(async {
-            DIALOGS.fetch().await;
-        });
-    }
-    let rest = || {
-        spawn_local(async {
-            DIALOGS.fetch().await;
             SHARE.fetch().await;
-            PICTURES.fetch().await;
         });
     };
-    Timeout::new(AHEAD_MS, rest).forget();
+    Timeout::new(AHEAD_MS, fetch).forget();
 }
 
 fn listeners(dispatch: &Callback<Msg>, letters: &Rc<Cell<bool>>) -> Vec<EventListener> {

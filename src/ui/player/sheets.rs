@@ -2,24 +2,24 @@
 
 use yew::prelude::{Context, Html, NodeRef, html};
 
-use faultline::labs::Scenario;
-use faultline::play::Chip;
-use faultline::play::link::{Link, Look};
-use faultline::play::program::places;
-use faultline::play::script::read_with;
+use faultline_kit::Scenario;
+use faultline_play::Chip;
+use faultline_play::link::{Link, Look};
+use faultline_play::program::places;
+use faultline_play::script::read_with;
 
-use crate::ui::breaking::BREAKING;
-use crate::ui::chunk::{drawn, later};
-use crate::ui::number::decimal;
-use crate::ui::parts::{
+use crate::breaking::BREAKING;
+use crate::chunk::{drawn, later};
+use crate::number::decimal;
+use crate::parts::{
     Ask, ChipForm, CompareSheet, FaultList, Help, More, SetupSheet, TableSheet, dialog,
 };
-use crate::ui::piece::piece;
-use crate::ui::program::PROGRAM;
-use crate::ui::seeds::SEEDS;
-use crate::ui::settings::Theme;
-use crate::ui::share::{SHARE, Share};
-use crate::ui::state::{SPEEDS, Sheet, Tab};
+use crate::piece::piece;
+use crate::program::PROGRAM;
+use crate::seeds::SEEDS;
+use crate::settings::Theme;
+use crate::share::{SHARE, Share};
+use crate::state::{SPEEDS, Sheet, Tab};
 
 use super::Player;
 use super::tabs::Tabs;
@@ -27,7 +27,7 @@ use super::tabs::Tabs;
 impl Player {
     pub fn sheet(&self, ctx: &Context<Player>) -> Html {
         let Some(sheet) = self.panels.sheet else { return html! {} };
-        let body = self.when_fetched(|dialogs| (dialogs.body)(self, ctx, sheet));
+        let body = self.sheet_body(ctx, sheet);
         dialog(self.sheet_title(sheet), &self.dispatch(0), html! { <>{ body }{ self.toasts() }</> })
     }
 

@@ -2,11 +2,11 @@
 
 use yew::prelude::{Html, html};
 
-use faultline::labs::VariantKind;
+use faultline_kit::VariantKind;
 
-use crate::ui::panels::{Log, Overview, Rules, Script, Selected, Why};
-use crate::ui::piece::piece;
-use crate::ui::state::Tab;
+use crate::panels::{Log, Overview, Rules, Script, Selected, Why};
+use crate::piece::piece;
+use crate::state::Tab;
 
 use super::Player;
 use super::tabs::Tabs;
@@ -37,7 +37,7 @@ impl Player {
                 lab: self.session(side).lab(),
                 dispatch: self.dispatch(side),
             }),
-            _ => self.when_fetched(|dialogs| (dialogs.panel)(self, side)),
+            _ => self.asked_panel(side),
         }
     }
 

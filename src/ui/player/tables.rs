@@ -2,13 +2,13 @@
 
 use yew::prelude::{Html, MouseEvent, classes, html};
 
-use faultline::play::Chip;
-use faultline::play::compare::{AspectRow, Figure, Kind, Measured, RunBehind};
-use faultline::play::words::clock_words;
+use faultline_play::Chip;
+use faultline_play::compare::{AspectRow, Figure, Kind, Measured, RunBehind};
+use faultline_play::words::clock_words;
 
-use crate::ui::browser;
-use crate::ui::parts::prose;
-use crate::ui::state::{Msg, Play, Versus};
+use crate::browser;
+use crate::parts::prose;
+use crate::state::{Msg, Play, Versus};
 
 use super::Player;
 use super::versus::Comparing;

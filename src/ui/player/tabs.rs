@@ -2,10 +2,10 @@
 
 use yew::prelude::{Callback, Html, KeyboardEvent, MouseEvent, classes, html};
 
-use crate::ui::browser;
-use crate::ui::parts::{Icon, icon_button};
-use crate::ui::piece::Piece;
-use crate::ui::state::{Msg, Show, Tab};
+use crate::browser;
+use crate::parts::{Icon, icon_button};
+use crate::piece::Piece;
+use crate::state::{Msg, Show, Tab};
 
 #[derive(PartialEq)]
 pub struct Tabs {

@@ -3,20 +3,20 @@
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
-use faultline::labs::{Setup, Witness};
-use faultline::play::compare::{
+use faultline_kit::{Setup, Witness};
+use faultline_play::compare::{
     Comparison, Difference, Figure, Kind, Parting, Request, Side, Sweep,
 };
-use faultline::play::embed::{Frame, SNIPPETS};
-use faultline::play::script::read_with;
-use faultline::play::{Changed, RunId};
-use faultline::sim::{Span, Time};
+use faultline_play::embed::{Frame, SNIPPETS};
+use faultline_play::script::read_with;
+use faultline_play::{Changed, RunId};
+use faultline_sim::{Span, Time};
 
-use crate::ui::browser;
-use crate::ui::by_key::spot;
-use crate::ui::chunk::{MISSING, Part};
-use crate::ui::route::compare_hash;
-use crate::ui::state::{Msg, Say, Sheet, Versus};
+use crate::browser;
+use crate::by_key::spot;
+use crate::chunk::{MISSING, Part};
+use crate::route::compare_hash;
+use crate::state::{Msg, Say, Sheet, Versus};
 
 use super::editing::{Editing, senseless};
 use super::panels::Panels;

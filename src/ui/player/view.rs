@@ -1,24 +1,23 @@
 //! What is drawn of one run: its stage and its diagram, made from the session as plain data.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use litemap::LiteMap;
 use web_sys::Element;
 use yew::prelude::{Callback, NodeRef};
 
-use faultline::draw::stage::{Picture, Saying};
-use faultline::draw::{Diagram, DiagramReader, Flow, Ring, streams};
-use faultline::play::Session;
-use faultline::play::headline::{headline, leader};
-use faultline::sim::{Cause, NodeId, Scene, Span, Step, StepIndex, Time};
+use faultline_draw::stage::{Picture, Saying};
+use faultline_draw::stage::{next_picture, picture};
+use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
+use faultline_play::Session;
+use faultline_play::headline::{headline, leader};
+use faultline_sim::{Cause, NodeId, Scene, Span, Step, StepIndex, Time};
 
-use crate::ui::browser::{self, SizeWatch};
-use crate::ui::chunk::Part;
-use crate::ui::diagram::sweep;
-use crate::ui::pictures::{PICTURES, Pictures};
-use crate::ui::shared::Shared;
-use crate::ui::stage::Painter;
-use crate::ui::state::{Msg, SPEEDS, Screen};
+use crate::browser::{self, SizeWatch};
+use crate::diagram::sweep;
+use crate::shared::Shared;
+use crate::stage::Painter;
+use crate::state::{Msg, SPEEDS, Screen};
 
 use super::reading::Reading;
 
@@ -76,7 +75,7 @@ pub struct Moment {
 impl View {
     pub fn new(session: &Session) -> View {
         let scene = Shared::new(session.scene());
-        let empty = Diagram::new(Time::ZERO, Time(1), &scene, &[], &LiteMap::new());
+        let empty = Diagram::new(Time::ZERO, Time(1), &scene, &[], &BTreeMap::new());
         let stage_size = (720.0, 430.0);
         let unit = browser::drawing_unit();
         View {
@@ -121,20 +120,19 @@ impl View {
     }
 
     fn read_picture(&mut self, playing: bool) {
-        if self.scene.stage.parts.is_empty() || !PICTURES.is_here() {
+        if self.scene.stage.parts.is_empty() {
             self.picture = None;
             return;
         }
-        let Pictures { lay_out, lay_out_next, .. } = PICTURES.get();
         let ((width, height), unit) = (self.stage_size, browser::drawing_unit());
         let (width, height) = (width / unit, height / unit);
         match &mut self.picture {
             Some(last) if playing => {
-                let next = lay_out_next(&self.scene, last, width, height);
+                let next = next_picture(&self.scene, last, width, height);
                 last.update(next);
             }
-            Some(last) => last.update(lay_out(&self.scene, width, height)),
-            None => self.picture = Some(Shared::new(lay_out(&self.scene, width, height))),
+            Some(last) => last.update(picture(&self.scene, width, height)),
+            None => self.picture = Some(Shared::new(picture(&self.scene, width, height))),
         }
     }
 

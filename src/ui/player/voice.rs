@@ -1,14 +1,14 @@
 //! What the player says, aloud and over the page: one voice, by the rules of
-//! [`Announcer`](faultline::play::announce).
+//! [`Announcer`](faultline_play::announce).
 
 use yew::prelude::AttrValue;
 
-use faultline::play::RunId;
-use faultline::play::announce::{Announcer, Level};
-use faultline::play::narrate::capital;
+use faultline_play::RunId;
+use faultline_play::announce::{Announcer, Level};
+use faultline_play::narrate::capital;
 
-use crate::ui::browser;
-use crate::ui::state::{Msg, Say, Toast};
+use crate::browser;
+use crate::state::{Msg, Say, Toast};
 
 use super::{Draw, Player};
 

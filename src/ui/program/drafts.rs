@@ -2,10 +2,10 @@
 
 use std::hash::Hasher;
 
-use faultline::labs::Setup;
-use faultline::sim::trace::Digest;
+use faultline_kit::Setup;
+use faultline_sim::trace::Digest;
 
-use crate::ui::browser;
+use crate::browser;
 
 /// The draft of the program that runs.
 pub fn of(setup: &Setup) -> Option<String> {

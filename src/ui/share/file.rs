@@ -7,21 +7,21 @@ use yew::prelude::{Callback, Event, Html, MouseEvent, html};
 
 use std::rc::Rc;
 
-use faultline::draw::svg::{self, Sheet};
-use faultline::play::Session;
-use faultline::play::embed::{Package, Task, goals};
-use faultline::play::export::{Exporter, Format, metrics};
-use faultline::play::import::{FILE_MAX, Import, import};
-use faultline::play::lesson::is_lesson;
-use faultline::play::link::{Link, place};
-use faultline::play::script::read_with;
+use faultline_draw::svg::{self, Sheet};
+use faultline_play::Session;
+use faultline_play::embed::{Package, Task, goals};
+use faultline_play::export::{Exporter, Format, metrics};
+use faultline_play::import::{FILE_MAX, Import, import};
+use faultline_play::lesson::is_lesson;
+use faultline_play::link::{Link, place};
+use faultline_play::script::read_with;
 
-use crate::ui::chunk::{MISSING, Part};
-use crate::ui::files::{blob, save, text_of};
-use crate::ui::host::go;
-use crate::ui::route::written_hash;
-use crate::ui::state::{Msg, Say};
-use crate::ui::{browser, labs};
+use crate::chunk::{MISSING, Part};
+use crate::files::{blob, save, text_of};
+use crate::host::go;
+use crate::route::written_hash;
+use crate::state::{Msg, Say};
+use crate::{browser, labs};
 
 use super::{Brought, Share, png, slides};
 

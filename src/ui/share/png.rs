@@ -11,7 +11,7 @@ use web_sys::{
     Blob, CanvasRenderingContext2d, DomParser, Element, HtmlCanvasElement, Path2d, SupportedType,
 };
 
-use crate::ui::browser;
+use crate::browser;
 
 /// Draws an SVG with so many pixels for each of its units; `None` where the browser has no canvas.
 pub async fn draw(svg: &str, scale: f64) -> Option<Blob> {

@@ -8,13 +8,13 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Blob;
 use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, Properties, html};
 
-use faultline::draw::slides::{Moments, PICTURES_MAX, Picture, Slide, captions, pictures, series};
-use faultline::play::Session;
-use faultline::play::export::zip;
+use faultline_draw::slides::{Moments, PICTURES_MAX, Picture, Slide, captions, pictures, series};
+use faultline_play::Session;
+use faultline_play::export::zip;
 
-use crate::ui::browser;
-use crate::ui::files::{blob, save};
-use crate::ui::state::{Msg, Say};
+use crate::browser;
+use crate::files::{blob, save};
+use crate::state::{Msg, Say};
 
 use super::{Share, png};
 

@@ -2,14 +2,14 @@
 
 use yew::prelude::{Html, MouseEvent, html};
 
-use faultline::draw::stage::Request;
-use faultline::play::About;
-use faultline::play::embed::options::Action;
-use faultline::play::words::SceneExt;
-use faultline::sim::{Condition, Input, LinkSettings, MsgId, NodeId, Ppm, Scene, Span};
+use faultline_draw::stage::Request;
+use faultline_play::About;
+use faultline_play::embed::options::Action;
+use faultline_play::words::SceneExt;
+use faultline_sim::{Condition, Input, LinkSettings, MsgId, NodeId, Ppm, Scene, Span};
 
-use crate::ui::parts::{Icon, icon_button, plain, short};
-use crate::ui::state::{Choose, Edit, GroupEdit, Groups, Msg, Preset, Selection, Sheet, Show};
+use crate::parts::{Icon, icon_button, plain, short};
+use crate::state::{Choose, Edit, GroupEdit, Groups, Msg, Preset, Selection, Sheet, Show};
 
 use super::tray::{Tray, act, button, heal_all};
 
@@ -111,7 +111,7 @@ fn title(props: &Tray, words: String) -> Html {
 fn link(props: &Tray, a: NodeId, b: NodeId) -> Html {
     let (there, back) = (props.scene.is_cut(a, b), props.scene.is_cut(b, a));
     let (first, second) = (short(a), short(b));
-    let own = |link: &&faultline::sim::view::SceneLink| {
+    let own = |link: &&faultline_sim::view::SceneLink| {
         (link.from, link.to) == (a, b) || (link.from, link.to) == (b, a)
     };
     let altered = props.scene.links.iter().filter(own).any(|link| link.settings.is_some());

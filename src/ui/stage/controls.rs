@@ -6,17 +6,17 @@ use std::rc::Rc;
 
 use yew::prelude::{AttrValue, Callback, FocusEvent, Html, MouseEvent, classes, html};
 
-use faultline::draw::{Point, Ring, Tie, Traffic};
-use faultline::play::words::{flight_name, link_name};
-use faultline::sim::view::Flight;
-use faultline::sim::{Condition, Input, NodeId, Scene};
+use faultline_draw::{Point, Ring, Tie, Traffic};
+use faultline_play::words::{flight_name, link_name};
+use faultline_sim::view::Flight;
+use faultline_sim::{Condition, Input, NodeId, Scene};
 
-use crate::ui::keys::Command;
-use crate::ui::number::decimal;
-use crate::ui::parts::{Icon, plain};
-use crate::ui::piece::{Piece, keyed};
-use crate::ui::shared::Shared;
-use crate::ui::state::{Choose, Edit, GroupEdit, Msg, Selection};
+use crate::keys::Command;
+use crate::number::decimal;
+use crate::parts::{Icon, plain};
+use crate::piece::{Piece, keyed};
+use crate::shared::Shared;
+use crate::state::{Choose, Edit, GroupEdit, Msg, Selection};
 
 use super::named;
 use super::nodes::Face;

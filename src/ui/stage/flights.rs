@@ -2,22 +2,22 @@
 
 use std::rc::Rc;
 
-use crate::ui::number::px;
+use crate::number::px;
 use yew::prelude::{Html, classes, html};
 
-use crate::ui::piece::{Piece, keyed};
+use crate::piece::{Piece, keyed};
 
-use faultline::draw::{
+use faultline_draw::{
     ARRIVED_AT, Amount, Flow, Label, Pill, Point, Ring, Single, Traffic, label_at, loss_at,
     pill_half, tag, way,
 };
-use faultline::play::words::kind_words;
-use faultline::sim::trace::{Cause, Loss};
-use faultline::sim::view::Envelope;
-use faultline::sim::{MsgId, Step};
+use faultline_play::words::kind_words;
+use faultline_sim::trace::{Cause, Loss};
+use faultline_sim::view::Envelope;
+use faultline_sim::{MsgId, Step};
 
-use crate::ui::parts::Icon;
-use crate::ui::shared::Shared;
+use crate::parts::Icon;
+use crate::shared::Shared;
 
 /// One stroke for all messages in one direction where they are too many to draw each.
 pub fn flows(flows: &[Flow], ring: &Ring) -> Html {

@@ -2,10 +2,10 @@
 
 use yew::prelude::{Html, html};
 
-use faultline::draw::Sign;
+use faultline_draw::Sign;
 
-use crate::ui::parts::Icon;
-use crate::ui::piece::Piece;
+use crate::parts::Icon;
+use crate::piece::Piece;
 
 /// The marks that can be seen now, each with what it means.
 #[derive(PartialEq)]

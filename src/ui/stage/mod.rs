@@ -16,13 +16,13 @@ use std::rc::Rc;
 
 use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef, html};
 
-use crate::ui::browser;
-use crate::ui::piece::{Piece, keyed, piece};
+use crate::browser;
+use crate::piece::{Piece, keyed, piece};
 
-use faultline::draw::{Detail, Flow, NodeCard, Ring, label_of_node, traffic};
-use faultline::play::words::{SceneExt, groups_apart, node_name, node_states, role_badge};
-use faultline::sim::view::SceneNode;
-use faultline::sim::{Condition, NodeId, Scene, Step};
+use faultline_draw::{Detail, Flow, NodeCard, Ring, label_of_node, traffic};
+use faultline_play::words::{SceneExt, groups_apart, node_name, node_states, role_badge};
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Condition, NodeId, Scene, Step};
 
 use super::number::{decimal, px};
 use super::shared::Shared;

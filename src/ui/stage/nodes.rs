@@ -1,17 +1,17 @@
 //! A node on the stage: its shape, its icon, its words.
 
-use crate::ui::number::px;
+use crate::number::px;
 use yew::prelude::{Classes, Html, classes, html};
 
-use crate::ui::piece::Piece;
+use crate::piece::Piece;
 
-use faultline::draw::{
+use faultline_draw::{
     BeliefCrown, Detail, Label, Newest, NodeCard, Seat, Side, StripEntry, in_brief,
 };
-use faultline::play::words::cropped;
-use faultline::sim::{Condition, Look, NodeId, Standing};
+use faultline_play::words::cropped;
+use faultline_sim::{Condition, Look, NodeId, Standing};
 
-use crate::ui::parts::Icon;
+use crate::parts::Icon;
 
 /// All that is drawn of a node. One renders again only when its own face changed.
 #[derive(Clone, PartialEq)]
@@ -90,7 +90,7 @@ impl Face {
 #[derive(PartialEq)]
 pub struct NodePicture {
     pub face: Face,
-    /// As in [`Ring`](faultline::draw::Ring).
+    /// As in [`Ring`](faultline_draw::Ring).
     pub radius: f64,
     pub unit: f64,
     pub detail: Detail,

@@ -5,14 +5,14 @@ use std::cell::{Cell, RefCell};
 use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Element, HtmlElement};
 
-use faultline::draw::{Ring, flight_at};
-use faultline::play::words::clock_words;
-use faultline::sim::view::Flight;
-use faultline::sim::{MsgId, Scene, Time};
+use faultline_draw::{Ring, flight_at};
+use faultline_play::words::clock_words;
+use faultline_sim::view::Flight;
+use faultline_sim::{MsgId, Scene, Time};
 
-use crate::ui::browser;
-use crate::ui::number::decimal;
-use crate::ui::shared::Shared;
+use crate::browser;
+use crate::number::decimal;
+use crate::shared::Shared;
 
 /// While time runs, clocks get new words after so many milliseconds.
 const CLOCK_MS: f64 = 90.0;

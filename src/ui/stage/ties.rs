@@ -1,18 +1,18 @@
 //! The links on the stage: faint while they work, with a bar where they are cut.
 
-use crate::ui::number::px;
+use crate::number::px;
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
-use crate::ui::piece::{Piece, keyed};
+use crate::piece::{Piece, keyed};
 
-use faultline::draw::{LinkNote, Point, Ring, line as rim_to_rim, link_notes};
-use faultline::play::words::SceneExt;
-use faultline::sim::view::SceneLink;
-use faultline::sim::{NodeId, Scene};
+use faultline_draw::{LinkNote, Point, Ring, line as rim_to_rim, link_notes};
+use faultline_play::words::SceneExt;
+use faultline_sim::view::SceneLink;
+use faultline_sim::{NodeId, Scene};
 
-use crate::ui::parts::Icon;
-use crate::ui::shared::Shared;
-use crate::ui::state::{Choose, Groups, Msg, Selection};
+use crate::parts::Icon;
+use crate::shared::Shared;
+use crate::state::{Choose, Groups, Msg, Selection};
 
 #[derive(PartialEq)]
 pub struct Ties {

@@ -2,21 +2,21 @@
 
 use yew::prelude::{Callback, Event, Html, MouseEvent, classes, html};
 
-use crate::ui::browser;
-use crate::ui::piece::Piece;
+use crate::browser;
+use crate::piece::Piece;
 
-use faultline::draw::stage::Act;
-use faultline::labs::Param;
-use faultline::play::Session;
-use faultline::play::compare::Move;
-use faultline::play::embed::options::Action;
-use faultline::play::words::brief;
-use faultline::sim::view::SceneNode;
-use faultline::sim::{Condition, Input, NodeId, Scene, Span};
+use faultline_draw::stage::Act;
+use faultline_kit::Param;
+use faultline_play::Session;
+use faultline_play::compare::Move;
+use faultline_play::embed::options::Action;
+use faultline_play::words::brief;
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Condition, Input, NodeId, Scene, Span};
 
-use crate::ui::parts::{Icon, act_button, plain};
-use crate::ui::shared::Shared;
-use crate::ui::state::{Edit, GroupEdit, Groups, Msg, Play, Say, Selection};
+use crate::parts::{Icon, act_button, plain};
+use crate::shared::Shared;
+use crate::state::{Edit, GroupEdit, Groups, Msg, Play, Say, Selection};
 
 use super::chosen::chosen;
 

@@ -1,14 +1,14 @@
 //! Groups of a partition that is being put together.
 
-use litemap::LiteMap;
+use std::collections::BTreeMap;
 
-use faultline::sim::{Input, NodeId};
+use faultline_sim::{Input, NodeId};
 
 /// Groups of a partition that is being put together: a letter for each node.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Groups {
     /// The group of each node; [`Groups::BRIDGE`] is in none and keeps its links.
-    of: LiteMap<NodeId, u8>,
+    of: BTreeMap<NodeId, u8>,
     /// Whether only what the first group would hear is cut.
     pub one_way: bool,
 }

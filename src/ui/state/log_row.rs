@@ -1,7 +1,7 @@
 //! An event in words, as the log and the tables show it.
 
-use faultline::play::Session;
-use faultline::sim::{NodeId, StepIndex, Time};
+use faultline_play::Session;
+use faultline_sim::{NodeId, StepIndex, Time};
 
 /// One event in words.
 #[derive(Clone, PartialEq)]

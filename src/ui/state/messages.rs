@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use faultline::labs::{Setup, Witness};
-use faultline::play::compare::Move;
-use faultline::play::{About, ChipEdit, LogFilter, RunId, Session};
-use faultline::sim::{Input, MsgId, NodeId, StepIndex, Time};
+use faultline_kit::{Setup, Witness};
+use faultline_play::compare::Move;
+use faultline_play::{About, ChipEdit, LogFilter, RunId, Session};
+use faultline_sim::{Input, MsgId, NodeId, StepIndex, Time};
 
-use crate::ui::keys::Command;
+use crate::keys::Command;
 
 use super::{GroupEdit, RulesAs, Selection, Sheet, Tab};
 
@@ -150,8 +150,6 @@ pub enum Screen {
     Hidden(bool),
     /// The page is about to be printed (`true`), or has been.
     Print(bool),
-    /// The code of dialogs and panels has arrived, and one of them is waiting for it.
-    Fetched,
     /// It is time to write into the address bar what was done.
     Address,
 }

@@ -4,9 +4,9 @@ mod groups;
 mod log_row;
 mod messages;
 
-use faultline::draw::stage::Request;
-use faultline::play::RunId;
-use faultline::sim::{MsgId, NodeId, Span};
+use faultline_draw::stage::Request;
+use faultline_play::RunId;
+use faultline_sim::{MsgId, NodeId, Span};
 
 pub use groups::{GroupEdit, Groups, Preset};
 pub use log_row::LogRow;

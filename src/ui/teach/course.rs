@@ -2,11 +2,14 @@
 
 use yew::prelude::{Component, Context, Event, Html, html};
 
-use faultline::labs::{LISTING, Listing};
-use faultline::play::course::{Heading, TEXT, WEEKS, challenges_of, lessons_of, sections, weeks};
+use faultline_kit::Listing;
+use faultline_kit::catalogue;
+use faultline_play::course::{
+    Heading, TEXT, challenges_of, lessons_of, sections, term_lengths, weeks,
+};
 
-use crate::ui::browser::value_of;
-use crate::ui::route::teach_hash;
+use crate::browser::value_of;
+use crate::route::teach_hash;
 
 use super::{GUIDE, lesson_and_sheet, task, ways};
 
@@ -40,7 +43,7 @@ pub fn page((): ()) -> Html {
 }
 
 fn heading((title, labs): &'static Heading) -> Html {
-    let labs = LISTING.iter().filter(|lab| labs.contains(&lab.id));
+    let labs = catalogue::listing().iter().filter(|lab| labs.contains(&lab.id));
     html! {
         <tr>
             <th scope="row">{ *title }</th>
@@ -98,7 +101,7 @@ impl Component for Term {
                 <h2>{ "The plan of a term" }</h2>
                 <label class="menu on-screen"><span>{ "Weeks" }</span>
                     <select {onchange}>
-                        { for WEEKS.map(|weeks| html! {
+                        { for term_lengths(catalogue::listing().len()).map(|weeks| html! {
                             <option value={weeks.to_string()} selected={weeks == self.weeks}>{ weeks.to_string() }</option>
                         }) }
                     </select>

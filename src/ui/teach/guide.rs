@@ -1,13 +1,20 @@
 //! How to write a lesson: the manual's page, and the acts that a lesson can use.
 
+use std::sync::OnceLock;
+
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html::push_html};
 use yew::prelude::{AttrValue, Html, html};
 
-use faultline::play::script::ACTS;
+use faultline_play::script::ACTS;
 
 use super::ways;
 
-static TEXT: &str = include_str!("../../docs/lessons.md");
+static TEXT: OnceLock<&'static str> = OnceLock::new();
+
+/// Sets the Markdown text of the guide. It is a page of the manual, which is outside this crate.
+pub fn register(text: &'static str) {
+    TEXT.get_or_init(|| text);
+}
 
 pub fn page((): ()) -> Html {
     html! {
@@ -16,7 +23,7 @@ pub fn page((): ()) -> Html {
                 ("#/teach".into(), "For teachers"),
                 ("#/worksheet".into(), "Check and print your lesson"),
             ]) }
-            { Html::from_html_unchecked(AttrValue::from(written(TEXT))) }
+            { Html::from_html_unchecked(AttrValue::from(written(TEXT.get().unwrap_or(&"")))) }
             <h2>{ "Acts" }</h2>
             <p>{ "Each lab adds commands and faults of its own. They stand on the page with its notes, as do its conditions." }</p>
             <dl class="glossary">{ for ACTS.iter().map(|act| html! {

@@ -15,14 +15,16 @@ mod sheet;
 
 use yew::prelude::{Html, MouseEvent, html};
 
-use faultline::labs::Lab;
-use faultline::play::lesson::{self, Listed};
+use faultline_kit::Lab;
+use faultline_play::lesson::{self, Listed};
 
 use super::browser;
 use super::chunk::{chunk, drawn, later};
 use super::home::FRONT;
 use super::labs;
 use super::route::{known_labs, learn_hash, sheet_hash};
+
+pub use guide::register as register_guide;
 
 chunk! {
     /// The pages for teachers, and their texts.

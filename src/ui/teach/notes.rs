@@ -2,10 +2,10 @@
 
 use yew::prelude::{Html, html};
 
-use faultline::labs::{Claim, Lab, Scenario};
-use faultline::play::course::{Chapter, challenges_of, lessons_of, notes_of};
+use faultline_kit::{Claim, Lab, Scenario};
+use faultline_play::course::{Chapter, challenges_of, lessons_of, notes_of};
 
-use crate::ui::route::{lab_hash, scenario_hash};
+use crate::route::{lab_hash, scenario_hash};
 
 use super::{lesson_and_sheet, task, ways};
 

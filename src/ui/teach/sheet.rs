@@ -4,12 +4,12 @@ use yew::prelude::{
     AttrValue, Callback, Component, Context, Html, InputEvent, MouseEvent, Properties, html,
 };
 
-use faultline::draw::worksheet::{Copy, worksheet};
-use faultline::play::lesson::{Listed, check, outline, paper, read, text_of};
+use faultline_draw::worksheet::{Copy, worksheet};
+use faultline_play::lesson::{Listed, check, outline, paper, read, text_of};
 
-use crate::ui::chunk::{MISSING, Part};
-use crate::ui::route::learn_hash;
-use crate::ui::{browser, labs};
+use crate::chunk::{MISSING, Part};
+use crate::route::learn_hash;
+use crate::{browser, labs};
 
 use super::ways;
 

@@ -1,11 +1,15 @@
 //! What [axe](https://github.com/dequelabs/axe-core) finds wrong with the page for people who use it by
-//! keyboard, screen reader or with little sight. Its program lies in `axe/`, as it was published.
+//! keyboard, screen reader or with little sight.
 
 use crate::Page;
 use serde_json::Value;
+use std::sync::LazyLock;
 
-/// axe-core 4.14.1, `axe.min.js` of its npm package; Mozilla Public License 2.0, see `axe/LICENSE`.
-const AXE: &str = include_str!("../axe/axe.min.js");
+static AXE: LazyLock<String> = LazyLock::new(|| {
+    let package =
+        faultline_build::npm::dev_dependency("axe-core").expect("axe-core can be installed");
+    std::fs::read_to_string(package.join("axe.min.js")).expect("axe-core has this file")
+});
 
 impl Page {
     /// What axe finds on the page as it is now: a line for each element, with the rule that it breaks.
@@ -14,7 +18,7 @@ impl Page {
     /// Frames are left out: what is in one is looked at on its own.
     pub fn axe(&self) -> Vec<String> {
         if self.eval("typeof globalThis.axe") != "object" {
-            self.eval_async(&format!("{AXE};\ndone();"));
+            self.eval_async(&format!("{};\ndone();", *AXE));
         }
         let found = self.eval_async(
             "const wanted = { iframes: false, preload: false, resultTypes: ['violations'],

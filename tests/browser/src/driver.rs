@@ -1,8 +1,8 @@
 //! A browser's driver, and the browser that it starts.
 
-use crate::programs;
 use fantoccini::wd::Capabilities;
 use fantoccini::{Client, ClientBuilder};
+use faultline_build::browsers;
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Read};
@@ -68,8 +68,8 @@ impl Driver {
     /// A driver that listens, or what one said that ended before.
     fn started(browser: Browser) -> Result<Self, Vec<String>> {
         let (program, arguments): (_, &[&str]) = match browser {
-            Browser::Chromium => (programs::chromedriver(), &["--port=0"]),
-            Browser::Firefox => (programs::geckodriver(), &["--port=0", "--websocket-port=0"]),
+            Browser::Chromium => (browsers::chromedriver(), &["--port=0"]),
+            Browser::Firefox => (browsers::geckodriver(), &["--port=0", "--websocket-port=0"]),
         };
         let program =
             program.unwrap_or_else(|| panic!("no driver: `cargo xtask test` installs it"));
@@ -173,7 +173,7 @@ fn chromium(storage: Storage) -> Value {
         arguments.push("--headless=new");
     }
     let mut options = json!({ "args": arguments });
-    if let Some(program) = programs::chromium() {
+    if let Some(program) = browsers::chromium() {
         options["binary"] = json!(program);
     }
     if storage == Storage::Blocked {
@@ -197,7 +197,7 @@ fn firefox(storage: Storage) -> Value {
         preferences["network.cookie.cookieBehavior"] = json!(2);
     }
     let mut options = json!({ "args": arguments, "prefs": preferences });
-    if let Some(program) = programs::firefox() {
+    if let Some(program) = browsers::firefox() {
         options["binary"] = json!(program);
     }
     json!({ "browserName": "firefox", "moz:firefoxOptions": options })

@@ -32,18 +32,14 @@ mod keys;
 pub mod motion;
 mod names;
 mod page;
-#[path = "../../../xtask/src/programs.rs"]
-mod programs;
 mod running;
-#[path = "../../../src/cli/server.rs"]
-mod server;
 
 pub use driver::{Browser, Storage};
+pub use faultline_server::POLICY;
 pub use names::Control;
 pub use page::Page;
-pub use server::POLICY;
 
-use server::{Server, Site};
+use faultline_server::{Server, Site};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::sim::{Message, NodeId};
+use faultline_sim::{Message, NodeId};
 
 /// One call of a node, by its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -5,8 +5,8 @@
 
 use std::rc::Rc;
 
-use crate::sim::view::Fate;
-use crate::sim::{Message, NodeId, Panel, Time, Value, World};
+use faultline_sim::view::Fate;
+use faultline_sim::{Message, NodeId, Panel, Time, Value, World};
 
 use super::{Elector, Rule, leaders, up};
 

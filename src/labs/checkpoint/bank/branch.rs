@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::sim::{Cx, NodeId, Time, exactly};
+use faultline_sim::{Cx, NodeId, Time, exactly};
 
 use super::super::message::{Msg, Timer};
 use super::super::node::{Durable, Part};

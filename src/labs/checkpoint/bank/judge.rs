@@ -1,6 +1,6 @@
 //! What is checked of the bank from outside: no cut may have more money than there is, or less.
 
-use crate::sim::{Broken, Condition, NodeId, World};
+use faultline_sim::{Broken, Condition, NodeId, World};
 
 use super::super::node::{Durable, Part};
 use super::{Branch, Cut, Deed, MONEY, Share};

@@ -1,11 +1,11 @@
 //! The invariants: what each step of the checker and of the servers has to keep.
 
-use crate::labs::health::message::{Msg, Probe};
-use crate::labs::health::node::{BALANCER, Part};
-use crate::labs::health::restarts::Restarts;
-use crate::labs::health::rules::Rule;
-use crate::sim::world::Happening;
-use crate::sim::{Broken, NodeId, Span, Time, World};
+use crate::message::{Msg, Probe};
+use crate::node::{BALANCER, Part};
+use crate::restarts::Restarts;
+use crate::rules::Rule;
+use faultline_sim::world::Happening;
+use faultline_sim::{Broken, NodeId, Span, Time, World};
 
 use super::truth::{out, verdicts};
 use super::{HealthSpec, Seen};

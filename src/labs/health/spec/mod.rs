@@ -6,12 +6,12 @@ mod truth;
 use std::borrow::Cow;
 use std::collections::VecDeque;
 
-use crate::labs::Claim;
-use crate::labs::kit::path::flow::Counts;
-use crate::sim::panel::{Mark, Scale};
-use crate::sim::stage::Stage;
-use crate::sim::world::Happening;
-use crate::sim::{
+use faultline_kit::Claim;
+use faultline_kit::path::flow::Counts;
+use faultline_sim::panel::{Mark, Scale};
+use faultline_sim::stage::Stage;
+use faultline_sim::world::Happening;
+use faultline_sim::{
     Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Standing, Time, World,
 };
 

@@ -1,9 +1,9 @@
 //! What is so, and what the checker believes, as read from its nodes.
 
-use crate::labs::health::node::{BALANCER, DATABASE, Part};
-use crate::labs::health::server::State;
-use crate::labs::kit::detection::pairs;
-use crate::sim::{Condition, NodeId, Span, World};
+use crate::node::{BALANCER, DATABASE, Part};
+use crate::server::State;
+use faultline_kit::detection::pairs;
+use faultline_sim::{Condition, NodeId, Span, World};
 
 /// Whether a server is taken for live, and for ready. The print makes no difference.
 pub(super) fn verdicts(world: &World<Part>, node: NodeId) -> Option<[bool; 2]> {

@@ -1,6 +1,6 @@
 //! The two threads that call other nodes, one at a time, and wait.
 
-use crate::sim::{Cx, NodeId, Time, exactly};
+use faultline_sim::{Cx, NodeId, Time, exactly};
 
 use super::super::log::{Index, Position, Term};
 use super::super::message::{AppendEntries, RequestVote, RequestVoteReply};

@@ -1,3 +1,3 @@
 //! The rules of the print: `rules.txt` names them. Those whose cite has a flaw's number are the flaws.
 
-crate::labs::kit::rules!(Rule in "raft/printed");
+faultline_kit::rules!(Rule in "printed");

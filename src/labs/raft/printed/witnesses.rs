@@ -3,7 +3,7 @@
 //! In most of them nobody's patience ends by itself: elections are begun by hand, so that one flaw is
 //! seen at a time. Left alone, the servers as printed disturb each other all the time (RF-14).
 
-use crate::labs::Witness;
+use faultline_kit::Witness;
 
 /// The script of a flaw.
 macro_rules! script {

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use crate::labs::raft::client::Client;
-use crate::labs::raft::kv::{Answer, Command};
-use crate::labs::raft::log::{Entry, Index, Payload, Term};
-use crate::labs::raft::node::{Part, Server};
-use crate::sim::linearizability::{self as history, Act, OpId, Operation, Register};
-use crate::sim::{Broken, NodeId, Time, Value, World};
+use crate::client::Client;
+use crate::kv::{Answer, Command};
+use crate::log::{Entry, Index, Payload, Term};
+use crate::node::{Part, Server};
+use faultline_sim::linearizability::{self as history, Act, OpId, Operation, Register};
+use faultline_sim::{Broken, NodeId, Time, Value, World};
 
 use super::{LINEARIZABLE, RaftSpec, Verdict, place};
 

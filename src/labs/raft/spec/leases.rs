@@ -1,8 +1,8 @@
 //! What must hold of leases and of the reads that rest on them (dissertation §6.4.1).
 
-use crate::labs::raft::config::Reads;
-use crate::labs::raft::node::{Part, Server};
-use crate::sim::{NodeId, World};
+use crate::config::Reads;
+use crate::node::{Part, Server};
+use faultline_sim::{NodeId, World};
 
 use super::{LEASE_FRESH, ONE_LEASE, RaftSpec, Verdict, broken, place};
 

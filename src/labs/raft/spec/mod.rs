@@ -15,11 +15,11 @@ mod snapshots;
 use std::borrow::Cow;
 use std::rc::Rc;
 
-use crate::labs::kit::jobs::Account;
-use crate::sim::linearizability::{self, OpId};
-use crate::sim::stage::Stage;
-use crate::sim::world::Happening;
-use crate::sim::{
+use faultline_kit::jobs::Account;
+use faultline_sim::linearizability::{self, OpId};
+use faultline_sim::stage::Stage;
+use faultline_sim::world::Happening;
+use faultline_sim::{
     Belief, Broken, Metric, NodeId, Panel, Service, SharedVec, Span, Spec, Time, Value, World,
 };
 
@@ -207,7 +207,7 @@ impl Spec<Part> for RaftSpec {
         }]
     }
 
-    fn standing(&self, world: &World<Part>, node: NodeId) -> Option<crate::sim::Standing> {
+    fn standing(&self, world: &World<Part>, node: NodeId) -> Option<faultline_sim::Standing> {
         self.standing_of(node, world)
     }
 

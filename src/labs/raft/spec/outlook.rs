@@ -1,7 +1,7 @@
 //! Who leads, and what can be said of it.
 
-use crate::labs::raft::node::{Part, Servers};
-use crate::sim::{Condition, NodeId, Service, Span, Time, World};
+use crate::node::{Part, Servers};
+use faultline_sim::{Condition, NodeId, Service, Span, Time, World};
 
 use super::{RaftSpec, Seen, Standing, place};
 

@@ -1,13 +1,13 @@
 //! What is shown of the cluster as a whole: its members, its clocks, and answers that no order explains.
 
-use crate::labs::raft::config::{Changes, Reads};
-use crate::labs::raft::election::up_to_date;
-use crate::labs::raft::kv::Key;
-use crate::labs::raft::log::Index;
-use crate::labs::raft::membership::Membership;
-use crate::labs::raft::node::{Part, Server, Servers};
-use crate::sim::panel::{Mark, Scale};
-use crate::sim::{NodeId, Panel, Span, Standing, Value, World};
+use crate::config::{Changes, Reads};
+use crate::election::up_to_date;
+use crate::kv::Key;
+use crate::log::Index;
+use crate::membership::Membership;
+use crate::node::{Part, Server, Servers};
+use faultline_sim::panel::{Mark, Scale};
+use faultline_sim::{NodeId, Panel, Span, Standing, Value, World};
 
 use super::{RaftSpec, Seen};
 

@@ -1,11 +1,11 @@
 //! What is checked of a server after each of its steps (Raft, Figure 3 and §5).
 
-use crate::labs::raft::config::Changes;
-use crate::labs::raft::figure4::{Extras, Place, check_change, check_own_term};
-use crate::labs::raft::log::{Entry, Index, Log, Payload, Term};
-use crate::labs::raft::node::{Part, Server, Servers};
-use crate::sim::world::Happening;
-use crate::sim::{NodeId, World};
+use crate::config::Changes;
+use crate::figure4::{Extras, Place, check_change, check_own_term};
+use crate::log::{Entry, Index, Log, Payload, Term};
+use crate::node::{Part, Server, Servers};
+use faultline_sim::world::Happening;
+use faultline_sim::{NodeId, World};
 
 use super::{
     APPEND_ONLY, APPLIED_STAYS, EXACTLY_ONCE, LEADER_COMPLETENESS, LOG_MATCHING, NEVER_BACK,

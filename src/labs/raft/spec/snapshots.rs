@@ -1,9 +1,9 @@
 //! What must hold of snapshots: each is the state after the committed entries up to its last one (Raft §7).
 
-use crate::labs::raft::kv::Store;
-use crate::labs::raft::log::{Index, Payload};
-use crate::labs::raft::node::Server;
-use crate::sim::NodeId;
+use crate::kv::Store;
+use crate::log::{Index, Payload};
+use crate::node::Server;
+use faultline_sim::NodeId;
 
 use super::{RaftSpec, SNAPSHOT, Verdict, broken, carry_out};
 

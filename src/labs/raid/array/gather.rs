@@ -3,8 +3,8 @@
 
 use std::fmt;
 
-use crate::labs::kit::records::{Answer, Number};
-use crate::sim::{Cx, NodeId, exactly};
+use faultline_kit::records::{Answer, Number};
+use faultline_sim::{Cx, NodeId, exactly};
 
 use super::super::code::{Chunk, Code};
 use super::super::message::{Msg, Sector, Stripe, Timer, bytes};

@@ -9,8 +9,8 @@ mod write;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use crate::labs::kit::records::{Answer, Number, Request};
-use crate::sim::{Cx, NodeId, Span, exactly};
+use faultline_kit::records::{Answer, Number, Request};
+use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{Msg, Stripe, Timer};
 use super::node::{Durable, Part};

@@ -1,7 +1,7 @@
 //! What the array writes: all chunks of a stripe that belong together, and those that a disk has missed.
 
-use crate::labs::kit::records::{Answer, Number};
-use crate::sim::{Cx, NodeId, exactly};
+use faultline_kit::records::{Answer, Number};
+use faultline_sim::{Cx, NodeId, exactly};
 
 use super::super::code::Chunk;
 use super::super::message::{Msg, Stripe, Timer};

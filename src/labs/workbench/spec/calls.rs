@@ -3,15 +3,15 @@
 use std::borrow::Cow;
 use std::collections::VecDeque;
 
-use crate::labs::workbench::config::Class;
-use crate::labs::workbench::node::{COMPUTERS, Node, SERVICE};
-use crate::labs::workbench::payments::Payments;
-use crate::labs::workbench::rules::Rule;
-use crate::labs::workbench::shown::Breaker;
-use crate::labs::workbench::user::User;
-use crate::sim::stage::{Act, Saying, Stage, Weight};
-use crate::sim::world::Happening;
-use crate::sim::{
+use crate::config::Class;
+use crate::node::{COMPUTERS, Node, SERVICE};
+use crate::payments::Payments;
+use crate::rules::Rule;
+use crate::shown::Breaker;
+use crate::user::User;
+use faultline_sim::stage::{Act, Saying, Stage, Weight};
+use faultline_sim::world::Happening;
+use faultline_sim::{
     Broken, Condition, Input, Metric, NodeId, Protocol, Service, SharedVec, Span, StepIndex, Time,
     World,
 };

@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use crate::labs::workbench::computer::Computer;
-use crate::labs::workbench::config::Class;
-use crate::labs::workbench::node::Node;
-use crate::sim::{Belief, Broken, Metric, NodeId, Service, Value, World};
+use crate::computer::Computer;
+use crate::config::Class;
+use crate::node::Node;
+use faultline_sim::{Belief, Broken, Metric, NodeId, Service, Value, World};
 
 use super::{Judge, actor, up};
 

@@ -6,9 +6,9 @@ mod monitor;
 
 use std::borrow::Cow;
 
-use crate::labs::Claim;
-use crate::sim::stage::{Saying, Stage, Weight};
-use crate::sim::{Belief, Broken, Metric, NodeId, Service, Span, Spec, World};
+use faultline_kit::Claim;
+use faultline_sim::stage::{Saying, Stage, Weight};
+use faultline_sim::{Belief, Broken, Metric, NodeId, Service, Span, Spec, World};
 
 use super::computer::{Computer, State};
 use super::config::Class;

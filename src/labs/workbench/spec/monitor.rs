@@ -3,13 +3,13 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use crate::labs::kit::words::listed;
-use crate::labs::workbench::message::RECOVER;
-use crate::labs::workbench::node::{COMPUTERS, Node};
-use crate::labs::workbench::rules::Rule;
-use crate::sim::stage::{Act, Saying, Stage, Weight};
-use crate::sim::world::Happening;
-use crate::sim::{Broken, Condition, Input, Message, Metric, NodeId, Service, World};
+use crate::message::RECOVER;
+use crate::node::{COMPUTERS, Node};
+use crate::rules::Rule;
+use faultline_kit::words::listed;
+use faultline_sim::stage::{Act, Saying, Stage, Weight};
+use faultline_sim::world::Happening;
+use faultline_sim::{Broken, Condition, Input, Message, Metric, NodeId, Service, World};
 
 use super::Judge;
 

@@ -1,14 +1,13 @@
 //! Many hand-ins, replayed one after the other into a table.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-use litemap::LiteMap;
 use serde::Serialize;
 
-use crate::labs::Lab;
-use crate::play::export::quoted;
-use crate::play::lesson::{is_lesson, listed, outline, read, text_of};
+use crate::export::quoted;
+use crate::lesson::{is_lesson, listed, outline, read, text_of};
+use faultline_kit::Lab;
 
 use super::About;
 use super::names::{gives, is_same_name};
@@ -44,7 +43,7 @@ pub struct Row {
 pub struct Grading {
     /// Lessons that somebody wrote.
     own: Vec<(About, String)>,
-    keys: LiteMap<(String, Option<u64>), Rc<Key>>,
+    keys: BTreeMap<(String, Option<u64>), Rc<Key>>,
     waiting: VecDeque<(String, HandIn)>,
     now: Option<(Row, HandIn, Replay)>,
     /// Those whose lesson is not here yet.
@@ -99,8 +98,12 @@ impl Grading {
     /// The labs that the next hand-in needs. They are to be given to [`Grading::go_on`].
     pub fn needs(&self) -> Vec<&'static str> {
         let next = self.waiting.front().filter(|_| self.now.is_none());
-        let text = next.and_then(|(_, hand_in)| self.lesson_of(&hand_in.about));
-        text.map_or_else(Vec::new, |(_, text)| outline(text).labs)
+        let Some((_, HandIn { about, .. })) = next else { return Vec::new() };
+        match self.lesson_of(about) {
+            Some((_, text)) => outline(text).labs,
+            // The text of a built-in lesson is loaded with its lab.
+            None => listed(&about.id).map(|listed| listed.lab).into_iter().collect(),
+        }
     }
 
     /// Goes on for a moment. Whether there is more to do.

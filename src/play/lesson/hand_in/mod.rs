@@ -1,7 +1,7 @@
 //! Handing in: a text that says what somebody did in a lesson, and holds all that it takes to replay it.
 //!
 //! ```text
-//! [Faultline 0.1.0 hand-in]
+//! [Faultline 0.2.0 hand-in]
 //! [name: Ada Lovelace]
 //! [lesson: leader-in-the-minority 8f3a21c0] The leader in the minority
 //!
@@ -32,8 +32,8 @@ mod work;
 
 use std::hash::Hasher;
 
-use crate::play::script::clean;
-use crate::sim::Digest;
+use crate::script::clean;
+use faultline_sim::Digest;
 
 use super::{Lesson, Then, outline};
 

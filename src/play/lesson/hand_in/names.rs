@@ -5,12 +5,12 @@
 
 use std::hash::Hasher;
 
-use crate::play::Session;
-use crate::play::lesson::check::errors_in;
-use crate::play::lesson::judge::open;
-use crate::play::lesson::{Card, Lesson, Offers, Then};
-use crate::play::script::ScriptError;
-use crate::sim::{Digest, NodeId};
+use crate::Session;
+use crate::lesson::check::errors_in;
+use crate::lesson::judge::open;
+use crate::lesson::{Card, Lesson, Offers, Then};
+use crate::script::ScriptError;
+use faultline_sim::{Digest, NodeId};
 
 /// A name gives so many seeds. The first with which the lesson keeps its word is taken.
 const SEEDS: usize = 10;

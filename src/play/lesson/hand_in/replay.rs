@@ -7,12 +7,12 @@ use std::rc::Rc;
 
 use serde::Serialize;
 
-use crate::play::lesson::judge::{Attempt, Verdict, deadline, open, permits, verdict};
-use crate::play::lesson::trial::Exam;
-use crate::play::lesson::{Card, Lesson, Task, Then};
-use crate::play::script::{Act, Template, Trigger};
-use crate::play::{Halt, Session};
-use crate::sim::{Digest, Time};
+use crate::lesson::judge::{Attempt, Verdict, deadline, open, permits, verdict};
+use crate::lesson::trial::Exam;
+use crate::lesson::{Card, Lesson, Task, Then};
+use crate::script::{Act, Template, Trigger};
+use crate::{Halt, Session};
+use faultline_sim::{Digest, Time};
 
 use super::About;
 use super::work::{Done, Made, Tried, Work};

@@ -1,9 +1,9 @@
 //! The text of a hand-in: written for people, and read back whatever mail programs and word processors made of it.
 
-use crate::play::lesson::{Lesson, Then};
-use crate::play::link::packed::{Unpacked, pack, unpack};
-use crate::play::script::{clean, read_line, values};
-use crate::sim::Time;
+use crate::lesson::{Lesson, Then};
+use crate::link::packed::{Unpacked, pack, unpack};
+use crate::script::{clean, read_line, values};
+use faultline_sim::Time;
 
 use super::About;
 use super::mail::readable;

@@ -1,14 +1,14 @@
 //! What a learner has done in a lesson.
 
-use litemap::LiteMap;
+use std::collections::BTreeMap;
 
-use crate::labs::Setup;
-use crate::play::Session;
-use crate::play::script::{Act, Line, Trigger};
-use crate::sim::Time;
+use crate::Session;
+use crate::script::{Act, Line, Trigger};
+use faultline_kit::Setup;
+use faultline_sim::Time;
 
 /// What a learner has done on each card, by the card's place in the lesson. A card that is not in it was not done.
-pub type Work = LiteMap<usize, Done>;
+pub type Work = BTreeMap<usize, Done>;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Done {

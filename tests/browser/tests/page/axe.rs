@@ -4,7 +4,6 @@
 //! are seen in each theme and at each size. With `FAULTLINE_AXE=all` each place is seen in all, which takes long.
 
 use browser::Page;
-use faultline::labs::LISTING;
 
 const THEMES: [&str; 5] = ["auto", "light", "dark", "projector", "contrast"];
 const SIZES: [(u32, u32); 5] = [(1440, 900), (1024, 768), (800, 600), (390, 844), (320, 568)];
@@ -125,7 +124,7 @@ fn axe_finds_nothing_on_the_pages_for_teachers() {
 #[test]
 fn axe_finds_nothing_on_any_lab() {
     let mut look = Look::new();
-    for lab in LISTING {
+    for lab in crate::sample::labs() {
         look.at_route(&format!("#/lab/{}", lab.id));
     }
     look.assert_nothing();

@@ -1,7 +1,6 @@
 //! The way through the course, and what teachers find of it.
 
 use browser::Page;
-use faultline::labs::LISTING;
 use serde_json::json;
 
 use crate::paper::{A4, LETTER, sheets};
@@ -12,7 +11,7 @@ fn the_notes_about_each_lab_are_one_printed_page() {
     page.click("Notes for teachers");
     page.wait_for_text("Show it in five minutes");
     page.wait_for_text("The leader in the minority");
-    for lab in LISTING {
+    for lab in crate::sample::labs() {
         page.goto(&format!("#/teach/{}", lab.id));
         page.wait_until(
             "its notes",

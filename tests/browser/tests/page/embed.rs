@@ -770,7 +770,7 @@ fn to_select_a_node_opens_no_inspector_in_a_frame_without_one() {
 
 #[test]
 fn in_the_smallest_frame_stage_and_controls_of_every_lab_fit_without_scrolling() {
-    let smallest = faultline::labs::LISTING.iter().map(|lab| (lab.id, 320, 480));
+    let smallest = crate::sample::labs().map(|lab| (lab.id, 320, 480));
     let page = Page::blank();
     for (lab, width, height) in smallest.chain([("raft", 800, 600)]) {
         page.goto_url("about:blank");

@@ -2,7 +2,7 @@
 //! nothing fails and the console has no error.
 
 use browser::Page;
-use faultline::labs::{LISTING, PAIRS};
+use faultline::labs::PAIRS;
 use serde_json::json;
 use std::time::Duration;
 
@@ -12,9 +12,9 @@ fn acts() -> u32 {
     asked.unwrap_or(50)
 }
 
-/// Every kind of place, and every lab, by turns in a frame and not.
+/// Every kind of place, and the sampled labs, by turns in a frame and not.
 fn places() -> Vec<String> {
-    let labs = LISTING.iter().enumerate().map(|(turn, lab)| match turn % 2 {
+    let labs = crate::sample::labs().enumerate().map(|(turn, lab)| match turn % 2 {
         0 => format!("#/lab/{}", lab.id),
         _ => format!("#/embed/lab/{}", lab.id),
     });

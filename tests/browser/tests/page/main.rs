@@ -1,7 +1,7 @@
 //! What a person does on the page, in a real browser.
 //!
 //! All in one program, so that browsers are always busy; one file's tests alone run by
-//! `cargo test --package browser FILE`.
+//! `cargo test --workspace --test page FILE`.
 
 mod acts;
 mod axe;
@@ -29,6 +29,7 @@ mod offline;
 mod packages;
 mod panels;
 mod paper;
+mod sample;
 mod seeds;
 mod share;
 mod single;

@@ -1,7 +1,6 @@
 //! What the panels tell: the log by kind and by words, a node's mailbox, all of it as tables; and the load.
 
 use browser::Page;
-use faultline::labs::ALL;
 use serde_json::json;
 
 /// The texts of all elements of this selector.
@@ -112,7 +111,7 @@ fn all_columns_of_the_tables_beside_a_stage_are_in_sight() {
     let page = Page::blank();
     page.set_size(1440, 900);
     let mut cut = Vec::new();
-    for lab in ALL {
+    for lab in crate::sample::labs() {
         page.goto("#/");
         page.goto(&format!("#/lab/{}?scenario={}&at=1500", lab.id, lab.scenarios[0].id));
         page.wait_until("the panel", "!!document.querySelector('#panel .lead')");

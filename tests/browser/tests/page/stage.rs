@@ -1,7 +1,6 @@
 //! The stage as a browser draws it: with nine voters, learners and clients nothing lies on anything else.
 
 use browser::Page;
-use faultline::labs::ALL;
 
 /// Every size that the page is laid out for.
 const SIZES: [(u32, u32); 5] = [(1440, 900), (1024, 768), (800, 600), (390, 844), (320, 640)];
@@ -77,7 +76,10 @@ const PLACES: &str = "[...document.querySelectorAll('.stage-picture .node')].map
 fn no_node_moves_when_faults_come() {
     let page = Page::blank();
     for theme in ["auto", "projector"] {
-        for (width, height) in [(1440, 900), (1366, 650), (1280, 720), (1024, 768), (800, 600)] {
+        let sizes = [(1440, 900), (1366, 650), (1280, 720), (1024, 768), (800, 600)];
+        for (width, height) in
+            sizes.into_iter().step_by(if crate::sample::is_full() { 1 } else { 4 })
+        {
             page.set_size(width, height);
             page.goto("#/");
             page.set_value("Theme", theme);
@@ -248,7 +250,7 @@ fn a_picture_is_whole_on_every_screen_with_letters_narrow_and_wide() {
     let page = Page::blank();
     let mut found = Vec::new();
     let mut widths = Vec::new();
-    for lab in ALL {
+    for lab in crate::sample::labs() {
         page.goto("#/");
         page.goto(&format!("#/lab/{}?scenario={}&at=1500", lab.id, lab.scenarios[0].id));
         page.wait_until(
@@ -291,7 +293,7 @@ fn every_setting_that_matters_to_a_lab_is_in_sight_beside_its_stage() {
     let page = Page::blank();
     for (width, height) in [(1440, 900), (1280, 720), (1024, 768)] {
         page.set_size(width, height);
-        for lab in ALL.iter().filter(|lab| !lab.beside_stage.is_empty()) {
+        for lab in crate::sample::labs().filter(|lab| !lab.beside_stage.is_empty()) {
             page.goto(&format!("#/lab/{}", lab.id));
             let there =
                 format!("document.querySelectorAll('.load').length === {}", lab.beside_stage.len());

@@ -1,4 +1,4 @@
-//! Every lesson and every challenge is done to its end, by keys alone, on a desk and on a phone.
+//! Lessons and challenges (all of them in the exhaustive run) are done to their end, by keys alone, on a desk and on a phone.
 //!
 //! What a card says is written down for [`TOLD`] and kept in `narration/`. `FAULTLINE_UPDATE=1` writes it anew; read
 //! what changed.
@@ -8,6 +8,8 @@ use std::path::Path;
 
 use browser::Page;
 use faultline::play::lesson::{CHALLENGES, LESSONS, Listed};
+
+use crate::sample::exercises;
 
 fn press(page: &Page, name: &str) {
     page.tab_to(name);
@@ -72,7 +74,7 @@ fn take(page: &Page, listed: &Listed) -> String {
     }
 }
 
-fn take_all(size: (u32, u32), tasks: &[Listed]) {
+fn take_all(size: (u32, u32), tasks: Vec<&Listed>) {
     let page = Page::blank();
     page.set_size(size.0, size.1);
     page.set_media("prefers-reduced-motion", "reduce");
@@ -102,21 +104,21 @@ const DESK: (u32, u32) = (1440, 900);
 const PHONE: (u32, u32) = (390, 844);
 
 #[test]
-fn every_lesson_is_done_by_keys_alone_on_a_desk() {
-    take_all(DESK, LESSONS);
+fn lessons_are_done_by_keys_alone_on_a_desk() {
+    take_all(DESK, exercises(LESSONS, &TOLD));
 }
 
 #[test]
-fn every_lesson_is_done_by_keys_alone_on_a_phone() {
-    take_all(PHONE, LESSONS);
+fn lessons_are_done_by_keys_alone_on_a_phone() {
+    take_all(PHONE, exercises(LESSONS, &["no-answer", "any-two-of-four"]));
 }
 
 #[test]
-fn every_challenge_is_won_by_keys_alone_on_a_desk() {
-    take_all(DESK, CHALLENGES);
+fn challenges_are_won_by_keys_alone_on_a_desk() {
+    take_all(DESK, exercises(CHALLENGES, &["twice-as-much", "survive-a-lost-coordinator"]));
 }
 
 #[test]
-fn every_challenge_is_won_by_keys_alone_on_a_phone() {
-    take_all(PHONE, CHALLENGES);
+fn challenges_are_won_by_keys_alone_on_a_phone() {
+    take_all(PHONE, exercises(CHALLENGES, &["nobody-leads", "two-winners"]));
 }

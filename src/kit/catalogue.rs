@@ -1,0 +1,158 @@
+//! The catalogue: which labs, lessons and challenges a program has.
+//!
+//! The layers above the labs need this list, for example to parse `lab raft` in a script, but must not depend on any
+//! lab. The list is therefore supplied at link time, like a global allocator: exactly one crate of a program calls
+//! [`register_catalogue!`](crate::register_catalogue). The `faultline` crate does so for all labs.
+//!
+//! A linker error that names `faultline_catalogue` means that no crate, or more than one, has registered a catalogue.
+
+use crate::{Lab, Listing};
+
+/// A lesson or a challenge that ships with a lab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Exercise {
+    /// The name in links, and of the file: `leader-in-the-minority`.
+    pub id: &'static str,
+    /// The title, as in the first line of the text.
+    pub title: &'static str,
+    /// The expected duration, as in the text.
+    pub minutes: u64,
+    /// The source, in the lesson language.
+    pub text: &'static str,
+}
+
+/// The catalogue entry of a lesson or a challenge. It omits the text, so the page can list it without loading its lab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Listed {
+    /// See [`Exercise::id`].
+    pub id: &'static str,
+    /// The id of its lab.
+    pub lab: &'static str,
+    /// See [`Exercise::title`].
+    pub title: &'static str,
+    /// See [`Exercise::minutes`].
+    pub minutes: u64,
+}
+
+/// The labs of a program, in course order. Build it with [`catalogue!`](crate::catalogue!).
+#[derive(Clone, Copy)]
+pub struct Catalogue {
+    /// An entry for each lab.
+    pub listing: &'static [Listing],
+    /// An entry for each lesson.
+    pub lessons: &'static [Listed],
+    /// An entry for each challenge.
+    pub challenges: &'static [Listed],
+    /// Returns the labs that can be started now. The page downloads labs on demand, so there it may be a subset.
+    pub loaded: fn() -> Vec<&'static Lab>,
+}
+
+#[allow(unsafe_code, reason = "`register_catalogue!` defines the function with this signature")]
+unsafe extern "Rust" {
+    safe fn faultline_catalogue() -> &'static Catalogue;
+}
+
+/// Returns an entry for each lab.
+pub fn listing() -> &'static [Listing] {
+    faultline_catalogue().listing
+}
+
+/// Returns an entry for each lesson.
+pub fn lessons() -> &'static [Listed] {
+    faultline_catalogue().lessons
+}
+
+/// Returns an entry for each challenge.
+pub fn challenges() -> &'static [Listed] {
+    faultline_catalogue().challenges
+}
+
+/// Returns the labs that can be started now.
+pub fn labs() -> Vec<&'static Lab> {
+    (faultline_catalogue().loaded)()
+}
+
+/// Returns the lab with this id, if it can be started now.
+pub fn find(id: &str) -> Option<&'static Lab> {
+    labs().into_iter().find(|lab| lab.id == id)
+}
+
+/// Lists the exercises of several labs at compile time. `COUNT` must be their total number.
+#[doc(hidden)]
+pub const fn list<const COUNT: usize>(labs: &[(&'static str, &[Exercise])]) -> [Listed; COUNT] {
+    let mut listed = [Listed { id: "", lab: "", title: "", minutes: 0 }; COUNT];
+    let (mut lab_index, mut index, mut filled) = (0, 0, 0);
+    while filled < COUNT {
+        let (lab, exercises) = labs[lab_index];
+        if index == exercises.len() {
+            (lab_index, index) = (lab_index + 1, 0);
+            continue;
+        }
+        let Exercise { id, title, minutes, .. } = exercises[index];
+        listed[filled] = Listed { id, lab, title, minutes };
+        (index, filled) = (index + 1, filled + 1);
+    }
+    listed
+}
+
+/// Builds a [`Catalogue`] at compile time: `catalogue!(bully::LAB, raft::LAB)`.
+///
+/// With `catalogue!(…; loaded: FUNCTION)` the result holds no reference to the labs' code.
+#[macro_export]
+macro_rules! catalogue {
+    ($($lab:path),*) => {
+        $crate::catalogue!($($lab),*; loaded: || vec![$(&$lab),*])
+    };
+    ($($lab:path),*; loaded: $loaded:expr) => {
+        $crate::catalogue::Catalogue {
+            listing: &[$($lab.listing()),*],
+            lessons: &$crate::catalogue::list::<{ 0 $(+ $lab.lessons.len())* }>(
+                &[$(($lab.id, $lab.lessons)),*],
+            ),
+            challenges: &$crate::catalogue::list::<{ 0 $(+ $lab.challenges.len())* }>(
+                &[$(($lab.id, $lab.challenges)),*],
+            ),
+            loaded: $loaded,
+        }
+    };
+}
+
+/// Makes a [`Catalogue`] the one that this program uses.
+#[macro_export]
+macro_rules! register_catalogue {
+    ($catalogue:expr) => {
+        const _: () = {
+            #[allow(unsafe_code, reason = "the kit declares the function with this signature")]
+            #[unsafe(no_mangle)]
+            fn faultline_catalogue() -> &'static $crate::catalogue::Catalogue {
+                static REGISTERED: $crate::catalogue::Catalogue = $catalogue;
+                &REGISTERED
+            }
+        };
+    };
+}
+
+/// Declares [`Lab::lessons`]: `"no-answer": "No answer", 5 minutes;` reads `lessons/no-answer.txt`.
+#[macro_export]
+macro_rules! lessons {
+    ($($rows:tt)*) => { $crate::exercises!("lessons/", $($rows)*) };
+}
+
+/// Declares [`Lab::challenges`] like [`lessons!`], from the folder `challenges`.
+#[macro_export]
+macro_rules! challenges {
+    ($($rows:tt)*) => { $crate::exercises!("challenges/", $($rows)*) };
+}
+
+#[doc(hidden)]
+#[macro_export]
+macro_rules! exercises {
+    ($folder:literal, $($id:literal: $title:literal, $minutes:literal minutes;)*) => {
+        &[$($crate::catalogue::Exercise {
+            id: $id,
+            title: $title,
+            minutes: $minutes,
+            text: include_str!(concat!($folder, $id, ".txt")),
+        }),*]
+    };
+}

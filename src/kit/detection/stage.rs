@@ -1,0 +1,158 @@
+//! What the stages of labs about detectors have in common: what is true on the left, what was heard in the
+//! middle, what is believed on the right.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use faultline_sim::stage::{Act, Card, Key, Part, Sign, Ticks, Tone, Touch, What};
+use faultline_sim::view::Fate;
+use faultline_sim::world::Happening;
+use faultline_sim::{Condition, Input, NodeId, Protocol, Span, Time, World};
+
+use super::pairs;
+
+/// At most so many heartbeats of a node are remembered.
+const KEPT: usize = 24;
+
+/// The newest heartbeats that one watcher heard, and those that were lost on their way to it.
+#[derive(Clone, Debug, Default)]
+pub struct Beats(Rc<Vec<Line>>);
+
+/// Those of one node, on the world's clock.
+#[derive(Clone, Debug)]
+struct Line {
+    of: NodeId,
+    heard: VecDeque<Time>,
+    lost: VecDeque<Time>,
+}
+
+impl Beats {
+    /// To be called after each step. Nodes with this letter are watched, and send the watcher nothing else.
+    pub fn observe<P: Protocol>(&mut self, world: &World<P>, watcher: NodeId, watched: char) {
+        let (last, now) = (world.last(), world.now());
+        let Some(id) = last.node else { return };
+        if id == watcher {
+            match last.happening {
+                Happening::Deliver { from, .. } if from.letter() == watched => {
+                    push(&mut self.line(from).heard, now);
+                }
+                Happening::Start => self.0 = Rc::default(),
+                _ => {}
+            }
+        } else if id.letter() == watched {
+            let to_watcher = world.last_sent().find(|(flight, _)| flight.to == watcher);
+            let lost = |fate| !matches!(fate, Fate::Travelling | Fate::Waiting);
+            if to_watcher.is_some_and(|(flight, _)| lost(flight.fate)) {
+                push(&mut self.line(id).lost, now);
+            }
+        }
+    }
+
+    fn line(&mut self, of: NodeId) -> &mut Line {
+        let lines = Rc::make_mut(&mut self.0);
+        let place = lines.iter().position(|line| line.of == of).unwrap_or_else(|| {
+            lines.push(Line { of, heard: VecDeque::new(), lost: VecDeque::new() });
+            lines.len() - 1
+        });
+        &mut lines[place]
+    }
+
+    /// How long a node has been silent; nothing if it was never heard.
+    pub fn silence(&self, of: NodeId, now: Time) -> Option<Span> {
+        let line = self.0.iter().find(|line| line.of == of)?;
+        line.heard.back().map(|last| now.since(*last))
+    }
+
+    /// The heartbeats of a node that comes to be suspected after a silence of `limit`.
+    pub fn ticks(&self, of: NodeId, now: Time, interval: Span, limit: Span) -> What {
+        let span = Span(interval.us() * 12);
+        let line = self.0.iter().find(|line| line.of == of);
+        let ago = |times: &VecDeque<Time>| times.iter().map(|at| now.since(*at)).collect();
+        let silence = self.silence(of, now).filter(|silence| silence.us() * 2 > interval.us() * 3);
+        What::Ticks(Ticks {
+            span,
+            heard: line.map_or_else(Vec::new, |line| ago(&line.heard)),
+            lost: line.map_or_else(Vec::new, |line| ago(&line.lost)),
+            limit: Some(limit),
+            silence: silence
+                .map_or_else(String::new, |silence| format!("silent for {}", brief(silence))),
+        })
+    }
+}
+
+fn push(times: &mut VecDeque<Time>, now: Time) {
+    if times.len() == KEPT {
+        times.pop_front();
+    }
+    times.push_back(now);
+}
+
+/// A time that people read at a glance: `0.5 s`, `80 ms`.
+pub fn brief(span: Span) -> String {
+    match span.us() {
+        us if us < 100_000 => format!("{} ms", (us + 500) / 1_000),
+        us => Span((us + 50_000) / 100_000 * 100_000).to_string(),
+    }
+}
+
+/// What is so of a node, for its watcher.
+pub fn truth<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> &'static str {
+    match pairs::truth(world, node, watcher) {
+        "down" => "crashed",
+        "up, cut off" | "up, cannot be heard" => "works, but the link is cut",
+        "up" | "up, hears nothing" => "works",
+        word => word,
+    }
+}
+
+/// A node with what is so.
+pub fn node<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> Part {
+    let truth = truth(world, node, watcher);
+    let (tone, sign) = match world.condition(node) {
+        Some(Condition::Up) if truth == "works" => (Tone::Plain, None),
+        Some(Condition::Up | Condition::Paused) => (Tone::Plain, Some(Sign::Fault)),
+        Some(Condition::Down) | None => (Tone::Gone, Some(Sign::Fault)),
+    };
+    let card = Card { sign, head: format!("Node {node}"), lines: vec![truth.into()], tone };
+    Part::new(Key::node(node), What::Card(card)).touch(Touch::Node(node))
+}
+
+/// What is believed of a node, and whether that is so. Whoever suspects takes a node for dead: one that works is
+/// suspected wrongly, however silent it is.
+pub fn belief(node: NodeId, suspected: bool, truth: &str) -> Part {
+    let works = truth.starts_with("works");
+    let says = if suspected { "suspected" } else { "trusted" }.to_string();
+    let (truth, right) = match (suspected, works) {
+        (true, true) => ("but it works", false),
+        (true, false) => ("and it has failed", true),
+        (false, true) => ("and it works", true),
+        (false, false) => ("but it has failed", false),
+    };
+    Part::new(Key("belief", Key::node(node).1), What::Says { says, truth: truth.into(), right })
+}
+
+/// Restarts a node that has crashed, mends its links to the watchers, or neither.
+pub fn cures<P: Protocol>(world: &World<P>, nodes: &[NodeId], watchers: &[NodeId]) -> Vec<Act> {
+    let mut acts = Vec::new();
+    for &node in nodes {
+        match world.condition(node) {
+            Some(Condition::Down) => {
+                acts.push(Act::new(format!("Start {node} again"), vec![Input::Restart(node)]));
+            }
+            Some(Condition::Paused) => {
+                acts.push(Act::new(format!("Resume {node}"), vec![Input::Resume(node)]));
+            }
+            Some(Condition::Up) | None => {}
+        }
+        let cut: Vec<Input> = watchers
+            .iter()
+            .filter(|watcher| world.is_cut(node, **watcher))
+            .map(|watcher| Input::Heal(node, *watcher))
+            .collect();
+        if !cut.is_empty() {
+            acts.push(Act::new(format!("Mend the link of {node}"), cut));
+        }
+    }
+    acts.truncate(2);
+    acts
+}

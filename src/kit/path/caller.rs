@@ -1,0 +1,146 @@
+//! A part as a caller: the calls that it makes for a request, and how they end.
+
+use faultline_sim::{Cx, NodeId, Span, Time};
+
+use super::mechanism::{Job, Mechanism, Over, Stage, Step, Verdict};
+use super::message::{CallId, Msg, Outcome, Reply, Request};
+use super::part::{AGAIN, Part, TIMEOUT};
+use super::passed_on;
+use super::rule::{PathRule, Rule};
+
+/// A call that is not over.
+#[derive(Clone, Copy, Debug)]
+pub struct Attempt<T> {
+    pub job: u64,
+    pub to: NodeId,
+    pub sent: Time,
+    pub ticket: T,
+    expires: Option<Time>,
+}
+
+impl<M: Mechanism> Part<M> {
+    /// What now, with this request?
+    pub(super) fn go_on(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
+        let Some(job) = self.jobs.get_mut(id) else { return };
+        if let Stage::Sleeping(due) = job.stage {
+            self.agendas[AGAIN].remove(due, id);
+            job.stage = Stage::Calling;
+        }
+        let step = self.mech.before(job, cx);
+        match step {
+            Step::Call { to, timeout, left, ticket, again } => {
+                let call = CallId(self.next_call);
+                self.next_call += 1;
+                job.calls = job.calls.saturating_add(1);
+                job.open += 1;
+                job.stage = Stage::Calling;
+                let Job { key, class, nature, calls: attempt, .. } = *job;
+                let request = Request { call, key, attempt, left, class, nature };
+                cx.send(to, Msg::Request(request));
+                self.tally.called += 1;
+                self.tally.again += u64::from(attempt > 1);
+                let expires = timeout.map(|timeout| self.clock + timeout);
+                if let Some(expires) = expires {
+                    self.agendas[TIMEOUT].add(expires, call.0);
+                }
+                let attempt = Attempt { job: id, to, sent: self.clock, ticket, expires };
+                self.calls.push(call, attempt);
+                if let Some(again) = again {
+                    self.look_again(id, again);
+                }
+            }
+            Step::Wait(span) => self.look_again(id, span),
+            Step::Stay => job.stage = Stage::Calling,
+            Step::Answer(outcome) => self.finish(id, outcome, cx),
+        }
+    }
+
+    fn look_again(&mut self, id: u64, after: Span) {
+        let Some(job) = self.jobs.get_mut(id) else { return };
+        if let Stage::Sleeping(due) = job.stage {
+            self.agendas[AGAIN].remove(due, id);
+        }
+        let due = self.clock + after;
+        job.stage = Stage::Sleeping(due);
+        self.agendas[AGAIN].add(due, id);
+    }
+
+    pub(super) fn on_reply(&mut self, from: NodeId, reply: Reply, cx: &mut Cx<'_, Self>) {
+        let Reply { call, outcome, pushback } = reply;
+        self.silences.hear(from, self.clock);
+        cx.trust(from);
+        if self.calls.get(call).is_none() {
+            self.tally.late += u64::from(outcome.is_good());
+            cx.fire(Rule::Path(PathRule::LateAnswer), || format!("{call} is already over"));
+            return;
+        }
+        self.end_call(call, outcome, pushback, cx);
+    }
+
+    pub(super) fn timed_out(&mut self, call: CallId, cx: &mut Cx<'_, Self>) {
+        let Some(&Attempt { to, sent, job: id, .. }) = self.calls.get(call) else { return };
+        let Some(job) = self.jobs.get(id) else { return };
+        if job.given_up {
+            return self.end_call(call, Outcome::TimedOut, None, cx);
+        }
+        let waited = self.clock.since(sent);
+        self.tally.timed_out += 1;
+        if self.silences.time_out(to, sent) {
+            cx.suspect(to);
+        }
+        cx.fire(Rule::Path(PathRule::TimeOut), || {
+            format!("{to} did not answer {call} within {waited}")
+        });
+        match self.mech.keeps_thread(job, cx) {
+            Some(longest) => self.give_up(id, call, longest, cx),
+            None => self.end_call(call, Outcome::TimedOut, None, cx),
+        }
+    }
+
+    /// Tells the caller that it timed out. The thread goes on waiting for the answer, for so long.
+    fn give_up(&mut self, id: u64, call: CallId, longest: Span, cx: &mut Cx<'_, Self>) {
+        let expires = self.clock + longest;
+        if let (Some(job), Some(attempt)) = (self.jobs.get_mut(id), self.calls.get_mut(call)) {
+            job.given_up = true;
+            if let Some(before) = attempt.expires.replace(expires) {
+                self.agendas[TIMEOUT].remove(before, call.0);
+            }
+            self.agendas[TIMEOUT].add(expires, call.0);
+            Self::reply(job.caller, passed_on(self.me, Outcome::TimedOut), None, cx);
+        }
+    }
+
+    pub(super) fn end_call(
+        &mut self,
+        call: CallId,
+        outcome: Outcome,
+        pushback: Option<Span>,
+        cx: &mut Cx<'_, Self>,
+    ) {
+        let Some(attempt) = self.forget_call(call) else { return };
+        let Attempt { job: id, to, sent, ticket, .. } = attempt;
+        let Some(job) = self.jobs.get_mut(id) else { return };
+        job.open -= 1;
+        let took = self.clock.since(sent);
+        let over = Over { call, to, ticket, outcome, pushback, took };
+        let verdict = self.mech.after(job, over, cx);
+        if let Verdict::Again(wait) = verdict
+            && wait > Span::ZERO
+        {
+            self.look_again(id, wait);
+        }
+        match verdict {
+            Verdict::Answer(outcome) => self.finish(id, outcome, cx),
+            Verdict::Again(Span::ZERO) => self.go_on(id, cx),
+            Verdict::Again(_) | Verdict::Stay => {}
+        }
+    }
+
+    pub(super) fn forget_call(&mut self, call: CallId) -> Option<Attempt<M::Ticket>> {
+        let attempt = self.calls.remove(call)?;
+        if let Some(expires) = attempt.expires {
+            self.agendas[TIMEOUT].remove(expires, call.0);
+        }
+        Some(attempt)
+    }
+}

@@ -1,0 +1,186 @@
+//! How long users waited for their answers: percentiles of the whole run, and over its time.
+//!
+//! Only served requests count. A request that is rejected at once would make a failing service look fast; how many were
+//! not served is counted in [`Flow`](super::Flow).
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use faultline_sim::panel::{Line, Scale};
+use faultline_sim::{Metric, Panel, Span, Time, Value};
+
+/// The percentiles that are shown.
+pub const SHOWN: [(&str, u64); 3] = [("p50", 50), ("p95", 95), ("p99", 99)];
+
+/// The heading of charts and tables of latencies.
+const TITLE: &str = "Latency of served requests";
+
+/// At most so many intervals has a run; then each becomes twice as long.
+const INTERVALS_MAX: usize = 120;
+
+/// Latencies of a run, by the time at which the request was served.
+#[derive(Clone, Debug)]
+pub struct Latencies {
+    all: Rc<Distribution>,
+    /// How long each interval is.
+    width: Span,
+    intervals: Vec<Rc<Distribution>>,
+}
+
+/// How often each latency occurred.
+#[derive(Clone, Debug, Default)]
+struct Distribution {
+    /// By latency, rounded to whole milliseconds.
+    counts: BTreeMap<u64, u64>,
+    total: u64,
+}
+
+impl Default for Latencies {
+    fn default() -> Latencies {
+        Latencies { all: Rc::default(), width: Span::from_secs(1), intervals: Vec::new() }
+    }
+}
+
+impl Latencies {
+    /// A request was served `now`, after so long.
+    pub fn add(&mut self, now: Time, latency: Span) {
+        let ms = (latency.us() + 500) / 1_000;
+        Rc::make_mut(&mut self.all).add(ms, 1);
+        while (now.0 / self.width.us()) as usize >= INTERVALS_MAX {
+            self.widen();
+        }
+        let place = (now.0 / self.width.us()) as usize;
+        if self.intervals.len() <= place {
+            self.intervals.resize(place + 1, Rc::default());
+        }
+        Rc::make_mut(&mut self.intervals[place]).add(ms, 1);
+    }
+
+    /// Makes one interval of every two.
+    fn widen(&mut self) {
+        self.width = self.width + self.width;
+        let pairs = self.intervals.chunks(2).map(|pair| {
+            let mut sum = pair[0].clone();
+            if let Some(second) = pair.get(1) {
+                let sum = Rc::make_mut(&mut sum);
+                second.counts.iter().for_each(|(&ms, &count)| sum.add(ms, count));
+            }
+            sum
+        });
+        self.intervals = pairs.collect();
+    }
+
+    /// The latency that `percent` of all served requests did not exceed, in whole milliseconds; `None` if none was served.
+    pub fn percentile(&self, percent: u64) -> Option<Span> {
+        self.all.percentile(percent).map(Span::from_ms)
+    }
+
+    /// One percentile over time, a point for each interval that is over and in which a request was served.
+    pub fn line(&self, name: &'static str, percent: u64, now: Time) -> Line {
+        let over = self.intervals.iter().zip(1..).take((now.0 / self.width.us()) as usize);
+        let point = |(interval, end): (&Rc<Distribution>, u64)| {
+            Some((Time(end * self.width.us()), interval.percentile(percent)?))
+        };
+        Line { name, points: over.filter_map(point).collect(), every: Some(self.width) }
+    }
+
+    /// All percentiles over time, and those of the whole run.
+    pub fn panels(&self, now: Time) -> [Panel; 2] {
+        let lines = SHOWN.map(|(name, percent)| self.line(name, percent, now));
+        [over_time(lines.into()), of_run(&[("all", self)])]
+    }
+
+    pub fn metrics(&self) -> [Metric; 3] {
+        let metric = |(name, percent)| {
+            let value = self.percentile(percent).unwrap_or_default().us();
+            Metric { name, unit: "µs", value }
+        };
+        [("latency p50", 50), ("latency p95", 95), ("latency p99", 99)].map(metric)
+    }
+}
+
+/// Latencies over time, in milliseconds.
+pub fn over_time(lines: Vec<Line>) -> Panel {
+    Panel::Series { title: TITLE, scale: Scale::whole("ms"), lines, marks: Vec::new() }
+}
+
+/// The percentiles of the whole run: a row for each kind of request.
+pub fn of_run(kinds: &[(&'static str, &Latencies)]) -> Panel {
+    let row = |&(kind, latencies): &(&'static str, &Latencies)| {
+        let percentiles = SHOWN.map(|(_, percent)| {
+            latencies.percentile(percent).map_or(Value::None, |latency| latency.to_string().into())
+        });
+        [Value::Word(kind)].into_iter().chain(percentiles).collect()
+    };
+    let [p50, p95, p99] = SHOWN.map(|(name, _)| name);
+    Panel::Table {
+        title: "Latency in the whole run",
+        columns: vec!["requests", p50, p95, p99],
+        rows: kinds.iter().map(row).collect(),
+    }
+}
+
+impl Distribution {
+    fn add(&mut self, ms: u64, count: u64) {
+        *self.counts.entry(ms).or_default() += count;
+        self.total += count;
+    }
+
+    /// The least latency that is not exceeded by `percent` of all (the nearest rank).
+    fn percentile(&self, percent: u64) -> Option<u64> {
+        let rank = (self.total * percent).div_ceil(100);
+        let mut seen = 0;
+        let reaches = |(&ms, &count): (&u64, &u64)| {
+            seen += count;
+            (seen >= rank).then_some(ms)
+        };
+        self.counts.iter().find_map(reaches)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_percentile_is_the_latency_of_the_request_at_its_rank() {
+        let mut latencies = Latencies::default();
+        assert_eq!(latencies.percentile(50), None);
+        // 1 ms to 100 ms, the slowest first.
+        (1..=100).rev().for_each(|ms| latencies.add(Time::ZERO, Span::from_ms(ms)));
+        let shown = SHOWN.map(|(_, percent)| latencies.percentile(percent).unwrap());
+        assert_eq!(shown, [50, 95, 99].map(Span::from_ms));
+        latencies.add(Time::ZERO, Span::from_secs(9));
+        latencies.add(Time::ZERO, Span::from_secs(9));
+        assert_eq!(latencies.percentile(99), Some(Span::from_secs(9)));
+    }
+
+    #[test]
+    fn over_time_each_interval_has_its_own_percentiles_however_long_the_run_is() {
+        let mut latencies = Latencies::default();
+        for second in 0..1_000 {
+            // Ten requests a second, the last of them as slow as the run is old.
+            let now = Time(second * 1_000_000);
+            (0..9).for_each(|_| latencies.add(now, Span::from_ms(20)));
+            latencies.add(now, Span::from_ms(1_000 + second));
+        }
+        let now = Time(1_000_000_000);
+        let [middle, most] = [50, 99].map(|percent| latencies.line("", percent, now).points);
+        assert!((60..=120).contains(&middle.len()), "{}", middle.len());
+        assert!(middle.iter().all(|(_, ms)| *ms == 20));
+        for (end, ms) in most {
+            // One of the 160 requests of an interval was slower.
+            assert_eq!(ms, 998 + end.0 / 1_000_000, "in the seconds until {end}");
+        }
+    }
+
+    #[test]
+    fn there_is_no_point_where_nobody_was_served_or_where_the_interval_is_not_over() {
+        let mut latencies = Latencies::default();
+        for ms in [500, 3_500, 4_500] {
+            latencies.add(Time(ms * 1_000), Span::from_ms(7));
+        }
+        let points = latencies.line("", 50, Time(4_900_000)).points;
+        assert_eq!(points, [(Time(1_000_000), 7), (Time(4_000_000), 7)]);
+    }
+}

@@ -1,0 +1,346 @@
+//! What the stages of all request-path labs have in common: users, threads, queues, and how users fared.
+
+use faultline_sim::stage::{
+    Act, Card, Dot, Key, Lane, Look, Machine, Part as Shown, PlaceKind, Places, Request, Sign,
+    Size, Stream, Tone, Touch, What,
+};
+use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
+
+use super::flow::Counts;
+use super::health::WELL;
+use super::mechanism::{Config as _, Job, Mechanism};
+use super::part::Part;
+
+/// At most so many dots has a queue; then each stands for several calls.
+const DOTS_MAX: u64 = 100;
+
+/// A number as people read it: `1,548`.
+pub fn grouped(number: u64) -> String {
+    match number {
+        0..1_000 => number.to_string(),
+        _ => format!("{},{:03}", grouped(number / 1_000), number % 1_000),
+    }
+}
+
+/// `1 call`, `2 calls`.
+pub fn counted(number: u64, one: &str, many: &str) -> String {
+    format!("{} {}", grouped(number), if number == 1 { one } else { many })
+}
+
+/// Whether whoever sent this request still waits for its answer. The callee may not know it.
+pub fn is_awaited<M: Mechanism>(world: &World<Part<M>>, job: &Job<M::Note>) -> bool {
+    let Some((caller, call)) = job.caller else { return true };
+    world.node(caller).is_some_and(|caller| caller.calls.get(call).is_some())
+}
+
+/// The threads of a pool, and who waits for one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Room {
+    pub threads: u64,
+    /// Threads that are taken away.
+    pub lost: u64,
+    pub busy: u64,
+    /// Busy with requests that nobody waits for any more.
+    pub busy_for_nobody: u64,
+    pub waiting: u64,
+    pub abandoned: u64,
+}
+
+pub fn room<M: Mechanism>(world: &World<Part<M>>, id: NodeId, place: usize) -> Room {
+    let (threads, lost) = slots(world, id, place);
+    let mut room = Room { threads, lost, ..Room::default() };
+    let jobs = world.node(id).into_iter().flat_map(|part| part.jobs.values());
+    for job in jobs.filter(|job| job.pool == place) {
+        let (all, abandoned) = match job.began {
+            Some(_) => (&mut room.busy, &mut room.busy_for_nobody),
+            None => (&mut room.waiting, &mut room.abandoned),
+        };
+        *all += 1;
+        *abandoned += u64::from(!is_awaited(world, job));
+    }
+    room
+}
+
+/// How many threads a pool has, and how many of it are taken away. Those of a crashed server are gone, and keep
+/// their places.
+fn slots<M: Mechanism>(world: &World<Part<M>>, id: NodeId, place: usize) -> (u64, u64) {
+    let all = u64::from(world.config().pool(id, place).threads);
+    let left =
+        |part: &Part<M>| u64::from(part.health.threads(world.config().pool(id, place).threads));
+    let left = world.node(id).map_or(0, left);
+    (left, all.saturating_sub(left))
+}
+
+fn dot<M: Mechanism>(
+    world: &World<Part<M>>,
+    id: NodeId,
+    number: u64,
+    job: &Job<M::Note>,
+    letter: fn(u8) -> Option<char>,
+) -> Dot {
+    let look = if is_awaited(world, job) { Look::Waits } else { Look::Abandoned };
+    let key = Key("request", Key::node(id).1 << 40 | number);
+    Dot {
+        key,
+        look,
+        letter: letter(job.class.0),
+        touch: Some(Touch::Request(Request { node: id, number, came: job.came })),
+        place: 0,
+    }
+}
+
+/// No letter on any request.
+pub fn plain(_: u8) -> Option<char> {
+    None
+}
+
+/// The threads of a pool as slots, with the requests that have one. Each keeps its slot as far as possible.
+pub fn threads<M: Mechanism>(
+    world: &World<Part<M>>,
+    id: NodeId,
+    place: usize,
+    letter: fn(u8) -> Option<char>,
+) -> Shown {
+    let (threads, lost) = slots(world, id, place);
+    let part = world.node(id);
+    let mut working = Vec::new();
+    for (number, job) in part.into_iter().flat_map(|part| part.jobs.iter()) {
+        if job.pool == place && job.began.is_some() {
+            working.push(dot(world, id, number, job, letter));
+        }
+    }
+    let busy = working.len() as u64;
+    let nobody = working.iter().filter(|dot| dot.look == Look::Abandoned).count() as u64;
+    let places = threads.max(busy).max(1);
+    // Of very many threads, a slot stands for several.
+    let each = super::view::a_square_for(places);
+    let mut taken = vec![false; places.div_ceil(each) as usize];
+    let mut dots: Vec<Dot> = working.into_iter().step_by(each as usize).collect();
+    for dot in &mut dots {
+        // By its number, so that a request keeps its slot while others come and go.
+        let own = (dot.key.1 % taken.len() as u64) as usize;
+        let free = (own..taken.len()).chain(0..own).find(|slot| !taken[*slot]).unwrap_or(own);
+        taken[free] = true;
+        dot.place = free as u32;
+    }
+    let all = counted(threads, "thread", "threads");
+    let mut text = match (busy, nobody) {
+        _ if part.is_none() => "no threads".into(),
+        (0, _) => format!("{all}, all free"),
+        (busy, 0) if busy >= threads => format!("{all}, all busy"),
+        (busy, nobody) if busy >= threads && nobody == busy => {
+            format!("{all}, all busy with abandoned calls")
+        }
+        (busy, 0) => format!("{all}, {busy} busy"),
+        (busy, nobody) => format!("{all}, {busy} busy, {nobody} with abandoned calls"),
+    };
+    if each > 1 {
+        text.push_str(&format!(" (1 place = {each})"));
+    }
+    let tone = if busy >= threads { Tone::Bad } else { Tone::Plain };
+    let places = Places {
+        kind: PlaceKind::Slots,
+        dots,
+        places: Some(threads),
+        lost: lost.div_ceil(each),
+        each,
+        limit: None,
+        across: 0,
+        text,
+        tone,
+    };
+    Shown::new(Key("threads", Key::node(id).1 << 8 | place as u64), What::Places(places))
+}
+
+/// Who waits for a thread, oldest first.
+pub fn waiting<M: Mechanism>(
+    world: &World<Part<M>>,
+    id: NodeId,
+    place: usize,
+    letter: fn(u8) -> Option<char>,
+) -> Shown {
+    let bound = world.config().most_waiting(id, place).map(u64::from);
+    let part = world.node(id);
+    let queue = part.and_then(|part| part.pools.get(place)).map(|pool| &pool.queue);
+    let total = queue.map_or(0, |queue| queue.len() as u64);
+    // A bound that is far away is no wall to look at.
+    let wall = bound.filter(|bound| *bound <= DOTS_MAX || total * 4 >= *bound);
+    let each = super::view::a_square_for(total.max(wall.unwrap_or(0)).max(1));
+    let (mut dots, mut abandoned, mut rank) = (Vec::new(), 0, 0);
+    for (number, job) in part.into_iter().flat_map(|part| part.jobs.iter()) {
+        if job.pool != place || job.began.is_some() {
+            continue;
+        }
+        abandoned += u64::from(!is_awaited(world, job));
+        if rank % each == 0 {
+            dots.push(Dot { place: dots.len() as u32, ..dot(world, id, number, job, letter) });
+        }
+        rank += 1;
+    }
+    let mut text = match total {
+        0 => "no calls wait".to_string(),
+        total => counted(total, "call waits", "calls wait"),
+    };
+    if abandoned > 0 {
+        text = match abandoned == total {
+            true => format!("{text}, all abandoned"),
+            false => format!("{text}, {} abandoned", grouped(abandoned)),
+        };
+    }
+    if each > 1 {
+        text.push_str(&format!(" (1 dot = {each})"));
+    }
+    let full = wall.is_some_and(|most| total >= most);
+    if full {
+        text.push_str(": full");
+    }
+    let limit = wall.map(|most| (most, String::new()));
+    let tone = if abandoned > 0 || full { Tone::Bad } else { Tone::Plain };
+    let places = Places {
+        kind: PlaceKind::Queue,
+        dots,
+        places: wall,
+        lost: 0,
+        each,
+        limit,
+        across: 0,
+        text,
+        tone,
+    };
+    Shown::new(Key("queue", Key::node(id).1 << 8 | place as u64), What::Places(places))
+}
+
+/// A server with its threads and its queue.
+pub fn server<M: Mechanism>(
+    world: &World<Part<M>>,
+    id: NodeId,
+    title: &str,
+    inside: Vec<Shown>,
+) -> Shown {
+    let (note, tone) = state(world, id);
+    let machine = Machine { title: format!("{title} {id}"), note, tone, inside };
+    Shown::new(Key::node(id), What::Machine(machine)).touch(Touch::Node(id))
+}
+
+/// How a server is, in a word or two.
+pub fn state<M: Mechanism>(world: &World<Part<M>>, id: NodeId) -> (String, Tone) {
+    match (world.condition(id), world.node(id)) {
+        (Some(Condition::Up), Some(part)) if part.health.slow >= HANGS => {
+            ("hangs".into(), Tone::Bad)
+        }
+        (Some(Condition::Up), Some(part)) => match part.health.word() {
+            WELL => ("works".into(), Tone::Plain),
+            word => (word.into(), Tone::Bad),
+        },
+        (Some(Condition::Paused), _) => ("paused".into(), Tone::Bad),
+        (_, _) => ("crashed".into(), Tone::Gone),
+    }
+}
+
+/// What a server does that is in such a state: to stand after "which".
+pub fn does(state: &str) -> String {
+    match state {
+        "hangs" | "works" => state.into(),
+        "crashed" => "has crashed".into(),
+        "failing" => "fails".into(),
+        state => format!("is {state}"),
+    }
+}
+
+/// Work that takes so much longer is never done in time.
+pub const HANGS: Span = Span::from_secs(5);
+
+/// The users of the client, with how many calls they make, and the way to whom they call.
+pub fn users<M: Mechanism>(world: &World<Part<M>>, last: Counts, to: NodeId) -> [Shown; 2] {
+    let client = NodeId::client(1);
+    let people = What::Users { text: "users".into(), note: String::new() };
+    let streams = vec![Stream {
+        look: Look::Waits,
+        a_second: last.offered,
+        back: false,
+        text: format!("{}/s", counted(last.offered, "call", "calls")),
+    }];
+    [
+        Shown::new(Key::node(client), people).touch(Touch::Node(client)),
+        way(world, client, to, streams),
+    ]
+}
+
+/// A way between two nodes.
+pub fn way<M: Mechanism>(
+    world: &World<Part<M>>,
+    from: NodeId,
+    to: NodeId,
+    streams: Vec<Stream>,
+) -> Shown {
+    let cut = world.is_cut(from, to) || world.is_cut(to, from);
+    let lane = Lane { between: Some((from, to)), streams, cut };
+    Shown::new(Key("way", Key::node(from).1 << 16 | Key::node(to).1), What::Lane(lane))
+}
+
+/// How the users of the last second fared: ten of them stand for all, and the exact figures below.
+pub fn fates(last: Counts, now: Time) -> Shown {
+    let Counts { good, bad, refused, .. } = last;
+    let (all, key) = (good + bad, |number| Key("user", number));
+    let mut dots = Vec::new();
+    // Each of the ten is whoever has this rank among all; so the shares are as true as ten can be.
+    for rank in 0..all.min(10) {
+        let at = (rank * 2 + 1) * all / (2 * all.min(10));
+        let look = match at {
+            at if at < good => Look::Served,
+            at if at < good + refused => Look::Rejected,
+            _ => Look::Failed,
+        };
+        dots.push(Dot { key: key(rank), look, letter: None, touch: None, place: rank as u32 });
+    }
+    let head = if all > 10 { "Of 10 users" } else { "Users in the last second" };
+    let tone = if bad * 10 > all { Tone::Bad } else { Tone::Good };
+    let figure = match (all, last.offered) {
+        (0, 0) => "no requests".into(),
+        (0, _) => "no answer yet".into(),
+        _ => format!("{} of {}", grouped(good), grouped(all)),
+    };
+    let size = if all == 0 { Size::Normal } else { Size::Large };
+    let mut parts = vec![
+        Shown::new(Key("users", 1), What::Places(Places { across: 5, ..Places::bare(dots, head) })),
+        Shown::text(Key("users", 2), figure, size, if all == 0 { Tone::Quiet } else { tone }),
+    ];
+    if all > 0 {
+        let since = if now.0 < 1_000_000 { "served so far" } else { "served last second" };
+        parts.push(Shown::text(Key("users", 3), since, Size::Small, Tone::Quiet));
+    }
+    Shown::column(Key("users", 0), parts)
+}
+
+/// What helps a server that is not well, most thorough first; nothing if it is.
+pub fn cure<M: Mechanism>(world: &World<Part<M>>, id: NodeId, name: &str) -> Option<Act> {
+    match world.condition(id)? {
+        Condition::Down => Some(Act::new(format!("Restart {name}"), vec![Input::Restart(id)])),
+        Condition::Paused => Some(Act::new(format!("Resume {name}"), vec![Input::Resume(id)])),
+        Condition::Up if !world.node(id)?.health.is_well() => {
+            let inputs = vec![Input::Crash(id), Input::Restart(id)];
+            Some(Act::new(format!("Restart {name}"), inputs))
+        }
+        Condition::Up => None,
+    }
+}
+
+/// Makes a server hang.
+pub fn hang(id: NodeId, name: &str) -> Act {
+    Act::new(format!("Make {name} hang"), vec![Input::Fault(id, "slow 30s".into())])
+}
+
+/// Sets a parameter of the lab.
+pub fn set(label: impl Into<String>, param: &str, value: u64) -> Act {
+    Act::new(label, vec![Input::Set(param.into(), value)])
+}
+
+/// A card for a lever that is not there.
+pub fn no_lever(text: &str) -> What {
+    What::Card(Card {
+        sign: None::<Sign>,
+        head: text.into(),
+        lines: Vec::new(),
+        tone: Tone::Pending,
+    })
+}

@@ -1,0 +1,219 @@
+//! The client of a keeper of records.
+
+use std::fmt;
+
+use faultline_sim::{Cx, NodeId, Protocol, Span, exactly};
+
+use super::RecordRule;
+use super::message::{Answer, Number, Request};
+
+/// A protocol whose clients are [`Client`]s.
+pub trait User:
+    Protocol<Msg: From<Request>, Timer: From<Wait>, Rule: From<RecordRule>, Durable: From<Memory>>
+{
+    fn pace(config: &Self::Config) -> Pace;
+}
+
+/// How the client goes about its work.
+#[derive(Clone, Copy, Debug)]
+pub struct Pace {
+    /// Who keeps the records.
+    pub keeper: NodeId,
+    /// Records are numbered from 1 to this.
+    pub records: u8,
+    /// The greatest value that a record can have.
+    pub greatest: u64,
+    /// The time between two reads, and between two writes.
+    pub read: Span,
+    pub write: Span,
+    /// A write that has had no answer for so long is repeated.
+    pub patience: Span,
+}
+
+/// What the client waits for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Wait {
+    /// To read a record.
+    Read,
+    /// To write a record.
+    Write,
+    /// For the answer to the last write.
+    Answer,
+}
+
+impl fmt::Display for Wait {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Wait::Read => "read",
+            Wait::Write => "write",
+            Wait::Answer => "answer",
+        })
+    }
+}
+
+/// A write that has had no answer yet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Writing {
+    pub record: u8,
+    pub number: Number,
+    pub value: u64,
+}
+
+/// What the client knows after a crash.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Memory {
+    number: Number,
+    /// It may have been done, so it has to be repeated.
+    writing: Option<Writing>,
+}
+
+#[derive(Clone, Debug)]
+pub struct Client {
+    memory: Memory,
+    /// The read that has no answer yet.
+    asked: Option<Number>,
+    /// The record that was written last.
+    written: u8,
+    /// What came of the last read that was answered: the record, and its value if it was not lost.
+    got: Option<(u8, Option<u64>)>,
+    /// How many numbers were drawn for it.
+    draws: u64,
+}
+
+impl Client {
+    pub fn start<P: User>(memory: Memory, cx: &mut Cx<'_, P>) -> Client {
+        let pace = P::pace(cx.config());
+        cx.set_timer(Wait::Read.into(), exactly(pace.read));
+        cx.set_timer(Wait::Write.into(), exactly(pace.write));
+        if memory.writing.is_some() {
+            cx.set_timer(Wait::Answer.into(), exactly(pace.patience));
+        }
+        let written = memory.writing.map_or(0, |writing| writing.record);
+        Client { memory, asked: None, written, got: None, draws: memory.number }
+    }
+
+    /// Whether it waits for the answer to a read.
+    pub fn waits(&self) -> bool {
+        self.asked.is_some()
+    }
+
+    /// The record that it was told of last, and its value if that was not lost.
+    pub fn got(&self) -> Option<(u8, Option<u64>)> {
+        self.got
+    }
+
+    pub fn on_timer<P: User>(&mut self, wait: Wait, cx: &mut Cx<'_, P>) {
+        let pace = P::pace(cx.config());
+        match wait {
+            Wait::Read => {
+                cx.set_timer(Wait::Read.into(), exactly(pace.read));
+                let record = 1 + cx.pick_for_users(&mut self.draws, pace.records.into()) as u8;
+                self.read(record, cx);
+            }
+            Wait::Write => {
+                cx.set_timer(Wait::Write.into(), exactly(pace.write));
+                if self.memory.writing.is_some() {
+                    let because = || "the last write has not been answered yet".into();
+                    return cx.fire(RecordRule::OneWriteAtATime.into(), because);
+                }
+                let value = match pace.greatest {
+                    u64::MAX => cx.pick_for_users(&mut self.draws, u64::MAX),
+                    greatest => cx.pick_for_users(&mut self.draws, greatest + 1),
+                };
+                self.write(self.written % pace.records + 1, value, cx);
+            }
+            Wait::Answer => {
+                let waited = pace.patience;
+                cx.fire(RecordRule::WriteAgain.into(), || format!("no answer came for {waited}"));
+                self.send_write(cx);
+            }
+        }
+    }
+
+    /// Does what somebody asks of it by hand.
+    pub fn on_command<P: User>(&mut self, request: Request, cx: &mut Cx<'_, P>) {
+        let Pace { records, greatest, .. } = P::pace(cx.config());
+        match request {
+            Request::Read { record, .. } if (1..=records).contains(&record) => {
+                self.read(record, cx)
+            }
+            Request::Write { record, value, .. }
+                if (1..=records).contains(&record) && value <= greatest =>
+            {
+                self.write(record, value, cx);
+            }
+            Request::Read { .. } | Request::Write { .. } => {
+                cx.fire(RecordRule::NoSuchRecord.into(), || {
+                    format!("records are 1 to {records}, and values 0 to {greatest}")
+                });
+            }
+        }
+    }
+
+    fn next_number(&mut self) -> Number {
+        self.memory.number += 1;
+        self.memory.number
+    }
+
+    fn read<P: User>(&mut self, record: u8, cx: &mut Cx<'_, P>) {
+        let number = self.next_number();
+        self.asked = Some(number);
+        cx.save(self.memory.into());
+        cx.fire(RecordRule::ReadRecord.into(), || format!("it needs the value of record {record}"));
+        cx.send(P::pace(cx.config()).keeper, Request::Read { record, number }.into());
+    }
+
+    fn write<P: User>(&mut self, record: u8, value: u64, cx: &mut Cx<'_, P>) {
+        let number = self.next_number();
+        self.memory.writing = Some(Writing { record, number, value });
+        self.written = record;
+        cx.save(self.memory.into());
+        cx.fire(RecordRule::WriteRecord.into(), || {
+            format!("record {record} gets the new value {value}")
+        });
+        self.send_write(cx);
+    }
+
+    fn send_write<P: User>(&self, cx: &mut Cx<'_, P>) {
+        let Some(Writing { record, number, value }) = self.memory.writing else { return };
+        let pace = P::pace(cx.config());
+        cx.send(pace.keeper, Request::Write { record, number, value }.into());
+        cx.set_timer(Wait::Answer.into(), exactly(pace.patience));
+    }
+
+    pub fn on_answer<P: User>(&mut self, answer: Answer, cx: &mut Cx<'_, P>) {
+        let keeper = P::pace(cx.config()).keeper;
+        let writes = self.memory.writing.map(|writing| writing.number);
+        match answer {
+            Answer::Written { record, number } if writes == Some(number) => {
+                self.memory.writing = None;
+                cx.save(self.memory.into());
+                cx.cancel_timer(Wait::Answer.into());
+                cx.fire(RecordRule::HearWritten.into(), || {
+                    format!("the write of record {record} is confirmed")
+                });
+            }
+            Answer::Value { record, number, value } if self.asked == Some(number) => {
+                (self.asked, self.got) = (None, Some((record, Some(value))));
+                cx.fire(RecordRule::HearValue.into(), || {
+                    format!("record {record} is {value} according to the answer")
+                });
+                cx.trust(keeper);
+            }
+            Answer::Lost { record, number } if self.asked == Some(number) => {
+                (self.asked, self.got) = (None, Some((record, None)));
+                cx.fire(RecordRule::HearLost.into(), || {
+                    format!("the value of record {record} is lost")
+                });
+                cx.suspect(keeper);
+            }
+            Answer::Written { number, .. }
+            | Answer::Value { number, .. }
+            | Answer::Lost { number, .. } => {
+                cx.fire(RecordRule::IgnoreOldAnswer.into(), || {
+                    format!("request {number} is no longer open")
+                });
+            }
+        }
+    }
+}

@@ -1,0 +1,186 @@
+//! What a run begins with: a lab, a seed, a variant and parameters.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::sync::Arc;
+
+use super::{Lab, Param, Run, Variant};
+
+/// How a run begins. Every value has been checked against the lab's tables. `Display` is the first
+/// line of a script: `lab raft seed=42 nodes=5 variant=corrected`. A text that a learner has written for the nodes
+/// stands below it, each line behind a `|`.
+#[derive(Clone)]
+pub struct Setup {
+    lab: &'static Lab,
+    pub seed: u64,
+    variant: &'static Variant,
+    /// The parameters that differ from their default.
+    chosen: BTreeMap<&'static str, u64>,
+    /// What the nodes run, if it is not the lab's own text.
+    program: Option<Arc<str>>,
+}
+
+/// The longest text that a learner may write for the nodes, in bytes.
+const PROGRAM_MAX: usize = 100_000;
+
+impl Setup {
+    /// The lab's corrected variant with its default parameters.
+    pub fn new(lab: &'static Lab, seed: u64) -> Setup {
+        Setup { lab, seed, variant: &lab.variants[0], chosen: BTreeMap::new(), program: None }
+    }
+
+    pub fn lab(&self) -> &'static Lab {
+        self.lab
+    }
+
+    pub fn variant(&self) -> &'static Variant {
+        self.variant
+    }
+
+    /// The same seed and parameters with the corrected variant, and without a learner's program.
+    pub fn corrected(&self) -> Setup {
+        Setup { variant: &self.lab.variants[0], program: None, ..self.clone() }
+    }
+
+    /// Chooses a variant by its name.
+    pub fn set_variant(&mut self, name: &str) -> Result<(), String> {
+        self.variant = self.lab.variant(name).ok_or_else(|| {
+            let names = self.lab.variants.iter().map(|variant| variant.name);
+            let names = names.collect::<Vec<_>>().join(", ");
+            format!("{} has no variant `{name}`; it has {names}", self.lab.id)
+        })?;
+        Ok(())
+    }
+
+    /// Chooses a parameter's value. `value` is in the parameter's own unit.
+    pub fn set_param(&mut self, name: &str, value: u64) -> Result<(), String> {
+        let param = check(self.lab.id, self.lab.params, name, value)?;
+        if value == param.default {
+            self.chosen.remove(param.name);
+        } else {
+            self.chosen.insert(param.name, value);
+        }
+        Ok(())
+    }
+
+    /// A parameter's value. Panics if the lab has no such parameter.
+    pub fn param(&self, name: &str) -> u64 {
+        let default = || match self.lab.param(name) {
+            Some(param) => param.default,
+            None => panic!("{} has no parameter {name}", self.lab.id),
+        };
+        self.chosen.get(name).copied().unwrap_or_else(default)
+    }
+
+    /// A parameter's value, or the `variant`, as scripts write it.
+    pub fn text(&self, name: &str) -> Option<String> {
+        match self.lab.param(name) {
+            _ if name == "variant" => Some(self.variant.name.to_string()),
+            param => param.map(|param| param.text(self.param(name))),
+        }
+    }
+
+    /// What the nodes run, in a lab where learners may write it.
+    pub fn program(&self) -> Option<Arc<str>> {
+        let own = self.lab.program?;
+        Some(self.program.clone().unwrap_or_else(|| own(self)))
+    }
+
+    /// The same, if a learner has written it.
+    pub fn written_program(&self) -> Option<&str> {
+        self.program.as_deref()
+    }
+
+    /// Lets the nodes run this text. Blanks at its end, and how its lines end, make no difference.
+    pub fn set_program(&mut self, text: &str) -> Result<(), String> {
+        let Some(own) = self.lab.program else {
+            return Err(format!("the nodes of {} run no text of yours", self.lab.id));
+        };
+        if text.len() > PROGRAM_MAX {
+            return Err(format!("the program is too long: at most {} kB", PROGRAM_MAX / 1_000));
+        }
+        let lines = |text: &str| text.lines().map(str::trim_end).collect::<Vec<_>>().join("\n");
+        let (text, own) = (lines(text), lines(&own(self)));
+        let (text, own) = (text.trim_end(), own.trim_end());
+        self.program = (text != own).then(|| format!("{text}\n").into());
+        Ok(())
+    }
+
+    /// Refuses a set-up in which one parameter is greater than another that it must not exceed.
+    pub fn check_order(&self, less: &str, more: &str) -> Result<(), String> {
+        if self.param(less) > self.param(more) {
+            return Err(format!("{less} is greater than {more}"));
+        }
+        Ok(())
+    }
+
+    /// Starts the run.
+    pub fn start(&self) -> Result<Box<dyn Run>, String> {
+        (self.lab.start)(self)
+    }
+}
+
+impl fmt::Display for Setup {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "lab {} seed={}", self.lab.id, self.seed)?;
+        for (name, value) in &self.chosen {
+            let param = self.lab.param(name).expect("only parameters of the lab are chosen");
+            write!(f, " {name}={}", param.text(*value))?;
+        }
+        write!(f, " variant={}", self.variant.name)?;
+        for line in self.program.iter().flat_map(|program| program.lines()) {
+            write!(f, "\n{}", format!("| {line}").trim_end())?;
+        }
+        Ok(())
+    }
+}
+
+impl fmt::Debug for Setup {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Display::fmt(self, f)
+    }
+}
+
+impl PartialEq for Setup {
+    fn eq(&self, other: &Setup) -> bool {
+        self.lab == other.lab
+            && self.seed == other.seed
+            && self.variant.name == other.variant.name
+            && self.chosen == other.chosen
+            && self.program == other.program
+    }
+}
+
+/// Whether one of these parameters may be set to `value` while the lab runs that they belong to.
+pub fn check_live_param(
+    lab: &str,
+    params: &'static [Param],
+    name: &str,
+    value: u64,
+) -> Result<(), String> {
+    let param = check(lab, params, name, value)?;
+    if param.live {
+        return Ok(());
+    }
+    Err(format!("`{name}` can only be chosen at the start"))
+}
+
+fn check(
+    lab: &str,
+    params: &'static [Param],
+    name: &str,
+    value: u64,
+) -> Result<&'static Param, String> {
+    let Some(param) = params.iter().find(|param| param.name == name) else {
+        let names = params.iter().map(|param| param.name).collect::<Vec<_>>().join(", ");
+        return Err(format!("{lab} has no parameter `{name}`; it has {names}"));
+    };
+    let (least, greatest) = param.range;
+    if !(least..=greatest).contains(&value) {
+        return Err(match param.choices {
+            [] => format!("`{name}` goes from {least} to {greatest}, so it cannot be {value}"),
+            words => format!("`{name}` is one of {}, so it cannot be {value}", words.join(", ")),
+        });
+    }
+    Ok(param)
+}

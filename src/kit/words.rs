@@ -1,0 +1,68 @@
+//! Words: names that Rust code and scripts share, as `AdoptsLower` here is `adopts-lower` there; and lists in a
+//! sentence.
+
+/// `n1`, `n1 and n2`, `n1, n2 and n3`. An empty list is an empty text.
+pub fn listed<T: ToString>(things: &[T]) -> String {
+    let words: Vec<String> = things.iter().map(T::to_string).collect();
+    match &words[..] {
+        [] => String::new(),
+        [only] => only.clone(),
+        [first @ .., last] => format!("{} and {last}", first.join(", ")),
+    }
+}
+
+/// A Rust name in the spelling of scripts, known when the program is built.
+#[macro_export]
+macro_rules! script_word {
+    ($name:ident) => {{
+        const NAME: &str = stringify!($name);
+        const WORD: [u8; $crate::words::length(NAME)] = $crate::words::lower(NAME);
+        match std::str::from_utf8(&WORD) {
+            Ok(word) => word,
+            Err(_) => panic!("names are written in ASCII"),
+        }
+    }};
+}
+
+/// The length of a name in the spelling of scripts, in bytes: each capital but the first takes a hyphen.
+pub const fn length(name: &str) -> usize {
+    let (name, mut at, mut length) = (name.as_bytes(), 0, 0);
+    while at < name.len() {
+        length += if at > 0 && name[at].is_ascii_uppercase() { 2 } else { 1 };
+        at += 1;
+    }
+    length
+}
+
+/// A name in the spelling of scripts; `LENGTH` is its [`length`].
+pub const fn lower<const LENGTH: usize>(name: &str) -> [u8; LENGTH] {
+    let (name, mut at, mut word, mut end) = (name.as_bytes(), 0, [0; LENGTH], 0);
+    while at < name.len() {
+        if at > 0 && name[at].is_ascii_uppercase() {
+            word[end] = b'-';
+            end += 1;
+        }
+        word[end] = name[at].to_ascii_lowercase();
+        (at, end) = (at + 1, end + 1);
+    }
+    word
+}
+
+#[cfg(test)]
+mod tests {
+    use super::listed;
+
+    #[test]
+    fn a_list_ends_with_and() {
+        let all = ["n1", "n2", "n3"];
+        let lists: Vec<String> = (0..=3).map(|count| listed(&all[..count])).collect();
+        assert_eq!(lists, ["", "n1", "n1 and n2", "n1, n2 and n3"]);
+    }
+
+    #[test]
+    fn each_capital_begins_a_word() {
+        assert_eq!(script_word!(Bounded), "bounded");
+        assert_eq!(script_word!(InARow), "in-a-row");
+        assert_eq!(script_word!(Gradient2), "gradient2");
+    }
+}

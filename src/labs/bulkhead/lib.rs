@@ -1,0 +1,159 @@
+//! Bulkheads: limit how many threads one dependency can take.
+//!
+//! # What it is for
+//!
+//! A gateway calls three services, A, B and C, and has thirty threads. A becomes slow: calls take 10 s instead of
+//! 100 ms. By **Little's law** (1961) the number of busy threads is calls per second times seconds per call: 5 × 10
+//! = 50. There are only thirty, so all of them wait for A, and users of B and C are not served, although both
+//! services work. A **bulkhead** (Nygard, *Release It!*) is a wall in a ship's hull: one compartment may fill with
+//! water, and the ship stays afloat.
+//!
+//! # How it works
+//!
+//! * **Pools**: ten threads for each dependency, with a short queue of its own. That is the course's picture, and
+//!   the default here.
+//! * **Semaphores**: all dependencies share the threads, but no more than ten calls to each may be in progress. A
+//!   request that finds no permit is rejected at once.
+//! * **Shared**: no bulkheads, to see what they are for.
+//!
+//! Waiting is limited in number (`waiting`) and in time (`wait_ms`): a request that has waited too long is
+//! rejected. `mechanism.rs` has the permits and that limit; `gate.rs` connects them to the gateway.
+//!
+//! A dependency may be a chain of services (`layers`). For the gateway it makes no difference which of them is
+//! slow.
+//!
+//! # What it assumes, and what happens when that fails
+//!
+//! * **That the sizes fit.** A pool that is too small rejects requests while other threads are idle (`too-small`).
+//!   That is the price of a bulkhead, which helps only when something goes wrong.
+//! * **That the dependencies are independent.** If A and B use one database, no bulkhead in the gateway helps.
+//! * A bulkhead does not free the threads behind it; a timeout does (`a-timeout-is-half-a-wall`).
+//! * **That a timeout ends the call.** In many thread pools it does not: a thread that reads from a connection
+//!   cannot be interrupted. The user has an error, and the thread keeps waiting (`after_timeout=stays-busy`).
+//!
+//! # What always holds
+//!
+//! With pools or semaphores, no dependency has more calls in progress than its threads or permits. Free permits and
+//! permits in use add up to all of them. No request is rejected while its own dependency has a free one. So a slow
+//! A does not affect users of B.
+//!
+//! # Where this lab departs from its sources
+//!
+//! * Hystrix makes the call in a thread of the pool, apart from the caller's thread. Here the pool's thread *is*
+//!   the caller's, as in a server with one pool for each endpoint.
+//! * A thread that stays busy is free when the answer arrives, or after 10 s, when its connection is closed. Real
+//!   libraries have a read timeout for that, and some have none by default.
+//! * resilience4j's semaphore can wait for a permit (`maxWaitDuration`). Here it does not, since waiting holds a
+//!   thread.
+//! * The gateway's memory has no limit of its own: threads and queue places are the limit.
+//! * The course prints no code for bulkheads, so there is no variant as printed.
+
+mod config;
+mod gate;
+mod mechanism;
+mod rules;
+mod spec;
+mod stage;
+#[cfg(test)]
+mod tests;
+mod variants;
+
+use faultline_kit::path::{self, Part};
+use faultline_kit::{Lab, Run, Running, Scenario, Setup};
+use faultline_sim::{Roster, World};
+
+use config::{Config, DEPENDENCIES};
+use gate::Gate;
+use spec::BulkheadSpec;
+
+/// The bulkhead lab.
+pub static LAB: Lab = Lab {
+    id: "bulkhead",
+    title: "Bulkheads",
+    section: "Fault isolation",
+    summary: "A slow dependency uses up everybody's threads, unless each dependency has its own pool.",
+    params: config::PARAMS,
+    beside_stage: &["rate", "threads_a", "threads_b", "threads_c"],
+    variants: variants::VARIANTS,
+    rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::path::RULES),
+    invariants: spec::INVARIANTS,
+    goals: spec::GOALS,
+    // A burst is more than walls let through, and rightly refused: at no moment of it are nine of ten
+    // served.
+    recovers_to: "working",
+    selectors: spec::SELECTORS,
+    commands: &[path::REQUEST, path::REQUEST_INVALID, path::BATCH, path::MEND],
+    faults: &[path::SLOW, path::FAILING, path::PATTERN, path::CAPACITY, path::DROP, path::DELAY],
+    scenarios: SCENARIOS,
+    lessons: faultline_kit::lessons! {
+        "one-slow-neighbour": "One slow neighbour", 6 minutes;
+    },
+    challenges: faultline_kit::challenges! {
+        "one-pool": "One pool for all", 4 minutes;
+        "without-bulkheads": "The price of no bulkheads", 4 minutes;
+    },
+    notes: include_str!("notes.md"),
+    start,
+    ..Lab::EMPTY
+};
+
+static SCENARIOS: &[Scenario] = &[
+    Scenario {
+        id: "shared",
+        title: "One pool for all",
+        shows: "A becomes slow and uses up all threads. Users of B and C are not served, although B and C work.",
+        script: include_str!("scenarios/shared.txt"),
+    },
+    Scenario {
+        id: "three-pools",
+        title: "Three pools",
+        shows: "The same slow A. Only its own pool is full, and users of B and C are served.",
+        script: include_str!("scenarios/three-pools.txt"),
+    },
+    Scenario {
+        id: "semaphores",
+        title: "Semaphores instead of pools",
+        shows: "The same slow A. When all its permits are in use, further requests for A are rejected at once.",
+        script: include_str!("scenarios/semaphores.txt"),
+    },
+    Scenario {
+        id: "a-timeout-is-half-a-wall",
+        title: "Short timeouts help, too",
+        shows: "One pool, but calls end after 300 ms. By Little's law, A then needs only 2 threads.",
+        script: include_str!("scenarios/a-timeout-is-half-a-wall.txt"),
+    },
+    Scenario {
+        id: "a-timeout-frees-no-thread",
+        title: "A timeout that frees no thread",
+        shows: "The same short timeouts, but the threads keep waiting for A. Once more, users of B and C are not served.",
+        script: include_str!("scenarios/a-timeout-frees-no-thread.txt"),
+    },
+    Scenario {
+        id: "too-small",
+        title: "A pool that is too small",
+        shows: "Requests for B are rejected while threads for A and C are idle. That is the price of bulkheads.",
+        script: include_str!("scenarios/too-small.txt"),
+    },
+    Scenario {
+        id: "the-link-to-a",
+        title: "The link to A fails",
+        shows: "The network fails instead of the service, and the bulkheads help just as well.",
+        script: include_str!("scenarios/the-link-to-a.txt"),
+    },
+];
+
+fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
+    Ok(Box::new(running(setup)))
+}
+
+fn running(setup: &Setup) -> Running<Part<Gate>, BulkheadSpec> {
+    let config = Config::new(setup);
+    let services = config.layers * DEPENDENCIES as u8;
+    let roster = Roster::new(&[('c', 1), ('g', 1), ('s', services)]);
+    let link = config.link();
+    let wrong = config.cannot_work();
+    Running::new(World::new(setup.seed, roster, config, link).begin_with(wrong))
+}
+
+#[cfg(test)]
+faultline_testkit::lab_tests!(LAB);

@@ -1,0 +1,306 @@
+//! Bully: the node with the highest id leads.
+//!
+//! # What it is for
+//!
+//! Many clusters need one node that decides: the primary of a database, the owner of the locks, the node that
+//! hands out tasks. When that node fails, the others have to agree on a new one. Bully (Garcia-Molina 1982)
+//! uses the simplest possible rule: **of all nodes that are up, the one with the highest id leads.** All that
+//! remains is to find out which nodes are up.
+//!
+//! # How it works
+//!
+//! The textbook form (Coulouris, Dollimore, Kindberg and Blair, *Distributed Systems*, §15.3) has three
+//! messages:
+//!
+//! * `ELECTION`, to all higher ids: are you there?
+//! * `OK`, to a lower id: I am, so you will not lead.
+//! * `COORDINATOR`, to all lower ids: I lead.
+//!
+//! A node **holds an election** when it starts, when it hears nothing from its leader for too long, and
+//! when it learns of a leader with a lower id. It asks all higher nodes. If none answers in time, it
+//! leads and announces itself. If one answers, the node drops out: each node that answered `OK` holds an
+//! election of its own, up to the highest, and that one announces itself. If no announcement arrives, the
+//! node tries again.
+//!
+//! A node that comes back takes over from a lower leader, even if that one works well. Hence the name.
+//!
+//! The course's text assumes a failure detector but does not print one. Here it is a **heartbeat**: the
+//! leader sends one to all nodes at a fixed interval, and a follower that hears none for a random timeout
+//! suspects the leader. The parameter `detector` selects another detector: expected arrival, phi accrual, or
+//! the course's loop. Bully only needs that silence ends in a suspicion, so any of them works. They differ in
+//! how fast they are, and in how often they raise a false alarm.
+//!
+//! **Epochs** number the elections, and every message carries its sender's epoch. All elections that follow
+//! from one suspicion share an epoch, and a node holds at most one in each. This keeps the cost down.
+//! If the node `i` notices that the leader `n` is dead, and `h` is the highest that is up, then
+//!
+//! | message | how many | n = 5, n1 notices | n = 5, n4 notices |
+//! |---|---|---|---|
+//! | `ELECTION` | Σ (n − j) for j = i … h | 10 | 1 |
+//! | `OK` | (h − i)(h − i + 1) / 2 | 6 | 0 |
+//! | `COORDINATOR` | h − 1 | 3 | 3 |
+//!
+//! # What it assumes, and what happens when that fails
+//!
+//! * **A synchronous network**: every node that is up answers before the timeout. If an `OK` is late, a live
+//!   node is ignored, and there are two leaders (the scenario `answers-come-too-late`).
+//! * **No partitions.** On each side of a partition some node has the highest id. Bully never checks how many
+//!   nodes can hear it, so **it elects a leader on each side** (`two-bosses`), whatever the timeouts are. That
+//!   is why `one-leader` is a goal here and not an invariant.
+//! * **Reliable links.** A lost message costs a timeout. A link that is cut in one direction causes one
+//!   election after another (`one-way-cut`).
+//! * **One list of members for all nodes**, and nodes that do not lie about who they are. Two faults of this
+//!   lab break these assumptions: `ask-all` and `claim`.
+//!
+//! # What always holds
+//!
+//! No node follows a lower one, holds two elections in one epoch, follows a leader while it holds an election,
+//! or waits without a timer. Once the network is connected, and quiet for longer than all timeouts together,
+//! every node follows the highest node that is up.
+//!
+//! # Where this lab departs from its sources
+//!
+//! * Garcia-Molina's own protocol polls (`AreYouUp`), halts the lower nodes first and has them
+//!   acknowledge. This is the shorter form that textbooks and the course teach.
+//! * Epochs in messages are ours. The textbook form says only "unless it has begun one already". A
+//!   higher id is followed whatever its epoch: it may have slept through some.
+//! * A leader that is sent an `ELECTION` does not hold one; it repeats its `COORDINATOR`. Had anybody
+//!   above it come up, it would know.
+//! * Two leaders that hear each other's heartbeats settle it (`meet_rival`, `outrank_rival`), so that a
+//!   healed partition heals the cluster. The textbook form leaves them as they are; the mutation
+//!   `deaf-to-rivals` shows that.
+//! * The epoch survives a crash on disk. Everything else a node finds out again.
+//! * The parameter `quorum` is not Bully. With it, followers acknowledge, and a leader acts as one only
+//!   while a majority of *all* nodes, itself included, has done so lately. It shows what it takes to have
+//!   no leader rather than two (BU-6). It is not the whole cure: a leader that pauses acts in good faith
+//!   when it wakes up, and only a fencing token, checked by the resource that it uses, stops it.
+//!
+//! # The leader's job
+//!
+//! The parameter `job` gives the leader work (see `faultline_kit::jobs`): it is the primary of a database, keeps a
+//! lock, hands out tasks or publishes a configuration. It keeps its decisions in memory and sends copies to
+//! the others, but does not wait for them (`office.rs`). This is fast, but decisions can be lost, and two
+//! leaders decide independently. Raft has the same jobs with a log, for comparison. With `as-printed` the
+//! leader has no job.
+//!
+//! # The variants
+//!
+//! `corrected` is `node.rs`, and the mutations break one decision in it each. `as-printed` is `printed.rs`:
+//! the course's Python, whose blocking calls make it another state machine; its flaws are numbered BU-1
+//! to BU-9 in `rules.txt`. It says there which stubs stand for what the print leaves undefined.
+
+mod config;
+mod message;
+mod node;
+mod office;
+mod part;
+mod printed;
+mod quorum;
+mod rules;
+mod spec;
+#[cfg(test)]
+mod tests;
+mod variants;
+mod view;
+
+use faultline_kit::{Claim, Lab, Run, Running, Scenario, Setup, VariantKind};
+use faultline_sim::{Protocol, Roster, World};
+
+use config::Config;
+use part::Part;
+use printed::Printed;
+use spec::BullySpec;
+
+/// The Bully lab.
+pub static LAB: Lab = Lab {
+    id: "bully",
+    title: "Bully",
+    section: "Leader election",
+    summary: "The node with the highest id wins. A partition gives you two leaders.",
+    params: config::PARAMS,
+    variants: variants::VARIANTS,
+    rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::jobs::RULES),
+    invariants: spec::INVARIANTS,
+    goals: spec::GOALS,
+    recovers_to: "agreed",
+    selectors: spec::SELECTORS,
+    commands: &[Claim { name: "election", means: "Make the node hold an election now." }],
+    faults: &[
+        Claim {
+            name: "send-error",
+            means: "The node's operating system refuses to send its next message.",
+        },
+        Claim {
+            name: "claim",
+            means: "An operator makes the node leader by hand, without an election.",
+        },
+        Claim {
+            name: "ask-all",
+            means: "The node's list of members is wrong: from now on it treats all others as higher.",
+        },
+    ],
+    scenarios: SCENARIOS,
+    lessons: faultline_kit::lessons! {
+        "find-the-bug-in-bully": "Find the bug in Bully", 10 minutes;
+    },
+    challenges: faultline_kit::challenges! {
+        "half-a-link": "Half a link", 3 minutes;
+        "two-bosses": "Two leaders", 3 minutes;
+    },
+    notes: include_str!("notes.md"),
+    ring_only: true,
+    start,
+    ..Lab::EMPTY
+};
+
+static SCENARIOS: &[Scenario] = &[
+    Scenario {
+        id: "lowest-notices",
+        title: "The highest node crashes, the lowest notices",
+        shows: "Every node between n1 and the highest live one holds an election: 19 messages for one new leader.",
+        script: include_str!("scenarios/lowest-notices.txt"),
+    },
+    Scenario {
+        id: "next-in-line-notices",
+        title: "The highest node crashes, the next one notices",
+        shows: "The same crash and the same new leader, but only 4 messages. The cost depends on which node notices first.",
+        script: include_str!("scenarios/next-in-line-notices.txt"),
+    },
+    Scenario {
+        id: "flapping-top-node",
+        title: "The highest node keeps crashing",
+        shows: "Whenever n5 restarts, it takes over from n4, although n4 works well. Whenever it crashes again, there is no leader for a while.",
+        script: include_str!("scenarios/flapping-top-node.txt"),
+    },
+    Scenario {
+        id: "two-bosses",
+        title: "A partition gives you two leaders",
+        shows: "Each side elects its highest node. Nothing in Bully tells the smaller side that it is in the minority.",
+        script: include_str!("scenarios/two-bosses.txt"),
+    },
+    Scenario {
+        id: "one-boss-by-quorum",
+        title: "The same partition, with a quorum",
+        shows: "A leader acts only while a majority acknowledges it, so the smaller side has no leader.",
+        script: include_str!("scenarios/one-boss-by-quorum.txt"),
+    },
+    Scenario {
+        id: "one-way-cut",
+        title: "A one-way cut",
+        shows: "n1 cannot hear the leader, but all others can. So it starts one election after another, and the others have to take part.",
+        script: include_str!("scenarios/one-way-cut.txt"),
+    },
+    Scenario {
+        id: "lost-coordinator",
+        title: "A lost COORDINATOR",
+        shows: "n1 got an OK and waits for a leader that has already been elected. It gives up and tries again in a new epoch.",
+        script: include_str!("scenarios/lost-coordinator.txt"),
+    },
+    Scenario {
+        id: "paused-leader",
+        title: "The leader was only paused",
+        shows: "From outside, a pause looks like a crash. The others elect n4. Then n5 wakes up and still believes that it leads.",
+        script: include_str!("scenarios/paused-leader.txt"),
+    },
+    Scenario {
+        id: "answers-come-too-late",
+        title: "OK arrives too late",
+        shows: "The leader is up and answers, but more slowly than the timeout allows. n2 suspects it and becomes a second leader.",
+        script: include_str!("scenarios/answers-come-too-late.txt"),
+    },
+    Scenario {
+        id: "promoted-by-hand",
+        title: "Promoted by hand",
+        shows: "An operator makes n2 leader without an election. No node with a higher id follows it.",
+        script: include_str!("scenarios/promoted-by-hand.txt"),
+    },
+    Scenario {
+        id: "old-news",
+        title: "Late messages",
+        shows: "A COORDINATOR and an OK arrive long after their election. Their epochs show that they are old.",
+        script: include_str!("scenarios/old-news.txt"),
+    },
+    Scenario {
+        id: "job-two-primaries",
+        title: "Job: two primaries of one database",
+        shows: "Both sides of a partition accept writes. When it heals, every write that the lower leader accepted is lost.",
+        script: include_str!("scenarios/job-two-primaries.txt"),
+    },
+    Scenario {
+        id: "job-paused-holder",
+        title: "Job: a paused lock holder",
+        shows: "w1 checks its lease and is then paused for longer than the lease lasts. It writes although another worker now holds the lock.",
+        script: include_str!("scenarios/job-paused-holder.txt"),
+    },
+    Scenario {
+        id: "job-fencing-token",
+        title: "Job: a fencing token",
+        shows: "The same pause. The storage has seen a higher token, so it rejects the late write. It needs no clock for this.",
+        script: include_str!("scenarios/job-fencing-token.txt"),
+    },
+    Scenario {
+        id: "job-work-twice",
+        title: "Job: work done twice",
+        shows: "A slow worker looks like a dead one. Its task is given to another worker, and both do it.",
+        script: include_str!("scenarios/job-work-twice.txt"),
+    },
+    Scenario {
+        id: "job-idempotent-work",
+        title: "Job: idempotent work and its limit",
+        shows: "A storage that recognizes task numbers applies each task once. But two leaders use the same number for two tasks, and one of them is never done.",
+        script: include_str!("scenarios/job-idempotent-work.txt"),
+    },
+    Scenario {
+        id: "job-stale-reader",
+        title: "Job: a reader goes back in time",
+        shows: "A reader asks a node that was cut off, and gets an older version than before.",
+        script: include_str!("scenarios/job-stale-reader.txt"),
+    },
+    Scenario {
+        id: "job-monotonic-reader",
+        title: "Job: monotonic reads",
+        shows: "The reader remembers the newest version that it has seen, rejects an older one, and asks another node.",
+        script: include_str!("scenarios/job-monotonic-reader.txt"),
+    },
+    Scenario {
+        id: "printed-stuck",
+        title: "As printed: stuck forever",
+        shows: "One message is lost, and n1 in the course's code never takes part in an election again.",
+        script: include_str!("scenarios/printed-stuck.txt"),
+    },
+];
+
+fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
+    setup.check_order("timeout_ms_min", "timeout_ms_max")?;
+    setup.check_order("latency_ms_min", "latency_ms_max")?;
+    if setup.variant().kind == VariantKind::AsPrinted {
+        if setup.param("job") > 0 {
+            return Err(
+                "with variant=as-printed the leader has no job: choose job=none".to_string()
+            );
+        }
+        return Ok(Box::new(printed(setup)));
+    }
+    Ok(Box::new(corrected(setup)))
+}
+
+/// A cluster of corrected nodes, or of mutated ones.
+fn corrected(setup: &Setup) -> Running<Part, BullySpec> {
+    Running::new(world(setup))
+}
+
+/// A cluster of nodes as the course prints them.
+fn printed(setup: &Setup) -> Running<Printed, BullySpec> {
+    Running::new(world(setup))
+}
+
+fn world<P: Protocol<Config = Config>>(setup: &Setup) -> World<P> {
+    let config = Config::new(setup);
+    let mut kinds = vec![('n', config.nodes)];
+    kinds.extend(config.jobs.nodes(setup));
+    let (link, wrong) = (config.link(), config.too_impatient());
+    World::new(setup.seed, Roster::new(&kinds), config, link).begin_with(wrong)
+}
+
+#[cfg(test)]
+faultline_testkit::lab_tests!(LAB);

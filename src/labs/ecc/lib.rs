@@ -1,0 +1,208 @@
+//! Checksums and error-correcting codes: detecting an error is not correcting it, and too many errors fool any
+//! code.
+//!
+//! # What it is for
+//!
+//! Memory cells lose bits, disks confirm writes that they never do, and sometimes attackers change data. None
+//! of this causes an error message. So systems store redundant information that is computed from the data: when
+//! the two no longer match, something has changed.
+//!
+//! # How it works
+//!
+//! A **checksum** is a short number that is computed from the data, and computed again when they are read. If
+//! the two differ, the data are damaged, but the original data remain unknown. The parameter `code` offers
+//! five, from one parity bit to a digest that can be made only with a key:
+//!
+//! | `code` | bits | does not detect |
+//! |---|---|---|
+//! | `parity` | 1 | two flipped bits |
+//! | `internet` | 16 | two swapped words |
+//! | `crc32` | 32 | an attacker who writes data and checksum |
+//! | `md5` | 128 | the same |
+//! | `keyed` | 128 | no known weakness |
+//!
+//! An **error-correcting code** uses its extra bits to locate a single wrong bit. `secded` is
+//! Hamming's code with an overall parity bit (`hamming.rs` has its layout): it corrects one flipped bit in a
+//! record and detects two. ECC memory uses it, with 8 check bits for each 64.
+//!
+//! **Scrubbing** regularly reads and corrects all records. Single flips are harmless as long as each is
+//! corrected before the next one hits the same record.
+//!
+//! # What it assumes, and what happens when that fails
+//!
+//! * **At most two flips between two reads.** Three look like one. The code then "corrects" a bit that was
+//!   right and reports success: with 4 data bits, all 896 ways to flip three bits of a word end like this
+//!   (`three-flips`).
+//! * **Accidental damage.** A checksum without a key does not stop attackers: whoever can write the data can
+//!   also write a matching checksum (`an-intruder`).
+//! * **Checks that cover enough.** After a lost write, the old data still match their old digest, and another
+//!   record's data match theirs. The corrected variant lets the digest cover the record's number and that of
+//!   its last write, which the server stores separately (`a-lost-write`). `secded` has no room for that.
+//!
+//! # Where this lab departs from its sources
+//!
+//! * One server stores the records and checks them. Real systems check at several places, including the reader,
+//!   since data can be damaged in transit as well.
+//! * The key is a constant of the program, and the attacker does not know it.
+//! * `keyed` is HMAC-SHA-256, cut to 128 bits.
+//!
+//! # The variants
+//!
+//! `as-printed` is the course's `store_data_with_checksum` and `verify_data_integrity`: data and their MD5
+//! digest side by side. CK-1 to CK-4 are its flaws. Two more flaws stop the program instead of returning wrong
+//! data, and are not shown: data that are bytes have no `encode` (CK-5), and `DataCorruptionError` is defined
+//! nowhere.
+
+mod bits;
+mod code;
+mod config;
+mod hamming;
+mod message;
+mod node;
+mod rules;
+mod server;
+mod spec;
+mod stage;
+mod sums;
+#[cfg(test)]
+mod tests;
+mod variants;
+mod view;
+
+use faultline_kit::{Claim, Lab, Run, Running, Scenario, Setup};
+use faultline_sim::{Roster, World};
+
+use config::Config;
+use node::Part;
+use spec::EccSpec;
+
+/// The lab about checksums and error-correcting codes.
+pub static LAB: Lab = Lab {
+    id: "ecc",
+    title: "Checksums and ECC",
+    section: "Error detection and correction",
+    summary: "Checksums detect errors. Error-correcting codes repair one wrong bit, but three \
+              wrong bits fool them.",
+    params: config::PARAMS,
+    beside_stage: &["flips_a_minute", "scrub_ms"],
+    variants: variants::VARIANTS,
+    rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::records::RULES),
+    invariants: spec::INVARIANTS,
+    goals: spec::GOALS,
+    recovers_to: "all-right",
+    selectors: spec::SELECTORS,
+    commands: &[
+        Claim { name: "read RECORD", means: "Read this record now." },
+        Claim { name: "write RECORD VALUE", means: "Write this record now." },
+        Claim { name: "scrub", means: "Check all records now and correct single wrong bits." },
+    ],
+    faults: &[
+        Claim { name: "flip RECORD BIT", means: "A bit of this record is flipped." },
+        Claim { name: "lose-write", means: "The next write is confirmed but never done." },
+        Claim {
+            name: "misplace-write",
+            means: "The next write goes to the record after the intended one.",
+        },
+        Claim {
+            name: "tamper RECORD VALUE",
+            means: "An attacker writes a value into this record, with matching checks if they need \
+                    no key.",
+        },
+    ],
+    scenarios: SCENARIOS,
+    lessons: faultline_kit::lessons! {
+        "the-code-that-lies": "The code that lies", 6 minutes;
+    },
+    challenges: faultline_kit::challenges! {
+        "every-bit-is-right": "Every bit is right", 4 minutes;
+        "three-flips": "A lie with a certificate", 4 minutes;
+    },
+    notes: include_str!("notes.md"),
+    start,
+    ..Lab::EMPTY
+};
+
+static SCENARIOS: &[Scenario] = &[
+    Scenario {
+        id: "one-flip",
+        title: "One flipped bit is corrected",
+        shows: "The numbers of the odd checks add up to the position of the wrong bit.",
+        script: include_str!("scenarios/one-flip.txt"),
+    },
+    Scenario {
+        id: "two-flips",
+        title: "Two flipped bits are detected",
+        shows: "The code detects an error but cannot locate it. The client gets an error message \
+                instead of a value.",
+        script: include_str!("scenarios/two-flips.txt"),
+    },
+    Scenario {
+        id: "three-flips",
+        title: "Three flipped bits fool the code",
+        shows: "Three flips look like one. The code \"corrects\" a fourth bit, and the client gets \
+                13 instead of 6.",
+        script: include_str!("scenarios/three-flips.txt"),
+    },
+    Scenario {
+        id: "without-scrubbing",
+        title: "Random flips without scrubbing",
+        shows: "One flip per second. Each alone could be corrected, but by the time a record is \
+                read, several have accumulated.",
+        script: include_str!("scenarios/without-scrubbing.txt"),
+    },
+    Scenario {
+        id: "with-scrubbing",
+        title: "The same flips, with scrubbing",
+        shows: "The server regularly checks its records and corrects each flip before the next one \
+                hits the same record.",
+        script: include_str!("scenarios/with-scrubbing.txt"),
+    },
+    Scenario {
+        id: "a-lost-write",
+        title: "A write that was never done",
+        shows: "The disk confirms a write but does not do it. The checksum covers the number of \
+                the write, so it does not match.",
+        script: include_str!("scenarios/a-lost-write.txt"),
+    },
+    Scenario {
+        id: "an-intruder",
+        title: "An attacker, and a checksum without a key",
+        shows: "The attacker writes data and a matching MD5 digest. The check passes: without a \
+                key it detects only accidental changes.",
+        script: include_str!("scenarios/an-intruder.txt"),
+    },
+    Scenario {
+        id: "an-intruder-without-the-key",
+        title: "An attacker without the key",
+        shows: "The same attack. Without the key, the attacker cannot make a matching digest.",
+        script: include_str!("scenarios/an-intruder-without-the-key.txt"),
+    },
+    Scenario {
+        id: "printed-lost-write",
+        title: "As printed: a lost write goes undetected",
+        shows: "After a lost write, the old data still match their old digest, so the integrity \
+                check passes.",
+        script: include_str!("scenarios/printed-lost-write.txt"),
+    },
+    Scenario {
+        id: "refusals",
+        title: "Requests that are refused",
+        shows: "A record that does not exist, a write that was already done, an answer that comes \
+                too late.",
+        script: include_str!("scenarios/refusals.txt"),
+    },
+];
+
+fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
+    setup.check_order("latency_ms_min", "latency_ms_max")?;
+    Ok(Box::new(running(setup)))
+}
+
+fn running(setup: &Setup) -> Running<Part, EccSpec> {
+    let config = Config::new(setup);
+    let link = config.network.link();
+    Running::new(World::new(setup.seed, Roster::new(&[('s', 1), ('c', 1)]), config, link))
+}
+
+#[cfg(test)]
+faultline_testkit::lab_tests!(LAB);

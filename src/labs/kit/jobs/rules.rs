@@ -1,3 +1,0 @@
-//! The rules of the jobs: `rules.txt` names them, and every lab with jobs adds it to its own.
-
-crate::labs::kit::rules!(JobRule in "kit/jobs");

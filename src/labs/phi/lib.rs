@@ -1,0 +1,176 @@
+//! Phi accrual: suspicion as a number.
+//!
+//! # What it is for
+//!
+//! A timeout answers "is it up?" with yes or no, and somebody has to choose the timeout. If it is too short, a
+//! slow network causes false alarms; if it is too long, crashes are detected late. The phi accrual detector
+//! (Hayashibara, Défago, Yared and Katayama 2004) gives a number instead, **phi**: how surprising the present
+//! silence is, given how this node has behaved lately. It adapts to the network; the user only chooses how sure
+//! the detector has to be.
+//!
+//! # How it works
+//!
+//! The monitor keeps the last intervals between heartbeats and models them as a normal distribution with their
+//! mean and standard deviation. Then
+//!
+//! ```text
+//! phi(silence) = −log10 P(the next heartbeat comes later than this)
+//! ```
+//!
+//! | normal, mean 1000 ms | φ = 1 | φ = 3 | φ = 8 |
+//! |---|---|---|---|
+//! | deviation 100 ms | 1128 ms | 1309 ms | 1561 ms |
+//! | deviation 300 ms | 1384 ms | 1927 ms | 2684 ms |
+//!
+//! For comparison, a fixed timeout watches the same heartbeats. On a regular network they agree. When the
+//! jitter triples, the fixed timeout raises false alarms, while phi adapts and waits longer.
+//!
+//! # What it gives up
+//!
+//! In the words of Chandra and Toueg (1996) it is complete: a node that stays silent is suspected within a
+//! bounded time and remains suspected, because the window, the longest recorded interval and the deviation are
+//! bounded. It is not accurate: an unusual delay is a false alarm. If the intervals become stable, and none is
+//! longer than the longest recorded interval, false alarms eventually stop (◇P).
+//!
+//! # Where this lab departs from its sources
+//!
+//! * **Three shapes.** Akka and Pekko compute the normal tail by a logistic approximation, which is good
+//!   to three deviations; Cassandra takes the exponential distribution, which looks at the mean alone; the
+//!   paper has the normal one. The course says "used in Cassandra and Akka" as if they were one.
+//! * The window begins with two guesses around the first estimate, as Pekko's does, whatever the shape.
+//! * An interval that ends a suspicion is not recorded (Pekko), unless no heartbeat is missing: then the node
+//!   was not down, only slow, and if it stays slow, a monitor that does not learn this is wrong at every
+//!   heartbeat.
+//! * Nor is an interval above a maximum (Cassandra), whether heartbeats are missing or not. This bounds the
+//!   detection time, but slower heartbeats are never learned.
+//! * The monitor does not poll: it computes at each heartbeat when phi will reach the threshold. It notices a
+//!   changed threshold with the next message or timer, and then computes anew for every node.
+//! * A heartbeat has an incarnation and a number, so that an outdated one does not make a crashed node look
+//!   alive. Neither Akka's detector nor the course's code checks that; their transport or their gossip does.
+//! * When the first heartbeat is overdue, the monitor continues as if it had arrived, as Pekko's cluster does,
+//!   so a node that crashes before its first heartbeat is suspected. The detector alone would stay at phi 0.
+//!
+//! # The variants
+//!
+//! `as-printed` is `printed.rs`. Its first flaw (PH-1) hides the later ones, so PH-4 and PH-7 are shown
+//! each as a mutation of the corrected detector.
+
+mod config;
+mod message;
+mod node;
+mod panels;
+mod printed;
+mod rules;
+mod spec;
+mod stage;
+mod variants;
+mod view;
+
+use faultline_kit::{Claim, Lab, Run, Running, Scenario, Setup};
+use faultline_sim::{Roster, World};
+
+use config::Config;
+use node::Part;
+use spec::PhiSpec;
+
+/// The phi accrual lab.
+pub static LAB: Lab = Lab {
+    id: "phi",
+    title: "Phi accrual",
+    section: "Failure detection",
+    summary: "Suspicion is a number, scaled to how regular the heartbeats are.",
+    params: config::PARAMS,
+    beside_stage: &["threshold", "jitter_ms"],
+    variants: variants::VARIANTS,
+    rules: include_str!("rules.txt"),
+    invariants: spec::INVARIANTS,
+    goals: spec::GOALS,
+    recovers_to: "all-judged-right",
+    selectors: spec::SELECTORS,
+    commands: &[Claim { name: "beat", means: "Send a heartbeat now." }],
+    faults: &[Claim {
+        name: "stall TIME",
+        means: "The node is paused for this time, as by a garbage collection: `stall 2s`.",
+    }],
+    scenarios: SCENARIOS,
+    lessons: faultline_kit::lessons! {
+        "a-number-for-suspicion": "A number for suspicion", 6 minutes;
+    },
+    challenges: faultline_kit::challenges! {
+        "pause-or-crash": "A pause is no crash", 4 minutes;
+        "taught-wrong": "Taught the wrong thing", 4 minutes;
+    },
+    notes: include_str!("notes.md"),
+    start,
+    ..Lab::EMPTY
+};
+
+static SCENARIOS: &[Scenario] = &[
+    Scenario {
+        id: "now-moves-into-the-tail",
+        title: "Phi rises during a silence",
+        shows: "n1 crashes. Watch \"now\" leave the bell curve, and phi reach 8 after about 1.6 s.",
+        script: include_str!("scenarios/now-moves-into-the-tail.txt"),
+    },
+    Scenario {
+        id: "one-silence-two-thresholds",
+        title: "One silence, two thresholds",
+        shows: "n1 is silent. A threshold of 16 is not reached; for a threshold of 3 the same \
+                silence is too long.",
+        script: include_str!("scenarios/one-silence-two-thresholds.txt"),
+    },
+    Scenario {
+        id: "jitter-triples",
+        title: "The jitter triples",
+        shows: "The fixed timeout of 1.6 s starts to raise false alarms. Phi has adapted and \
+                raises none.",
+        script: include_str!("scenarios/jitter-triples.txt"),
+    },
+    Scenario {
+        id: "a-pause-is-survived",
+        title: "A pause of two seconds",
+        shows: "With a deviation of 300 ms and a threshold of 6, a pause of two seconds raises no \
+                alarm, and a crash is still detected within 2.6 s.",
+        script: include_str!("scenarios/a-pause-is-survived.txt"),
+    },
+    Scenario {
+        id: "told-apart-afterwards",
+        title: "Crash, cut or pause? Told apart afterwards",
+        shows: "While they last, the three look the same. The first heartbeat afterwards shows \
+                which one it was.",
+        script: include_str!("scenarios/told-apart-afterwards.txt"),
+    },
+    Scenario {
+        id: "dies-before-it-speaks",
+        title: "Crash before the first heartbeat",
+        shows: "There are no intervals of n1 to judge by. Its silence counts from when its first \
+                heartbeat was due.",
+        script: include_str!("scenarios/dies-before-it-speaks.txt"),
+    },
+    Scenario {
+        id: "cassandra-is-more-patient",
+        title: "Cassandra's phi is a different number",
+        shows: "With the exponential distribution, phi reaches 8 only after 18 mean intervals, \
+                however regular the node is.",
+        script: include_str!("scenarios/cassandra-is-more-patient.txt"),
+    },
+    Scenario {
+        id: "printed-sees-nothing",
+        title: "As printed: down for a minute, but \"available\"",
+        shows: "The list holds an interval of 1 700 000 001 s. Compared to half a century, a \
+                minute does not count.",
+        script: include_str!("scenarios/printed-sees-nothing.txt"),
+    },
+];
+
+fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
+    setup.check_order("latency_ms_min", "latency_ms_max")?;
+    let config = Config::new(setup).with_bound();
+    let (link, wrong) = (config.network.link(), config.too_impatient());
+    let roster = Roster::new(&[('n', config.nodes), ('m', 1)]);
+    let world = World::<Part>::new(setup.seed, roster, config, link).begin_with(wrong);
+    Ok(Box::new(Running::<Part, PhiSpec>::new(world)))
+}
+
+#[cfg(test)]
+faultline_testkit::lab_tests!(LAB);

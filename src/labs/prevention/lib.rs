@@ -1,0 +1,197 @@
+//! Prevention: every barrier catches some faults, and a canary protects only if it is large enough and long enough.
+//!
+//! # What it is for
+//!
+//! Most outages begin with a change: a new version, a line in a configuration. Changes cannot be avoided, so each has
+//! to pass several barriers and then reaches only a few users first.
+//!
+//! # How it works
+//!
+//! ```text
+//!   change ──▶ validation ──▶ review ──▶ canary 10 % … 50 % ──▶ everybody
+//!              a program      a person   a gate after each step
+//! ```
+//!
+//! * **Validation** detects syntax errors. **Review** detects wrong values. Neither detects a bug that appears only
+//!   with real users.
+//! * In the **canary** the router `g1` gives the new version a share of the users, which grows step by step. A gate
+//!   compares how often requests fail with both versions. If the new one is worse, all users are sent back to the old
+//!   one.
+//! * Some bugs appear only when many users run the new code. They pass every gate.
+//!
+//! # Bad build or bad luck?
+//!
+//! Two in a hundred requests fail here with any version. With 1 % of the users, the new version gets sixty requests a
+//! minute, and two or more of them fail in a third of all minutes although nothing is wrong. Rolling back at that point
+//! would reject good versions, and continuing would prove nothing. The bars on the stage show the confidence interval
+//! of the failure rate. The gate needs the same number of requests at any share: a small canary affects just as many
+//! requests, it only takes longer.
+//!
+//! # The way back
+//!
+//! | | how long |
+//! |---|---|
+//! | during the canary: send all users to the old version, which still runs | a moment |
+//! | later: install the old version again, server by server | minutes |
+//! | at any time: turn off the flag of the new code, if it has one | a moment |
+//!
+//! # What always holds
+//!
+//! Every request goes to one version. No gate passes a version that is measurably worse or that has had too few
+//! requests, and none stops a version that is not measurably worse. After a rollback no user has the new version.
+//!
+//! # Where this lab departs from its sources
+//!
+//! The plan of steps is that of progressive delivery tools such as Flagger; the gate is a test of two proportions. A
+//! request without an answer after a second counts as failed; the gate does not measure latency otherwise. Requests are
+//! sent in groups, four times per second. Validation and review take a second here and find everything they can; real
+//! reviewers need days and overlook mistakes. In reality, the data that a bad version has written to a database remain
+//! there; this lab has no database.
+
+mod change;
+mod config;
+mod gate;
+mod message;
+mod node;
+mod release;
+mod router;
+mod rules;
+mod server;
+mod spec;
+mod stage;
+#[cfg(test)]
+mod tests;
+mod users;
+mod variants;
+
+use faultline_kit::{Claim, Lab, Run, Running, Scenario, Setup};
+use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
+
+use config::Config;
+use node::Part;
+use spec::PreventionSpec;
+
+/// The lab about preventing faults.
+pub static LAB: Lab = Lab {
+    id: "prevention",
+    title: "Fault prevention",
+    section: "Fault prevention",
+    summary: "Every barrier misses some faults. A canary needs enough users and enough time to \
+              detect a bad version.",
+    params: config::PARAMS,
+    beside_stage: &["rate", "step_percent", "bake_s", "bug_percent"],
+    variants: variants::VARIANTS,
+    rules: include_str!("rules.txt"),
+    invariants: spec::INVARIANTS,
+    goals: spec::GOALS,
+    recovers_to: "served",
+    selectors: spec::SELECTORS,
+    commands: &[
+        Claim { name: "release", means: "Release the change that was committed last." },
+        Claim {
+            name: "next",
+            means: "Continue with the next step now, unless the new version has already failed the gate.",
+        },
+        Claim { name: "flag-off", means: "Turn the new code off. It stays installed." },
+        Claim { name: "flag-on", means: "Turn the new code on again." },
+        Claim { name: "roll-back", means: "Send all users back to the old version." },
+        Claim { name: "mend", means: "Fix every version, and send all users to the old one." },
+    ],
+    faults: &[
+        Claim { name: "typo", means: "The next change has a syntax error in its configuration." },
+        Claim {
+            name: "wrong-value",
+            means: "The next change has a wrong value in its configuration.",
+        },
+        Claim { name: "bug", means: "The next change has a bug that makes some requests fail." },
+        Claim {
+            name: "load-bug",
+            means: "The next change has a bug that appears only when many users run it.",
+        },
+    ],
+    scenarios: SCENARIOS,
+    lessons: faultline_kit::lessons! {
+        "bad-build-or-bad-luck": "Bad build, or bad luck?", 7 minutes;
+    },
+    challenges: faultline_kit::challenges! {
+        "quick-back": "Quick back", 3 minutes;
+        "large-enough-and-long-enough": "Large enough, and long enough", 5 minutes;
+    },
+    notes: include_str!("notes.md"),
+    start,
+    ..Lab::EMPTY
+};
+
+static SCENARIOS: &[Scenario] = &[
+    Scenario {
+        id: "the-gate-stops-it",
+        title: "The canary gate stops a bad version",
+        shows: "Ten of 100 users have the new version when the gate detects that it fails more \
+                often. All users are sent back to the old one.",
+        script: include_str!("scenarios/the-gate-stops-it.txt"),
+    },
+    Scenario {
+        id: "one-percent-for-a-minute",
+        title: "A canary of 1 % for a minute",
+        shows: "A smaller bug, and one user in a hundred. After a minute the gate cannot tell \
+                whether the version is bad.",
+        script: include_str!("scenarios/one-percent-for-a-minute.txt"),
+    },
+    Scenario {
+        id: "a-sound-version",
+        title: "A good version",
+        shows: "The share of users grows step by step, until all of them have it.",
+        script: include_str!("scenarios/a-sound-version.txt"),
+    },
+    Scenario {
+        id: "what-each-barrier-sees",
+        title: "What each barrier detects",
+        shows: "Validation stops a syntax error, the reviewer a wrong value. No user has noticed \
+                either.",
+        script: include_str!("scenarios/what-each-barrier-sees.txt"),
+    },
+    Scenario {
+        id: "no-validation",
+        title: "Without validation",
+        shows: "The same syntax error reaches users. The canary stops it, but some of their \
+                requests have failed.",
+        script: include_str!("scenarios/no-validation.txt"),
+    },
+    Scenario {
+        id: "the-silent-version",
+        title: "A version that does not answer",
+        shows: "The new version returns no errors and no answers at all. The gate counts missing \
+                answers as failures.",
+        script: include_str!("scenarios/the-silent-version.txt"),
+    },
+    Scenario {
+        id: "in-a-hurry",
+        title: "Skipping the gate",
+        shows: "An operator continues before the gate has enough requests. Then all users have the \
+                bug.",
+        script: include_str!("scenarios/in-a-hurry.txt"),
+    },
+    Scenario {
+        id: "off-in-a-second",
+        title: "Turned off by a feature flag",
+        shows: "The bug appears only when all users have the new version. A feature flag turns the \
+                new code off within a second.",
+        script: include_str!("scenarios/off-in-a-second.txt"),
+    },
+    Scenario {
+        id: "back-in-two-minutes",
+        title: "Rolled back in two minutes",
+        shows: "The same bug, without a flag. The old version has to be reinstalled.",
+        script: include_str!("scenarios/back-in-two-minutes.txt"),
+    },
+];
+
+fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
+    let roster = Roster::new(&[('c', 1), ('g', 1), ('s', 2), ('r', 1)]);
+    let link = LinkSettings::reliable(Latency::Constant(Span::from_ms(5)));
+    let world = World::<Part>::new(setup.seed, roster, Config::new(setup), link);
+    Ok(Box::new(Running::<Part, PreventionSpec>::new(world)))
+}
+
+#[cfg(test)]
+faultline_testkit::lab_tests!(LAB);

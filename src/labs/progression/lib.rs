@@ -1,0 +1,161 @@
+//! Fault, error, failure: a defect does no harm until it is activated, and the chain can be broken at every link.
+//!
+//! # What it is for
+//!
+//! A program with a mistake in it can run for years. Then comes a day with more customers than ever, and the program
+//! stops. Was the mistake the cause, or the load? It takes both, and two further steps in between. Each of the four is
+//! a chance to intervene.
+//!
+//! # How it works
+//!
+//! ```text
+//!   fault ──▶ activated ──▶ error ──▶ failure
+//!   a leak    many orders   memory    people get
+//!   in code   come          is full   nothing
+//! ```
+//!
+//! * A **fault** is a defect: in the code, in a machine, in a file that somebody has changed. By itself it does nothing.
+//! * It is **activated** when its condition occurs: many orders, two at once, an unusual one, a restart.
+//! * The state of the service becomes wrong. This is an **error**. Answers may still be right.
+//! * When the error reaches those who use the service, that is a **failure**.
+//!
+//! People visit a website `w1`. Half of them order something, and the website sends each order to the order service
+//! `s1`. All twelve faults that the course lists can be introduced into that service, one or all. At first no user
+//! notices. Then change the conditions.
+//!
+//! # Where the chain can be broken
+//!
+//! * *Fix it*: the fault is gone. Its damage remains until a restart.
+//! * *Fewer visits*: the condition is gone, and the fault is dormant again.
+//! * *Restart it*: the error is gone. The fault is not, so the chain starts again.
+//! * *Second server*: the failure is masked, because another server answers.
+//!
+//! # One failure is the next fault
+//!
+//! An order blocks one of the ten threads of the website until the answer arrives. If the order service is silent, all
+//! ten are blocked, and then even visitors without an order get no page. `timeout_ms` breaks that chain.
+//!
+//! # What always holds
+//!
+//! No failure without an error, no error without an active fault, and no active fault before its condition occurs.
+//!
+//! # Where this lab departs from its source
+//!
+//! The words are those of Avizienis, Laprie, Randell and Landwehr (2004), who say *dormant* for a fault that does
+//! nothing yet; the course says *latent*. The second server runs another version on another machine, so that it has
+//! none of the faults of the first. With the same version it would fail as well, a little later. Damage is counted in
+//! units that fill within half a minute; real leaks take days.
+
+mod config;
+mod faults;
+mod message;
+mod node;
+mod people;
+mod rules;
+mod service;
+mod spec;
+mod stage;
+#[cfg(test)]
+mod tests;
+mod variants;
+mod website;
+
+use faultline_kit::{Claim, Lab, Run, Running, Scenario, Setup};
+use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
+
+use config::Config;
+use node::Part;
+use spec::ProgressionSpec;
+
+/// The lab about faults, errors and failures.
+pub static LAB: Lab = Lab {
+    id: "progression",
+    title: "Fault, error, failure",
+    section: "Fault and failure",
+    summary: "A defect does no harm until it is activated. Break the chain before users notice.",
+    params: config::PARAMS,
+    beside_stage: &["rate", "unusual_percent", "timeout_ms", "spare"],
+    variants: variants::VARIANTS,
+    rules: include_str!("rules.txt"),
+    invariants: spec::INVARIANTS,
+    goals: spec::GOALS,
+    recovers_to: "all-served",
+    selectors: spec::SELECTORS,
+    commands: &[
+        Claim { name: "restart", means: "Restart the process, with empty memory." },
+        Claim { name: "mend", means: "Fix every fault, and restart." },
+        Claim { name: faults::FIX, means: "Fix this fault. Its damage remains until a restart." },
+    ],
+    faults: &faults::CLAIMS,
+    scenarios: SCENARIOS,
+    lessons: faultline_kit::lessons! {
+        "a-quiet-night-and-a-sale": "A quiet night, and a sale", 5 minutes;
+    },
+    challenges: faultline_kit::challenges! {
+        "night-watch": "The night watch", 4 minutes;
+        "silence-spreads": "Silence spreads", 4 minutes;
+    },
+    notes: include_str!("notes.md"),
+    start,
+    ..Lab::EMPTY
+};
+
+static SCENARIOS: &[Scenario] = &[
+    Scenario {
+        id: "a-quiet-night",
+        title: "A quiet night: the fault is dormant",
+        shows: "The code has a memory leak, but there are only two orders per second. No user will \
+                ever notice.",
+        script: include_str!("scenarios/a-quiet-night.txt"),
+    },
+    Scenario {
+        id: "the-day-of-the-sale",
+        title: "The day of the sale",
+        shows: "The same leak, and ten times as many orders. Memory fills up for half a minute \
+                before any user notices.",
+        script: include_str!("scenarios/the-day-of-the-sale.txt"),
+    },
+    Scenario {
+        id: "restart-and-again",
+        title: "A restart does not fix the fault",
+        shows: "A restart clears the memory, but it fills up again. Only fixing the leak helps.",
+        script: include_str!("scenarios/restart-and-again.txt"),
+    },
+    Scenario {
+        id: "a-second-server",
+        title: "A second server masks the failure",
+        shows: "The order service hangs, but no user notices: a second server answers.",
+        script: include_str!("scenarios/a-second-server.txt"),
+    },
+    Scenario {
+        id: "it-stays-in-one-place",
+        title: "A timeout contains the failure",
+        shows: "The website waits at most 0.25 s for an order. Orders fail, but visitors without \
+                an order still get their pages.",
+        script: include_str!("scenarios/it-stays-in-one-place.txt"),
+    },
+    Scenario {
+        id: "twelve-faults",
+        title: "Twelve dormant faults",
+        shows: "The service has every fault that the course lists, and no user notices. Then a \
+                customer with a very long name places an order.",
+        script: include_str!("scenarios/twelve-faults.txt"),
+    },
+    Scenario {
+        id: "harmless-until-the-restart",
+        title: "Harmless until the restart",
+        shows: "The configuration has been wrong for days. Then the service is restarted for \
+                another reason.",
+        script: include_str!("scenarios/harmless-until-the-restart.txt"),
+    },
+];
+
+fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
+    let roster = Roster::new(&[('c', 1), ('w', 1), ('s', 2)]);
+    let link = LinkSettings::reliable(Latency::Constant(Span::from_ms(2)));
+    let world = World::<Part>::new(setup.seed, roster, Config::new(setup), link);
+    Ok(Box::new(Running::<Part, ProgressionSpec>::new(world)))
+}
+
+#[cfg(test)]
+faultline_testkit::lab_tests!(LAB);

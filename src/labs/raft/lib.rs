@@ -1,0 +1,319 @@
+//! Raft: only a majority can elect a leader or commit.
+//!
+//! # What it is for
+//!
+//! Several servers keep copies of one store, so that it survives the loss of some of them. The copies
+//! stay equal if all servers apply the same commands in the same order. So the servers have to agree on one
+//! **log** of commands, while servers crash and messages get lost. In Raft (Ongaro and Ousterhout, *In Search
+//! of an Understandable Consensus Algorithm*, 2014) one **leader** decides on the order. A **majority** of the
+//! servers elects the leader, and a majority has to store a command before it counts.
+//!
+//! # How it works
+//!
+//! **Terms** (§5.1) are Raft's clock: numbers that only grow. Every message carries the term of its sender. A
+//! server that sees a higher term adopts it and becomes a follower; it rejects messages with a lower term. A
+//! term has at most one leader.
+//!
+//! **Elections** (§5.2). A follower that hears nothing from a leader for an *election timeout* starts a new
+//! term, votes for itself and asks the others for their votes. Each server has one vote per term. A candidate
+//! with the votes of more than half of *all* servers is the leader. Any two majorities share a server, so a
+//! term cannot have two leaders. If the vote is split, new random timeouts decide who tries first.
+//!
+//! **Replication** (§5.3). The leader appends a command to its log and sends it to all others with the
+//! index and term of the entry before. A follower that does not have that entry rejects the message. The
+//! leader then goes back until the logs agree, and the follower deletes whatever it had after that point. So
+//! two logs that share an entry share everything before it.
+//!
+//! **Commitment** (§5.3, §5.4). An entry that is stored on a majority is committed: every later leader will
+//! have it, because a server votes only for candidates whose log is not behind its own (§5.4.1). There is one
+//! exception: an entry of an *earlier* term may be on a majority and still be lost (Figure 8). So a leader
+//! counts copies only of entries of its own term (§5.4.2), and appends a no-op when it is elected, to have
+//! one at once (§8).
+//!
+//! **Clients** (§8) number their requests and repeat them until they get an answer. For each client, the
+//! servers remember the last request that took effect and its answer. So a repeated request does nothing.
+//!
+//! # What always holds
+//!
+//! The five properties of Figure 3 (Election Safety, Leader Append-Only, Log Matching, Leader
+//! Completeness, State Machine Safety) and some more are checked after each step, from outside
+//! (`spec/mod.rs`). For clients this means that the store is **linearizable**: all answers are as if the
+//! requests had been carried out one at a time, each at some moment while its client waited.
+//!
+//! Some things do *not* always hold, and are goals: that there is a leader, and that only one server believes
+//! it is leader. An old leader may believe so for as long as it is cut off. This does no harm, because it
+//! cannot commit.
+//!
+//! # What it assumes, and what happens when that fails
+//!
+//! * **Disks keep what was saved**: term, vote and log. A server that loses its disk may vote twice in one
+//!   term, and two leaders follow (the scenario `lost-disk`).
+//! * **A majority is up and connected.** Without one, Raft stops, but nothing is lost.
+//! * **Timing matters for progress only**: message delay ≪ election timeout ≪ time between crashes (§5.6).
+//!   No safety depends on it.
+//! * **Links work in both directions.** A leader that can send but not receive blocks the cluster
+//!   (`deaf-leader`). A server that can send but does not hear the leader deposes one leader after the other
+//!   (`disruptive-server`). CheckQuorum and PreVote prevent this; they are not in Figure 2.
+//! * **Clocks do not matter** unless leases are on. Then they may drift by at most `drift_percent`
+//!   (`lease-and-clocks`).
+//!
+//! # Extensions
+//!
+//! Each extension is a parameter, and off by default. So the lab shows what Figure 2 does by itself.
+//!
+//! * `pre_vote` (dissertation §9.6): a server asks whether it could win before it starts a new term.
+//! * `check_quorum` (§6.2, §4.2.3): a leader without a majority steps down; servers that hear a leader do not
+//!   vote.
+//! * `conflict_hint` (paper §5.3, "if desired"): the leader skips a whole conflicting term at a time.
+//! * `pipeline` (§10.2.2): entries are sent before the earlier ones are acknowledged.
+//! * `transfer` (§3.10): after `transfer n2` the leader hands over to n2, without an election timeout.
+//! * `snapshots` (paper §7, Figure 13): logs are compacted, and followers that lag behind get the snapshot in
+//!   chunks.
+//! * `membership` (paper §6, dissertation §4): `add n6`, `learn n6`, `remove n1`, `voters n1 n4 n5`, one
+//!   server at a time or through a joint configuration. `spares` servers start outside the cluster.
+//! * `reads` (§6.4): through the log, or from the leader's store after a majority has confirmed that it
+//!   leads (ReadIndex), or from its store as long as its lease lasts.
+//!
+//! # The leader's job
+//!
+//! The parameter `job` gives the leader work (see `faultline_kit::jobs`): it is the primary of a database, keeps a
+//! lock, hands out tasks or publishes a configuration. Each decision becomes a log entry and is answered when
+//! the entry is applied (`office.rs`), so a new leader knows all decisions. Bully has the same jobs without a
+//! log, for comparison. Some problems a log does not solve, and both labs have them: a paused lock holder, a
+//! slow worker that seems dead, a follower that answers reads from old state.
+//!
+//! # CAVEATS
+//!
+//! Where this lab departs from Figure 2, or chooses what it leaves open:
+//!
+//! * Requests and replies are messages, not blocking calls; a reply therefore says by itself what it is
+//!   about (the index up to which the log matches). `leaderId` and `candidateId` are the sender's address.
+//! * The *conflict hint* is off by default: Figure 2 does without, and the paper doubts that it is needed in
+//!   practice (§5.3). It names what the paper names: the term of the conflicting entry and the first index of
+//!   that term. etcd always has a hint, of another form: index and term of the follower's last entry, up to
+//!   the place that was asked about, whose term is not later than that of the leader's entry there.
+//! * A candidate sends each RequestVote once; if one is lost, the next election makes up for it, as in etcd.
+//!   The paper repeats the request (§5.1).
+//! * A candidate that a majority has refused stays a candidate until its timeout, as in Figure 2. In etcd it
+//!   becomes a follower at once.
+//! * A leader saves an entry before it sends it; the dissertation (§10.2.1) and etcd do both at once.
+//! * A leader of an earlier term always gets an answer, as in the paper; in etcd only with CheckQuorum or
+//!   PreVote.
+//! * A new command is sent at once, from `nextIndex` on; `nextIndex` moves only when the follower has
+//!   answered, so that an entry may travel twice.
+//! * With `pipeline` `nextIndex` moves ahead of the answers, once a follower's log is known to match, by at
+//!   most `window` entries; a refusal ends it until the next match (dissertation §10.2.2; etcd's states
+//!   Replicate and Probe). etcd counts messages in its window, this lab entries.
+//! * A heartbeat carries the entries that a follower has not acknowledged. In the paper heartbeats are empty,
+//!   and retries are separate messages.
+//! * A follower draws a new random timeout whenever it starts to wait, also after each heartbeat. The paper
+//!   requires this only at each election.
+//! * *Failure detector*: with `detector`, the shortest wait of a follower comes from a failure detector
+//!   instead of the shortest election timeout. The random part stays as wide as before, because it keeps
+//!   servers from becoming candidates at the same time (§5.2). Candidates still wait for the election timeout
+//!   alone, and PreVote, CheckQuorum and leases use the shortest election timeout. A false alarm costs an
+//!   election, but never safety. AppendEntries with entries arrive at the pace of the clients, so a message
+//!   that arrives within half a heartbeat interval does not count as a heartbeat.
+//! * An entry is applied in the step in which its server learns that it is committed. etcd and LogCabin apply
+//!   at their own pace; there an entry may be committed and not yet applied for a while.
+//! * A new server votes after the first round of catching up that took no longer than the shortest election
+//!   timeout. The dissertation (§4.2.1) has a fixed number of rounds, of which the last must be so short.
+//! * Followers learn what is committed from the next message, at the latest from the next heartbeat.
+//! * A restart forgets the commit index, as in Figure 2, but for what is in the snapshot; etcd saves it.
+//! * **Reads go through the log** unless `reads` says otherwise. That is linearizable and slow.
+//! * *Stamps*: every AppendEntries carries the time on the leader's clock, and its reply returns it. So a late
+//!   reply is never mistaken for a fresh one, neither for a read nor for a lease. etcd numbers its reads, and
+//!   counts a follower as active whenever it receives anything from it.
+//! * PreVote: the request carries no term of its own, so it changes nobody's term; in etcd it carries the next
+//!   term, which is ignored in comparisons. Servers that hear a leader also refuse a pre-vote (dissertation
+//!   §9.6); in etcd only with CheckQuorum.
+//! * CheckQuorum: servers that hear a leader ignore RequestVote and do not reply, as in etcd. In etcd a server
+//!   that was restarted, or saw a higher term, votes at once. Here it waits for the shortest election timeout,
+//!   because it may have answered a leader whose lease is still valid. So does a server whose election timer
+//!   is fired by hand.
+//! * CheckQuorum: the leader looks back over the longest election timeout, at each heartbeat; etcd looks
+//!   once in each election timeout.
+//! * Transfer: a leader that is handing over rejects requests without naming another server; etcd drops them.
+//!   It still answers waiting reads. Once it has sent TimeoutNow, it no longer relies on its lease for the rest
+//!   of its term, because the message may still be under way when the transfer is cancelled. The new leader
+//!   needs no pre-vote, and servers that hear a leader vote for it, too.
+//! * ReadIndex: one round for each read; etcd and the dissertation let one round serve several. A follower
+//!   passes no reads on, and a leader that steps down forgets those that wait: their clients ask again.
+//! * Leases: counted from when the round was sent (dissertation §6.4.1), and shortened by the drift that
+//!   both clocks may have. etcd's lease is the time between two checks of the quorum and allows for no
+//!   drift.
+//! * An impossible message (AppendEntries from another leader of the same term) is reported and dropped.
+//! * A follower names the leader to a client (§8); in etcd it passes the command on.
+//! * A client that gets no answer tries the next server; in the paper it picks one at random (§8).
+//! * Sessions never expire, because there are at most four clients. A client that remembers no request starts
+//!   a new session and chooses its number itself; in the dissertation (§6.3) the servers assign it.
+//! * A command that is given to a server itself (`command n1 put x 1`) has no session.
+//! * Snapshots: a chunk holds items of the store (a key and its value, a session) instead of bytes, and the
+//!   total number of items instead of `done`. The reply says how many have arrived, so a lost, duplicated or
+//!   reordered chunk is noticed; the paper relies on every call being answered. One chunk is sent at a time,
+//!   and heartbeats repeat it. etcd sends a snapshot as a whole.
+//! * Snapshots: a server keeps no entries from before its snapshot, so a follower that lags by a single entry
+//!   may need the whole snapshot; etcd and others keep some.
+//! * Membership: a configuration counts as soon as it is appended (Raft §6); in etcd as soon as it is applied.
+//!   A server that is not in its newest configuration can still become a candidate while that configuration
+//!   is not known to be committed (dissertation §4.2.2); etcd does not need this.
+//! * Membership: a leader first commits an entry of its own term. The single-server change as first
+//!   published lacks this and is wrong (Ongaro on raft-dev, 2015; `change-too-early`).
+//! * Membership: new servers first catch up as learners, in rounds (dissertation §4.2.1). `add` then makes
+//!   them voters, if the same leader still leads. Until then the only other change that is accepted is to
+//!   remove the new server again. In etcd, learners are promoted by a second command. A new server that has
+//!   every entry has caught up, however long its round took.
+//! * Membership: the leader leaves a joint configuration as soon as it is committed; etcd can also wait for a
+//!   command.
+//! * Membership: a leader that was removed steps down as soon as the change is committed; in etcd only with
+//!   `StepDownOnRemoval`.
+//! * Membership: a removed server gets no more messages and does not learn that it was removed, so it may
+//!   continue to ask for votes. So `membership` needs CheckQuorum, or PreVote, which here also refuses while a
+//!   leader is heard.
+//!
+//! # Reading order
+//!
+//! `node.rs` (the state of Figure 2), `election.rs`, `replication.rs`, `service.rs`, `client.rs`; then
+//! `spec.rs`. The extensions: `prevote.rs`, `lease.rs`, `reads.rs`, `transfer.rs`, `snapshot.rs`,
+//! `membership.rs` and `change.rs`. `log.rs` says why copies of a log cost nothing. `printed/` is the course's
+//! own sketch.
+
+mod change;
+mod claims;
+mod client;
+mod config;
+mod election;
+mod figure4;
+mod goals;
+mod kv;
+mod lease;
+mod log;
+mod membership;
+mod message;
+mod node;
+mod office;
+mod order;
+mod prevote;
+mod printed;
+mod reads;
+mod replication;
+mod rules;
+mod sayings;
+mod scenarios;
+mod service;
+mod snapshot;
+mod spec;
+mod transfer;
+mod variants;
+mod view;
+
+use faultline_kit::{Claim, Lab, Run, Running, Setup};
+use faultline_sim::protocol::Roster;
+use faultline_sim::{Latency, LinkSettings, World};
+
+use config::{Changes, Config, Reads};
+use node::Part;
+use spec::RaftSpec;
+
+/// The Raft lab.
+pub static LAB: Lab = Lab {
+    id: "raft",
+    title: "Raft",
+    section: "Leader election",
+    summary: "Only a majority can elect a leader or commit. An old leader may still think it leads, but nothing it writes is committed.",
+    params: config::PARAMS,
+    variants: variants::VARIANTS,
+    rules: faultline_kit::join!(
+        include_str!("rules.txt"),
+        include_str!("extensions.txt"),
+        include_str!("printed/rules.txt"),
+        faultline_kit::jobs::RULES
+    ),
+    invariants: claims::INVARIANTS,
+    goals: claims::GOALS,
+    recovers_to: "agreed",
+    selectors: claims::SELECTORS,
+    commands: &[
+        Claim { name: "put KEY VALUE", means: "Write a number to a key: `put x 1`." },
+        Claim { name: "get KEY", means: "Read a key: `get x`." },
+        Claim {
+            name: "transfer SERVER",
+            means: "Make the leader hand over to another server: `transfer n2` (with transfer=on).",
+        },
+        Claim {
+            name: "add SERVER",
+            means: "Add a server to the cluster. It votes as soon as it has caught up (with membership).",
+        },
+        Claim {
+            name: "learn SERVER",
+            means: "Add a server as a learner: it gets the log, but has no vote (with membership).",
+        },
+        Claim {
+            name: "remove SERVER",
+            means: "Remove a server from the cluster; it may be the leader itself (with membership).",
+        },
+        Claim {
+            name: "voters SERVERS",
+            means: "Replace all voters at once: `voters n1 n4 n5` (with membership=joint).",
+        },
+    ],
+    scenarios: scenarios::SCENARIOS,
+    lessons: faultline_kit::lessons! {
+        "leader-in-the-minority": "The leader in the minority", 8 minutes;
+    },
+    challenges: faultline_kit::challenges! {
+        "nobody-leads": "Nobody leads, and nobody is dead", 3 minutes;
+        "nobody-voted-for-it": "Nobody voted for it", 4 minutes;
+    },
+    notes: include_str!("notes.md"),
+    studies: scenarios::STUDIES,
+    ring_only: true,
+    start,
+    ..Lab::EMPTY
+};
+
+fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
+    setup.check_order("election_ms_min", "election_ms_max")?;
+    setup.check_order("latency_ms_min", "latency_ms_max")?;
+    let config = Config::new(setup);
+    if config.spares >= config.nodes {
+        let spares = config.spares;
+        return Err(format!(
+            "with `spares` {spares} no server is left in the cluster; choose more `nodes` or fewer `spares`"
+        ));
+    }
+    if config.reads == Reads::Lease && !config.check_quorum {
+        return Err(
+            "reads=lease needs check_quorum=on: a lease is safe only if followers of a leader do not vote"
+                .into(),
+        );
+    }
+    if config.changes != Changes::Off && !config.check_quorum && !config.pre_vote {
+        return Err("membership needs check_quorum=on or pre_vote=on: otherwise a removed server would disturb the others forever (dissertation §4.2.3)".into());
+    }
+    if config.is_printed() && config.jobs.job.is_some() {
+        return Err("with variant=as-printed the leader has no job: choose job=none".into());
+    }
+    let mut kinds = vec![('n', config.nodes), ('c', config.clients)];
+    kinds.extend(config.jobs.nodes(setup));
+    let roster = Roster::new(&kinds);
+    let latency = Latency::Uniform { min: config.latency_min, max: config.latency_max };
+    let (link, wrong) = (LinkSettings::reliable(latency), config.too_impatient());
+    let world = World::new(setup.seed, roster, config, link).begin_with(wrong);
+    Ok(Box::new(Running::<Part, RaftSpec>::new(world)))
+}
+
+#[cfg(test)]
+mod tests;
+
+#[cfg(test)]
+faultline_testkit::lab_tests!(
+    LAB,
+    broken_on_purpose: &[
+        // A clock is slower than the leases allow for.
+        ("lease-and-clocks", &["one-lease", "lease-reads-fresh", "linearizable"]),
+        ("lost-disk", &["never-back", "one-leader-a-term"]),
+    ],
+    vary: tests::adversary::vary_sizes,
+    is_enumerated: tests::adversary::is_raft_choice,
+);

@@ -1,0 +1,176 @@
+//! Attacks that are specific to Raft.
+
+use std::collections::BTreeSet;
+
+use faultline_kit::Setup;
+use faultline_play::search::{Attack, Attacked, attack, heal_everything, healing, script};
+use faultline_sim::rng::{Purpose, Rng};
+use faultline_sim::{Input, NodeId, Span, Standing};
+use faultline_testkit::adversary::{advance, assert_unbroken};
+use faultline_testkit::{FULL_SEEDS, seeds};
+
+use crate::{LAB, SUITE};
+
+/// Sizes of Raft that make much happen, or little: how long logs get, how often they are compacted, and how
+/// much travels at once.
+const SIZES: [(&str, [u64; 4]); 5] = [
+    ("think_ms", [500, 200, 500, 50]),
+    ("snapshot_every", [1, 3, 8, 20]),
+    ("chunk_items", [1, 2, 4, 16]),
+    ("window", [1, 3, 6, 16]),
+    ("batch_max", [1, 3, 64, 64]),
+];
+
+/// Selects the number of spare servers and the [`SIZES`] by the setup's seed.
+pub fn vary_sizes(setup: &mut Setup) {
+    let seed = setup.seed;
+    setup.set_param("spares", seed / 7 % 3).expect("it is within the range");
+    for (index, (name, sizes)) in (0..).zip(SIZES) {
+        let mut rng = Rng::new(seed, Purpose::Outside(101), index);
+        setup.set_param(name, sizes[rng.below(4) as usize]).expect("it is within the range");
+    }
+}
+
+/// Returns whether a choice belongs to Raft itself, rather than to the leader's job or the failure detector.
+pub fn is_raft_choice(param: &str) -> bool {
+    !["job", "fencing", "idempotent", "monotonic", "detector"].contains(&param)
+}
+
+/// The default test run plays fewer seeds, and covers only pairs of choices.
+#[test]
+fn the_seeds_of_the_full_test_run_cover_every_combination_of_raft_choices() {
+    let choices = LAB.params.iter().filter(|it| !it.choices.is_empty() && is_raft_choice(it.name));
+    let values = |setup: Setup| choices.clone().map(|param| setup.param(param.name)).collect();
+    let covered: BTreeSet<Vec<u64>> =
+        (0..FULL_SEEDS).map(|seed| values(SUITE.setup(seed))).collect();
+    // Six switches and two choices of three give 576 combinations. Not all are valid: a lease needs CheckQuorum, and
+    // membership changes need CheckQuorum or PreVote.
+    assert_eq!((choices.count(), covered.len()), (8, 416));
+}
+
+/// Whatever stops Raft for good is cured by the next write, the next election or the next fault, so it has to
+/// be looked for often, and where nothing else happens. Here one outage follows the other; each begins with
+/// orders to change the cluster while a server sleeps, and ends with answers that are lost. After each
+/// everybody is quiet but a majority, which has to come to one log.
+#[test]
+fn raft_survives_one_outage_after_the_other_and_catches_up_each_time() {
+    for seed in 0..4 * seeds() {
+        let setup = SUITE.setup(seed);
+        let run = setup.start().expect("the setup is right");
+        let mut attacked = Attacked { acts: Vec::new(), run, failure: None };
+        for outage in 0..8 {
+            let mut draws = 1_000 * outage;
+            let mut below = |n: u64| {
+                draws += 1;
+                Rng::new(seed, Purpose::Outside(102), draws).below(n)
+            };
+            advance(&mut attacked, 400);
+            change_the_cluster(&mut attacked, &mut below);
+            let time = Span::from_ms(100 + below(900));
+            let plan = Attack { time, pace: Span::from_ms(40), wipe: false };
+            attacked.again(&setup, 8 * seed + outage, plan);
+            lose_answers(&mut attacked, &mut below);
+            assert_unbroken(&attacked);
+            assert_quiet_cluster_catches_up(&setup, &mut attacked, &mut below);
+        }
+    }
+}
+
+fn server(number: u64) -> NodeId {
+    NodeId::server(number as u8 + 1)
+}
+
+/// Orders the leader to let a server vote that is asleep, and meanwhile others come and go.
+fn change_the_cluster(attacked: &mut Attacked, below: &mut dyn FnMut(u64) -> u64) {
+    let nodes = attacked.run.scene().nodes;
+    let servers = nodes.iter().filter(|node| node.id.letter() == 'n').count() as u64;
+    let outside = nodes.iter().find(|node| node.standing == Some(Standing::Outside));
+    let asleep = outside.map_or_else(|| server(below(servers)), |node| node.id);
+    attacked.act(Input::Pause(asleep));
+    let mut order = format!("add {asleep}");
+    for _ in 0..below(6) {
+        let Some(leader) = attacked.run.find("leader") else { break };
+        attacked.act(Input::Command(leader, order));
+        advance(attacked, 30 + below(60));
+        let what = ["add", "learn", "remove", "remove"][below(4) as usize];
+        order = format!("{what} {}", server(below(servers)));
+    }
+    attacked.act(Input::Resume(asleep));
+}
+
+/// Writes a little while the leader does not hear one of its followers; and often it fails then.
+fn lose_answers(attacked: &mut Attacked, below: &mut dyn FnMut(u64) -> u64) {
+    let Some(leader) = attacked.run.find("leader") else { return };
+    let Some(follower) = attacked.run.find(["follower", "other-follower"][below(2) as usize])
+    else {
+        return;
+    };
+    attacked.act(Input::Cut(follower, leader));
+    for value in 0..below(8) {
+        let key = ["a", "b", "c", "d", "e", "f"][below(6) as usize];
+        attacked.act(Input::Command(leader, format!("put {key} {value}")));
+        advance(attacked, 10 + below(20));
+    }
+    if below(2) == 0 {
+        attacked.act(Input::Crash(leader));
+    }
+}
+
+fn assert_quiet_cluster_catches_up(
+    setup: &Setup,
+    attacked: &mut Attacked,
+    below: &mut dyn FnMut(u64) -> u64,
+) {
+    for input in healing(&*attacked.run, setup) {
+        attacked.act(input);
+    }
+    for down in minority(setup, below) {
+        attacked.act(Input::Crash(down));
+    }
+    let nodes = attacked.run.scene().nodes;
+    for user in nodes.iter().filter(|node| node.id.letter() != 'n') {
+        attacked.act(Input::Crash(user.id));
+    }
+    for _ in 0..100 {
+        advance(attacked, 200);
+        let run = &attacked.run;
+        assert_eq!(run.violations(), [], "{}", script(setup, &attacked.acts, run.now()));
+        if run.holds("agreed") == Some(true) && run.holds("all-committed") == Some(true) {
+            for node in nodes {
+                attacked.act(Input::Restart(node.id));
+            }
+            return;
+        }
+    }
+    panic!("not `all-committed`:\n{}", script(setup, &attacked.acts, attacked.run.now()));
+}
+
+/// Raft promises to go on with any majority, so some of the others may be down; but only where the cluster
+/// is always the same it is known whose majority counts.
+fn minority(setup: &Setup, below: &mut dyn FnMut(u64) -> u64) -> Vec<NodeId> {
+    if setup.param("membership") != 0 {
+        return Vec::new();
+    }
+    let voters = setup.param("nodes") - setup.param("spares");
+    let (first, down) = (below(voters), below((voters - 1) / 2 + 1));
+    (first..first + down).map(|place| server(place % voters)).collect()
+}
+
+/// Raft relies on its disks. Without them it may break its word, but no learner can bring the page to a stop.
+#[test]
+fn a_lost_disk_may_break_what_raft_promises_and_never_the_program() {
+    let mut lost = 0;
+    for seed in 0..seeds() {
+        let setup = SUITE.setup(seed);
+        let plan = Attack { time: Span::from_secs(6), pace: Span::from_ms(40), wipe: true };
+        let Attacked { acts, mut run, .. } =
+            attack(&setup, seed, plan).expect("the setup is right");
+        lost += acts.iter().filter(|act| matches!(act.input, Input::Wipe(_))).count() as u64;
+        heal_everything(&mut *run, &setup);
+        let end = run.now() + Span::from_secs(4);
+        while run.next_at().is_some_and(|next| next <= end) {
+            run.skip();
+        }
+    }
+    assert!(lost > seeds() / 4, "only {lost} disks were lost");
+}

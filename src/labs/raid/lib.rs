@@ -1,0 +1,218 @@
+//! RAID and erasure coding: with the same disk space, "any two of four" beats "two copies", but every rebuild
+//! is a risk.
+//!
+//! # What it is for
+//!
+//! Disks fail, and their data are lost. So data are spread over several disks together with redundant chunks
+//! that are computed from them. When a disk fails, its chunks can be computed from the others.
+//!
+//! # How it works
+//!
+//! Some data blocks and the redundancy computed from them form a **stripe**, with one **chunk** on each disk.
+//! Every scheme is a table of factors (`code.rs`): each chunk is a sum of the data blocks with factors of its
+//! own, and a missing chunk is a sum of others. Adding and multiplying are those of a field with 256 elements
+//! (`field.rs`), so that every equation with enough chunks has exactly one solution.
+//!
+//! | `scheme` | chunks for 2 blocks | tolerates the loss of |
+//! |---|---|---|
+//! | `raid0` | 2 | no disk |
+//! | `raid10` | 4: two copies | any one, and some pairs |
+//! | `raid5` | 3: parity | any one |
+//! | `raid6` | 4: two parities | any two |
+//! | `reed-solomon` | 2 + `coded_chunks` | any `coded_chunks` |
+//!
+//! A disk that comes back has missed the writes in the meantime, and a new one is empty. The array **rebuilds**
+//! chunk by chunk while clients keep reading. Disks handle one request at a time, so rebuild and clients slow
+//! each other down. Until the rebuild is complete, another failure may lose data.
+//!
+//! # What it assumes, and what happens when that fails
+//!
+//! * **Data and parity change together.** They are on different disks, and a crash in between leaves data and
+//!   parity that do not match: the *write hole*. That goes undetected until a disk fails and its chunk is
+//!   computed from them. The journal closes the hole (mutation `no-journal`).
+//! * **A disk reports read errors.** Some disks return wrong data as if they were right. An erasure code can
+//!   recompute missing chunks; it cannot tell which chunk is wrong. So each has a checksum (mutation
+//!   `no-checksums`).
+//! * **Faults come one at a time**, or at least no faster than the rebuild (`the-rebuild-window`).
+//!
+//! # Where this lab departs from its sources
+//!
+//! * A chunk is two bytes, and an array has a few stripes. Real chunks have some hundred thousand bytes, and a
+//!   rebuild takes hours or days.
+//! * A write reads the whole stripe. Real arrays compute the new parity from the old one where that is less work.
+//! * Reed–Solomon uses the Vandermonde matrix made systematic, as several storage systems do. Others use Cauchy
+//!   matrices; any `k` of `n` holds for both.
+//! * Each chunk carries the number of the write, as objects do in distributed stores. So outdated chunks of a
+//!   disk that was unavailable are recognized without a list of missed writes.
+//! * The journal is part of the array and survives a crash. Real ones are on a separate disk.
+
+mod array;
+mod code;
+mod config;
+mod disk;
+mod field;
+mod message;
+mod node;
+mod rules;
+mod spec;
+mod stage;
+mod task;
+#[cfg(test)]
+mod tests;
+mod variants;
+mod view;
+
+use faultline_kit::{Claim, Lab, Run, Running, Scenario, Setup};
+use faultline_sim::{Roster, World};
+
+use config::Config;
+use node::Part;
+use spec::RaidSpec;
+
+/// The lab about RAID and erasure coding.
+pub static LAB: Lab = Lab {
+    id: "raid",
+    title: "RAID and erasure coding",
+    section: "Data redundancy",
+    summary: "With erasure coding any two of four disks may fail, for the same disk space as two \
+              copies.",
+    params: config::PARAMS,
+    beside_stage: &["rebuild_ms", "read_ms"],
+    variants: variants::VARIANTS,
+    rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::records::RULES),
+    invariants: spec::INVARIANTS,
+    goals: spec::GOALS,
+    recovers_to: "all-there",
+    selectors: spec::SELECTORS,
+    commands: &[
+        Claim { name: "read RECORD", means: "Read this record now." },
+        Claim { name: "write RECORD VALUE", means: "Write this record now." },
+    ],
+    faults: &[
+        Claim {
+            name: "lose-sector STRIPE",
+            means: "The disk's sector of this stripe can no longer be read.",
+        },
+        Claim {
+            name: "flip STRIPE BIT",
+            means: "A bit of the disk's chunk of this stripe flips without a read error.",
+        },
+        Claim {
+            name: "lie",
+            means: "The disk's next answer contains the sector of another stripe.",
+        },
+    ],
+    scenarios: SCENARIOS,
+    lessons: faultline_kit::lessons! {
+        "any-two-of-four": "Any two of four", 6 minutes;
+    },
+    challenges: faultline_kit::challenges! {
+        "the-wrong-two": "The wrong two", 3 minutes;
+        "one-disk-and-one-sector": "One disk and one sector", 4 minutes;
+    },
+    notes: include_str!("notes.md"),
+    start,
+    ..Lab::EMPTY
+};
+
+static SCENARIOS: &[Scenario] = &[
+    Scenario {
+        id: "any-two-may-go",
+        title: "Any two of four disks may fail",
+        shows: "Each stripe has two data blocks and two coded chunks. Two disks fail, and every \
+                record can still be computed.",
+        script: include_str!("scenarios/any-two-may-go.txt"),
+    },
+    Scenario {
+        id: "two-copies-may-not",
+        title: "Two copies, for the same disk space",
+        shows: "Four disks again, with two copies of each block. The two disks with the same \
+                blocks fail, and data are lost.",
+        script: include_str!("scenarios/two-copies-may-not.txt"),
+    },
+    Scenario {
+        id: "the-rebuild-window",
+        title: "A second failure during the rebuild",
+        shows: "The new disk does not have all of its chunks yet when the next disk fails. RAID-5 \
+                tolerates only one failure.",
+        script: include_str!("scenarios/the-rebuild-window.txt"),
+    },
+    Scenario {
+        id: "the-rebuild-in-time",
+        title: "The same failures, with a faster rebuild",
+        shows: "When the second disk fails, the first one is already rebuilt. The price: clients \
+                waited longer in the meantime.",
+        script: include_str!("scenarios/the-rebuild-in-time.txt"),
+    },
+    Scenario {
+        id: "a-rack-burns",
+        title: "A whole rack fails",
+        shows: "Each of two racks has two disks. Whichever rack fails, two chunks of every stripe \
+                are left.",
+        script: include_str!("scenarios/a-rack-burns.txt"),
+    },
+    Scenario {
+        id: "a-bad-sector",
+        title: "A bad sector",
+        shows: "The disk cannot read one sector. Its chunk is computed from the others and written \
+                back.",
+        script: include_str!("scenarios/a-bad-sector.txt"),
+    },
+    Scenario {
+        id: "a-silent-flip",
+        title: "A disk that returns wrong data",
+        shows: "A bit is wrong, but the disk reports no error. Only the checksum reveals it.",
+        script: include_str!("scenarios/a-silent-flip.txt"),
+    },
+    Scenario {
+        id: "a-slow-disk",
+        title: "A disk that is only slow",
+        shows: "It answers too late and is marked as failed. Later it comes back and gets the \
+                chunks that it has missed.",
+        script: include_str!("scenarios/a-slow-disk.txt"),
+    },
+    Scenario {
+        id: "a-late-write",
+        title: "A write that arrives too late",
+        shows: "The disk was marked as failed and has already been rebuilt. It ignores the old \
+                write because of its number.",
+        script: include_str!("scenarios/a-late-write.txt"),
+    },
+    Scenario {
+        id: "the-journal-closes-the-hole",
+        title: "A crash between data and parity",
+        shows: "The array writes the stripe again from its journal. Without it, the next disk \
+                failure would lead to wrong data.",
+        script: include_str!("scenarios/the-journal-closes-the-hole.txt"),
+    },
+    Scenario {
+        id: "beyond-repair",
+        title: "More failures than the code tolerates",
+        shows: "Three of four disks are replaced by empty ones. The records are lost until they \
+                are written again.",
+        script: include_str!("scenarios/beyond-repair.txt"),
+    },
+    Scenario {
+        id: "refusals",
+        title: "Too many disks are down",
+        shows: "The array accepts no writes that it could not read again, and gives up no record \
+                while disks may come back.",
+        script: include_str!("scenarios/refusals.txt"),
+    },
+];
+
+fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
+    Ok(Box::new(running(setup)?))
+}
+
+fn running(setup: &Setup) -> Result<Running<Part, RaidSpec>, String> {
+    let config = Config::checked(setup)?;
+    let link = config.network.link();
+    // Disks are there before the array, and the array before its client.
+    let roster = Roster::new(&[('d', config.disks()), ('a', 1), ('c', 1)]);
+    let wrong = config.cannot_work();
+    Ok(Running::new(World::new(setup.seed, roster, config, link).begin_with(wrong)))
+}
+
+#[cfg(test)]
+faultline_testkit::lab_tests!(LAB);

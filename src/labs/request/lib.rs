@@ -1,0 +1,142 @@
+//! Request and reply: no answer is not the same as not done.
+//!
+//! # What it is for
+//!
+//! A shop uses a payment service to charge its customer's card. The shop is the client: it sends a request, and the
+//! server charges the card and replies. Over a network that loses messages this simple exchange has a gap. **If no
+//! reply arrives, the client cannot know what was lost.** Perhaps it was the request, and nothing happened. Perhaps
+//! it was the reply, and the card has been charged. For the client the two look the same.
+//!
+//! # How it works
+//!
+//! ```text
+//!   c1   pays ──▶ REQUEST no. 3 ──▶  s1   charges, remembers 3
+//!        done ◀──  REPLY no. 3  ◀──
+//! ```
+//!
+//! * The client gives each payment a **number**. If there is no reply after a timeout, it sends the *same*
+//!   request with the *same* number again, until there is one.
+//! * The server remembers the number of the last request that it has carried out. If the same request arrives
+//!   again, the server does not charge the card again; it repeats its reply.
+//!
+//! Both halves are needed. Without the first, a lost message means a lost payment (*at most once*). Without
+//! the second, a lost reply means two charges (*at least once*). Together each payment takes effect *exactly
+//! once*, although messages are sent several times.
+//!
+//! # What it assumes, and what happens when that fails
+//!
+//! * **Disks survive a crash.** The server saves the charge and the number together, before it replies; the
+//!   client saves the number before it asks. With the mutation `memory-not-saved` a crash between charge and
+//!   reply leads to a second charge.
+//! * **Numbers only grow.** A client whose disk is empty begins with the time on its clock in milliseconds, which
+//!   is more than it can have counted.
+//! * **One request at a time.** A new number tells the server that the last reply has arrived, so one number is
+//!   all that it has to remember. A client with several open requests needs a number, and the server a reply,
+//!   for each of them.
+//!
+//! # What always holds
+//!
+//! No payment is charged twice, and every payment that the client has confirmed has been charged. Once the
+//! network and both nodes work again, every payment is confirmed.
+//!
+//! # Where this lab departs from its source
+//!
+//! This is the exchange of Birrell and Nelson, *Implementing Remote Procedure Calls* (1984), §3.2. Theirs
+//! forgets the numbers in a crash, and so promises only that a call which returns was carried out once.
+
+mod config;
+mod node;
+mod rules;
+mod spec;
+mod variants;
+
+use faultline_kit::{Claim, Lab, Run, Running, Scenario, Setup};
+use faultline_sim::{Latency, LinkSettings, Roster, World};
+
+use config::Config;
+use node::Part;
+use spec::RequestSpec;
+
+/// The lab of requests and replies.
+pub static LAB: Lab = Lab {
+    id: "request",
+    title: "Request and reply",
+    section: "Fault isolation",
+    summary: "No reply does not mean that nothing happened. Send the request again, and let the server recognize it.",
+    params: config::PARAMS,
+    beside_stage: &["timeout_ms", "pause_ms"],
+    variants: variants::VARIANTS,
+    rules: include_str!("rules.txt"),
+    invariants: spec::INVARIANTS,
+    goals: spec::GOALS,
+    recovers_to: "all-confirmed",
+    selectors: spec::SELECTORS,
+    commands: &[Claim { name: "pay", means: "Make the client pay now." }],
+    scenarios: SCENARIOS,
+    lessons: faultline_kit::lessons! {
+        "no-answer": "No answer", 5 minutes;
+    },
+    challenges: faultline_kit::challenges! {
+        "nothing-lost": "Charged twice, and nothing lost", 3 minutes;
+        "one-payment-two-charges": "One payment, two charges", 4 minutes;
+    },
+    notes: include_str!("notes.md"),
+    start,
+    ..Lab::EMPTY
+};
+
+static SCENARIOS: &[Scenario] = &[
+    Scenario {
+        id: "the-request-is-lost",
+        title: "The request is lost",
+        shows: "Nothing was charged. The client gets no reply and sends the request again.",
+        script: include_str!("scenarios/the-request-is-lost.txt"),
+    },
+    Scenario {
+        id: "the-reply-is-lost",
+        title: "The reply is lost",
+        shows: "The card was charged. Again the client gets no reply and sends the request again. The server recognizes the number and does not charge twice.",
+        script: include_str!("scenarios/the-reply-is-lost.txt"),
+    },
+    Scenario {
+        id: "charged-twice",
+        title: "Charged twice",
+        shows: "The same lost reply, but this server remembers nothing.",
+        script: include_str!("scenarios/charged-twice.txt"),
+    },
+    Scenario {
+        id: "a-crash-before-the-reply",
+        title: "A crash before the reply",
+        shows: "The server charges the card and crashes. After four requests without a reply, the client suspects it. After the restart, the server's disk shows that this payment was already charged.",
+        script: include_str!("scenarios/a-crash-before-the-reply.txt"),
+    },
+    Scenario {
+        id: "the-client-crashes",
+        title: "The client crashes",
+        shows: "The card is charged, but the client crashes before it gets the reply. Its disk shows which payment is not confirmed, and it sends the request again.",
+        script: include_str!("scenarios/the-client-crashes.txt"),
+    },
+    Scenario {
+        id: "late-messages",
+        title: "Late messages",
+        shows: "A request and a reply arrive long after they are needed. Their numbers show that they are old.",
+        script: include_str!("scenarios/late-messages.txt"),
+    },
+    Scenario {
+        id: "half-of-all-messages",
+        title: "Half of all messages are lost",
+        shows: "Payments take longer, but each one is charged only once.",
+        script: include_str!("scenarios/half-of-all-messages.txt"),
+    },
+];
+
+fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
+    let config = Config::new(setup);
+    let (roster, wrong) = (Roster::new(&[('c', 1), ('s', 1)]), config.too_impatient());
+    let link = LinkSettings::reliable(Latency::Constant(config.latency));
+    let world = World::<Part>::new(setup.seed, roster, config, link).begin_with(wrong);
+    Ok(Box::new(Running::<Part, RequestSpec>::new(world)))
+}
+
+#[cfg(test)]
+faultline_testkit::lab_tests!(LAB);

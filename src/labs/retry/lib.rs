@@ -1,0 +1,278 @@
+//! Timeouts and retries: how long to wait for an answer, and whether to call again.
+//!
+//! # What it is for
+//!
+//! A call may never be answered, so every caller needs a **timeout**. Many failures are short, so a **retry** often
+//! helps. Both are two lines of code, and both can take a system down: a timeout that is too short wastes work that
+//! is nearly done, and retries add load at the worst moment.
+//!
+//! # How it works
+//!
+//! * A request has a **deadline**. The timeout of each call for it is min(its own timeout, the time left), and the
+//!   callee is told that time. A request that expires in a queue is dropped.
+//! * After a failure, a caller asks: can a retry help (not after a 400)? Is it safe (an *idempotency key* makes it
+//!   so)? Are attempts, time and **retry budget** left?
+//! * Then it waits. **Backoff** sets the longest wait: v = min(cap, base · 2ⁿ). **Jitter** sets how much of it is
+//!   random:
+//!
+//! | jitter | wait |
+//! |---|---|
+//! | none | v |
+//! | additive, as printed | v + U(0, 1 s) |
+//! | equal | v/2 + U(0, v/2) |
+//! | full | U(0, v) |
+//! | decorrelated | min(cap, U(base, 3 · the previous wait)) |
+//!
+//! * If only the client retries, up to r times, a request causes at most r + 1 calls. If each of d callers in a
+//!   chain does, it can cause (r + 1)^d.
+//!
+//! # The experiment of the AWS article
+//!
+//! N clients write one row at once. One succeeds, and all others have to retry (scenario `one-row`). This plots the
+//! number of calls, and the time until all writes are done, over N, for each kind of jitter:
+//!
+//! ```sh
+//! faultline run src/labs/retry/scenarios/one-row.txt --seeds 20 \
+//!   --measure calls --measure 'start to answered' --across rate=10,20,40,80,120 \
+//!   --versus 'backoff=none jitter=none' --versus jitter=none \
+//!   --versus jitter=equal --versus jitter=decorrelated
+//! ```
+//!
+//! The page draws the same curves: *Run many seeds* has it as an experiment of this lab.
+//!
+//! # What it assumes, and what happens when that fails
+//!
+//! * **That a failure is local and short.** When everything fails, retries only add load. A retry budget limits how
+//!   much.
+//! * **That the server recovers when its fault is gone.** Not if retries keep it overloaded: this is a *metastable
+//!   failure* (Bronson, Aghayev, Charapko and Zhu 2021), the scenario `metastable`. These settings end it while the
+//!   server is stuck: sending deadlines, a short queue, newest first, less load, or a retry budget **that is small
+//!   enough**. With 280 requests per second and a budget of 10 %, there are 308 calls per second, and the server
+//!   can answer 300: it stays stuck. With 5 % there are 294, and the queue slowly empties. gRPC's retry throttling
+//!   allows no retries at all while most calls fail, which leaves 280.
+//! * **That the outcome is known.** A timeout does not say what the server did.
+//!
+//! # What always holds
+//!
+//! No caller makes more attempts than allowed, and with `retry_at=client` only the client retries. Each wait is
+//! within its range. A request that cannot succeed is not retried, no server is called before its Retry-After, and
+//! no retry exceeds the budget. No answer is accepted after the deadline, and no call is given up before its
+//! timeout. With idempotency keys, nothing is done twice.
+//!
+//! # Where this lab departs from its sources
+//!
+//! * A deadline travels as the time left, as in gRPC; the network latency is not subtracted.
+//! * The ratio budget is Finagle's without the expiry: each request adds its share of a token, up to 100 tokens,
+//!   and the budget starts with 10. AWS's retry quota and gRPC's throttling are as specified; every caller has its
+//!   own.
+//! * With a replica, requests are reads, so it does no harm if both databases do the work.
+//! * gRPC's pushback can also forbid a retry. Here it only delays one.
+//! * The database keeps the last 4096 keys in memory, so a restart loses them. A real one should store them with
+//!   the results.
+//! * A hedged call costs a token of the budget, like a retry.
+//! * Requests of class 1 have no time limit, to show what a stray alarm does to them. Those of class 2 are made by
+//!   a worker thread, where the printed code has no alarm at all.
+//! * A process has one alarm and one handler for it. The command `alarm` stands for the rest of the program, which
+//!   needs them, too.
+//!
+//! # The variants
+//!
+//! `corrected` and the mutations are `mechanism.rs`, over `backoff.rs` and `budget.rs`; `retrier.rs` and `store.rs`
+//! connect it to the path. `as-printed` is `printed.rs`: the course's two functions, `call_with_timeout` around
+//! `retry_with_exponential_backoff`, at every caller; its flaws are numbered RT-1 to RT-6 and TO-1 to TO-6 in
+//! `rules.txt`.
+
+mod backoff;
+mod budget;
+mod config;
+mod mechanism;
+mod message;
+#[cfg(test)]
+mod metastable;
+mod printed;
+mod retrier;
+mod rules;
+mod spec;
+mod stage;
+mod store;
+#[cfg(test)]
+mod tests;
+mod variants;
+mod view;
+
+use faultline_kit::path::{self, Part};
+use faultline_kit::{Claim, Lab, Run, Running, Scenario, Setup, Study};
+use faultline_sim::{Roster, World};
+
+use config::Config;
+use retrier::Retrier;
+use spec::RetrySpec;
+
+/// The lab of timeouts and retries.
+pub static LAB: Lab = Lab {
+    id: "retry",
+    title: "Timeouts and retries",
+    section: "Fault isolation",
+    summary: "Retries multiply, and clients that fail together retry together.",
+    params: config::PARAMS,
+    beside_stage: &["rate", "attempts", "jitter", "budget"],
+    variants: variants::VARIANTS,
+    rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::path::RULES),
+    invariants: spec::INVARIANTS,
+    goals: spec::GOALS,
+    recovers_to: "serving",
+    selectors: spec::SELECTORS,
+    commands: &[
+        path::REQUEST,
+        path::REQUEST_INVALID,
+        path::BATCH,
+        path::MEND,
+        Claim { name: "alarm SPAN", means: "Another part of the caller's program sets an alarm." },
+    ],
+    faults: &[
+        path::SLOW,
+        path::FAILING,
+        path::PATTERN,
+        path::CAPACITY,
+        path::DROP,
+        path::DELAY,
+        Claim {
+            name: "timeout-error",
+            means: "The database's next request ends with a timeout inside the database.",
+        },
+    ],
+    scenarios: SCENARIOS,
+    lessons: faultline_kit::lessons! {
+        "a-pause-without-end": "A pause without end", 7 minutes;
+    },
+    challenges: faultline_kit::challenges! {
+        "time-for-a-second-try": "Time for a second try", 3 minutes;
+        "some-failures-and-an-outage": "Some failures, and an outage", 5 minutes;
+    },
+    notes: include_str!("notes.md"),
+    studies: STUDIES,
+    start,
+    ..Lab::EMPTY
+};
+
+static SCENARIOS: &[Scenario] = &[
+    Scenario {
+        id: "herd",
+        title: "Clients that fail together retry together",
+        shows: "The database fails for 0.5 s. Forty clients retry at the same times, again and again, and the database has room for only \
+                a few.",
+        script: include_str!("scenarios/herd.txt"),
+    },
+    Scenario {
+        id: "herd-dissolved",
+        title: "The same with full jitter",
+        shows: "The retries are spread out, and all clients are served within seconds.",
+        script: include_str!("scenarios/herd-dissolved.txt"),
+    },
+    Scenario {
+        id: "sixty-four-calls",
+        title: "Sixty-four calls for one request",
+        shows: "Three callers in a chain make four attempts each: 4 × 4 × 4 = 64.",
+        script: include_str!("scenarios/sixty-four-calls.txt"),
+    },
+    Scenario {
+        id: "budget-in-an-outage",
+        title: "A retry budget in an outage",
+        shows: "Everything fails for 2 s. Retries add 10 % to the load instead of 300 %.",
+        script: include_str!("scenarios/budget-in-an-outage.txt"),
+    },
+    Scenario {
+        id: "metastable",
+        title: "Metastable failure: retries keep it down",
+        shows: "The database pauses for 1 s. After that, the retries keep it overloaded.",
+        script: include_str!("scenarios/metastable.txt"),
+    },
+    Scenario {
+        id: "metastable-and-the-way-out",
+        title: "Metastable failure, cured by shedding load",
+        shows: "The same failure. The load is reduced until the queue is empty.",
+        script: include_str!("scenarios/metastable-and-the-way-out.txt"),
+    },
+    Scenario {
+        id: "metastable-and-a-switch",
+        title: "Metastable failure, cured by deadlines",
+        shows: "The same failure. Callers start to send deadlines, and the database drops requests that nobody waits for.",
+        script: include_str!("scenarios/metastable-and-a-switch.txt"),
+    },
+    Scenario {
+        id: "metastable-not-at-all",
+        title: "The same pause without a metastable failure",
+        shows: "The same pause with deadlines on every call and a short queue: users are served again at once.",
+        script: include_str!("scenarios/metastable-not-at-all.txt"),
+    },
+    Scenario {
+        id: "hedged",
+        title: "Hedged requests",
+        shows: "A slow call gets a second one, to a replica. Hardly any user notices the slow database.",
+        script: include_str!("scenarios/hedged.txt"),
+    },
+    Scenario {
+        id: "lost-answers",
+        title: "Lost answers, with idempotency keys",
+        shows: "The client retries, and the database recognizes the request: nothing is done twice.",
+        script: include_str!("scenarios/lost-answers.txt"),
+    },
+    Scenario {
+        id: "without-keys",
+        title: "Lost answers, without idempotency keys",
+        shows: "The request may have been done, so a retry is not safe, and users get errors.",
+        script: include_str!("scenarios/without-keys.txt"),
+    },
+    Scenario {
+        id: "one-row",
+        title: "Fifty clients write one row",
+        shows: "The experiment of the AWS article: each conflict causes a retry. Try other kinds of jitter.",
+        script: include_str!("scenarios/one-row.txt"),
+    },
+    Scenario {
+        id: "nobody-waits",
+        title: "Wasted work is dropped",
+        shows: "Twice the load that the database can serve. It drops requests that have waited too long.",
+        script: include_str!("scenarios/nobody-waits.txt"),
+    },
+];
+
+/// Its two figures, over the same runs.
+static STUDIES: &[Study] = &[
+    JITTER,
+    Study {
+        title: "Jitter: time until all writes are done",
+        measure: "start to answered",
+        ..JITTER
+    },
+];
+
+const JITTER: Study = Study {
+    title: "Jitter: calls by number of clients",
+    scenario: "one-row",
+    seeds: 20,
+    versus: "backoff=none jitter=none; jitter=none; jitter=equal; jitter=decorrelated",
+    across: "rate=10,20,40,80,120",
+    measure: "calls",
+    against: None,
+};
+
+fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
+    Ok(Box::new(running(setup)))
+}
+
+fn running(setup: &Setup) -> Running<Part<Retrier>, RetrySpec> {
+    let config = Config::new(setup);
+    let mut parts = vec![('c', 1)];
+    if config.layers > 0 {
+        parts.push(('s', config.layers));
+    }
+    parts.push(('d', 1 + u8::from(config.replica)));
+    let link = config.link();
+    let wrong = config.cannot_work();
+    let world = World::new(setup.seed, Roster::new(&parts), config, link);
+    Running::new(world.begin_with(wrong))
+}
+
+#[cfg(test)]
+faultline_testkit::lab_tests!(LAB);

@@ -1,0 +1,172 @@
+//! Saga: a compensation does not turn back time. Others have seen the intermediate state, and the undo can fail.
+//!
+//! # What it is for
+//!
+//! Anna sends Ben 30. Her account is at one bank, his at another, and no database spans both. The money leaves one and
+//! arrives at the other a moment later. If the second step cannot be done, the first has to be undone. And the service
+//! that coordinates the steps can crash between any two of them.
+//!
+//! # How it works
+//!
+//! ```text
+//!   do:    note it ──▶ take 30 from Anna ──▶ give 30 to Ben ──▶ tell both
+//!   undo:  strike it ◀── give her 30 back ◀── take them back ◀── tell them it failed
+//! ```
+//!
+//! * The transfer service `o1` requests one step after the other. It saves each step before it requests it.
+//! * If a step is refused, the earlier ones are undone, the last one first. If there is **no answer**, the step may or
+//!   may not have been carried out, so it is undone as well.
+//! * Every transfer has a **number**. A step is carried out only once for each number, and never after its undo.
+//! * An undo that fails is retried until it works. Until then the money is in neither account.
+//!
+//! With `style=choreography` there is no coordinator: each step calls the next one, or the previous one, until it
+//! answers. There is one service less that can crash, but no service knows the state of a transfer.
+//!
+//! # Others see the intermediate state
+//!
+//! A database transaction hides intermediate states. A saga cannot: adding up both accounts at the wrong moment gives
+//! 30 too little. Ben may even spend them before they are taken back, and then the undo fails. `locks=on` keeps money
+//! that may still be taken back from being spent.
+//!
+//! # What it assumes, and what happens when that fails
+//!
+//! * **Disks survive a crash.** The service finds its transfer there, and each step what it has done. With the mutation
+//!   `forgets-intent` a crash loses 30.
+//! * **Every step can be undone at some time.** A sent e-mail cannot; a step that cannot be undone should come last.
+//!
+//! # What always holds
+//!
+//! When no transfer is in progress, the total amount of money is unchanged, and either all steps of the last transfer
+//! are done, or none is.
+//!
+//! # Where this lab departs from its source
+//!
+//! The source is Garcia-Molina and Salem, *Sagas* (1987), with steps of one database. Here they are services behind a
+//! network that loses and repeats messages, so transfer numbers and retries are added. One transfer runs at a time.
+//! After the last step, each step is told that it is final.
+//!
+//! # The variants
+//!
+//! `as-printed` is the course's `CompensationManager` with its two steps. SA-1, SA-2, SA-3 and SA-5 are shown. Not shown: a manager that is used for a second transfer and undoes the first (SA-4); that the undo of the last step is
+//! never reached (SA-6).
+
+mod config;
+mod coordinator;
+mod message;
+mod node;
+mod rules;
+mod spec;
+mod stage;
+mod step;
+#[cfg(test)]
+mod tests;
+mod variants;
+
+use faultline_kit::{Claim, Lab, Run, Running, Scenario, Setup};
+use faultline_sim::{Latency, LinkSettings, Roster, World};
+
+use config::Config;
+use node::Part;
+use spec::SagaSpec;
+
+/// The lab about sagas.
+pub static LAB: Lab = Lab {
+    id: "saga",
+    title: "Saga and compensation",
+    section: "Recovery",
+    summary: "A compensation does not turn back time: others see the intermediate state, and the \
+              undo can fail.",
+    params: config::PARAMS,
+    beside_stage: &["pause_ms", "tries", "locks"],
+    variants: variants::VARIANTS,
+    rules: include_str!("rules.txt"),
+    invariants: spec::INVARIANTS,
+    goals: spec::GOALS,
+    recovers_to: "served",
+    selectors: spec::SELECTORS,
+    commands: &[
+        Claim { name: "transfer", means: "Start a transfer now." },
+        Claim { name: "spend", means: "The owner of the account spends 30." },
+        Claim { name: "mend", means: "Stop refusing requests, and refund what was spent." },
+    ],
+    faults: &[
+        Claim { name: "refuse", means: "Refuse every step that is requested from it." },
+        Claim { name: "refuse-undo", means: "Refuse every undo." },
+    ],
+    scenarios: SCENARIOS,
+    lessons: faultline_kit::lessons! {
+        "the-money-in-the-middle": "The money in the middle", 6 minutes;
+    },
+    challenges: faultline_kit::challenges! {
+        "lost-answer": "The sum is wrong", 4 minutes;
+        "spent-already": "Spent already", 4 minutes;
+    },
+    notes: include_str!("notes.md"),
+    start,
+    ..Lab::EMPTY
+};
+
+static SCENARIOS: &[Scenario] = &[
+    Scenario {
+        id: "everybody-sees-the-middle",
+        title: "Others see the intermediate state",
+        shows: "Nothing goes wrong. Still, during each transfer 30 are in neither account for a \
+                moment.",
+        script: include_str!("scenarios/everybody-sees-the-middle.txt"),
+    },
+    Scenario {
+        id: "one-step-back-after-the-other",
+        title: "Compensation in reverse order",
+        shows: "Ben's bank refuses. The steps carried out so far are undone, the last one first.",
+        script: include_str!("scenarios/one-step-back-after-the-other.txt"),
+    },
+    Scenario {
+        id: "the-undo-fails",
+        title: "The undo fails",
+        shows: "Ben's bank refuses the money, and Anna's bank refuses to take it back. The undo is \
+                retried until it works.",
+        script: include_str!("scenarios/the-undo-fails.txt"),
+    },
+    Scenario {
+        id: "a-crash-in-the-middle",
+        title: "The coordinator crashes during a transfer",
+        shows: "The transfer service crashes while 30 are in neither account. It resumes the \
+                transfer from its disk.",
+        script: include_str!("scenarios/a-crash-in-the-middle.txt"),
+    },
+    Scenario {
+        id: "spent-before-it-was-his",
+        title: "Spent before the transfer was final",
+        shows: "Ben gets the 30 and spends all his money. Then the transfer has to be undone.",
+        script: include_str!("scenarios/spent-before-it-was-his.txt"),
+    },
+    Scenario {
+        id: "nobody-leads",
+        title: "Choreography: no coordinator",
+        shows: "Each step calls the next. When one refuses, the undo goes back the same way.",
+        script: include_str!("scenarios/nobody-leads.txt"),
+    },
+    Scenario {
+        id: "printed-gives-up",
+        title: "As printed: the undo is tried once",
+        shows: "The code prints \"Compensation failed\", and 30 are lost forever.",
+        script: include_str!("scenarios/printed-gives-up.txt"),
+    },
+    Scenario {
+        id: "printed-makes-money",
+        title: "As printed: money appears from nowhere",
+        shows: "The message that undoes the payment arrives twice, and Anna has 130.",
+        script: include_str!("scenarios/printed-makes-money.txt"),
+    },
+];
+
+fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
+    let config = Config::new(setup);
+    let (roster, wrong) = (Roster::new(&[('o', 1), ('s', 4)]), config.too_impatient());
+    let link = LinkSettings::reliable(Latency::Constant(config.latency));
+    let world = World::<Part>::new(setup.seed, roster, config, link).begin_with(wrong);
+    Ok(Box::new(Running::<Part, SagaSpec>::new(world)))
+}
+
+#[cfg(test)]
+faultline_testkit::lab_tests!(LAB);

@@ -1,0 +1,206 @@
+//! Load shedding: which requests to reject under overload.
+//!
+//! # What it is for
+//!
+//! A service can do 100 requests per second, and 200 come. If it accepts them all, the queue grows until everybody
+//! waits longer than they are willing to, and it works at full speed for users who have left: its **throughput** is
+//! 100 %, and its **goodput** zero. If it rejects half of them at once, the other half is served in time.
+//!
+//! # How it works
+//!
+//! | policy | which requests are rejected |
+//! |---|---|
+//! | none | none, until the memory is full |
+//! | bounded | those that arrive when the bound is reached |
+//! | priority | low classes first: class p of 9 may use p ninths of the room beyond the threads |
+//! | codel | those that have waited for more than twice the target, in a queue that never empties |
+//! | newest | as bounded, but under load the newest request is served first |
+//! | drop-expired | none on arrival |
+//!
+//! All but `none` also drop requests that can no longer be served in time; `drop-expired` does only that. In a
+//! chain of services (`layers`), each one sheds load itself and, unless the policy is `none`, waits for the next
+//! one only as long as its own caller waits. Two more mechanisms can be added to any policy:
+//!
+//! * an **adaptive limit** on the number of requests in the service, learned from response times (AIMD, Vegas and
+//!   Gradient2 of Netflix's concurrency-limits);
+//! * **client-side throttling** (SRE book): with probability max(0, (requests − K·accepts)/(requests + 1)) a client
+//!   does not send a request.
+//!
+//! # What it assumes, and what happens when that fails
+//!
+//! * **That rejecting is cheap.** Here it costs nothing. If it costs as much as an answer, only client-side
+//!   throttling helps.
+//! * **That users tell the truth about priorities**, and do not all claim to be important.
+//!
+//! # What always holds
+//!
+//! An idle service rejects nothing. It never has more requests than the bound. A request is rejected for its class
+//! only when all lower classes are rejected, too. Work starts only on requests whose users still wait.
+//!
+//! # Where this lab departs from its sources
+//!
+//! * CoDel is folly's: during overload it drops by a fixed delay, where the paper's interval shrinks.
+//! * AIMD treats a request as dropped if it took more than half of the time that users wait.
+//! * An adaptive limit is never below the number of threads, nor above the bound.
+//! * Gradient2 gets used to an overload, and so does the original: it compares response times with their long-term
+//!   average, so in a long overload slow answers become normal. Its limit rises to the bound
+//!   (`learns-the-overload`). Vegas compares with the shortest response time ever, and does not.
+//! * Vegas never measures its shortest time again here (Netflix's does from time to time); Gradient2 has no
+//!   metrics, and has the default tolerance of 1.5 and queue of 4.
+//! * Adaptive LIFO is that of "Fail at Scale", without its CoDel. The oldest requests are checked first and dropped
+//!   if they are too old, or they would stay in the queue for ever.
+//! * A missing class, or None, counts as the lowest.
+//!
+//! # The variants
+//!
+//! `corrected` and the mutations are `mechanism.rs`, over `codel.rs` and `limit.rs`, and the clients'
+//! `throttle.rs`; `shedder.rs` connects them to the path. `as-printed` is `printed.rs`: the course's class; its
+//! flaws are numbered LS-1 to LS-8 in `rules.txt`.
+
+mod codel;
+mod config;
+mod limit;
+mod mechanism;
+mod printed;
+mod rules;
+mod shedder;
+mod spec;
+mod stage;
+#[cfg(test)]
+mod tests;
+mod throttle;
+mod variants;
+
+use faultline_kit::path::{self, Part};
+use faultline_kit::{Claim, Lab, Run, Running, Scenario, Setup};
+use faultline_sim::{Roster, World};
+
+use config::Config;
+use shedder::Shedder;
+use spec::ShedSpec;
+
+/// The load shedding lab.
+pub static LAB: Lab = Lab {
+    id: "shed",
+    title: "Load shedding",
+    section: "Graceful degradation",
+    summary: "Under overload, rejecting early serves more users. A long queue serves only those who have given up.",
+    params: config::PARAMS,
+    beside_stage: &["rate", "policy", "bound"],
+    variants: variants::VARIANTS,
+    rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::path::RULES),
+    invariants: spec::INVARIANTS,
+    goals: spec::GOALS,
+    recovers_to: "working",
+    selectors: spec::SELECTORS,
+    commands: &[
+        path::REQUEST,
+        path::REQUEST_INVALID,
+        path::BATCH,
+        path::MEND,
+        Claim { name: "peek", means: "A load balancer asks the service whether it has room." },
+    ],
+    faults: &[path::SLOW, path::FAILING, path::PATTERN, path::CAPACITY, path::DROP, path::DELAY],
+    scenarios: SCENARIOS,
+    lessons: faultline_kit::lessons! {
+        "the-queue-that-serves-nobody": "The queue that serves nobody", 8 minutes;
+    },
+    challenges: faultline_kit::challenges! {
+        "a-queue-for-a-burst": "A queue for a burst", 4 minutes;
+        "twice-as-much": "Twice as much", 4 minutes;
+    },
+    notes: include_str!("notes.md"),
+    start,
+    ..Lab::EMPTY
+};
+
+static SCENARIOS: &[Scenario] = &[
+    Scenario {
+        id: "unbounded",
+        title: "No request is rejected",
+        shows: "Twice the load that the service can serve, and an unbounded queue: all threads are busy, and hardly anybody is served in time.",
+        script: include_str!("scenarios/unbounded.txt"),
+    },
+    Scenario {
+        id: "expired-dropped",
+        title: "Only expired requests are dropped",
+        shows: "The same unbounded queue, but no work for users who have left. Even those who are served have waited for almost as long as \
+                they can.",
+        script: include_str!("scenarios/expired-dropped.txt"),
+    },
+    Scenario {
+        id: "bounded",
+        title: "A bounded queue rejects half",
+        shows: "The same load with a bounded queue: half of the users are served, and in time.",
+        script: include_str!("scenarios/bounded.txt"),
+    },
+    Scenario {
+        id: "important-first",
+        title: "Low priority first",
+        shows: "Too much load, but hardly any important request is rejected.",
+        script: include_str!("scenarios/important-first.txt"),
+    },
+    Scenario {
+        id: "standing-queue",
+        title: "A standing queue",
+        shows: "CoDel leaves a short burst alone, and drops requests from a queue that never empties.",
+        script: include_str!("scenarios/standing-queue.txt"),
+    },
+    Scenario {
+        id: "newest-first",
+        title: "Newest first",
+        shows: "The newest requests can still be served in time. The oldest cannot, whatever the service does.",
+        script: include_str!("scenarios/newest-first.txt"),
+    },
+    Scenario {
+        id: "learnt-limit",
+        title: "Adaptive concurrency limit",
+        shows: "Vegas learns from response times how many requests the service can take.",
+        script: include_str!("scenarios/learnt-limit.txt"),
+    },
+    Scenario {
+        id: "learns-the-overload",
+        title: "A limit that learns the overload",
+        shows: "Gradient2 takes a long overload for normal. Its limit rises until everybody is served too late.",
+        script: include_str!("scenarios/learns-the-overload.txt"),
+    },
+    Scenario {
+        id: "clients-hold-back",
+        title: "Client-side throttling",
+        shows: "Clients stop sending some of their requests when most are rejected.",
+        script: include_str!("scenarios/clients-hold-back.txt"),
+    },
+    Scenario {
+        id: "a-swept-curve",
+        title: "Goodput over load, with shedding",
+        shows: "The load rises to twice the capacity. Low-priority requests are rejected, and goodput stays as high as throughput.",
+        script: include_str!("scenarios/a-swept-curve.txt"),
+    },
+    Scenario {
+        id: "a-curve-that-collapses",
+        title: "Goodput over load, without shedding",
+        shows: "The same load, and no request is rejected: throughput stays, and goodput falls to zero.",
+        script: include_str!("scenarios/a-curve-that-collapses.txt"),
+    },
+];
+
+fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
+    Ok(Box::new(running(setup)))
+}
+
+fn running(setup: &Setup) -> Running<Part<Shedder>, ShedSpec> {
+    let config = Config::new(setup);
+    let link = config.link();
+    let roster = Roster::new(&[('c', 1), ('s', config.layers)]);
+    let wrong = config.cannot_work();
+    Running::new(World::new(setup.seed, roster, config, link).begin_with(wrong))
+}
+
+#[cfg(test)]
+faultline_testkit::lab_tests!(
+    LAB,
+    // After an outage in which all R requests of the last two minutes were rejected, a throttling client (SRE book,
+    // ch. 21) sends one request in R + 1, and K more for each that is accepted. Its rate grows by a factor of e every
+    // R / (K × load), here a minute, from one request in two minutes to one a second.
+    recovers_within: faultline_sim::Span::from_secs(600),
+);

@@ -1,0 +1,229 @@
+//! The course's Python: the printed classes show their flaws, and assignments judge a learner's program.
+
+use std::rc::Rc;
+
+use faultline_kit::{Lab, Setup};
+use faultline_play::lesson::hand_in::{About, Grading, Key, Replay, write};
+use faultline_play::lesson::{Lesson, Move, Playing, ShownTask, Then, check, read, text_of};
+use faultline_play::script::change_setup;
+use faultline_play::search::{Hunt, Plan, Target};
+use faultline_play::{Limits, Script, Session, run_script, watch_script};
+use faultline_sim::{Span, Step};
+
+static ALL: &[&Lab] = &[&crate::LAB];
+
+fn printed(class: &str) -> Setup {
+    let mut setup = Setup::new(&crate::LAB, 1);
+    change_setup(&mut setup, &format!("class={class} variant=as-printed")).unwrap();
+    setup
+}
+
+/// Each case is `== TITLE`, a script whose program is added below the printed text, and lines `3 × TEXT` that say how
+/// many [`facts`] of the run contain that text.
+const FLAWS: [(&str, &str); 5] = [
+    ("bully", include_str!("../flaws/bully.txt")),
+    ("raft", include_str!("../flaws/raft.txt")),
+    ("breaker", include_str!("../flaws/breaker.txt")),
+    ("retry", include_str!("../flaws/retry.txt")),
+    ("heartbeat", include_str!("../flaws/heartbeat.txt")),
+];
+
+fn facts(step: &Step) -> Vec<String> {
+    let Some(node) = step.node else { return Vec::new() };
+    let said = step.fired.iter().filter(|it| ["print", "fail"].contains(&it.rule));
+    let states = step.changes.iter().filter(|it| it.field == "state");
+    said.map(|it| format!("{node} {}s {}", it.rule, it.because))
+        .chain(step.sent.iter().map(|it| format!("{node} sends {}", it.message.kind)))
+        .chain(states.map(|it| format!("{node} state {}", it.new)))
+        .chain(step.violation.iter().map(|it| format!("{node} violates {}", it.invariant)))
+        .collect()
+}
+
+#[test]
+fn the_printed_classes_show_their_known_flaws() {
+    let (mut wrong, mut cases) = (Vec::new(), 0);
+    for (class, file) in FLAWS {
+        for case in format!("\n{file}").split("\n== ").skip(1) {
+            let (title, rest) = case.split_once('\n').unwrap();
+            let (counts, lines): (Vec<&str>, Vec<&str>) =
+                rest.lines().partition(|line| line.contains('×'));
+            let mut script: Script =
+                lines.join("\n").parse().unwrap_or_else(|why| panic!("{title}: {why}"));
+            let text = printed(class).program().unwrap().to_string()
+                + script.setup.written_program().unwrap_or_default();
+            script.setup.set_program(&text).unwrap();
+            let mut all = Vec::new();
+            let outcome =
+                watch_script(&script, Limits::default(), &mut |step, _| all.extend(facts(step)))
+                    .unwrap();
+            wrong.extend(outcome.problems.iter().map(|it| format!("{title} {}", it.message)));
+            let may_stop = counts.iter().any(|line| line.contains("Error"));
+            wrong.extend(
+                all.iter()
+                    .find(|it| !may_stop && it.contains(" fails "))
+                    .map(|it| format!("{title} {it}")),
+            );
+            for (expected, text) in counts.iter().filter_map(|line| line.split_once(" × ")) {
+                let count = all.iter().filter(|fact| fact.contains(text)).count();
+                if count.to_string() != expected {
+                    wrong.push(format!("{title} {count} × {text}"));
+                }
+            }
+            cases += 1;
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+    assert_eq!(cases, 52);
+}
+
+#[test]
+fn the_search_offers_what_fits_the_class_and_holds_a_learners_text_against_the_mended_one() {
+    let offered = Target::offered(&printed("heartbeat")).unwrap();
+    let offered: Vec<String> = offered.iter().map(Target::to_string).collect();
+    assert_eq!(offered, ["users", "invariants", "covered", "runs-on", "one-recovery"]);
+    let mut own = printed("bully").corrected();
+    own.set_program(&printed("bully").program().unwrap()).unwrap();
+    let mut hunt =
+        Hunt::new(Plan { target: Target::Goal("agreed"), runs: 200, ..Plan::new(own) }).unwrap();
+    while hunt.go_on(10_000) {}
+    assert_eq!(hunt.found().unwrap().is_survived, Some(true));
+}
+
+// ---- assignments ----
+
+const BULLY: &str = "survive-a-lost-coordinator";
+
+fn lesson(id: &str) -> Lesson {
+    read(text_of(id).unwrap(), ALL).unwrap()
+}
+
+/// Plays the run and all other seeds, and gives what the card then says.
+fn judged(playing: &mut Playing, mut session: Session) -> (bool, ShownTask) {
+    session.play_for(Span::from_secs(25), u64::MAX);
+    playing.follow(&session);
+    while playing.examine() {}
+    let shown = playing.shown(&session);
+    (shown.is_done, shown.task.unwrap())
+}
+
+/// A learner who has changed the program in these places, and run it.
+fn after(id: &str, changes: &[(&str, &str)]) -> (Playing, bool, ShownTask) {
+    let (mut playing, session) = Playing::begin(lesson(id), 0).unwrap();
+    let given = session.setup().program().unwrap().to_string();
+    let text = changes.iter().fold(given, |text, (old, new)| text.replace(old, new));
+    let session = playing.run_program(&text).unwrap();
+    let (is_done, task) = judged(&mut playing, session);
+    (playing, is_done, task)
+}
+
+const CLEAR_THE_FLAG: (&str, &str) =
+    ("# Timeout - start new election", "self.election_in_progress = False");
+
+#[test]
+fn every_class_has_an_assignment_with_twenty_more_seeds_and_failing_attempts() {
+    let mut classes = Vec::new();
+    for card in crate::LAB.challenges.iter().flat_map(|listed| lesson(listed.id).cards) {
+        if let (Then::Try(task), Some(assignment)) = (&card.then, card.assignment()) {
+            assert_eq!((task.seeds, assignment.attempts.len()), (20, 2));
+            classes.push(card.script.setup.param("class"));
+        }
+    }
+    classes.sort_unstable();
+    assert_eq!(classes, [0, 1, 2, 3, 4]);
+}
+
+#[test]
+fn a_small_repair_passes_as_the_shipped_solution_does() {
+    let retry = [
+        ("except Exception as e:", "except TimeoutError as e:"),
+        ("\"charge\", order)", "\"charge\", {**order, \"key\": order[\"id\"]})"),
+    ];
+    let monitor = [(">= self.failure_threshold", "== self.failure_threshold")];
+    for (id, changes) in [("retry-without-harm", &retry[..]), ("one-recovery-per-crash", &monitor)]
+    {
+        let (_, is_done, task) = after(id, changes);
+        assert!(is_done, "{id}: {task:#?}");
+    }
+}
+
+#[test]
+fn a_program_that_fails_is_told_the_goal_and_the_line() {
+    let (_, is_done, task) = after(BULLY, &[]);
+    assert!(!is_done && task.missed.unwrap().goal.starts_with("From 10 s on"));
+    for (change, told) in [
+        (("def start_election(self):", "def start_election(self)"), "line 9: SyntaxError"),
+        (("time.sleep(0.1)", "time.slep(0.1)"), "line 72: AttributeError"),
+    ] {
+        let (_, _, task) = after(BULLY, &[change]);
+        let (_, event) = task.missed.unwrap().event.unwrap();
+        assert!(event.contains(told), "{event}");
+    }
+}
+
+#[test]
+fn the_own_program_comes_back_after_the_solution_was_shown() {
+    let (mut playing, ..) = after(BULLY, &[("# seconds", "# mine")]);
+    let mut is_own =
+        |to| playing.go(to).unwrap().unwrap().setup().program().unwrap().contains("# mine");
+    assert_eq!([is_own(Move::ShowHow), is_own(Move::Again)], [false, true]);
+}
+
+#[test]
+fn running_the_shown_solution_keeps_the_own_program() {
+    let (mut playing, ..) = after(BULLY, &[("# seconds", "# mine")]);
+    let solution = playing.go(Move::ShowHow).unwrap().unwrap().setup().program().unwrap();
+    let run = playing.run_program(&solution).unwrap();
+    assert_eq!(run.setup().program().unwrap(), solution);
+    assert!(playing.programs()[&0].contains("# mine"));
+}
+
+#[test]
+fn the_summary_of_a_run_has_the_goals_of_its_class_and_the_one_that_all_share() {
+    let script: Script = "lab workbench class=heartbeat\n2s stop".parse().unwrap();
+    let outcome = run_script(&script, Limits::default()).unwrap();
+    assert_eq!(outcome.goals, [("covered", true), ("working", true)]);
+}
+
+#[test]
+fn a_program_is_handed_in_and_graded_though_mail_has_lost_its_indentation() {
+    let (mut playing, is_done, task) = after(BULLY, &[CLEAR_THE_FLAG]);
+    assert!(is_done, "{task:#?}");
+    let key = Rc::new(Key::new(About::new(Some(BULLY), text_of(BULLY).unwrap()), lesson(BULLY)));
+    let work = playing.record().work.clone();
+    let score = Replay::new(key.clone(), work.clone()).finish().unwrap();
+    assert_eq!((score.is_full(), score.seeds.got), (true, 21));
+    let text = write("Ada", &key, &work, &score);
+    let mailed = text.split_whitespace().collect::<Vec<_>>().join("\n> ").replace('-', "–");
+    let last = text.lines().rfind(|line| line.starts_with("[program")).unwrap();
+    let mut grading = Grading::default();
+    grading.add("mail", &mailed);
+    grading.add("cut", &text.replace(last, ""));
+    while grading.go_on(ALL) {}
+    let rows = grading.rows();
+    assert_eq!((&rows[0].score, rows[0].is_as_claimed), (&Some(score), true));
+    assert!(rows[1].note.contains("its program is damaged"), "{}", rows[1].note);
+}
+
+/// An assignment with a teacher's own programs.
+const OWN: &str = "challenge Lead\nlab workbench nodes=1\n| def show():\n|     return {}\ntry Let n1 lead.\nallow program\n\
+    goal agreed from 1s to 2s: n1 leads.\nsolution program\n| def show():\n|     return {'leader': 1}\nattempt replace {} => {'term': 1}\n";
+
+#[test]
+fn a_teachers_assignment_is_held_to_its_word() {
+    assert_eq!(check(OWN, ALL), []);
+    for (old, new, line, told) in [
+        ("'leader': 1", "", 8, "the solution does not reach the goals"),
+        ("'term'", "'leader'", 11, "this attempt is to fail"),
+        ("goal agreed", "goal not two-lead", 5, "without any change"),
+        ("replace {}", "replace []", 11, "`[]` is not in the program"),
+        ("allow program", "allow crash, program", 6, "not both"),
+        ("try Let", "when agreed: try Let", 6, "begins at a time"),
+        ("from 1s", "from 3s", 7, "before the first"),
+    ] {
+        let errors = check(&OWN.replace(old, new), ALL);
+        assert!(
+            errors.first().is_some_and(|it| it.line == line && it.message.contains(told)),
+            "{new}: {errors:?}"
+        );
+    }
+}

@@ -1,0 +1,259 @@
+//! A static file server for this computer alone, as strict as the strictest host.
+//!
+//! `faultline serve`, `cargo xtask serve` and the browser tests share this crate, so that what is tested is what is
+//! served.
+
+use std::borrow::Cow;
+use std::fs;
+use std::io::{self, BufRead, BufReader, Read, Write};
+use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::path::{Component, Path, PathBuf};
+use std::thread;
+use std::time::Duration;
+
+/// The content security policy that the page promises to work under: nothing inline, nothing from
+/// elsewhere, no `eval`; only wasm may be compiled.
+pub const POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'";
+
+/// A browser that says nothing for so long is not waited for.
+const PATIENCE: Duration = Duration::from_secs(30);
+
+/// The page of a folder.
+const INDEX: &str = "index.html";
+
+/// A request's head is at most so long.
+const HEAD_MAX: u64 = 64 * 1024;
+
+/// Files by their names in the site (`lab/raft/index.html`), sorted.
+pub type Files = &'static [(&'static str, &'static [u8])];
+
+/// What is served.
+#[derive(Clone, Debug)]
+pub enum Site {
+    /// A folder. A `.br` or `.gz` beside a file is its compressed form.
+    Folder(PathBuf),
+    /// Files that are part of this program.
+    Files(Files),
+}
+
+/// A running server. It serves until the program ends.
+///
+/// One thread and one response for each connection: nothing that a browser holds open keeps another
+/// request waiting, as it can with a pool of threads.
+pub struct Server {
+    accepting: thread::JoinHandle<()>,
+    address: SocketAddr,
+    prefix: String,
+}
+
+impl Server {
+    /// Serves `site` at `http://127.0.0.1:PORT/PREFIX`. Port 0 takes any free one. The prefix is
+    /// empty or ends in a slash.
+    pub fn start(site: Site, port: u16, prefix: &str) -> io::Result<Self> {
+        let listener = TcpListener::bind(("127.0.0.1", port))?;
+        let address = listener.local_addr()?;
+        let own_prefix = prefix.to_owned();
+        let accepting = thread::spawn(move || {
+            for connection in listener.incoming().flatten() {
+                let (site, prefix) = (site.clone(), own_prefix.clone());
+                thread::spawn(move || {
+                    // A browser that closes a connection early is no concern of ours.
+                    let _ = answer(&connection, &site, &prefix);
+                });
+            }
+        });
+        Ok(Server { accepting, address, prefix: prefix.to_owned() })
+    }
+
+    /// The address of the page.
+    pub fn url(&self) -> String {
+        format!("http://{}/{}", self.address, self.prefix)
+    }
+
+    /// Serves until the program is ended.
+    pub fn wait(self) {
+        let _ = self.accepting.join();
+    }
+}
+
+/// What a browser asks for, as far as a static server cares.
+struct Request {
+    method: String,
+    url: String,
+    /// The value of `Accept-Encoding`.
+    encodings: String,
+}
+
+impl Request {
+    /// Reads the head of a request; `None` if it makes no sense or the browser has gone.
+    fn read(connection: &TcpStream) -> io::Result<Option<Request>> {
+        connection.set_read_timeout(Some(PATIENCE))?;
+        let mut lines = BufReader::new(connection.take(HEAD_MAX)).lines();
+        let Some(first) = lines.next().transpose()? else { return Ok(None) };
+        let mut words = first.split(' ').map(str::to_owned);
+        let (Some(method), Some(url)) = (words.next(), words.next()) else { return Ok(None) };
+        let mut encodings = String::new();
+        for line in lines {
+            let line = line?;
+            if line.is_empty() {
+                return Ok(Some(Request { method, url, encodings }));
+            }
+            if let Some((name, value)) = line.split_once(':')
+                && name.eq_ignore_ascii_case("accept-encoding")
+            {
+                encodings = value.to_owned();
+            }
+        }
+        Ok(None)
+    }
+
+    fn accepts(&self, encoding: &str) -> bool {
+        let name = |word: &str| word.split(';').next().unwrap_or_default().trim() == encoding;
+        self.encodings.split(',').any(name)
+    }
+}
+
+/// What an address leads to.
+struct Found {
+    mime: &'static str,
+    /// How the body is compressed.
+    encoding: Option<&'static str>,
+    body: Cow<'static, [u8]>,
+}
+
+impl Site {
+    /// What lies at a path, in the form that the browser prefers; of a folder, its page.
+    fn find(&self, path: &Path, request: &Request) -> io::Result<Option<Found>> {
+        match self {
+            Site::Folder(folder) => {
+                let file = folder.join(path);
+                let file = if file.is_dir() { file.join(INDEX) } else { file };
+                if !file.is_file() {
+                    return Ok(None);
+                }
+                let encoded = [("br", "br"), ("gzip", "gz")]
+                    .into_iter()
+                    .filter(|(encoding, _)| request.accepts(encoding))
+                    .map(|(encoding, extension)| {
+                        (encoding, PathBuf::from(format!("{}.{extension}", file.display())))
+                    })
+                    .find(|(_, path)| path.is_file());
+                let body = fs::read(encoded.as_ref().map_or(&file, |(_, path)| path))?.into();
+                let encoding = encoded.map(|(encoding, _)| encoding);
+                Ok(Some(Found { mime: mime(&file), encoding, body }))
+            }
+            Site::Files(files) => {
+                let name = |path: &Path| {
+                    let parts: Vec<_> = path.iter().map(|part| part.to_string_lossy()).collect();
+                    parts.join("/")
+                };
+                let found = [name(path), name(&path.join(INDEX))].into_iter().find_map(|name| {
+                    files.binary_search_by_key(&&*name, |(own, _)| own).ok().map(|at| files[at])
+                });
+                Ok(found.map(|(name, body)| Found {
+                    mime: mime(Path::new(name)),
+                    encoding: None,
+                    body: body.into(),
+                }))
+            }
+        }
+    }
+}
+
+fn answer(connection: &TcpStream, site: &Site, prefix: &str) -> io::Result<()> {
+    let Some(request) = Request::read(connection)? else { return Ok(()) };
+    let path = path(&request.url, prefix);
+    let found = path.map(|path| site.find(&path, &request)).transpose()?.flatten();
+    let missing = || Found { mime: "text/plain", encoding: None, body: b"not found".into() };
+    match found {
+        Some(found) => respond(connection, &request, "200 OK", &found),
+        None => respond(connection, &request, "404 Not Found", &missing()),
+    }
+}
+
+fn respond(
+    mut connection: &TcpStream,
+    request: &Request,
+    status: &str,
+    Found { mime, encoding, body }: &Found,
+) -> io::Result<()> {
+    let length = body.len();
+    let encoding = encoding.map_or(String::new(), |name| format!("Content-Encoding: {name}\r\n"));
+    let head = format!(
+        "HTTP/1.1 {status}\r\n\
+         Content-Type: {mime}\r\n\
+         Content-Length: {length}\r\n\
+         {encoding}\
+         Content-Security-Policy: {POLICY}\r\n\
+         X-Content-Type-Options: nosniff\r\n\
+         Access-Control-Allow-Origin: *\r\n\
+         Cache-Control: no-cache\r\n\
+         Vary: Accept-Encoding\r\n\
+         Connection: close\r\n\r\n"
+    );
+    connection.write_all(head.as_bytes())?;
+    if request.method != "HEAD" {
+        connection.write_all(body)?;
+    }
+    connection.flush()
+}
+
+/// The path below the folder that an address names; `None` when it is outside.
+fn path(url: &str, prefix: &str) -> Option<PathBuf> {
+    let path = url.split(['?', '#']).next()?.strip_prefix('/')?.strip_prefix(prefix)?;
+    let path = Path::new(path);
+    path.components().all(|part| matches!(part, Component::Normal(_))).then(|| path.to_owned())
+}
+
+fn mime(file: &Path) -> &'static str {
+    match file.extension().and_then(|extension| extension.to_str()) {
+        Some("html") => "text/html; charset=utf-8",
+        Some("js") => "text/javascript; charset=utf-8",
+        Some("css") => "text/css; charset=utf-8",
+        Some("wasm") => "application/wasm",
+        Some("svg") => "image/svg+xml",
+        Some("png") => "image/png",
+        Some("json") => "application/json",
+        Some("webmanifest") => "application/manifest+json",
+        Some("woff2") => "font/woff2",
+        Some("txt") => "text/plain; charset=utf-8",
+        _ => "application/octet-stream",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_what_lies_in_the_folder_is_served() {
+        assert_eq!(path("/page.js?v=1", ""), Some("page.js".into()));
+        assert_eq!(path("/sub/a/b.css", "sub/"), Some("a/b.css".into()));
+        assert_eq!(path("/sub/", "sub/"), Some("".into()));
+        assert_eq!(path("/page.js", "sub/"), None);
+        assert_eq!(path("/../Cargo.toml", ""), None);
+        assert_eq!(path("//etc/passwd", ""), None);
+    }
+
+    /// The status line and the body that an address gives.
+    fn get(server: &Server, address: &str) -> (String, String) {
+        let mut connection = TcpStream::connect(server.address).unwrap();
+        write!(connection, "GET {address} HTTP/1.1\r\nAccept-Encoding: gzip\r\n\r\n").unwrap();
+        let answer = io::read_to_string(connection).unwrap();
+        let (head, body) = answer.split_once("\r\n\r\n").unwrap();
+        (head.lines().next().unwrap().to_owned(), body.to_owned())
+    }
+
+    #[test]
+    fn a_site_inside_the_program_is_served_like_a_folder() {
+        let files: Files =
+            &[("index.html", b"front"), ("lab/raft/index.html", b"raft"), ("sw.js", b"worker")];
+        let server = Server::start(Site::Files(files), 0, "").unwrap();
+        let found = ["/", "/?again=1", "/lab/raft/", "/lab/raft/index.html", "/sw.js"];
+        let bodies = found.map(|address| get(&server, address).1);
+        assert_eq!(bodies, ["front", "front", "raft", "raft", "worker"]);
+        for missing in ["/lab/", "/sw", "/../sw.js"] {
+            assert_eq!(get(&server, missing).0, "HTTP/1.1 404 Not Found", "{missing}");
+        }
+    }
+}

@@ -1,0 +1,166 @@
+//! The corrected variant survives random faults and recovers from them, and the mutations do not survive.
+
+use faultline_kit::{Run, Setup, VariantKind};
+use faultline_play::search::{
+    Attack, Attacked, Failure, attack, healing, run_until, script, shrink,
+};
+use faultline_sim::rng::{Purpose, Rng};
+use faultline_sim::{Input, Look, Span, Time};
+
+use crate::{Suite, seeds};
+
+pub fn the_corrected_variant_survives_an_adversary_and_recovers_when_it_has_gone(suite: &Suite) {
+    let lab = suite.lab;
+    let (mut acts, mut unjudged) = (0, 0);
+    let played = suite.played_seeds();
+    for &seed in &played {
+        let setup = suite.setup(seed);
+        let pace = Span::from_ms([20, 60, 150, 400][(seed % 4) as usize]);
+        let plan = Attack { time: Span::from_secs(8), pace, wipe: false };
+        let attacked = attack(&setup, seed, plan).expect("the setup is right");
+        acts += attacked.acts.len() as u64;
+        unjudged += u64::from(has_given_up_judging(&attacked));
+        assert_unbroken(&attacked);
+        assert_recovers(suite, &setup, attacked);
+    }
+    // An adversary that is refused everything proves nothing.
+    assert!(acts > 10 * played.len() as u64, "{}: only {acts} acts", lab.id);
+    // Nor does a run in which too much was under way for linearizability to be judged.
+    let (id, all) = (lab.id, played.len() as u64);
+    assert!(unjudged <= 1 + all / 10, "{id}: {unjudged} of {all} runs were not judged whole");
+}
+
+/// What can be wrong with a server on a request path, besides what can be wrong with any node.
+const SERVER_FAULTS: [&str; 6] =
+    ["slow 40ms", "slow 700ms", "failing 30%", "failing 100%", "capacity 40%", "pattern FFFFS"];
+
+pub fn the_corrected_variant_survives_servers_that_are_slow_that_fail_and_that_are_short_of_threads(
+    suite: &Suite,
+) {
+    let lab = suite.lab;
+    if !lab.faults.iter().any(|claim| claim.name == "capacity SHARE") {
+        return;
+    }
+    for seed in 0..seeds() / 2 {
+        let setup = suite.setup(seed);
+        let mut draws = 0;
+        let mut below = |n: u64| {
+            draws += 1;
+            Rng::new(seed, Purpose::Outside(2), draws).below(n)
+        };
+        let mut run = setup.start().expect("the setup is right");
+        let mut acts = 0;
+        while run.now() < Time::ZERO + Span::from_secs(6) {
+            let pause = Span(1 + below(400_000));
+            let end = run.now() + pause;
+            run_until(&mut *run, end);
+            let mut nodes = run.scene().nodes;
+            nodes.retain(|node| node.view.look != Look::Client);
+            let node = nodes[below(nodes.len() as u64) as usize].id;
+            let input = match below(3) {
+                0 => Input::Command(node, "mend".into()),
+                _ => Input::Fault(node, SERVER_FAULTS[below(6) as usize].into()),
+            };
+            acts += u64::from(run.apply(&input).is_ok());
+            let violations = run.violations();
+            assert!(violations.is_empty(), "{setup}: {violations:#?}");
+        }
+        assert!(acts > 10, "{setup}: only {acts} acts");
+    }
+}
+
+/// Whether there is a key of which linearizability was not judged to the end.
+fn has_given_up_judging(attacked: &Attacked) -> bool {
+    let panels = attacked.run.scene().panels;
+    panels.iter().any(|panel| panel.title() == "linearizability no longer checked")
+}
+
+/// Panics with a shrunk script if the attack broke an invariant.
+pub fn assert_unbroken(attacked: &Attacked) {
+    if let Some(failure) = &attacked.failure {
+        let small = shrink(failure);
+        let violation = &small.violation;
+        panic!("`{}`: {}\n\n{}", violation.invariant, violation.why, small.script());
+    }
+}
+
+pub fn an_adversary_finds_mutations_by_chance_and_shrinks_what_it_finds(suite: &Suite) {
+    let lab = suite.lab;
+    let mutations = lab.variants.iter().filter(|v| v.kind == VariantKind::Mutation);
+    let count = mutations.clone().count();
+    let found: Vec<_> = mutations.filter_map(|variant| hunt(suite, variant.name)).collect();
+    // The others break a promise of progress, or need a story that only a witness tells.
+    assert!(found.len() * 3 >= count, "{}: finds {} of {count}", lab.id, found.len());
+    assert!(found.iter().all(|(before, after)| after <= before), "{found:?}");
+    assert!(found.iter().any(|(before, after)| after < before), "{found:?}");
+}
+
+/// The number of acts of a failure, before and after shrinking: the first one with several, if there is one.
+fn hunt(suite: &Suite, variant: &str) -> Option<(usize, usize)> {
+    let mut failures = (0..40)
+        .filter_map(|seed| {
+            let mut setup = suite.setup(seed);
+            setup.set_variant(variant).expect("it is in the table");
+            let plan = Attack { time: Span::from_secs(5), pace: Span::from_ms(40), wipe: false };
+            let attacked = attack(&setup, seed, plan).expect("the setup is right");
+            let small = shrink(&attacked.failure?);
+            Some((attacked.acts.len(), small.acts.len()))
+        })
+        .peekable();
+    let first = failures.peek().copied();
+    failures.find(|(before, _)| *before > 1).or(first)
+}
+
+/// Lets `ms` milliseconds of simulated time pass, or less if an invariant breaks.
+pub fn advance(attacked: &mut Attacked, ms: u64) {
+    let end = attacked.run.now() + Span::from_ms(ms);
+    run_until(&mut *attacked.run, end);
+}
+
+/// The number of times that a goal is sampled in one period of about 30 s.
+const SAMPLES: u64 = 60;
+
+/// The time between two samples. It is not a round number, so that it is not in step with a lab's timers.
+const SAMPLE_MS: u64 = 497;
+
+/// Plays one period, and returns in how many of the [`SAMPLES`] the goal held.
+fn count_samples(run: &mut dyn Run, goal: &str) -> u64 {
+    let mut holds_next = || {
+        let end = run.now() + Span::from_ms(SAMPLE_MS);
+        run_until(run, end);
+        run.holds(goal) == Some(true)
+    };
+    (0..SAMPLES).filter(|_| holds_next()).count() as u64
+}
+
+/// Ends every fault, then checks that the lab returns to its goal in time and stays there.
+///
+/// A goal may lapse without any fault, for example during a burst of requests. So a whole period is compared
+/// with a run without faults: see [`Suite::steady_percent`].
+fn assert_recovers(suite: &Suite, setup: &Setup, mut attacked: Attacked) {
+    let goal = suite.lab.recovers_to;
+    let undisturbed = count_samples(&mut *setup.start().expect("the setup is valid"), goal);
+    for input in healing(&*attacked.run, setup) {
+        attacked.act(input);
+    }
+    let deadline = attacked.run.now() + suite.recovers_within;
+    loop {
+        let started = attacked.run.now();
+        let held = count_samples(&mut *attacked.run, goal);
+        attacked.failure = attacked.run.violations().first().cloned().map(|violation| Failure {
+            setup: setup.clone(),
+            acts: attacked.acts.clone(),
+            violation,
+        });
+        assert_unbroken(&attacked);
+        if held > 0 && held * 100 >= undisturbed * suite.steady_percent {
+            return;
+        }
+        assert!(
+            started < deadline,
+            "`{goal}` holds in {held} of {SAMPLES} samples {} after the last fault, and in {undisturbed} without faults:\n{}",
+            suite.recovers_within,
+            script(setup, &attacked.acts, attacked.run.now())
+        );
+    }
+}

@@ -1,0 +1,218 @@
+//! The lab's content is complete, its scenarios show what they claim, and its witnesses separate its variants.
+
+use std::collections::BTreeSet;
+
+use faultline_draw::Ring;
+use faultline_kit::{Claim, Lab, Setup, VariantKind, Witness};
+use faultline_play::narrate::Narrator;
+use faultline_play::{Limits, Outcome, Script, run_script, watch_script};
+use faultline_sim::{Cause, NodeId, Time};
+
+use crate::Suite;
+
+pub fn the_lab_is_complete(suite: &Suite) {
+    let lab = suite.lab;
+    let id = lab.id;
+    let kinds: Vec<VariantKind> = lab.variants.iter().map(|variant| variant.kind).collect();
+    assert_eq!(kinds[0], VariantKind::Corrected, "{id}: the default is the corrected variant");
+    let mutations = kinds.iter().filter(|kind| **kind == VariantKind::Mutation).count();
+    assert!(mutations >= 3, "{id} has {mutations} mutations");
+    assert!(lab.scenarios.len() >= 5, "{id} has {} scenarios", lab.scenarios.len());
+    for claims in [lab.invariants, lab.goals, lab.selectors] {
+        assert!(!claims.is_empty(), "{id} lacks claims");
+    }
+    for param in lab.params {
+        let (least, greatest) = param.range;
+        let name = param.name;
+        assert!((least..=greatest).contains(&param.default), "{id}: {name} is out of range");
+    }
+}
+
+pub fn every_name_is_used_once(suite: &Suite) {
+    let lab = suite.lab;
+    let id = lab.id;
+    assert_distinct(id, "variant", lab.variants.iter().map(|variant| variant.name));
+    assert_distinct(id, "scenario", lab.scenarios.iter().map(|scenario| scenario.id));
+    assert_distinct(id, "parameter", lab.params.iter().map(|param| param.name));
+    assert_distinct(id, "invariant", lab.invariants.iter().map(|claim| claim.name));
+    let conditions = lab.goals.iter().chain(lab.selectors).map(|claim| claim.name);
+    assert_distinct(id, "goal or selector", conditions);
+    assert_distinct(id, "flaw", witnesses(lab).map(|(_, witness)| witness.flaw));
+}
+
+fn assert_distinct<'a>(place: &str, what: &str, names: impl Iterator<Item = &'a str>) {
+    let mut seen = BTreeSet::new();
+    for name in names {
+        assert!(!name.is_empty(), "{place} has a {what} without a name");
+        assert!(seen.insert(name), "{place} has the {what} {name} twice");
+    }
+}
+
+pub fn every_goal_and_selector_is_answered(suite: &Suite) {
+    let lab = suite.lab;
+    let run = Setup::new(lab, 1).start().expect("the defaults make sense");
+    for goal in lab.goals {
+        assert!(run.holds(goal.name).is_some(), "{} does not know {}", lab.id, goal.name);
+    }
+    assert_eq!(run.holds("no-such-goal"), None);
+    assert_eq!(run.find("no-such-selector"), None);
+}
+
+pub fn every_rule_of_the_book_fires_somewhere_and_every_rule_that_fires_is_in_the_book(
+    suite: &Suite,
+) {
+    let lab = suite.lab;
+    let book: BTreeSet<String> = lab.rulebook().rules.into_iter().map(|rule| rule.name).collect();
+    let mut fired = BTreeSet::new();
+    for script in all_scripts(lab) {
+        watch_script(&script, Limits::default(), &mut |step, _| {
+            fired.extend(step.fired.iter().map(|firing| firing.rule.to_string()));
+        })
+        .expect("the script is right");
+    }
+    let unknown: Vec<_> = fired.difference(&book).collect();
+    assert!(unknown.is_empty(), "{}: not in rules.txt: {unknown:?}", lab.id);
+    let unused: Vec<_> = book.difference(&fired).collect();
+    assert!(unused.is_empty(), "{}: in rules.txt, but never fired: {unused:?}", lab.id);
+}
+
+pub fn every_because_has_something_to_say(suite: &Suite) {
+    let lab = suite.lab;
+    for scenario in lab.scenarios {
+        let script = parse(lab, scenario.id, scenario.script);
+        watch_script(&script, Limits::default(), &mut |step, _| {
+            // Of a step with more, such as one that clears a long queue, only so many are put into words.
+            for firing in step.fired.iter().take(100) {
+                assert!(!firing.because.is_empty(), "{}: {}", lab.id, firing.rule);
+            }
+        })
+        .expect("the script is right");
+    }
+}
+
+/// The rules that are not told by words of their own are told by what they send.
+pub fn every_step_is_told_as_something_that_is_done(suite: &Suite) {
+    let lab = suite.lab;
+    let narrator = Narrator::new(lab);
+    for scenario in lab.scenarios {
+        let script = parse(lab, scenario.id, scenario.script);
+        watch_script(&script, Limits::default(), &mut |step, _| {
+            let decides = matches!(step.cause, Cause::Deliver(_) | Cause::Timer(_));
+            let sentence = narrator.sentence(step);
+            let (deed, _facts) = sentence.split_once(" (").unwrap_or((&sentence, ""));
+            let told = [" and ", ": it ", ", "].iter().any(|word| deed.contains(word));
+            let idle = !decides || step.fired.is_empty();
+            assert!(idle || told, "{}, {}: {sentence}", lab.id, scenario.id);
+        })
+        .expect("the script is right");
+    }
+}
+
+pub fn the_links_that_are_drawn_are_those_that_carry_requests_however_many_services_stand_in_a_row(
+    suite: &Suite,
+) {
+    let lab = suite.lab;
+    let Some(param) = lab.param("layers") else { return };
+    for layers in param.range.0..=param.range.1 {
+        let mut setup = Setup::new(lab, 1);
+        setup.set_param(param.name, layers).expect("it is within the range");
+        let mut run = setup.start().expect("the setup is right");
+        let link = |a: NodeId, b: NodeId| (a.min(b), a.max(b));
+        let mut used = BTreeSet::new();
+        while run.now() < Time(2_000_000)
+            && let Some(step) = run.step()
+        {
+            used.extend(step.sent.iter().map(|it| link(it.message.from, it.message.to)));
+        }
+        let ring = Ring::new(&run.scene().nodes, 900.0, 400.0, 1.0);
+        let drawn: BTreeSet<_> = ring.ties.iter().map(|tie| link(tie.a, tie.b)).collect();
+        assert_eq!(drawn, used, "{setup}");
+    }
+}
+
+pub fn every_scenario_shows_what_it_says_and_breaks_an_invariant_only_where_that_is_its_point(
+    suite: &Suite,
+) {
+    let mut surprises = Vec::new();
+    let lab = suite.lab;
+    for scenario in lab.scenarios {
+        let script = parse(lab, scenario.id, scenario.script);
+        let outcome = run_script(&script, Limits::default()).expect("the script is right");
+        let place = format!("{}/{}", lab.id, scenario.id);
+        assert!(scenario.script.contains("expect"), "{place} expects nothing");
+        let has_picture = !outcome.scene().stage.parts.is_empty();
+        assert!(!(lab.ring_only && has_picture), "{place} has a picture: remove `ring_only`");
+        let problems = outcome.problems.iter();
+        surprises.extend(problems.map(|problem| format!("{place}: {problem:?}")));
+        if script.setup.variant().kind != VariantKind::Corrected {
+            continue;
+        }
+        let row = suite.broken_on_purpose.iter().find(|(id, _)| *id == scenario.id);
+        let should = row.map(|(_, invariants)| *invariants).unwrap_or_default();
+        for broken in outcome.violations.iter().filter(|it| !should.contains(&it.invariant)) {
+            surprises.push(format!("{place} breaks `{}`: {}", broken.invariant, broken.why));
+        }
+        for kept in should.iter().filter(|invariant| !outcome.has_broken(invariant)) {
+            surprises.push(format!("{place} keeps `{kept}`"));
+        }
+    }
+    assert!(surprises.is_empty(), "{}", surprises.join("\n"));
+}
+
+pub fn every_variant_is_told_from_the_corrected_one_by_its_witnesses(suite: &Suite) {
+    let lab = suite.lab;
+    for variant in &lab.variants[1..] {
+        assert!(!variant.witnesses.is_empty(), "{}: {} has none", lab.id, variant.name);
+    }
+    for (variant, witness) in witnesses(lab) {
+        let place = format!("{} {} {}", lab.id, variant, witness.flaw);
+        let broken = play_with(lab, witness, variant);
+        assert!(breaks(lab, witness, &broken), "{place} keeps `{}`", witness.breaks);
+        let corrected = play_with(lab, witness, lab.variants[0].name);
+        let kept = !breaks(lab, witness, &corrected) && corrected.violations.is_empty();
+        assert!(kept, "{place}: corrected breaks {:#?}", corrected.violations);
+    }
+}
+
+fn witnesses(lab: &'static Lab) -> impl Iterator<Item = (&'static str, &'static Witness)> {
+    let of = |variant: &'static faultline_kit::Variant| {
+        variant.witnesses.iter().map(move |witness| (variant.name, witness))
+    };
+    lab.variants.iter().flat_map(of)
+}
+
+fn play_with(lab: &'static Lab, witness: &Witness, variant: &str) -> Outcome {
+    let mut script = parse(lab, witness.flaw, witness.script);
+    script.setup.set_variant(variant).expect("it is in the table");
+    run_script(&script, Limits::default()).expect("the script is right")
+}
+
+fn breaks(lab: &Lab, witness: &Witness, outcome: &Outcome) -> bool {
+    let named = |claims: &[Claim]| claims.iter().any(|claim| claim.name == witness.breaks);
+    if named(lab.invariants) {
+        outcome.has_broken(witness.breaks)
+    } else {
+        assert!(named(lab.goals), "{}: {} is no claim of the lab", witness.flaw, witness.breaks);
+        !outcome.holds(witness.breaks)
+    }
+}
+
+fn parse(lab: &Lab, name: &str, text: &str) -> Script {
+    match text.parse::<Script>() {
+        Ok(script) => script,
+        Err(error) => panic!("{}/{name}: {error}", lab.id),
+    }
+}
+
+/// Every script that comes with a lab, witnesses in their own variant.
+pub(crate) fn all_scripts(lab: &'static Lab) -> Vec<Script> {
+    let mut scripts: Vec<Script> =
+        lab.scenarios.iter().map(|scenario| parse(lab, scenario.id, scenario.script)).collect();
+    for (variant, witness) in witnesses(lab) {
+        let mut script = parse(lab, witness.flaw, witness.script);
+        scripts.push(script.clone());
+        script.setup.set_variant(variant).expect("it is in the table");
+        scripts.push(script);
+    }
+    scripts
+}

@@ -1,0 +1,87 @@
+//! The setups that the adversary plays: each seed selects other sizes and other choices.
+
+use std::collections::BTreeSet;
+
+use faultline_kit::{Param, Setup};
+use faultline_sim::rng::{Purpose, Rng};
+
+use crate::{FULL_SEEDS, Suite, seeds};
+
+impl Suite {
+    /// Returns the setup for this seed. It is always valid.
+    pub fn setup(&self, seed: u64) -> Setup {
+        let mut setup = (0..)
+            .map(|attempt| self.choose(seed, attempt))
+            .find(|setup| setup.start().is_ok())
+            .expect("some combination of choices is valid");
+        for name in ["nodes", "clients", "members", "workers", "monitors", "layers"] {
+            if let Some(param) = self.lab.param(name) {
+                let (least, greatest) = param.range;
+                // Nine nodes are enough to expose bugs, and few enough to be quick.
+                let value = least + seed % (greatest.min(9) - least + 1);
+                setup.set_param(name, value).expect("it is within the range");
+            }
+        }
+        (self.vary)(&mut setup);
+        setup
+    }
+
+    /// Returns a setup with one combination of the lab's choices, which may be invalid.
+    fn choose(&self, seed: u64, attempt: u64) -> Setup {
+        let mut setup = Setup::new(self.lab, seed);
+        let params = self.lab.params.iter().enumerate();
+        // A stride that is coprime to the number of combinations visits all of them.
+        let mut turn = (seed + 61 * attempt) * 137;
+        for (index, param) in params.filter(|(_, param)| !param.choices.is_empty()).rev() {
+            let count = param.choices.len() as u64;
+            let choice = if (self.is_enumerated)(param.name) {
+                let choice = turn % count;
+                turn /= count;
+                choice
+            } else {
+                Rng::new(seed, Purpose::Outside(3 + index as u64), attempt).below(count)
+            };
+            setup.set_param(param.name, param.range.0 + choice).expect("it is within the range");
+        }
+        setup
+    }
+
+    /// Returns the seeds that the adversary plays: the first [`seeds`], and later ones that add a pair of choices.
+    pub fn played_seeds(&self) -> Vec<u64> {
+        let mut covered = BTreeSet::new();
+        let is_played = |seed: &u64| {
+            let before = covered.len();
+            covered.extend(pairs(&self.setup(*seed)));
+            *seed < seeds() || covered.len() > before
+        };
+        (0..seeds().max(FULL_SEEDS)).filter(is_played).collect()
+    }
+}
+
+/// Two parameters by name, each with a value.
+type Pair = [(&'static str, u64); 2];
+
+/// Returns every two parameters of the setup's lab that are choices.
+fn param_pairs(setup: &Setup) -> Vec<[&'static Param; 2]> {
+    let choices: Vec<_> = setup.lab().params.iter().filter(|it| !it.choices.is_empty()).collect();
+    let with_later = |index: usize| choices[index + 1..].iter().map(move |later| (index, *later));
+    (0..choices.len()).flat_map(with_later).map(|(index, later)| [choices[index], later]).collect()
+}
+
+fn pairs(setup: &Setup) -> Vec<Pair> {
+    let chosen = |param: &Param| (param.name, setup.param(param.name));
+    param_pairs(setup).into_iter().map(|params| params.map(chosen)).collect()
+}
+
+/// Checks the seeds that this test run really plays.
+pub fn the_adversary_plays_every_pair_of_choices(suite: &Suite) {
+    let setups: Vec<_> = suite.played_seeds().into_iter().map(|seed| suite.setup(seed)).collect();
+    let covered: BTreeSet<Pair> = setups.iter().flat_map(pairs).collect();
+    for [first, second] in param_pairs(&setups[0]) {
+        let is_of_both = |pair: &&Pair| pair.map(|(name, _)| name) == [first.name, second.name];
+        let missing =
+            first.choices.len() * second.choices.len() - covered.iter().filter(is_of_both).count();
+        // A lab may reject one pair, such as a lease without CheckQuorum.
+        assert!(missing <= 1, "{missing} pairs of {} and {} are missing", first.name, second.name);
+    }
+}

@@ -1,0 +1,167 @@
+//! The documented ways to get a running page: `serve`, both installs, and the published crates.
+//!
+//! These take half an hour, so only `cargo xtask test --full` runs them. They use the last commit, not the work tree.
+
+use std::fs;
+use std::io::{BufRead, BufReader};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::sync::LazyLock;
+use std::time::Duration;
+
+use browser::Page;
+
+/// A folder outside the repository, whose Cargo configuration would otherwise apply.
+static SCRATCH: LazyLock<PathBuf> =
+    LazyLock::new(|| std::env::temp_dir().join("faultline-delivery"));
+
+fn empty_folder(name: &str) -> PathBuf {
+    let folder = SCRATCH.join(name);
+    faultline_build::page::remove(&folder).unwrap();
+    fs::create_dir_all(&folder).unwrap();
+    folder
+}
+
+/// Returns a command as a newcomer would type it in `folder`.
+fn command(folder: &Path, line: &str) -> Command {
+    let mut words = line.split(' ');
+    let mut command = Command::new(words.next().unwrap());
+    command.args(words).current_dir(folder);
+    command.env_remove("FAULTLINE_PAGE").env_remove("CARGO_TARGET_DIR");
+    command
+}
+
+fn run(command: &mut Command) {
+    faultline_build::shell::run(command).unwrap();
+}
+
+fn fresh_clone(name: &str) -> PathBuf {
+    let folder = empty_folder(name);
+    run(command(&folder, "git clone --quiet").arg(browser::root()).arg("."));
+    folder
+}
+
+/// A running `serve` command. It is stopped when dropped.
+struct Served {
+    process: Child,
+    url: String,
+}
+
+impl Served {
+    fn start(command: &mut Command) -> Served {
+        let command = command.args(["--port", "0", "--no-open"]).stdout(Stdio::piped());
+        let mut served = Served { process: command.spawn().unwrap(), url: String::new() };
+        let lines = BufReader::new(served.process.stdout.as_mut().unwrap()).lines();
+        let url =
+            |line: String| line.split(' ').find(|word| word.starts_with("http")).map(Into::into);
+        served.url = lines.map_while(Result::ok).find_map(url).expect("it prints its URL");
+        served
+    }
+}
+
+impl Drop for Served {
+    fn drop(&mut self) {
+        // It may have exited already.
+        let _ = self.process.kill();
+        let _ = self.process.wait();
+    }
+}
+
+fn assert_raft_replaces_its_leader(served: &Served) {
+    let leader = |page: &Page| {
+        let leader = page.controls().into_iter().find(|control| control.name.contains(", leader,"));
+        leader.map(|control| control.name.split([' ', ',']).nth(1).unwrap().to_owned())
+    };
+    let page = Page::blank();
+    page.goto_url(&format!("{}#/lab/raft", served.url));
+    page.control("Play");
+    let killed = leader(&page).expect("the lab opens with a leader");
+    page.click(&format!("Kill node {killed}"));
+    let next_leader = (0..20).find_map(|_| {
+        page.click("Next change");
+        leader(&page)
+    });
+    assert!(next_leader.is_some_and(|next| next != killed));
+}
+
+/// Installs the program into an empty folder, deletes `sources`, and plays Raft in the program's page.
+fn assert_installs(name: &str, arguments: &[&str], sources: &Path) {
+    let root = empty_folder(name);
+    let mut install = command(&root, "cargo install --root .");
+    // The two installs share their third-party dependencies.
+    run(install.args(arguments).arg("--target-dir").arg(SCRATCH.join("target")));
+    fs::remove_dir_all(sources).unwrap();
+    assert_raft_replaces_its_leader(&Served::start(
+        Command::new(root.join("bin/faultline")).arg("serve"),
+    ));
+}
+
+#[test]
+fn a_fresh_clone_serves_the_playground() {
+    let clone = fresh_clone("serve");
+    assert_raft_replaces_its_leader(&Served::start(&mut command(&clone, "cargo xtask serve")));
+    fs::remove_dir_all(clone).unwrap();
+}
+
+#[test]
+fn the_page_of_one_lab_reloads_after_an_edit_and_reports_a_failed_build() {
+    let clone = fresh_clone("serve-lab");
+    let served = Served::start(&mut command(&clone, "cargo xtask serve request"));
+    let page = Page::blank();
+    page.set_patience(Duration::from_secs(300));
+    page.goto_url(&served.url);
+    page.click("Step");
+
+    let file = clone.join("src/labs/request/lib.rs");
+    let source = fs::read_to_string(&file).unwrap();
+    fs::write(&file, source.replace("title: \"Request and reply\"", "title: 1")).unwrap();
+    page.wait_for_text("The build failed");
+    fs::write(&file, source.replace("title: \"Request and reply\"", "title: \"Edited\"")).unwrap();
+    page.wait_until("the new title", "document.title.startsWith('Edited')");
+    page.click("Step");
+
+    let compiled =
+        faultline_build::page::files(&clone.join("target/wasm32-unknown-unknown/serve/deps"));
+    let is_compiled = |name| compiled.iter().flatten().any(|file| file.starts_with(name));
+    assert_eq!(
+        ["libfaultline_request", "libfaultline_raft", "libmonty"].map(is_compiled),
+        [true, false, false]
+    );
+    // A poll may fall into the moment at which the page is replaced.
+    assert!(page.console_errors().iter().all(|error| error.contains("status.json")));
+    drop((page, served));
+    fs::remove_dir_all(clone).unwrap();
+}
+
+#[test]
+fn cargo_install_from_git_includes_the_page() {
+    let clone = fresh_clone("git");
+    assert_installs(
+        "from-git",
+        &["--git", &format!("file://{}", clone.display()), "faultline"],
+        &clone,
+    );
+}
+
+#[test]
+fn the_archive_installs_with_the_page() {
+    run(&mut command(&browser::root(), "cargo xtask package"));
+    let (folder, name) =
+        (empty_folder("archive"), concat!("faultline-", env!("CARGO_PKG_VERSION")));
+    run(command(&folder, "tar xf")
+        .arg(browser::root().join(format!("target/package/{name}.crate"))));
+    assert_installs(
+        "from-archive",
+        &["--locked", "--path", &folder.join(name).to_string_lossy()],
+        &folder,
+    );
+}
+
+#[test]
+fn every_crate_can_be_packaged() {
+    let clone = fresh_clone("package");
+    // Cargo compiles each package to verify it, which needs no optimization.
+    run(command(&clone, "cargo package --workspace --locked")
+        .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0"));
+    fs::remove_dir_all(clone).unwrap();
+}

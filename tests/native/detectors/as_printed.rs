@@ -1,0 +1,175 @@
+//! The course's flaws: each has a witness and a rule of its own, and the figures that are told of it are
+//! those of the variant as printed. That it breaks what the witness says, and that the corrected variant
+//! keeps it, is tested for all labs together.
+
+use faultline::labs::RuleText;
+use faultline::sim::{Span, Time};
+
+use super::{firings, measured};
+
+const LABS: [(&str, &str, u64); 4] =
+    [("heartbeat", "HB", 9), ("health", "HC", 9), ("phi", "PH", 7), ("supervisor", "SV", 7)];
+
+#[test]
+fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
+    for (lab, prefix, flaws) in LABS {
+        let lab = faultline::labs::find(lab).expect("it is in the catalogue");
+        let rules = lab.rulebook().rules;
+        let witnesses: Vec<(&str, &str)> = lab
+            .variants
+            .iter()
+            .flat_map(|it| it.witnesses.iter().map(|witness| (it.name, witness.flaw)))
+            .collect();
+        for number in 1..=flaws {
+            let flaw = format!("{prefix}-{number}");
+            // In the print PH-1 hides these two, so each is a mutation.
+            let hidden = ["PH-4", "PH-7"].contains(&flaw.as_str());
+            let own = |rule: &&RuleText| {
+                rule.name.starts_with("printed_") != hidden
+                    && rule.cite.starts_with(&format!("{flaw}, "))
+            };
+            assert_eq!(rules.iter().filter(own).count(), 1, "{flaw}");
+            let shown = |(variant, shown): &(&str, &str)| {
+                *shown == flaw && (*variant == "as-printed") != hidden
+            };
+            assert!(witnesses.iter().any(shown), "{flaw} has no witness");
+        }
+    }
+}
+
+/// When a rule fired, and why.
+fn fired(text: &str, rule: &str) -> Vec<(Time, String)> {
+    firings(&text.parse().expect("the script is right"), rule)
+}
+
+fn seconds(span: Span) -> f64 {
+    span.0 as f64 / 1e6
+}
+
+// ---- the heartbeat monitor: 5 s × 3, ticks at 5, 10, 15 … ----
+
+const MONITOR: &str = "lab heartbeat seed=1 variant=as-printed monitors=1 interval_ms=5000 threshold=3 \
+                       latency_ms_min=0 latency_ms_max=0";
+
+#[test]
+fn hb_1_one_crash_is_recovered_nine_times_in_a_minute() {
+    // Its last heartbeat comes just after the tick at 60 s.
+    let text = format!("{MONITOR} nodes=1\n60s command n1 beat\n+1us crash n1\n+60s stop\n");
+    assert_eq!(measured(&text, 1, ["recoveries", "false alarms"]), [9, 0]);
+}
+
+#[test]
+fn hb_2_fifteen_seconds_are_fifteen_to_twenty() {
+    for (after_the_tick, expected) in [("0ms", 20.0), ("2500ms", 17.5), ("4999ms", 15.001)] {
+        let text = format!(
+            "{MONITOR} nodes=1\n60s expect nobody-suspected\n+{after_the_tick} command n1 beat\n\
+             +1us crash n1\n+30s stop\n"
+        );
+        let [took, _] = measured(&text, 1, ["last detection", "recoveries"]);
+        let took = seconds(Span(took));
+        assert!((took - expected).abs() < 0.000_1, "{after_the_tick}: {took} s, not {expected}");
+    }
+}
+
+#[test]
+fn hb_3_a_node_that_dies_at_99_s_is_declared_at_340() {
+    let text =
+        format!("{MONITOR} nodes=3 recovery_ms=60000\n0s crash n1\n99s crash n3\n+1s stop\n");
+    let text = text.replace("+1s stop", "345s stop");
+    let [took, alarms] = measured(&text, 1, ["last detection", "false alarms"]);
+    assert_eq!((took / 1_000_000, alarms), (340 - 99, 0));
+}
+
+/// printed-code.md tells of 3625 s. The print itself, run with a clock of our own, takes as long as here:
+/// the hour and what HB-2 says.
+#[test]
+fn hb_4_a_clock_set_back_an_hour_makes_it_an_hour_later() {
+    let text = format!(
+        "{MONITOR} nodes=1\n60s command n1 beat\n+1us crash n1\n+1s fault m1 clock-back 3600s\n\
+         +3700s stop\n"
+    );
+    let [took, _] = measured(&text, 1, ["last detection", "recoveries"]);
+    assert!((seconds(Span(took)) - 3_620.0).abs() < 0.000_1, "{took} µs");
+}
+
+// ---- the health checker: a round every 30 s ----
+
+const CHECKER: &str = "lab health seed=1 variant=as-printed check_ms=30000 timeout_ms=5000 request_ms=60000 \
+                       latency_ms_min=0 latency_ms_max=0";
+
+#[test]
+fn hc_4_with_the_database_down_each_service_still_costs_five_seconds() {
+    let text = format!("{CHECKER} servers=10\n1s fault d1 refuse\n+1ms crash x1\n150s stop\n");
+    let rounds = fired(&text, "printed_round");
+    let apart = rounds[2].0.since(rounds[1].0);
+    assert!((seconds(apart) - (30.0 + 10.0 * 5.0)).abs() < 0.1, "{apart}");
+}
+
+#[test]
+fn hc_5_one_optional_service_down_and_none_of_ten_is_healthy() {
+    let text = format!("{CHECKER} servers=10\n1s crash x1\n100s stop\n");
+    let verdicts = fired(&text, "printed_verdict");
+    let healthy = verdicts.iter().rev().take(10).filter(|(_, why)| why.ends_with("true"));
+    assert_eq!((verdicts.len() >= 10, healthy.count()), (true, 0));
+}
+
+#[test]
+fn hc_7_one_outage_is_120_alerts_an_hour() {
+    let text = format!("{CHECKER} servers=2\n1s command s1 load 95\n3601s stop\n");
+    assert_eq!(fired(&text, "printed_alert").len(), 120);
+}
+
+// ---- restarts: 3 in 300 s, with 5 s between stop and start ----
+
+const MANAGER: &str = "lab supervisor seed=1 variant=as-printed workers=1 restarts_max=3 window_ms=300000 \
+                       grace_ms=5000 beat_ms=1000 patience_ms=5000 request_ms=60000 latency_ms_min=0 \
+                       latency_ms_max=0";
+
+#[test]
+fn sv_1_a_thousand_attempts_in_5000_s_and_none_on_the_record() {
+    let text = format!("{MANAGER}\n10s fault w1 bad-config\n+1ms fault w1 exit\n+5000100ms stop\n");
+    assert_eq!(fired(&text, "printed_start").len(), 1_000);
+    assert_eq!(fired(&text, "printed_return_true").len(), 0);
+    assert_eq!(fired(&text, "printed_too_many").len(), 0);
+}
+
+#[test]
+fn sv_2_the_process_is_gone_and_is_never_started() {
+    let text = format!("{MANAGER} stop_raises=on\n10s fault w1 exit\n+1000s stop\n");
+    assert_eq!(fired(&text, "printed_start").len(), 0);
+}
+
+#[test]
+fn sv_4_a_clock_set_back_two_hours_locks_it_out_for_two_hours() {
+    let text = format!(
+        "{MANAGER}\n10s fault w1 exit\n20s fault w1 exit\n30s fault w1 exit\n\
+         40s fault s1 clock-back 7200s\n1000s fault w1 exit\n8000s stop\n"
+    );
+    let starts = fired(&text, "printed_start");
+    // The first restart was at 10 s, so it is forgotten 300 s after that, two hours late.
+    let last = seconds(starts[3].0.since(Time::ZERO));
+    assert!((last - (10.0 + 300.0 + 7_200.0 + 5.0)).abs() < 2.0, "{last} s");
+}
+
+/// Restarts at 0, 100 and 200 s, and a crash at 300 s: OTP terminates.
+#[test]
+fn sv_5_the_fourth_restart_is_exactly_a_window_after_the_first() {
+    let text = format!(
+        "{MANAGER}\n10s fault w1 exit\n110s fault w1 exit\n210s fault w1 exit\n\
+         310s fault w1 exit\n330s stop\n"
+    );
+    assert_eq!(fired(&text, "printed_forget").len(), 1);
+    assert_eq!(fired(&text, "printed_start").len(), 4);
+}
+
+#[test]
+fn sv_6_after_300_s_it_restarts_again_and_nobody_is_called() {
+    let text = format!(
+        "{MANAGER}\n10s fault w1 exit\n20s fault w1 exit\n30s fault w1 exit\n40s fault w1 exit\n\
+         330s expect not operator-called\n+1ms stop\n"
+    );
+    let starts = fired(&text, "printed_start");
+    let last = seconds(starts[3].0.since(starts[0].0));
+    assert_eq!(starts.len(), 4);
+    assert!((last - 300.0).abs() < 2.0, "{last} s");
+}

@@ -1,0 +1,196 @@
+//! SWIM against the test suite of memberlist, and measured against the paper over many seeds. What memberlist
+//! tests of the news about a member is in the lab's `news.rs`.
+
+use faultline::labs::kit::detection::suspicion::{Suspicion, least, retransmissions};
+use faultline::sim::{NodeId, Span, Time};
+
+use super::{assert_close, measured, run};
+
+// ---- memberlist: suspicion_test.go, util_test.go ----
+
+/// A suspicion with so many confirmations.
+fn suspicion(confirmations: u8, needed: u32) -> Suspicion {
+    let mut suspicion = Suspicion::new(NodeId::server(1), Time::ZERO);
+    for from in 0..confirmations {
+        suspicion.confirm(NodeId::server(2 + from), needed);
+    }
+    suspicion
+}
+
+#[test]
+fn memberlist_remaining_suspicion_time() {
+    let (least, most) = (Span::from_secs(2), Span::from_secs(30));
+    // (confirmations, elapsed, remaining) in ms; the suspicion counts no more than are needed.
+    for (count, elapsed, remaining) in [
+        (0, 0, 30_000),
+        (1, 2_000, 14_000),
+        (2, 3_000, 4_810),
+        (3, 4_000, -2_000),
+        (4, 5_000, -3_000),
+        (5, 10_000, -8_000),
+    ] {
+        let lasts = suspicion(count, 3).lasts(3, least, most);
+        assert_eq!(lasts.0 as i64 / 1_000 - elapsed, remaining, "{count} confirmations");
+    }
+}
+
+#[test]
+fn memberlist_suspicion_timer() {
+    let (least, most) = (Span::from_ms(500), Span::from_secs(2));
+    let (me, foo, bar, baz, zoo) = (1, 2, 3, 4, 5);
+    let cases: [(&[(u8, bool)], u64); 6] = [
+        (&[], 2_000),
+        (&[(me, false), (foo, true)], 1_250),
+        (&[(me, false), (foo, true), (foo, false), (foo, false)], 1_250),
+        (&[(me, false), (foo, true), (bar, true)], 810),
+        (&[(me, false), (foo, true), (bar, true), (baz, true)], 500),
+        (&[(me, false), (foo, true), (bar, true), (baz, true), (zoo, false)], 500),
+    ];
+    for (confirmations, expected) in cases {
+        let mut suspicion = Suspicion::new(NodeId::server(me), Time::ZERO);
+        for (from, news) in confirmations {
+            assert_eq!(suspicion.confirm(NodeId::server(*from), 3), *news);
+        }
+        let lasts = suspicion.lasts(3, least, most).0 / 1_000;
+        // memberlist allows 25 ms either way.
+        assert!(lasts.abs_diff(expected) <= 25, "{lasts} ms is not {expected} ms");
+    }
+}
+
+#[test]
+fn memberlist_suspicion_timeout_and_retransmit_limit() {
+    // util_test.go: TestSuspicionTimeout, TestRetransmitLimit.
+    for (nodes, expected) in [(5, 1_000), (10, 1_000), (50, 1_698), (100, 2_000), (500, 2_698)] {
+        let timeout = least(3, nodes, Span::from_secs(1)).0 / 1_000 / 3;
+        assert_eq!(timeout, expected, "{nodes} nodes");
+    }
+    for (nodes, expected) in [(0, 0), (1, 3), (99, 6)] {
+        assert_eq!(retransmissions(3, nodes), expected, "{nodes} nodes");
+    }
+}
+
+// ---- over many seeds ----
+
+/// Only the link between n1 and n2 is cut: whoever trusts the other, which answers through helpers, is right.
+/// A member without any link is gone for all.
+#[test]
+fn a_member_that_helpers_reach_is_not_gone_and_one_that_nobody_reaches_is() {
+    let text = "lab swim seed=1\n1s cut n1 n2\n+1ms cut n2 n1\n+30s expect all-judged-right\n\
+                +1ms partition n2 | n1 n3 n4 n5 n6 n7 n8\n+1ms expect not all-judged-right\n\
+                +30s expect all-judged-right\n+1ms expect no-false-alarm\n+1ms stop\n";
+    for seed in 0..20 {
+        let outcome = run(text, seed);
+        assert!(outcome.is_well(), "seed {seed}: {:?} {:?}", outcome.problems, outcome.violations);
+    }
+}
+
+/// Das et al. 2002, §3.1: if everybody draws whom to probe, a failed node is probed in a period with
+/// probability 1 − (1 − 1/(n−1))^(n−1), so the first suspicion takes e/(e − 1) periods on average.
+#[test]
+fn a_failed_member_is_suspected_after_e_over_e_minus_one_periods() {
+    // All periods begin together; the crash is in the middle of one, and a suspicion at the end of one.
+    let text = "lab swim seed=1 members=20 probing=random helpers=0\n2100ms crash n20\n+4s stop\n";
+    let mut periods = 0;
+    for seed in 0..300 {
+        let [to, _] = measured(text, seed, ["to the first suspicion", "false alarms"]);
+        assert!(to > 0, "seed {seed}: nobody suspects it");
+        // The period in which it is drawn counts.
+        periods += (to - 100_000) / 200_000;
+    }
+    let mean = periods as f64 / 300.0;
+    // Exactly, without the failed one itself: 1 / (1 − (1 − 1/19)^19) = 1.56. Four deviations: ± 0.22.
+    assert_close(mean, std::f64::consts::E / (std::f64::consts::E - 1.0), 0.22);
+}
+
+/// Das et al. 2002, §3.1: the load of a member does not grow with their number; all to all, it does.
+#[test]
+fn the_load_of_a_member_does_not_grow_with_their_number() {
+    let load = |members: u64, detector: &str| {
+        let text = format!("lab swim seed=1 members={members} detector={detector}\n5s stop\n");
+        measured(&text, 1, ["messages per node and 100 periods", "false alarms"])[0]
+    };
+    for members in [5, 20, 50] {
+        let swim = load(members, "swim");
+        assert!((180..=220).contains(&swim), "{members} members: {swim}");
+        let all = load(members, "all-to-all");
+        assert!(all.abs_diff((members - 1) * 100) <= (members - 1) * 5, "{members} members: {all}");
+    }
+}
+
+/// Twenty-five short periods, and then five long ones.
+#[test]
+fn the_load_is_counted_in_the_periods_that_there_were() {
+    for (detector, expected) in [("swim", 200), ("all-to-all", 700)] {
+        let text =
+            format!("lab swim seed=1 detector={detector}\n5s set period_ms 1000\n+5s stop\n");
+        let [load, _] = measured(&text, 1, ["messages per node and 100 periods", "false alarms"]);
+        assert!(load.abs_diff(expected) <= expected / 10, "{detector}: {load}");
+    }
+}
+
+/// What SWIM is measured by: heartbeats from all to all. There everybody waits for himself, for so many
+/// missed ones from the last heartbeat, which came up to a period before the crash and may arrive a latency
+/// after it; and for the latency of the one that is due by then. So all know within
+/// (P − period + latency, P + 2 latencies], and the first declaration is the first suspicion.
+#[test]
+fn all_to_all_everybody_finds_out_when_his_own_patience_is_over() {
+    let lab = faultline::labs::find("swim").expect("it is in the catalogue");
+    let of = |param| lab.param(param).expect("it has it").default;
+    let period = Span::from_ms(of("period_ms"));
+    let patience = period.0 * of("missed");
+    let latency = of("latency_ms_max") * 1_000;
+    let text = "lab swim seed=1 members=10 detector=all-to-all\n2100ms crash n5\n+8s stop\n";
+    for seed in 0..100 {
+        let [first, all] = measured(text, seed, ["to the first suspicion", "until all know"]);
+        let [from, to] = [patience - period.0 + latency, patience + 2 * latency + 1];
+        assert!(from < first && first < all && all <= to, "seed {seed}: {first} and {all} µs");
+        let [alarms, _] = measured(text, seed, ["false alarms", "until all know"]);
+        assert_eq!(alarms, 0, "seed {seed}");
+    }
+}
+
+/// With a loss of p, a member is declared failed after m heartbeats in a row that were lost after one that came:
+/// pᵐ(1 − p) for each heartbeat. That is what SWIM is compared with.
+#[test]
+fn all_to_all_false_alarms_are_as_many_as_the_closed_form_says() {
+    let text =
+        "lab swim seed=1 members=10 detector=all-to-all missed=2 loss_percent=20\n60s stop\n";
+    let alarms: u64 =
+        (0..20).map(|seed| measured(text, seed, ["false alarms", "until all know"])[0]).sum();
+    // 300 periods of 90 pairs each. Who is declared failed has to refute it before it can be again.
+    let expected = 20.0 * 300.0 * 90.0 * 0.2 * 0.2 * 0.8;
+    assert_close(alarms as f64 / expected, 1.0, 0.1);
+}
+
+/// Nothing is lost: one late heartbeat is none that is missing.
+#[test]
+fn all_to_all_nobody_is_suspected_in_a_network_that_loses_nothing() {
+    for seed in 0..20 {
+        let text = "lab swim seed=1 detector=all-to-all missed=2\n30s stop\n";
+        assert_eq!(measured(text, seed, ["false alarms"; 2])[0], 0, "seed {seed}");
+    }
+}
+
+/// n5 had reached the number that others hold it for; then it lost its disk.
+#[test]
+fn a_member_that_lost_its_disk_breaks_no_promise_about_incarnations() {
+    let text = "lab swim seed=1 members=5\n1s crash n5\n+1s restart n5\n+1s crash n5\n+0ms wipe n5\n\
+                +1s restart n5\n+10s expect all-judged-right\n+0ms stop\n";
+    for seed in 0..20 {
+        let outcome = run(text, seed);
+        assert!(outcome.is_well(), "seed {seed}: {:?} {:?}", outcome.problems, outcome.violations);
+    }
+}
+
+/// One crash among many members, and all know soon.
+#[test]
+fn the_news_of_a_failure_reaches_forty_nine_members_within_the_stated_time() {
+    let text = "lab swim seed=1 members=50\n2100ms crash n20\n+30s stop\n";
+    for seed in 0..5 {
+        let [first, all] = measured(text, seed, ["to the first suspicion", "until all know"]);
+        // A few periods to the first suspicion, the longest time to refute (4 × 1.698 × 3 periods), and
+        // a few to tell.
+        assert!(first > 0 && first < 2_000_000, "seed {seed}: {first} µs");
+        assert!(all > first && all < 2_000_000 + 4_080_000 + 2_000_000, "seed {seed}: {all} µs");
+    }
+}

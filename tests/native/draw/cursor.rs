@@ -1,0 +1,52 @@
+//! Keyboard navigation in the message diagram.
+
+use faultline::draw::*;
+use faultline::labs::{self, Setup};
+use faultline::play::Session;
+use faultline::sim::Time;
+use faultline::sim::{NodeId, StepIndex};
+
+fn session() -> Session {
+    let lab = labs::find("bully").expect("there is such a lab");
+    let mut session = Session::new(Setup::new(lab, 1)).expect("it starts");
+    session.seek_time(Time(500_000));
+    session
+}
+
+fn nodes(session: &Session) -> Vec<NodeId> {
+    session.scene().nodes.iter().map(|node| node.id).collect()
+}
+
+#[test]
+fn left_and_right_go_over_every_event_of_the_node_and_no_other() {
+    let session = session();
+    let (marks, nodes) = (session.marks(), nodes(&session));
+    let own = marks.range(0..marks.len()).filter(|(_, mark)| mark.node == Some(nodes[1]));
+    let own: Vec<StepIndex> = own.map(|(step, _)| step).collect();
+    let mut cursor = Cursor::at(marks, nodes[1], 0).toward(marks, &nodes, Toward::First);
+    let mut seen = vec![cursor.step.unwrap()];
+    loop {
+        let next = cursor.toward(marks, &nodes, Toward::After);
+        if next == cursor {
+            break;
+        }
+        cursor = next;
+        seen.push(cursor.step.unwrap());
+    }
+    assert_eq!(seen, own);
+    assert_eq!(cursor, cursor.toward(marks, &nodes, Toward::Last));
+    let back = cursor.toward(marks, &nodes, Toward::Before);
+    assert_eq!(back.step, Some(own[own.len() - 2]));
+}
+
+#[test]
+fn up_and_down_change_the_node_and_stay_near_in_time() {
+    let session = session();
+    let (marks, nodes) = (session.marks(), nodes(&session));
+    let cursor = Cursor::at(marks, nodes[0], marks.len());
+    let below = cursor.toward(marks, &nodes, Toward::Down);
+    assert_eq!(below.node, nodes[1]);
+    assert_eq!(marks.get(below.step.unwrap()).unwrap().node, Some(nodes[1]));
+    assert_eq!(below.toward(marks, &nodes, Toward::Up).node, nodes[0]);
+    assert_eq!(cursor.toward(marks, &nodes, Toward::Up), cursor, "above the first is nothing");
+}

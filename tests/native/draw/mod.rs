@@ -1,0 +1,12 @@
+//! Tests of `faultline-draw` that need real labs.
+
+mod cursor;
+mod density;
+mod legend;
+mod notes;
+mod pills;
+mod preview;
+mod reader;
+mod stage;
+mod streams;
+mod worksheet;

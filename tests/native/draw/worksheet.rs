@@ -1,0 +1,36 @@
+//! Worksheets and their answer keys.
+
+use faultline::draw::worksheet::*;
+use faultline::labs::ALL;
+use faultline::play::lesson::{read, text_of};
+
+fn both(text: &str) -> [String; 2] {
+    let lesson = read(text, ALL).expect("it is a lesson");
+    [Copy::Sheet, Copy::Key].map(|copy| worksheet(&lesson, None, copy).expect("it has answers"))
+}
+
+#[test]
+fn a_sheet_leaves_blank_what_its_key_tells() {
+    let [sheet, key] = both(text_of("leader-in-the-minority").unwrap());
+    // The network is cut in the moment of the first question.
+    let first = sheet.split("class=\"turn\"").next().unwrap();
+    assert!(first.contains(">now</text>") && first.contains("command c1 put x 1"), "{first}");
+    assert!(!first.contains("partition n1") && !first.contains("RequestVote n3"), "{first}");
+    assert!(key.contains("partition n1 n2 c1 | n3 n4 n5 c2") && !key.contains(">now</text>"));
+    assert_eq!((sheet.matches('✔').count(), key.matches('✔').count()), (0, 4));
+    assert!(key.contains("✔ Two of them."));
+    let answer = "Both n1 and n5. The three on the other side";
+    assert!(key.contains(answer) && !sheet.contains(answer));
+    assert!(key.contains("<li>partition n1 n2 n5 | n3 n4</li>"), "one way to do the last task");
+}
+
+#[test]
+fn what_a_teacher_wrote_stays_text() {
+    let text = "lesson A <b>bold</b> & new one\nlab raft seed=1 load=0\nstep One\n\
+        when agreed: ask Is 1 < 2?\nif agreed: <script>yes</script>\nif not agreed: No\n\
+        +1s answer {leader} & all\n";
+    for html in both(text) {
+        assert!(html.contains("A &lt;b>bold&lt;/b> &amp; new one"), "{html}");
+        assert!(html.contains("&lt;script>yes") && !html.contains("<script"), "{html}");
+    }
+}

@@ -1,0 +1,33 @@
+//! Moving between the changes of a run.
+
+use faultline::labs::{Setup, raft};
+use faultline::play::Session;
+use faultline::sim::Input;
+
+#[test]
+fn the_changes_on_the_way_back_are_those_on_the_way_there() {
+    let mut session = Session::new(Setup::new(&raft::LAB, 1)).unwrap();
+    session.step_to_change();
+    let leader = session.find("leader").unwrap_or(session.scene().nodes[0].id);
+    session.act(Input::Crash(leader)).unwrap();
+    let mut there = vec![session.position()];
+    for _ in 0..5 {
+        session.step_to_change();
+        there.push(session.position());
+    }
+    for expected in there.into_iter().rev().skip(1) {
+        session.back_to_change();
+        assert_eq!(session.position(), expected);
+    }
+}
+
+#[test]
+fn before_the_first_change_is_the_beginning() {
+    let mut session = Session::new(Setup::new(&raft::LAB, 1)).unwrap();
+    session.step_to_change();
+    while session.position() > 0 {
+        let from = session.position();
+        session.back_to_change();
+        assert!(session.position() < from);
+    }
+}

@@ -1,0 +1,90 @@
+//! The course: sections, notes for teachers, the plan of a term and the glossary.
+
+use std::collections::BTreeSet;
+
+use faultline::labs::{LISTING, Listing, find};
+use faultline::play::course::*;
+use faultline::play::glossary;
+use faultline::play::lesson::{CHALLENGES, LESSONS};
+
+#[test]
+fn the_course_leads_to_every_task_once_and_each_section_stands_in_one_place() {
+    let ids: BTreeSet<&str> = tasks().map(|task| task.id).collect();
+    assert_eq!(ids.len(), LESSONS.len() + CHALLENGES.len());
+    assert_eq!(tasks().count(), ids.len());
+    let titles: BTreeSet<&str> = sections().map(|labs| labs[0].section).collect();
+    assert_eq!(titles.len(), sections().count());
+}
+
+/// Whether a line is a heading, an item of a list, or empty: the notes know nothing else.
+fn is_known(line: &str) -> bool {
+    let (mark, text) = line.split_once(' ').unwrap_or((line, ""));
+    let is_number = mark.strip_suffix('.').is_some_and(|number| number.parse::<u8>().is_ok());
+    line.is_empty() || (["##", "-"].contains(&mark) || is_number) && !text.trim().is_empty()
+}
+
+#[test]
+fn every_lab_has_the_four_chapters_and_all_that_stands_there_is_listed() {
+    for lab in LISTING {
+        let text = find(lab.id).expect("it is listed").notes;
+        let unknown: Vec<&str> = text.lines().filter(|line| !is_known(line)).collect();
+        assert!(unknown.is_empty(), "{}: no item of a list: {unknown:?}", lab.id);
+        let markup = ["**", "`", "]("].into_iter().find(|markup| text.contains(markup));
+        assert_eq!(markup, None, "{}: the notes are plain text", lab.id);
+
+        let notes = notes_of(lab.id).expect("each lab has notes");
+        let headings: Vec<&str> = notes.iter().map(|chapter| chapter.heading).collect();
+        assert_eq!(headings, HEADINGS, "{}", lab.id);
+        let numbered: Vec<bool> = notes.iter().map(|chapter| chapter.is_numbered).collect();
+        assert_eq!(numbered, [false, true, false, false], "{}", lab.id);
+        let listed: usize = notes.iter().map(|chapter| chapter.items.len()).sum();
+        let lines = text.lines().filter(|line| !line.is_empty()).count();
+        assert_eq!(listed + HEADINGS.len(), lines, "{}", lab.id);
+        assert!(notes.iter().all(|chapter| chapter.items.len() >= 2), "{}", lab.id);
+    }
+    assert_eq!(notes_of("nothing"), None);
+}
+
+#[test]
+fn each_lab_has_its_week_in_the_order_of_the_course() {
+    for count in WEEKS {
+        let weeks = weeks(count);
+        assert_eq!(weeks.len(), count);
+        let labs: Vec<&str> = weeks.concat().iter().map(|lab| lab.id).collect();
+        assert_eq!(labs, LISTING.iter().map(|lab| lab.id).collect::<Vec<_>>());
+        let most = weeks.iter().map(|labs| labs.len()).max().unwrap_or_default();
+        assert!(most <= LISTING.len().div_ceil(count) + 1, "{count} weeks: {most} labs in one");
+    }
+    assert_eq!(weeks(0).len(), *WEEKS.start());
+    assert_eq!(weeks(99).len(), LISTING.len());
+}
+
+#[test]
+fn where_there_is_time_a_week_has_one_section() {
+    let mixed = |weeks: Vec<&[Listing]>| {
+        weeks.iter().filter(|labs| labs[0].section != labs[labs.len() - 1].section).count()
+    };
+    assert_eq!(mixed(weeks(14)), 0);
+    assert!(mixed(weeks(4)) > 0);
+}
+
+#[test]
+fn every_heading_leads_to_a_lab_and_the_labs_follow_the_text() {
+    assert!(TEXT.iter().all(|(_, labs)| !labs.is_empty()));
+    let mut met: Vec<&str> = Vec::new();
+    for lab in TEXT.iter().flat_map(|(_, labs)| *labs) {
+        if !met.contains(lab) {
+            met.push(lab);
+        }
+    }
+    let labs: Vec<&str> = LISTING.iter().map(|lab| lab.id).collect();
+    assert_eq!(met, labs, "every lab once, in the order of the text");
+}
+
+#[test]
+fn words_lead_to_labs_that_are_there() {
+    for term in glossary::chapters().into_iter().flat_map(|(_, terms)| terms) {
+        let known = |id: &&str| LISTING.iter().any(|lab| lab.id == *id);
+        assert!(term.labs.iter().all(known), "{}: {:?}", term.name, term.labs);
+    }
+}

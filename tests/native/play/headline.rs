@@ -1,0 +1,557 @@
+//! The sentence is held against the run: against what was done to it, and what it answers when it is asked.
+
+use std::collections::BTreeSet;
+
+use faultline::labs::{ALL, Lab, Run, Setup};
+use faultline::play::search::{Attack, attack};
+use faultline::play::{Limits, Script, watch_script};
+use faultline::sim::{Cause, Input, NodeId, Scene, Span, Step, Time};
+
+use faultline::play::headline::{acts, headline, leader};
+
+/// Every so many steps, and at each turning point, but no more often than every few, the sentence is read.
+const EVERY: u64 = 400;
+const APART: u64 = 40;
+
+/// What was done to the nodes, as the steps tell it.
+#[derive(Default)]
+struct Truth {
+    down: BTreeSet<NodeId>,
+    read: u64,
+}
+
+impl Truth {
+    fn follow(&mut self, step: &Step) {
+        if let Cause::Input { input, .. } = &step.cause {
+            match input {
+                Input::Crash(node) => _ = self.down.insert(*node),
+                Input::Restart(node) => _ = self.down.remove(node),
+                _ => {}
+            }
+        }
+    }
+
+    /// Reads the sentence now and then.
+    fn look(&mut self, lab: &Lab, step: &Step, run: &dyn Run) {
+        self.follow(step);
+        let due = step.index >= self.read + EVERY;
+        if due || step.is_turning_point() && step.index >= self.read + APART {
+            self.read = step.index;
+            self.check(lab, run, &run.scene());
+        }
+    }
+
+    /// Every claim that the sentence makes is held against what is known otherwise.
+    fn check(&self, lab: &Lab, run: &dyn Run, scene: &Scene) {
+        let saying = headline(lab, scene);
+        let (text, service) = (saying.text.as_str(), run.service());
+        let told = format!("{} at {}: {text} {}", lab.id, run.now(), saying.more);
+        assert!(text.trim_end_matches('"').ends_with(['.', '!', '?']), "{told}");
+        assert!(!text.contains("  ") && !text.contains('`') && !text.contains(".."), "{told}");
+        if text.starts_with("A promise is broken") {
+            return assert!(!run.violations().is_empty(), "{told}");
+        }
+        assert!(text.chars().count() <= 130, "{told}");
+        assert!(saying.more != "Users are not served.", "{told}: that is no reason");
+        for sentence in text.split(". ") {
+            for verb in [" has crashed", " have crashed"] {
+                let Some((before, _)) = sentence.split_once(verb) else { continue };
+                // "Only one of them has crashed" names nobody.
+                let named: Vec<NodeId> = names(before);
+                assert!(
+                    named.iter().all(|node| self.down.contains(node)),
+                    "{told}: {:?}",
+                    self.down
+                );
+            }
+        }
+        if text.contains(" is the leader") || text.contains(" is the new leader") {
+            // Bully's selector also means one that leads nobody.
+            let leader = names(text)[0];
+            assert!(lab.id != "raft" || run.find("leader") == Some(leader), "{told}");
+            let node = scene.nodes.iter().find(|node| node.id == leader).expect("it is there");
+            assert!(node.view.role == "leader" && !self.down.contains(&leader), "{told}");
+        }
+        for (id, words, goal, expected) in CLAIMS {
+            if *id == lab.id && text.contains(words) {
+                assert_eq!(run.holds(goal), Some(*expected), "{told}: {goal}");
+            }
+        }
+        if text.starts_with("Everything works") {
+            assert!(self.down.is_empty() && !service.failed && scene.error.is_none(), "{told}");
+        }
+        let nobody = ["nobody is served", "Nobody is served", "still get nothing", "No page comes"];
+        if nobody.iter().any(|words| text.contains(words)) && !text.contains("most users") {
+            assert!(service.total > 0 && service.failing == service.total, "{told}: {service:?}");
+        }
+        if text.contains("everybody is served") || text.contains("users do not notice") {
+            assert!(!service.failed, "{told}: {service:?}");
+        }
+    }
+}
+
+/// What a lab says in its own sentences, and the goal that then holds, or does not.
+const CLAIMS: &[(&str, &str, &str, bool)] = &[
+    ("breaker", "The breaker is open", "open", true),
+    ("breaker", "The breaker lets a few calls test", "half-open", true),
+    ("bulkhead", "nobody can use B and C", "b-served", false),
+    ("bulkhead", "nobody can use B and C", "c-served", false),
+    ("bulkhead", "B and C are not affected", "b-served", true),
+    ("bulkhead", "B and C are not affected", "c-served", true),
+    ("heartbeat", "suspect", "nobody-suspected", false),
+    ("health", "taken out", "all-in-rotation", false),
+    ("phi", "suspect", "nobody-suspected", false),
+    ("detectors", "wrong", "no-false-alarm", false),
+    ("pbft", "the others still agree", "outvoted", true),
+    ("pbft", "nothing is decided any more", "served", false),
+    ("prevention", "The gate has stopped", "stopped", true),
+    ("prevention", "Some requests fail with version", "canary", true),
+    ("prevention", "only now does it prove to be worse", "everybody", true),
+    ("prevention", "is turned off", "flag-off", true),
+    ("versions", "All versions make the same mistake", "unanimous", true),
+    ("versions", "fails far less often", "far-better", true),
+    ("versions", "is no better than one version", "no-better", true),
+    ("replication", "After the failover", "nothing-lost", false),
+    ("replication", "were both confirmed as", "no-conflict", false),
+    ("replication", "both take writes", "led", false),
+    ("replication", "has taken over, and nothing was lost with the old primary", "led", true),
+    ("redundancy", "can be spared", "one-may-fail", false),
+    ("redundancy", "have fallen as well", "all-down", true),
+    ("redundancy", "two servers are", "two-primaries", true),
+    ("generals", "still act together", "together", true),
+    ("generals", "splits the loyal generals", "a-lie-works", true),
+    ("generals", "stay together", "no-lie-works", true),
+    ("generals", "can prove that", "unmasked", true),
+    ("supervisor", "given up", "given-up", true),
+    ("supervisor", "has paged the operator", "given-up", true),
+    ("supervisor", "has paged the operator", "operator-called", true),
+];
+
+/// The nodes that a text names, such as `n3`.
+fn names(text: &str) -> Vec<NodeId> {
+    let words = text.split(|letter: char| !letter.is_ascii_alphanumeric());
+    words.filter_map(|word| word.parse().ok()).collect()
+}
+
+fn scripts(lab: &'static Lab) -> Vec<Script> {
+    let mut texts: Vec<(Option<&str>, &str)> =
+        lab.scenarios.iter().map(|it| (None, it.script)).collect();
+    for variant in lab.variants {
+        texts.extend(variant.witnesses.iter().map(|witness| (Some(variant.name), witness.script)));
+    }
+    let read = |(variant, text): (Option<&str>, &str)| {
+        let mut script: Script = text.parse().expect("a lab's own script is right");
+        if let Some(variant) = variant {
+            script.setup.set_variant(variant).expect("it is in the table");
+        }
+        script
+    };
+    texts.into_iter().map(read).collect()
+}
+
+#[test]
+fn the_sentence_is_true_in_every_story_of_every_lab() {
+    for lab in ALL {
+        for script in scripts(lab) {
+            let mut truth = Truth::default();
+            let limits = Limits { steps: 15_000, ..Limits::default() };
+            watch_script(&script, limits, &mut |step, run| truth.look(lab, step, run)).unwrap();
+        }
+    }
+}
+
+#[test]
+fn the_sentence_is_true_whatever_an_adversary_does() {
+    for lab in ALL {
+        for seed in 0..6 {
+            let setup = Setup::new(lab, seed);
+            let plan = Attack { time: Span::from_secs(4), pace: Span::from_ms(150), wipe: false };
+            let attacked = attack(&setup, seed, plan).expect("the setup is right");
+            let mut truth = Truth::default();
+            let mut run = setup.start().expect("the setup is right");
+            for act in &attacked.acts {
+                while run.next_at().is_some_and(|next| next <= act.at) {
+                    let Some(step) = run.step() else { break };
+                    truth.look(lab, &step, run.as_ref());
+                }
+                run.wait_until(act.at);
+                let step = run.apply(&act.input).expect("it was possible then");
+                truth.follow(&step);
+                truth.check(lab, run.as_ref(), &run.scene());
+            }
+        }
+    }
+}
+
+#[test]
+fn the_same_moment_has_the_same_sentence_and_only_acts_that_can_be_done() {
+    for lab in ALL {
+        let mut run = Setup::new(lab, 7).start().expect("the defaults make sense");
+        for second in 1..=4 {
+            faultline::play::search::run_until(run.as_mut(), Time::ZERO + Span::from_secs(second));
+            let scene = run.scene();
+            let again = run.snapshot().scene();
+            assert_eq!(headline(lab, &scene), headline(lab, &again), "{}", lab.id);
+            let acts = acts(lab, &scene);
+            if scene.stage.parts.is_empty() && run.find("leader").is_none() {
+                continue;
+            }
+            assert!((1..=3).contains(&acts.len()), "{}: {acts:?}", lab.id);
+            for act in &acts {
+                let mut other = run.snapshot();
+                for input in &act.inputs {
+                    other
+                        .apply(input)
+                        .unwrap_or_else(|error| panic!("{}: {}: {error}", lab.id, act.label));
+                }
+            }
+            run.apply(&acts[0].inputs[0]).expect("it was just tried");
+        }
+    }
+}
+
+#[test]
+fn of_two_leaders_the_newer_one_is_in_charge() {
+    let mut run =
+        Setup::new(&faultline::labs::raft::LAB, 1).start().expect("the defaults make sense");
+    faultline::play::search::run_until(run.as_mut(), Time(2_000_000));
+    let old = leader(&run.scene()).expect("somebody leads");
+    let others = run.scene().nodes.iter().map(|node| node.id).filter(|id| *id != old).collect();
+    run.apply(&Input::Partition(vec![vec![old], others])).expect("links can be cut");
+    faultline::play::search::run_until(run.as_mut(), Time(5_000_000));
+    let scene = run.scene();
+    let leading = scene.nodes.iter().filter(|node| node.view.role == "leader").count();
+    assert_eq!(leading, 2);
+    assert!(leader(&scene) != Some(old) && leader(&scene) == run.find("leader"), "{old}");
+}
+
+/// A set-up, its acts with the time in milliseconds after each, and what is said when the point has shown.
+type Point = (&'static str, &'static [(&'static str, u64)], &'static str);
+
+/// The acts of each stage, as a learner does them: the set-up; then an act by the beginning of its label, and how
+/// long one looks on, in milliseconds; and what has to be said in the end, in one of these ways.
+const POINTS: &[Point] = &[
+    ("lab workbench seed=1 class=breaker", &[("Fail 4 calls", 4_000)], "The breaker is open"),
+    (
+        "lab workbench seed=1 class=retry variant=as-printed",
+        &[("Lose the answers", 3_000)],
+        "no order is charged twice",
+    ),
+    ("lab workbench seed=1 class=heartbeat", &[("Crash the worker", 5_000)], "takes n2 for dead"),
+    ("lab raft seed=1", &[("Crash the leader", 2_000)], "is the new leader"),
+    ("lab bully seed=1", &[("Crash the leader", 3_000)], "is the new leader"),
+    (
+        "lab progression seed=1",
+        &[("Put a memory leak", 3_000), ("Begin the sale", 15_000)],
+        "The internal state is wrong, but no user has noticed yet",
+    ),
+    (
+        "lab progression seed=1",
+        &[("Put a memory leak", 3_000), ("Begin the sale", 40_000)],
+        "The failure of the order service is a fault of the website",
+    ),
+    (
+        "lab prevention seed=1",
+        &[("Release a version with a bug", 20_000)],
+        "The gate has stopped version 2",
+    ),
+    (
+        "lab prevention seed=1",
+        &[("Release a version with a bug", 20_000), ("Release a bug to 1 %", 25_000)],
+        "Bad build, or bad luck?",
+    ),
+    (
+        "lab prevention seed=1",
+        &[("Release a bug that needs many users", 40_000)],
+        "All users have version 2, and only now",
+    ),
+    (
+        "lab prevention seed=1",
+        &[("Release a bug that needs many users", 40_000), ("Turn the flag off", 5_000)],
+        "The new code of version 2 is turned off",
+    ),
+    ("lab redundancy seed=1", &[("Kill server s3", 8_000)], "The others have fallen as well"),
+    (
+        "lab redundancy seed=1",
+        &[("Send 200 requests", 2_000), ("Kill server s3", 8_000)],
+        "The others do its work, and users do not notice",
+    ),
+    (
+        "lab redundancy seed=1 arrangement=active-passive",
+        &[("Cut the link", 5_000)],
+        "s2 has taken over, and the storage refuses s1",
+    ),
+    (
+        "lab redundancy seed=1 arrangement=active-passive",
+        &[("Cut it without the epoch check", 5_000)],
+        "Nobody is dead, and two servers are in charge",
+    ),
+    (
+        "lab versions seed=1",
+        &[("Give each version a mistake", 1_500)],
+        "v1 is outvoted, and users get the right answer",
+    ),
+    (
+        "lab versions seed=1",
+        &[("Give each version a mistake", 3_000), ("Let v2 copy the program of v1", 1_500)],
+        "Two versions make the same mistake, and outvote the third",
+    ),
+    (
+        "lab versions seed=1",
+        &[("Give each version a mistake", 3_000), ("Send 40 requests a second", 30_000)],
+        "The vote fails far less often than one version alone",
+    ),
+    (
+        "lab versions seed=1",
+        &[
+            ("Give each version a mistake", 3_000),
+            ("Send 40 requests a second", 5_000),
+            ("Let all mistakes be shared", 30_000),
+        ],
+        "The vote is no better than one version alone",
+    ),
+    (
+        "lab versions seed=1",
+        &[("Use a recovery block", 3_000), ("Give each version a mistake", 2_000)],
+        "The test has refused the answer of v1",
+    ),
+    (
+        "lab versions seed=1 method=recovery-block",
+        &[("Give each version a mistake", 3_000), ("Take the test away", 1_500)],
+        "A wrong answer has passed the test",
+    ),
+    (
+        "lab replication seed=1",
+        &[("Read where the data are oldest", 100)],
+        "and write 2 was confirmed before",
+    ),
+    (
+        "lab replication seed=1",
+        &[("Let reads ask one more", 3_000)],
+        "Every read finds the newest write",
+    ),
+    (ASYNCHRONOUS, &[("Crash the primary", 2_000)], "100 confirmed writes are lost"),
+    (ASYNCHRONOUS, &[("Cut the primary off", 3_000)], "n1 and n3 both take writes|n1 and n2 both"),
+    (
+        ASYNCHRONOUS,
+        &[("Let writes wait for another replica", 1_000), ("Crash the primary", 2_000)],
+        "nothing was lost with the old primary",
+    ),
+    ("lab generals seed=1", &[("Let n3 lie to n2", 5_000)], "n1 attacks, n2 retreats"),
+    (
+        "lab generals seed=1",
+        &[("Let n3 lie to n2", 5_000), ("Add a fourth general", 5_000), ("Try every lie", 100)],
+        "Whatever n3 may say, the loyal generals stay together",
+    ),
+    (
+        "lab saga seed=1",
+        &[("Refuse, and let the undo fail, too", 8_000)],
+        "The undo fails and is retried until it works",
+    ),
+    (
+        "lab saga seed=1 variant=as-printed",
+        &[("Refuse, and let the undo fail, too", 4_000)],
+        "30 are lost forever",
+    ),
+    ("lab breaker seed=1 rate=100", &[("Make the service hang", 8_000)], "The breaker"),
+    (
+        "lab breaker seed=1 rate=100",
+        &[("Make the service hang", 8_000), ("Restart the service", 5_000)],
+        "Everything works again",
+    ),
+    (
+        METASTABLE,
+        &[("Pause the database", 10_000), ("Resume the database", 20_000)],
+        "still get nothing",
+    ),
+    (
+        METASTABLE,
+        &[
+            ("Pause the database", 10_000),
+            ("Resume the database", 5_000),
+            ("Send deadlines with calls", 20_000),
+        ],
+        // At nine tenths of what it can do, some always wait.
+        "Everything works again|The database is overloaded",
+    ),
+    (
+        "lab retry seed=1 variant=as-printed",
+        &[("Pause the database", 10_000)],
+        "Users wait beyond their deadline, and nothing ends it",
+    ),
+    (
+        "lab bulkhead seed=1 walls=shared rate=30 call_timeout_ms=60000",
+        &[("Make service A hang", 15_000)],
+        "Service A hangs, and nobody can use B and C, either",
+    ),
+    (
+        "lab bulkhead seed=1 walls=pools rate=30 call_timeout_ms=60000",
+        &[("Make service A hang", 15_000)],
+        "Service A hangs, and B and C are not affected",
+    ),
+    (
+        "lab shed seed=1 policy=none",
+        &[("Send 200 calls/s", 12_000)],
+        "No call is rejected, and nobody is served in time",
+    ),
+    (
+        "lab shed seed=1 policy=none",
+        &[("Send 200 calls/s", 12_000), ("Bound the queue", 6_000)],
+        "rejected at once",
+    ),
+    (
+        "lab toggle seed=1",
+        &[("Take away 4 of 9 threads", 6_000)],
+        "4 threads are gone: no recommendations",
+    ),
+    (
+        "lab heartbeat seed=1",
+        &[("Cut n1 off", 10), ("Crash n2", 1_000)],
+        "2 nodes are suspected. Only one of them has crashed",
+    ),
+    (
+        "lab health seed=1",
+        &[("Make the database reject connections", 3_000)],
+        "One database fails, and all 5 servers are taken out",
+    ),
+    (
+        "lab health seed=1",
+        &[("Make the database reject connections", 3_000), ("Use shallow checks only", 4_000)],
+        "pages still come",
+    ),
+    (
+        "lab toggle seed=1",
+        &[("Take away 4 of 9 threads", 6_000), ("Give the threads back", 6_000)],
+        "Everything works again",
+    ),
+    (
+        "lab swim seed=1 members=50",
+        &[("Crash member n17", 6_000), ("Start member n17 again", 6_000)],
+        "n17 is back, and all 49 others know about it",
+    ),
+    (
+        "lab swim seed=1 members=50",
+        &[("Crash member n17", 6_000)],
+        "n17 has crashed, and all 49 others know about it",
+    ),
+    (
+        PHI,
+        &[("Make the link of n2 irregular", 50_000), ("Crash n1 and n2 together", 1_700)],
+        "but n1 is suspected|n1 has crashed, and the monitor suspects it",
+    ),
+    (
+        "lab detectors seed=1",
+        &[("Lose a fifth of the heartbeats", 20_000), ("Crash n3", 3_000)],
+        "was wrong",
+    ),
+    (
+        "lab ecc seed=1 read_ms=1000 write_ms=600000",
+        &[("Flip three bits at once", 500)],
+        "Three bits were flipped. The code \"corrected\" another one",
+    ),
+    (
+        "lab ecc seed=1 read_ms=1000 write_ms=600000",
+        &[("Flip three bits at once", 500), ("Rewrite record 1", 500), ("Flip two bits", 500)],
+        "Two bits were flipped. The code detects the error but cannot correct it",
+    ),
+    (
+        "lab ecc seed=1 code=md5 write_ms=600000",
+        &[("Let an attacker change it", 500)],
+        "An attacker has changed record 1, but the checks match",
+    ),
+    ("lab pbft seed=1", &[("Make n4 lie", 5_000)], "n4 lies, and the others still agree"),
+    (
+        "lab pbft seed=1",
+        &[("Make n4 lie", 5_000), ("Make n3 lie too", 10_000)],
+        "n3 and n4 lie, and nothing is decided any more",
+    ),
+    (
+        "lab pbft seed=1",
+        &[("Let the primary n1 tell two stories", 500), ("Make n2 lie too", 15_000)],
+        "are honest, and have different histories",
+    ),
+    (
+        "lab raid seed=1",
+        &[("Kill disk d1", 2_000), ("Kill disk d2 too", 2_000)],
+        "Disks d1 and d2 have failed, but every record can still be read",
+    ),
+    (
+        "lab raid seed=1 scheme=raid10",
+        &[("Burn down rack 1", 2_000), ("Kill disk d3 too", 2_000)],
+        "some records can no longer be read",
+    ),
+    (
+        "lab raid seed=1 scheme=raid5 rebuild_ms=2000",
+        &[("Kill disk d1", 1_000), ("Replace disk d1", 1_000)],
+        "Disk d1 is being rebuilt. If another one fails now, data may be lost",
+    ),
+    (
+        "lab checkpoint seed=1 interval_s=4 save_ms=1000",
+        &[("Save now", 1_500), ("Kill the process", 1_200)],
+        "It continues from its last checkpoint and repeats the work since then",
+    ),
+    (
+        "lab checkpoint seed=1 interval_s=4 save_ms=4000",
+        &[("Cut the power while it saves", 1_000), ("Restore the power of w1", 1_000)],
+        "There was no checkpoint, so the worker starts from scratch",
+    ),
+    (
+        "lab checkpoint seed=1 system=bank interval_s=60 latency_ms_min=200 latency_ms_max=600",
+        &[("Take a snapshot of all branches", 5_000)],
+        "The last snapshot contains all 300",
+    ),
+    (
+        "lab checkpoint seed=1 system=bank interval_s=60 variant=forgets-messages latency_ms_min=200 latency_ms_max=600",
+        &[("Take a snapshot of all branches", 8_000)],
+        ", but the bank has 300",
+    ),
+    (
+        "lab supervisor seed=1",
+        &[("Break w2's configuration and kill it", 6_000)],
+        "Restarts did not help",
+    ),
+    (
+        "lab supervisor seed=1",
+        &[
+            ("Break w2's configuration and kill it", 6_000),
+            ("Mend w2 and reset the supervisor", 3_000),
+        ],
+        "Everything works again",
+    ),
+];
+
+const METASTABLE: &str = "lab retry seed=1 layers=0 rate=280 threads=30 work_ms=100 work=exponential attempts=2 \
+     backoff=none jitter=none timeout_ms=1000 deadline_ms=2500 pushback_ms=0 budget=none propagate=off \
+     queue=2000";
+const ASYNCHRONOUS: &str =
+    "lab replication seed=1 primary=on nodes=3 write_quorum=1 lag_ms=200 write_ms=100 batch=50";
+const PHI: &str = "lab phi seed=1 interval_ms=1000 jitter_ms=50 deviation_ms_min=50 estimate_ms=1000 \
+     longest_ms=3000";
+
+#[test]
+fn the_acts_of_each_stage_show_its_point_within_a_minute() {
+    let mut wrong = Vec::new();
+    for (setup, deeds, expected) in POINTS {
+        let script: Script = setup.parse().expect("the set-up is right");
+        let lab = script.setup.lab();
+        let mut run = script.setup.start().expect("the set-up makes sense");
+        faultline::play::search::run_until(run.as_mut(), Time::ZERO + Span::from_secs(5));
+        for (label, ms) in *deeds {
+            let offered = acts(lab, &run.scene());
+            let Some(act) = offered.iter().find(|act| act.label.starts_with(label)) else {
+                wrong.push(format!("{setup}: no act {label}, but {offered:?}"));
+                break;
+            };
+            for input in &act.inputs {
+                run.apply(input).unwrap_or_else(|error| panic!("{label}: {error}"));
+            }
+            let end = run.now() + Span::from_ms(*ms);
+            faultline::play::search::run_until(run.as_mut(), end);
+        }
+        let said = headline(lab, &run.scene());
+        if !expected.split('|').any(|text| said.text.contains(text)) {
+            wrong.push(format!("{setup}: \"{}\" rather than \"{expected}\"", said.text));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}

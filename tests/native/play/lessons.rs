@@ -1,0 +1,267 @@
+//! Every lesson is played to its end, and bad ones are told what is wrong with them.
+
+use faultline::labs::ALL;
+use faultline::play::Session;
+
+use faultline::play::lesson::hand_in::{About, Key};
+use faultline::play::lesson::*;
+use faultline::sim::Span;
+use faultline_testkit::effort;
+
+fn lesson(id: &str) -> Lesson {
+    read(text_of(id).expect("it has a text"), ALL).unwrap_or_else(|error| panic!("{id}: {error}"))
+}
+
+#[test]
+fn every_lesson_keeps_its_word() {
+    for listed in LESSONS.iter().chain(CHALLENGES) {
+        let errors = check(text_of(listed.id).expect("it has a text"), ALL);
+        assert!(errors.is_empty(), "{}:\n{}", listed.id, told(&errors));
+        let lesson = lesson(listed.id);
+        assert_eq!((lesson.title.as_str(), lesson.minutes), (listed.title, listed.minutes));
+        let labs = lesson.cards.iter().map(|card| card.script.setup.lab().id);
+        assert!(labs.into_iter().all(|lab| lab == listed.lab), "{}", listed.id);
+    }
+}
+
+fn told(errors: &[faultline::play::ScriptError]) -> String {
+    errors.iter().map(|error| format!("{error}\n")).collect()
+}
+
+/// Plays a lesson as a learner who takes the choice at a place, and shows what they see.
+fn played(id: &str, wrong: bool) -> Vec<Shown> {
+    let lesson = lesson(id);
+    let (mut playing, mut session) = Playing::begin(lesson.clone(), 0).unwrap();
+    let key = Key::new(About::default(), lesson);
+    let mut seen = Vec::new();
+    loop {
+        let before = playing.shown(&session);
+        if let Some(question) = &before.question {
+            assert_eq!(question.outcome, None, "{id}: nobody sees the answer before the question");
+            let end = session.end();
+            session.play_for(Span::from_secs(60), 100_000);
+            assert_eq!(
+                session.end(),
+                end,
+                "{id}: nobody sees the future before they have answered"
+            );
+            assert!(session.act_in_words("crash n1").is_err());
+            let is_right = |choice| key.choice(seen.len(), choice).expect("it is offered").1;
+            let choice = (0..question.offers.len()).find(|choice| is_right(*choice) != wrong);
+            playing.choose(choice.expect("there are both kinds"), &mut session).unwrap();
+            assert!(!playing.shown(&session).is_done);
+            while !playing.follow(&session) {
+                session.play_for(Span::from_ms(100), 100_000);
+            }
+        }
+        if before.task.is_some() {
+            assert!(!before.is_done);
+            session = playing.go(Move::ShowHow).unwrap().unwrap();
+            let pace = Span(playing.lasts().us() / 50).max(Span::from_ms(200));
+            for _ in 0..10_000 {
+                session.play_for(pace, 100_000);
+                let goals = &playing.shown(&session).task.expect("it is a task").goals;
+                if playing.follow(&session) && goals.iter().all(|goal| goal.is_reached) {
+                    break;
+                }
+            }
+            while playing.examine() {}
+        }
+        let after = playing.shown(&session);
+        assert!(after.is_done, "{id}, “{}”", after.heading);
+        seen.push(after);
+        match playing.go(Move::Next).unwrap() {
+            Some(next) => session = next,
+            None => return seen,
+        }
+    }
+}
+
+/// Plays lessons or challenges to their ends, as somebody who is always right or always wrong.
+/// The default test run samples five labs; `every_lesson_keeps_its_word` checks the lessons of all.
+fn to_the_end(tasks: &[Listed], wrong: bool) {
+    let sample = ["request", "raft", "saga", "heartbeat", "workbench"];
+    for listed in tasks.iter().filter(|listed| effort(sample.contains(&listed.lab), true)) {
+        let seen = played(listed.id, wrong);
+        let outcomes = seen.iter().filter_map(|shown| shown.question.as_ref()?.outcome.as_ref());
+        for outcome in outcomes {
+            assert_eq!(
+                (outcome.is_right, outcome.turned.is_some()),
+                (!wrong, wrong),
+                "{outcome:?}"
+            );
+            assert!(
+                !wrong || outcome.reply.is_some(),
+                "{}: no reply to “{}”",
+                listed.id,
+                outcome.said
+            );
+        }
+        let tasks = seen.iter().filter_map(|shown| shown.task.as_ref());
+        assert!(tasks.into_iter().all(|task| task.goals.iter().all(|goal| goal.is_reached)));
+    }
+}
+
+#[test]
+fn whoever_is_always_right_comes_to_the_end_of_every_lesson() {
+    to_the_end(LESSONS, false);
+}
+
+#[test]
+fn whoever_is_always_wrong_comes_to_the_end_of_every_lesson() {
+    to_the_end(LESSONS, true);
+}
+
+#[test]
+fn every_challenge_is_won_as_it_shows() {
+    to_the_end(CHALLENGES, false);
+}
+
+#[test]
+fn a_mistake_is_told_with_its_line_and_what_was_meant() {
+    let good = "lesson Two\nlab raft seed=1 load=0\nstep One\nwhen agreed: say {leader} leads.\n\
+        ask What now?\nif agreed: All is well.\nif not agreed: Nobody leads.\n+0ms crash leader\n+50ms answer Nobody.\n\
+        step Two\nwhen agreed: try Crash somebody.\nallow crash\ngoal not agreed: Nobody leads.\nsolution crash leader\nattempt crash follower\n";
+    assert_eq!(told(&check(good, ALL)), "");
+    for (from, to, line, says) in [
+        ("lesson Two\n", "", 1, "begins with `lesson`"),
+        ("ask What", "aks What", 5, "did you mean `ask`"),
+        ("{leader} leads", "{leeder} leads", 4, "did you mean `{leader}`"),
+        ("if agreed:", "if aggreed:", 6, "did you mean `agreed`"),
+        ("if agreed: All", "if agreed All", 6, "`:`"),
+        ("+0ms crash leader", "+0ms crahs leader", 8, "did you mean `crash`"),
+        ("+50ms answer Nobody.\n", "", 9, "no `answer`"),
+        ("if agreed: All is well.\n", "", 9, "fewer than two"),
+        ("if agreed:", "if not agreed:", 6, "so is that of line 7"),
+        (
+            "if not agreed: Nobody leads.\n+0",
+            "if leader n9: Nobody leads.\n+0",
+            7,
+            "there is no n9",
+        ),
+        ("+50ms answer", "when leader n9: answer", 5, "never"),
+        ("allow crash", "allow crush", 12, "did you mean `crash`"),
+        ("goal not agreed: Nobody leads.\n", "", 11, "no `goal`"),
+        ("solution crash leader", "solution crash follower", 14, "does not reach"),
+        ("attempt crash follower", "attempt crash leader", 15, "is to fail"),
+        ("solution crash leader", "solution cut n1 n2", 14, "only these: crash"),
+        ("goal not agreed:", "goal fired comit n1:", 13, "did you mean `commit`"),
+        ("if agreed:", "if n1 trem 2:", 6, "it shows term"),
+        // What a teacher in a hurry has typed.
+        ("lesson Two", "leson Two", 1, "did you mean `lesson`"),
+        ("lab raft", "lb raft", 2, "did you mean `lab`"),
+        ("ask What", "ak What", 5, "did you mean `ask`"),
+        ("ask What", "now What", 5, "say, ask, if"),
+        ("+50ms answer", "+50ms anser", 9, "did you mean `answer`"),
+        ("+50ms answer", "50ms answer", 5, "line 9 is over"),
+        ("{leader} leads.", "leader} leads.", 4, "a brace is missing"),
+        ("solution crash leader", "limit 1s\nsolution crash follower", 15, "within 1"),
+    ] {
+        let text = good.replacen(from, to, 1);
+        assert_ne!(text, good, "{from}");
+        let errors = check(&text, ALL);
+        assert!(!errors.is_empty(), "{to}");
+        assert!(errors[0].message.contains(says), "{to}: {}", told(&errors));
+        assert_eq!(errors[0].line, line, "{to}: {}", told(&errors));
+    }
+}
+
+/// Who leads is a matter of luck.
+const LUCKY: &str = "challenge Lucky\nlab raft seed=1 load=0\nwhen agreed: try Nobody shall lead.\n\
+    allow crash\nlimit 1 act\nseeds 8\ngoal not agreed: Nobody leads.\nsolution crash n4\n";
+
+#[test]
+fn a_goal_that_was_missed_is_named_with_the_event_that_decided_about_it() {
+    let text =
+        LUCKY.replace("limit 1 act", "limit 3s").replace("not agreed:", "not agreed for 2s:");
+    let lesson = read(&text, ALL).unwrap();
+    let missed = |playing: &Playing, session: &Session| playing.shown(session).task.unwrap().missed;
+    let (mut playing, mut session) = Playing::begin(lesson.clone(), 0).unwrap();
+    session.play_for(Span::from_secs(4), 100_000);
+    playing.follow(&session);
+    assert_eq!(missed(&playing, &session), None, "nobody has tried anything");
+    let (mut playing, mut session) = Playing::begin(lesson, 0).unwrap();
+    session.act_in_words("crash leader").unwrap();
+    session.play_for(Span::from_secs(1), 100_000);
+    playing.follow(&session);
+    assert_eq!(missed(&playing, &session), None, "there is time left");
+    session.play_for(Span::from_secs(3), 100_000);
+    playing.follow(&session);
+    let missed = missed(&playing, &session).expect("a new leader came");
+    let (step, told) = missed.event.expect("that was an event");
+    assert!(told.contains("follows the leader"), "{told}");
+    assert!(session.step_at(step).is_some_and(|step| told.ends_with(&session.sentence(&step))));
+}
+
+#[test]
+fn what_worked_by_luck_fails_with_another_seed_and_that_run_can_be_seen() {
+    let lesson = read(LUCKY, ALL).unwrap();
+    let (mut playing, mut session) = Playing::begin(lesson, 0).unwrap();
+    session.act_in_words("crash n4").unwrap();
+    session.play_for(Span::from_secs(1), 100_000);
+    playing.follow(&session);
+    let shown = |playing: &Playing, session: &Session| playing.shown(session).task.unwrap();
+    assert!(shown(&playing, &session).goals[0].is_reached);
+    while playing.examine() {}
+    let seeds = shown(&playing, &session).seeds.expect("other seeds are tried");
+    assert!(seeds.has_failed && seeds.passed < 8, "{seeds:?}");
+    let missed = seeds.missed.expect("a goal was missed");
+    // Another node leads there, so that nothing ever changed.
+    assert_eq!((missed.goal.as_str(), missed.event), ("Nobody leads.", None));
+    let mut other = playing.go(Move::Failed).unwrap().expect("there is such a run");
+    assert_ne!(other.setup().seed, 1);
+    assert!(other.act_in_words("crash n1").is_err(), "it is there to be looked at");
+    assert!(!playing.shown(&other).is_done);
+    assert_eq!(
+        told(&check(LUCKY, ALL)),
+        "line 8, column 1: the solution does not reach the goals\n"
+    );
+    assert_eq!(playing.go(Move::Again).unwrap().unwrap().setup().seed, 1);
+}
+
+#[test]
+fn a_task_that_some_of_its_seeds_never_come_to_is_a_mistake() {
+    let text = "challenge Rare\nlab raft seed=1 load=0\nwhen leader n4: try Nobody shall lead.\n\
+        allow crash\nseeds 8\ngoal not agreed: Nobody leads.\nsolution crash leader\n";
+    let errors = told(&check(text, ALL));
+    assert!(errors.starts_with("line 3") && errors.contains("with seed="), "{errors}");
+}
+
+#[test]
+fn a_goal_is_reached_in_a_run_in_which_nothing_happens_any_more() {
+    // Nobody is left: the clock stands still, and nobody will lead in ten seconds either.
+    let text = "challenge Quiet\nlab raft seed=1 nodes=3 clients=0\nwhen agreed: try Stop all.\nallow crash\n\
+        goal not agreed for 10s: For ten seconds nobody leads.\nsolution crash n1\n";
+    let (mut playing, mut session) = Playing::begin(read(text, ALL).unwrap(), 0).unwrap();
+    for node in ["n1", "n2", "n3"] {
+        session.act_in_words(&format!("crash {node}")).unwrap();
+    }
+    while session.next_at().is_some() {
+        session.step();
+    }
+    playing.follow(&session);
+    assert!(playing.shown(&session).task.unwrap().goals[0].is_reached);
+}
+
+#[test]
+fn a_lesson_survives_a_word_processor() {
+    let text = text_of("leader-in-the-minority").unwrap();
+    let typed = text
+        .replace("\nif ", "\r\n• If ")
+        .replace("\nsay ", "\r\n- Say ")
+        .replace("\nbut ", "\r\nBut ")
+        .replace("1s answer", "1 s Answer");
+    assert_ne!(typed, text);
+    assert_eq!(read(&typed, ALL), read(text, ALL));
+}
+
+#[test]
+fn the_example_in_the_manual_keeps_its_word() {
+    let manual = include_str!("../../../docs/lessons.md");
+    let examples = manual.split("```text\n").skip(1).filter_map(|part| part.split("```").next());
+    let examples: Vec<&str> = examples.collect();
+    assert_eq!(examples.len(), 3);
+    for example in examples {
+        assert_eq!(told(&check(example, ALL)), "");
+    }
+}

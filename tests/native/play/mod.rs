@@ -1,0 +1,10 @@
+//! Tests of `faultline-play` that need real labs.
+
+mod changes;
+mod comparison;
+mod course;
+mod embedding;
+mod goals;
+mod headline;
+mod lessons;
+mod progress;

@@ -1,0 +1,61 @@
+//! Saved progress.
+
+use std::collections::BTreeMap;
+
+use faultline::labs::LISTING;
+use faultline::play::course::*;
+use faultline::play::lesson::Listed;
+
+fn place(is_done: bool, step: usize) -> Place {
+    Place { is_done, step }
+}
+
+fn some() -> Progress {
+    Progress(BTreeMap::from_iter([
+        ("leader-in-the-minority", place(true, 0)),
+        ("slow-or-wrong", place(false, 2)),
+        ("night-watch", place(true, 1)),
+    ]))
+}
+
+#[test]
+fn what_was_kept_comes_back_also_by_mail() {
+    let text = some().to_string();
+    assert!(text.contains("slow-or-wrong: step 3  # Slow or wrong\n"), "{text}");
+    assert_eq!(Progress::read(&text), Ok(some()));
+    let quoted = format!("Hello,\r\n> {}\r\nBye", text.replace('\n', "\r\n> "));
+    assert_eq!(Progress::read(&quoted), Ok(some()));
+}
+
+#[test]
+fn nothing_that_was_done_is_lost_when_more_comes_in() {
+    let mut here = Progress(BTreeMap::from_iter([
+        ("leader-in-the-minority", place(false, 4)),
+        ("slow-or-wrong", place(true, 0)),
+    ]));
+    here.add(&some());
+    assert_eq!(here.0[&"leader-in-the-minority"], place(true, 4));
+    assert_eq!(here.0[&"slow-or-wrong"], place(true, 2));
+    assert!(here.is_done("night-watch") && !here.is_done("no-answer"));
+}
+
+#[test]
+fn what_was_begun_comes_first_and_the_challenges_last() {
+    let next = |progress: &Progress| progress.next().map(|task| task.id);
+    assert_eq!(next(&Progress::default()), tasks().next().map(|task| task.id));
+    assert_eq!(next(&some()), Some("slow-or-wrong"));
+    let done = |tasks: &mut dyn Iterator<Item = &'static Listed>| {
+        Progress(tasks.map(|task| (task.id, place(true, 0))).collect())
+    };
+    let lessons = done(&mut LISTING.iter().flat_map(|lab| lessons_of(lab.id)));
+    assert_eq!(next(&lessons), Some("night-watch"));
+    assert_eq!(next(&done(&mut tasks())), None);
+}
+
+#[test]
+fn another_text_is_refused_with_an_example() {
+    let nothing = Progress::read("lab raft\n1s crash n1").unwrap_err();
+    assert!(nothing.contains("leader-in-the-minority: done"), "{nothing}");
+    let half = Progress::read("\nslow-or-wrong: yes").unwrap_err();
+    assert_eq!(half, "line 2: expected `slow-or-wrong: done` or `slow-or-wrong: step 2`");
+}

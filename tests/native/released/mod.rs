@@ -1,0 +1,19 @@
+//! Data saved with a release opens and gives the same run, and every released name of the library exists.
+//!
+//! The files in `tests/released/COMMIT` were written by that release. Never edit them.
+
+mod first;
+mod second;
+
+use faultline::play::{Limits, Script, run_script};
+
+fn digest(script: &Script) -> String {
+    run_script(script, Limits::default()).expect("it starts").digest
+}
+
+/// Returns the digest that a released run has today: its own, unless `corrected.tsv` pins another.
+fn expected(released: &str) -> &str {
+    let mut rows = include_str!("../../released/corrected.tsv").lines();
+    let corrected = rows.find_map(|row| row.strip_prefix(released)?.split('\t').nth(1));
+    corrected.unwrap_or(released)
+}

@@ -1,0 +1,103 @@
+//! Data and names of release `523e26e`.
+
+// The file is a program whose `main` names every public item.
+#[rustfmt::skip]
+#[allow(clippy::all)]
+#[path = "../../released/523e26e/names.rs"]
+mod names;
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use faultline::labs::{ALL, find};
+use faultline::play::Script;
+use faultline::play::course::Progress;
+use faultline::play::import::import;
+use faultline::play::lesson::{self, Playing};
+use faultline::play::link::{Link, pairs, unpack};
+
+use super::{digest, expected};
+
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/523e26e");
+
+fn read(file: &str) -> String {
+    fs::read_to_string(Path::new(FOLDER).join(file)).unwrap()
+}
+
+/// Returns the paths of the files in a subfolder, sorted and relative to [`FOLDER`].
+fn files(folder: &str) -> Vec<String> {
+    let entries = fs::read_dir(Path::new(FOLDER).join(folder)).unwrap();
+    let mut files: Vec<_> =
+        entries.map(|entry| format!("{folder}/{}", entry.unwrap().file_name().display())).collect();
+    files.sort();
+    files
+}
+
+/// The links hold every scenario of the release, and a run with random faults in each lab.
+#[test]
+fn links_give_the_same_runs() {
+    let (table, mut labs) = (read("links.tsv"), BTreeSet::new());
+    for row in table.lines().skip(1) {
+        let (link, released) = row.split_once('\t').unwrap();
+        let (lab, query) = link.strip_prefix("/lab/").unwrap().split_once('?').unwrap();
+        let (mut query, damage) = unpack(&pairs(query));
+        // The page reads the version itself, to say that it differs.
+        query.retain(|(name, _)| name != "v");
+        let reading = Link::read(find(lab).unwrap(), &query);
+        assert_eq!((damage, reading.notices), (vec![], vec![]), "{link}");
+        assert_eq!(digest(&reading.link.script().unwrap()), expected(released), "{link}");
+        labs.insert(lab);
+    }
+    assert_eq!(labs.len(), 26);
+}
+
+#[test]
+fn recorded_scripts_give_the_same_runs() {
+    let files = files("scripts");
+    assert_eq!(files.len(), 26);
+    for file in files {
+        let script: Script = read(&file).parse().unwrap_or_else(|error| panic!("{file}: {error}"));
+        assert_eq!(script.to_string(), read(&file));
+        assert_eq!(digest(&script), expected(script.digest.as_ref().unwrap()), "{file}");
+    }
+}
+
+#[test]
+fn a_run_file_gives_the_same_run() {
+    let script: Script = import(&read("run.jsonl")).unwrap().script.parse().unwrap();
+    let recorded: Script = read("scripts/request.txt").parse().unwrap();
+    assert_eq!(digest(&script), expected(&recorded.digest.unwrap()));
+}
+
+#[test]
+fn lessons_open() {
+    let files = files("lessons");
+    assert_eq!(files.len(), 83);
+    for file in files {
+        let text = read(&file);
+        let lesson = lesson::read(&text, ALL).unwrap_or_else(|error| panic!("{file}: {error}"));
+        assert!(text.contains(&lesson.title) && !lesson.cards.is_empty(), "{file}");
+        Playing::begin(lesson, 0).unwrap_or_else(|error| panic!("{file}: {error}"));
+    }
+}
+
+#[test]
+fn submissions_get_the_same_marks() {
+    let mut grade = Command::new(env!("CARGO_BIN_EXE_faultline"));
+    let output =
+        grade.arg("grade").args(files("submissions")).current_dir(FOLDER).output().unwrap();
+    assert_eq!(String::from_utf8(output.stdout).unwrap(), read("grades.csv"));
+}
+
+#[test]
+fn saved_progress_is_read_whole() {
+    let text = read("progress.txt");
+    let progress = Progress::read(&text).unwrap();
+    assert_eq!(progress.0.len(), 83);
+    for line in text.lines().filter(|line| !line.starts_with('#')) {
+        let (id, saved) = line.split_once("  #").unwrap().0.split_once(": ").unwrap();
+        assert_eq!(progress.0[id].to_string(), saved, "{id}");
+    }
+}

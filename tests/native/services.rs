@@ -1,0 +1,234 @@
+//! Claims about the labs about services: what their stories show, and how soon they begin.
+
+use faultline::labs::{Lab, find};
+use faultline::play::{Limits, Outcome, Script, Session, run_script};
+use faultline::sim::faults::Stage;
+use faultline::sim::{Cause, Latency, Span, Step, Time};
+use faultline_testkit::story;
+
+/// The labs about services and how they are called.
+const LABS: [&str; 7] = ["breaker", "retry", "bulkhead", "shed", "toggle", "health", "supervisor"];
+
+fn labs() -> impl Iterator<Item = &'static Lab> {
+    LABS.into_iter().map(|id| find(id).expect("there is such a lab"))
+}
+
+fn play(text: &str) -> Outcome {
+    let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let outcome = run_script(&script, Limits::default()).expect("the script is right");
+    assert_eq!(outcome.problems, [], "{text}");
+    outcome
+}
+
+// ---- stories ----
+
+/// The page plays as fast as an eye can follow the messages of the beginning.
+#[test]
+fn a_story_begins_within_seconds_on_screen_and_ends_within_two_minutes() {
+    let mut slow = Vec::new();
+    for lab in labs() {
+        for scenario in lab.scenarios {
+            let script: Script = scenario.script.parse().expect("it reads well");
+            let session = Session::new(script.setup.clone()).expect("the setup is right");
+            // Where nobody asks by himself, the page goes by the latency.
+            let latency = match session.scene().default_link.latency {
+                Latency::Constant(span) | Latency::LogNormal { median: span, .. } => span,
+                Latency::Uniform { min, .. } | Latency::Pareto { min, .. } => min,
+            };
+            let tempo = session.tempo().unwrap_or(Span(latency.us() * 4));
+            let first =
+                scenario.script.lines().find(|line| line.starts_with(|c: char| c.is_ascii_digit()));
+            let first: Span = match first.and_then(|line| line.split(' ').next()) {
+                Some(time) => time.parse().expect("a story begins with a time"),
+                None => Span::ZERO,
+            };
+            let end =
+                run_script(&script, Limits::default()).expect("the script is right").run.now();
+            let on_screen = |span: Span| span.us() / tempo.us().max(1);
+            if on_screen(first) > 6 || on_screen(end.since(Time::ZERO)) > 120 {
+                slow.push(format!(
+                    "{}/{}: begins after {} s, ends after {} s",
+                    lab.id,
+                    scenario.id,
+                    on_screen(first),
+                    on_screen(end.since(Time::ZERO))
+                ));
+            }
+        }
+    }
+    assert!(slow.is_empty(), "{}", slow.join("\n"));
+}
+
+/// Who compares a story with another setting gets the same acts at the same times.
+#[test]
+fn no_act_of_a_story_waits_for_what_another_setting_may_prevent() {
+    for lab in labs() {
+        for scenario in lab.scenarios {
+            let acts = scenario.script.lines().filter(|line| line.starts_with("when "));
+            let acts: Vec<&str> = acts.filter(|line| !line.contains(": expect ")).collect();
+            assert!(acts.is_empty(), "{}/{}: {acts:?}", lab.id, scenario.id);
+        }
+    }
+}
+
+/// Whoever is served again sees that the fault is over.
+#[test]
+fn a_story_that_ends_with_everybody_served_ends_with_every_failure_recovered() {
+    for lab in labs() {
+        for scenario in lab.scenarios {
+            let outcome = play(scenario.script);
+            let scene = outcome.scene();
+            if scene.service.failed {
+                continue;
+            }
+            for fault in &scene.faults {
+                let last = |stage| fault.history.iter().rposition(|it| it.stage == stage);
+                let over = last(Stage::Recovered) >= last(Stage::Failure);
+                assert!(over, "{}/{}: {}: {:?}", lab.id, scenario.id, fault.what, fault.history);
+            }
+        }
+    }
+}
+
+/// Too much load, a changed setting, a leak and a bad configuration go through the same stages as a crash.
+#[test]
+fn what_nobody_calls_a_fault_is_told_as_one_when_it_does_harm() {
+    use Stage::{Activated, Detected, Error, Failure, Introduced, Recovered};
+    for (lab, scenario, what) in [
+        ("shed", "bounded", "set rate 40"),
+        ("breaker", "more-than-it-can-take", "set rate 75"),
+        ("bulkhead", "too-small", "set rate 45"),
+        ("retry", "nobody-waits", "set rate 40"),
+        ("supervisor", "a-leak-is-lived-with", "fault w1 leak"),
+        ("supervisor", "a-bad-configuration-is-not", "fault w2 bad-config"),
+    ] {
+        let scene = play(find(lab).unwrap().scenario(scenario).unwrap().script).scene();
+        let fault = scene.faults.iter().find(|fault| fault.what == what);
+        let fault = fault.unwrap_or_else(|| panic!("{lab}/{scenario}: {:?}", scene.faults));
+        // Users hardly notice a leak that is lived with.
+        let worst = if scenario == "a-leak-is-lived-with" { Detected } else { Failure };
+        for stage in [Introduced, Activated, Error, worst, Recovered] {
+            let reached = fault.history.iter().any(|it| it.stage == stage);
+            assert!(reached, "{lab}/{scenario}: no {stage:?} in {:?}", fault.history);
+        }
+    }
+}
+
+// ---- health checks ----
+
+#[test]
+fn a_slow_start_is_waited_for_and_a_slow_clock_too() {
+    for text in [
+        "lab health seed=1 start_ms=1000\n10s expect no-restart\n+0ms expect all-well\n+0ms stop\n",
+        "lab health seed=1 start_ms=1000\n3s skew s1 -500000ppm\n+0ms crash s1\n+0ms restart s1\n\
+         +60s expect no-restart\n+0ms expect all-well\n+0ms stop\n",
+    ] {
+        let outcome = play(text);
+        assert_eq!(outcome.violations, [], "{text}");
+        assert_eq!(outcome.scene().false_alarms, [], "{text}");
+    }
+}
+
+#[test]
+fn restarts_are_counted_whatever_else_is_violated_in_the_same_step() {
+    let text = "lab health seed=1 variant=no-thresholds start_ms=1000 down_after=3\n\
+                2s crash s1\n+2s expect not no-restart\n+0ms stop\n";
+    let outcome = play(text);
+    assert!(outcome.has_broken("thresholds-kept"), "{:?}", outcome.violations);
+}
+
+/// Liveness includes a database that refuses, so every restart is in vain. The wait between two doubles.
+#[test]
+fn a_server_that_no_restart_helps_is_restarted_less_and_less_often() {
+    let text = "1s fault d1 refuse\n+60s stop";
+    let story =
+        story::tell("lab health seed=1 liveness=deep backoff_ms=1000\n", &text.replace('\n', "; "));
+    let orders = |step: &&Step| story::sends(step, "RESTART").iter().any(|to| to == "s1");
+    let times: Vec<Time> = story.steps.iter().filter(orders).map(|step| step.time).collect();
+    let waits: Vec<u64> =
+        times.windows(2).map(|pair| pair[1].since(pair[0]).us() / 1_000_000).collect();
+    assert!(waits.len() >= 4, "{waits:?}");
+    for (wait, least) in waits.iter().zip([1, 2, 4, 8, 16, 30]) {
+        // It asks again with the next bad result, and after a start.
+        assert!((least..=least + 1).contains(wait), "{waits:?}");
+    }
+}
+
+// ---- retries and a breaker ----
+
+/// How many calls the service had in an outage of two seconds, when the breaker opened, and how often it rejected.
+fn outage(settings: &str) -> (usize, Option<Time>, usize) {
+    let start = format!(
+        "lab breaker seed=1 arrivals=constant rate=10 window=count size=10 attempts=3 retry_ms=100 {settings}\n"
+    );
+    let story = story::tell(&start, "1s fault s1 failing 100%; +2s stop");
+    let reaches = |step: &&Step| {
+        let request = matches!(&step.cause, Cause::Deliver(message) if message.kind == "Request");
+        request && step.time > Time(1_000_000) && step.node.is_some_and(|id| id.to_string() == "s1")
+    };
+    let rules = find("breaker").unwrap().rulebook();
+    let fired = |rule: &str| -> Vec<Time> {
+        assert!(rules.get(rule).is_some(), "the lab has no rule {rule}");
+        let fires = |step: &&Step| step.fired.iter().any(|firing| firing.rule == rule);
+        story.steps.iter().filter(fires).map(|step| step.time).collect()
+    };
+    let opened = fired("trip_failures").first().copied();
+    (story.steps.iter().filter(reaches).count(), opened, fired("refuse_open").len())
+}
+
+#[test]
+fn a_breaker_inside_counts_every_attempt_and_one_outside_every_request() {
+    let (inside, opened_inside, rejected) = outage("outermost=retries open_ms=60000");
+    let (outside, opened_outside, _) = outage("outermost=breaker open_ms=60000");
+    // Five successes and five failures of the last ten results.
+    assert_eq!((inside, rejected > 10), (5, true));
+    // Seven requests had begun when the fifth had failed, with three attempts each.
+    assert_eq!(outside, 21);
+    assert!(opened_inside < opened_outside, "{opened_inside:?}, {opened_outside:?}");
+}
+
+#[test]
+fn retries_of_what_the_breaker_rejects_ask_it_more_often() {
+    let (_, _, once) = outage("outermost=retries open_ms=60000");
+    let (_, _, thrice) = outage("outermost=retries open_ms=60000 retry_rejected=on");
+    // Those that wait for their next attempt at the end are not counted.
+    assert!(thrice * 2 > once * 3, "{once} and {thrice}");
+}
+
+// ---- bulkheads ----
+
+/// A takes ten seconds longer. Its calls time out after 200 ms.
+#[test]
+fn a_timeout_frees_the_thread_or_only_the_user() {
+    let busy = |after: &str| {
+        let text = format!(
+            "lab bulkhead seed=1 arrivals=constant work=constant call_timeout_ms=200 after_timeout={after}\n\
+             1s fault s1 slow 10s\n+5s stop\n"
+        );
+        let scene = play(&text).scene();
+        let gateway = scene.nodes.iter().find(|node| node.id.to_string() == "g1").unwrap();
+        let field = gateway.view.fields.iter().find(|field| field.name == "threads").unwrap();
+        field.value.to_string().parse::<u64>().unwrap()
+    };
+    // Twenty calls a second to A take 200 ms each of a thread's time, or all ten that it has.
+    let (freed, stays) = (busy("is-free"), busy("stays-busy"));
+    assert!(freed <= 9 && stays >= 10, "{freed} and {stays} threads are busy");
+}
+
+// ---- load shedding ----
+
+/// Netflix's Gradient2 takes an overload that lasts for the usual state. The course's other limits do not.
+#[test]
+fn gradient2_learns_an_overload_and_vegas_does_not() {
+    let served = |limit: &str| {
+        let text = format!(
+            "lab shed seed=1 policy=none limit={limit} bound=500 work=constant rate=125\n60s stop\n"
+        );
+        let scene = play(&text).scene();
+        (scene.service.failing, scene.service.total)
+    };
+    let (failing, total) = served("gradient2");
+    assert_eq!(failing, total, "all are served too late");
+    let (failing, total) = served("vegas");
+    assert!(failing * 2 < total, "{failing} of {total}");
+}

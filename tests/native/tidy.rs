@@ -1,0 +1,166 @@
+//! Rules about the source that the compiler does not enforce.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use regex::Regex;
+
+const ROOT: &str = env!("CARGO_MANIFEST_DIR");
+
+/// Every Rust file below a folder of `src`, with its text.
+fn sources(folder: &str) -> Vec<(PathBuf, String)> {
+    let mut found = Vec::new();
+    let mut folders = vec![Path::new(ROOT).join("src").join(folder)];
+    while let Some(folder) = folders.pop() {
+        for entry in fs::read_dir(&folder).expect("the folder can be read") {
+            let path = entry.expect("the entry can be read").path();
+            if path.is_dir() {
+                folders.push(path);
+            } else if path.extension().is_some_and(|ending| ending == "rs") {
+                let text = fs::read_to_string(&path).expect("the file is text");
+                found.push((path, text));
+            }
+        }
+    }
+    found.sort();
+    assert!(!found.is_empty(), "there are sources in {folder}");
+    found
+}
+
+/// The lines of code that have any of these words in them, comments left out.
+fn lines_with(folder: &str, words: &[&str]) -> Vec<String> {
+    let mut found = Vec::new();
+    for (path, text) in sources(folder) {
+        for (number, line) in text.lines().enumerate() {
+            let code = line.split("//").next().unwrap_or(line);
+            if let Some(word) = words.iter().find(|word| code.contains(*word)) {
+                found.push(format!("{}:{}: {word}", path.display(), number + 1));
+            }
+        }
+    }
+    found
+}
+
+fn assert_none(folder: &str, words: &[&str], why: &str) {
+    let found = lines_with(folder, words);
+    assert!(found.is_empty(), "{why}:\n{}", found.join("\n"));
+}
+
+/// The rooms in which everything must be the same natively and in wasm.
+const PORTABLE: [&str; 6] = ["sim", "rulebook", "kit", "labs", "play", "draw"];
+
+#[test]
+fn the_world_the_labs_and_the_session_read_no_wall_clock() {
+    for room in PORTABLE {
+        assert_none(
+            room,
+            &["std::time", "Instant::now", "SystemTime"],
+            "time comes from the world",
+        );
+    }
+}
+
+#[test]
+fn they_use_ordered_maps_only() {
+    for room in PORTABLE {
+        assert_none(room, &["HashMap", "HashSet"], "hash maps have no order");
+    }
+}
+
+#[test]
+fn they_draw_from_the_named_generator_only() {
+    let others = ["StdRng", "SmallRng", "rand::rng(", "thread_rng", "getrandom"];
+    for room in PORTABLE {
+        assert_none(room, &others, "chance comes from the world's own streams");
+    }
+}
+
+#[test]
+fn they_use_no_float_function_that_differs_between_machines() {
+    let platform = [
+        ".ln()",
+        ".exp()",
+        ".powf(",
+        ".powi(",
+        ".log10()",
+        ".log2()",
+        ".sin()",
+        ".cos()",
+        ".tan()",
+        ".exp2()",
+        ".cbrt()",
+        ".ln_1p()",
+        ".exp_m1()",
+        ".hypot(",
+        ".tanh()",
+    ];
+    for room in PORTABLE {
+        assert_none(room, &platform, "use the libm crate");
+    }
+}
+
+/// The rooms of the page that a file names. A room is the first folder or file below `src/ui`.
+fn rooms_named(path: &str, text: &str, rooms: &BTreeSet<String>) -> BTreeSet<String> {
+    let code: Vec<&str> =
+        text.lines().map(|line| line.split("//").next().unwrap_or(line)).collect();
+    let code = code.join("\n");
+    // From a room's first file, `super` is the page; from those below it, the one above that.
+    let first = !path.contains('/') || path.ends_with("/mod.rs");
+    let above = if first { "super::" } else { "super::super::" };
+    let uses = Regex::new(&format!(r"(?:crate::|\b{above})(?:\{{([^}}]*)\}}|(\w+))")).unwrap();
+    let words = Regex::new(r"(?:^|,)\s*(\w+)").unwrap();
+    let mut named = BTreeSet::new();
+    for found in uses.captures_iter(&code) {
+        match (found.get(1), found.get(2)) {
+            (Some(group), _) => {
+                named.extend(words.captures_iter(group.as_str()).map(|word| word[1].to_string()));
+            }
+            (None, Some(one)) => {
+                named.insert(one.as_str().to_string());
+            }
+            (None, None) => {}
+        }
+    }
+    named.retain(|name| rooms.contains(name));
+    named
+}
+
+#[test]
+fn no_rooms_of_the_page_need_each_other() {
+    let root = Path::new(ROOT).join("src/ui");
+    let files: Vec<(String, String)> = sources("ui")
+        .into_iter()
+        .map(|(path, text)| (path.strip_prefix(&root).unwrap().display().to_string(), text))
+        .filter(|(path, _)| path != "lib.rs")
+        .collect();
+    let room = |path: &str| path.split(['/', '.']).next().unwrap_or_default().to_string();
+    let rooms: BTreeSet<String> = files.iter().map(|(path, _)| room(path)).collect();
+    let mut needs: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for (path, text) in &files {
+        let mut named = rooms_named(path, text, &rooms);
+        named.remove(&room(path));
+        needs.entry(room(path)).or_default().extend(named);
+    }
+    assert!(needs["player"].contains("stage"), "what a room needs is found: {needs:#?}");
+    // A room that needs no other that is left can go; those that stay need each other.
+    while let Some(free) = needs.iter().find(|(_, others)| others.is_empty()) {
+        let free = free.0.clone();
+        needs.remove(&free);
+        for others in needs.values_mut() {
+            others.remove(&free);
+        }
+    }
+    assert!(needs.is_empty(), "these rooms of `src/ui` need each other in a circle: {needs:#?}");
+}
+
+#[test]
+fn no_test_is_ignored_and_none_sleeps() {
+    let tests = [Path::new(ROOT).join("src"), Path::new(ROOT).join("tests")];
+    let sleeping = concat!("thread::", "sleep");
+    let ignored = concat!("#[", "ignore");
+    for folder in tests {
+        let folder = folder.to_string_lossy().into_owned();
+        assert_none(&folder, &[sleeping, ignored], "a test is a claim that is always checked");
+    }
+}

@@ -1,0 +1,9 @@
+//! Build steps shared by `cargo xtask`, the site builder and the browser tests. None of them needs the library.
+
+pub mod browsers;
+pub mod index;
+pub mod npm;
+pub mod page;
+pub mod setup;
+pub mod shell;
+pub mod sources;

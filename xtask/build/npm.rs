@@ -1,0 +1,52 @@
+//! Third-party JavaScript, fonts and icons: the packages that `package-lock.json` pins.
+
+use anyhow::{Context, Result};
+use std::fs;
+use std::path::PathBuf;
+use std::process::Command;
+
+use crate::shell::{cargo, root, run, target};
+
+/// Returns the folder of a package that the page contains.
+pub fn dependency(name: &str) -> Result<PathBuf> {
+    Ok(install("dependencies")?.join(name))
+}
+
+/// Returns the folder of a package that only the tests need.
+pub fn dev_dependency(name: &str) -> Result<PathBuf> {
+    Ok(install("devDependencies")?.join(name))
+}
+
+/// Returns a native program from this platform's package of a development tool: `PREFIX-linux-x64/PATH`.
+pub fn program(prefix: &str, path: &str) -> Result<PathBuf> {
+    use std::env::consts::{ARCH, EXE_SUFFIX, OS};
+    let os = OS.replace("macos", "darwin").replace("windows", "win32");
+    let arch = ARCH.replace("x86_64", "x64").replace("aarch64", "arm64");
+    let program =
+        dev_dependency(&format!("{prefix}-{os}-{arch}"))?.join(format!("{path}{EXE_SUFFIX}"));
+    #[cfg(unix)]
+    fs::set_permissions(&program, std::os::unix::fs::PermissionsExt::from_mode(0o755))?;
+    Ok(program)
+}
+
+/// Downloads and verifies a group of packages unless the lock file is unchanged, and returns their folder.
+///
+/// `xtask/npm` does the work, so Node is not needed.
+fn install(group: &str) -> Result<PathBuf> {
+    let (lock, modules) = (root().join("package-lock.json"), target().join("node_modules"));
+    let stamp = modules.join(format!(".{group}-lock.json"));
+    if fs::read(&stamp).ok() != Some(fs::read(&lock)?) {
+        run(installer("run").arg("--").arg(&lock).arg(target()).arg(group))
+            .context("the packages of package-lock.json could not be installed")?;
+        fs::copy(&lock, stamp)?;
+    }
+    Ok(modules)
+}
+
+/// Returns a Cargo command for `xtask/npm`, which is outside the workspace.
+pub fn installer(subcommand: &str) -> Command {
+    let mut command = cargo();
+    command.args([subcommand, "--locked", "--manifest-path", "xtask/npm/Cargo.toml"]);
+    command.arg("--target-dir").arg(target().join("npm"));
+    command
+}

@@ -1,0 +1,205 @@
+//! Compiles the page's program, and assembles it with the files that `index.html` lists.
+
+use crate::index::{self, Link};
+use crate::setup::{self, WASM};
+use crate::shell::{cargo, root, run, target};
+use crate::sources;
+use anyhow::{Context, Result, ensure};
+use serde_json::Value;
+use std::fs;
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::path::{Path, PathBuf};
+pub use wasm_bindgen_cli_support::Bindgen;
+
+/// The folder with a subfolder for each build, named after its content. No cache can therefore mix the script of one
+/// build with the wasm of another, and all of it may be cached for ever.
+pub const PROGRAM: &str = "program";
+
+/// The name of the page's binary, and so of its script and its wasm.
+pub const BINARY: &str = "page";
+
+/// The script that loads the wasm, and explains what to do when that fails.
+pub const BOOT: &str = "boot.js";
+
+/// All style sheets in one file: it takes one request, and compresses better.
+pub const STYLES: &str = "page.css";
+
+/// The service worker.
+pub const WORKER: &str = "sw.js";
+
+/// How the page is compiled.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Profile {
+    /// Optimized, and ready to be split into files that are downloaded on demand.
+    Split,
+    /// Optimized, in one file.
+    Whole,
+    /// Quick to compile, in one file.
+    Quick,
+}
+
+/// Returns the default folder of the optimized site.
+pub fn dist() -> PathBuf {
+    root().join("dist")
+}
+
+/// Returns the text of a file in `assets`.
+pub fn asset(file: &str) -> Result<String> {
+    let path = root().join("assets").join(file);
+    fs::read_to_string(&path).with_context(|| format!("{} cannot be read", path.display()))
+}
+
+/// Compiles the page with all labs, and returns the path of the wasm for wasm-bindgen.
+///
+/// The two optimized profiles share that path, so use one result before compiling the other.
+pub fn compile(profile: Profile) -> Result<PathBuf> {
+    setup::wasm_target()?;
+    let (cargo_profile, flags): (_, &[&str]) = match profile {
+        // The splitter needs to know what refers to what.
+        Profile::Split => ("page", &["--features=split", "--", "-Clink-arg=--emit-relocs"]),
+        Profile::Whole => ("page", &["--features=page"]),
+        Profile::Quick => ("serve", &["--features=page"]),
+    };
+    let mut build = cargo();
+    build.args(["rustc", "--package", "faultline", "--bin", BINARY, "--target", WASM]);
+    run(build.args(["--profile", cargo_profile]).args(flags))?;
+    Ok(target().join(WASM).join(cargo_profile).join(BINARY).with_extension("wasm"))
+}
+
+/// Writes `page.js` and `page_bg.wasm` into `out`. `bindgen` may have further options.
+pub fn bind(bindgen: &mut Bindgen, wasm: &Path, out: &Path) -> Result<()> {
+    bindgen
+        .input_path(wasm)
+        .out_name(BINARY)
+        .web(true)?
+        .typescript(false)
+        // `boot.js` names the wasm itself, to download it in parallel with the script.
+        .omit_default_module_path(true)
+        .generate(out)
+        .with_context(|| format!("wasm-bindgen could not read {}", wasm.display()))
+}
+
+/// Writes a page into `folder`, replacing its content, and returns the path of its program within it.
+///
+/// `program` writes the compiled program into the folder that it is given. `labs` are the ids of the labs in it, and
+/// `head` is added to the head of `index.html`.
+pub fn assemble(
+    folder: &Path,
+    labs: &[String],
+    head: &str,
+    program: impl FnOnce(&Path) -> Result<()>,
+) -> Result<String> {
+    let html =
+        fs::read_to_string(root().join("index.html")).context("index.html cannot be read")?;
+    remove(folder)?;
+    let unnamed = folder.join(PROGRAM).join("new");
+    fs::create_dir_all(&unnamed)?;
+    let mut styles = String::new();
+    for link in index::links(&html)? {
+        match link {
+            Link::Rust(bin) => ensure!(bin == BINARY, "index.html must name the binary `{BINARY}`"),
+            Link::Css(file) => {
+                styles += &fs::read_to_string(root().join(&file)).with_context(|| {
+                    format!("index.html lists {}, which cannot be read", file.display())
+                })?;
+            }
+            Link::Icon(file, _) | Link::CopyFile(file) => {
+                copy(&root().join(&file), &folder.join(name(&file)))?;
+            }
+            Link::CopyDir(from) => copy_folder(&root().join(&from), &folder.join(name(&from)))?,
+        }
+    }
+    fs::write(unnamed.join(STYLES), styles)?;
+    fs::write(unnamed.join(BOOT), asset(BOOT)?)?;
+    // Without a list of files the worker caches nothing, but it replaces a worker that an optimized site has left.
+    fs::write(folder.join(WORKER), asset(WORKER)?)?;
+    sources::write(labs, &unnamed)?;
+    program(&unnamed)?;
+    let program = format!("{PROGRAM}/{}", version(&unnamed)?);
+    fs::rename(&unnamed, folder.join(&program))?;
+    fs::write(folder.join("index.html"), linked(&html, &program, head)?)?;
+    Ok(program)
+}
+
+/// Returns `index.html` with links to the files of the built page.
+fn linked(html: &str, program: &str, head: &str) -> Result<String> {
+    let mut styled = false;
+    index::rewrite(html, |link| match link {
+        Link::Css(_) if std::mem::replace(&mut styled, true) => String::new(),
+        Link::Css(_) => format!("<link rel=\"stylesheet\" href=\"{program}/{STYLES}\">"),
+        Link::Icon(file, mime) => {
+            format!("<link rel=\"icon\" href=\"{}\" type=\"{mime}\">", name(file))
+        }
+        Link::CopyFile(_) | Link::CopyDir(_) => String::new(),
+        // `boot.js` downloads the program itself, so that a frame that is out of sight does not.
+        Link::Rust(_) => {
+            format!("{head}\n    <script type=\"module\" src=\"{program}/{BOOT}\"></script>")
+        }
+    })
+}
+
+/// The script `assets/FILE` with a value in each of these empty declarations, such as `const parts = {};`.
+pub fn fill_in(file: &str, script: &str, constants: &[(&str, Value)]) -> Result<String> {
+    let mut script = script.to_owned();
+    for (empty, value) in constants {
+        ensure!(script.contains(empty), "assets/{file} has no line `{empty}`");
+        let (name, _) = empty.split_once(" = ").expect("it is an assignment");
+        script = script.replace(empty, &format!("{name} = {value};"));
+    }
+    Ok(script)
+}
+
+/// The names of the files in a folder, in order.
+pub fn files(folder: &Path) -> Result<Vec<String>> {
+    let entries = fs::read_dir(folder)?.map(|entry| Ok(name(&entry?.path())));
+    let mut files: Vec<_> = entries.collect::<Result<_>>()?;
+    files.sort();
+    Ok(files)
+}
+
+/// A version made of names and contents of the files in a folder: another one as soon as a byte of them is.
+fn version(folder: &Path) -> Result<String> {
+    let mut hash = DefaultHasher::new();
+    for file in files(folder)? {
+        let content = fs::read(folder.join(&file))?;
+        (file, content).hash(&mut hash);
+    }
+    Ok(format!("{:08x}", hash.finish() as u32))
+}
+
+fn name(path: &Path) -> String {
+    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
+}
+
+fn copy(from: &Path, to: &Path) -> Result<()> {
+    fs::copy(from, to)
+        .with_context(|| format!("index.html lists {}, which cannot be copied", from.display()))?;
+    Ok(())
+}
+
+/// Copies a folder with all that is in it.
+pub fn copy_folder(from: &Path, to: &Path) -> Result<()> {
+    fs::create_dir_all(to)?;
+    let entries = fs::read_dir(from)
+        .with_context(|| format!("index.html lists {}, which cannot be read", from.display()))?;
+    for entry in entries {
+        let entry = entry?;
+        let to = to.join(entry.file_name());
+        if entry.file_type()?.is_dir() {
+            copy_folder(&entry.path(), &to)?;
+        } else {
+            copy(&entry.path(), &to)?;
+        }
+    }
+    Ok(())
+}
+
+/// Removes a folder if it exists.
+pub fn remove(folder: &Path) -> Result<()> {
+    match fs::remove_dir_all(folder) {
+        Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
+            Err(error).with_context(|| format!("{} cannot be removed", folder.display()))
+        }
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,151 @@
+//! The Rust source of each rule, cut from the files of its lab, as `NAME.rs.txt` beside the program.
+//!
+//! The page fetches it when somebody asks for it. It is cut out anew at every build and lies in the folder of that
+//! build, so that it is never other than what runs.
+
+use anyhow::{Context, Result, anyhow};
+use faultline_rulebook::sources::{self, Source};
+use faultline_rulebook::{Rulebook, variant_name};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::{page, shell};
+
+/// Of a longer handler, this many lines before and after the rule are shown.
+const LINES_ABOUT: usize = 28;
+
+/// Returns the ids of all labs, sorted.
+pub fn labs() -> Result<Vec<String>> {
+    let folder = shell::root().join("src/labs");
+    let is_crate = |lab: &String| folder.join(lab).join("Cargo.toml").exists();
+    Ok(page::files(&folder)?.into_iter().filter(is_crate).collect())
+}
+
+/// Returns the name of a lab's file, as the page requests it.
+pub fn file(lab: &str) -> String {
+    format!("{lab}.rs.txt")
+}
+
+/// Writes the files of these labs into the folder of the program.
+pub fn write(labs: &[String], program: &Path) -> Result<()> {
+    labs.iter().try_for_each(|lab| Ok(fs::write(program.join(file(lab)), text(lab)?)?))
+}
+
+/// Returns the content of a lab's file.
+pub fn text(lab: &str) -> Result<String> {
+    let (own, kit) = (Path::new("src/labs").join(lab), Path::new("src/kit"));
+    let mut files = Vec::new();
+    read(&own, &mut files)?;
+    let lib = fs::read_to_string(shell::root().join(&own).join("lib.rs"))?;
+    for module in page::files(&shell::root().join(kit))? {
+        if lib.contains(&format!("{module}::RULES")) {
+            read(&kit.join(module), &mut files)?;
+        }
+    }
+    let (code, books): (Vec<_>, Vec<_>) = files.into_iter().partition(|(path, _)| is_rust(path));
+    let mut found = Vec::new();
+    for (path, book) in &books {
+        let invalid = |error| anyhow!("{}: {error}", path.display());
+        // Two rule files may declare the same variant, so the code in a file's own folder is searched first.
+        let is_near = |(file, _): &&(PathBuf, String)| file.starts_with(path.with_file_name(""));
+        let near: Vec<_> = code.iter().filter(is_near).cloned().collect();
+        for rule in Rulebook::parse(book).map_err(invalid)?.rules {
+            let variant = variant_name(book, &rule.name).map_err(invalid)?;
+            let source =
+                find(&rule.name, &variant, &near).or_else(|| find(&rule.name, &variant, &code));
+            found.push(source.with_context(|| format!("{lab}: no handler fires {}", rule.name))?);
+        }
+    }
+    Ok(sources::write(&found))
+}
+
+fn is_rust(path: &Path) -> bool {
+    path.extension().is_some_and(|extension| extension == "rs")
+}
+
+/// Reads the Rust files and the rule files under a folder. All paths are relative to the repository.
+fn read(folder: &Path, files: &mut Vec<(PathBuf, String)>) -> Result<()> {
+    for name in page::files(&shell::root().join(folder))? {
+        let path = folder.join(&name);
+        let absolute = shell::root().join(&path);
+        if absolute.is_dir() {
+            read(&path, files)?;
+        } else if is_rust(&path) || name == "rules.txt" || name == "extensions.txt" {
+            files.push((path, fs::read_to_string(absolute)?));
+        }
+    }
+    Ok(())
+}
+
+/// Returns whether a file only names, lists or checks the rules.
+fn only_names(path: &Path) -> bool {
+    let names = ["rules", "rule", "spec", "tests", "variants", "scenarios"];
+    path.iter().any(|part| {
+        let stem = Path::new(part).file_stem().unwrap_or_default().to_string_lossy();
+        names.contains(&stem.as_ref())
+    })
+}
+
+/// The first function that names a rule's variant.
+fn find(rule: &str, variant: &str, files: &[(PathBuf, String)]) -> Option<Source> {
+    let variant = format!("::{variant}");
+    files.iter().filter(|(path, _)| !only_names(path)).find_map(|(path, text)| {
+        let lines: Vec<&str> = text.lines().collect();
+        let at = lines.iter().position(|line| names(line, &variant))?;
+        let (start, end) = function(&lines, at)?;
+        // Of a long function, the part about the rule.
+        let (start, end) = match end - start > 2 * LINES_ABOUT {
+            true => (start.max(at.saturating_sub(LINES_ABOUT)), end.min(at + LINES_ABOUT)),
+            false => (start, end),
+        };
+        let shown = &lines[start..end];
+        let indent = shown.iter().filter(|line| !line.trim().is_empty());
+        let indent = indent.map(|line| line.len() - line.trim_start().len()).min().unwrap_or(0);
+        let marks = (0..shown.len()).filter(|&line| names(shown[line], &variant));
+        Some(Source {
+            rule: rule.to_string(),
+            at: format!("{}:{}", path.display(), start + 1),
+            marks: marks.collect(),
+            lines: shown.iter().map(|line| line.get(indent..).unwrap_or("").to_string()).collect(),
+        })
+    })
+}
+
+/// Whether a line names the variant and not one that only begins like it.
+fn names(line: &str, variant: &str) -> bool {
+    let after = line.match_indices(variant).map(|(place, _)| &line[place + variant.len()..]);
+    let mut after = after.map(|rest| rest.chars().next());
+    after.any(|next| !next.is_some_and(|next| next.is_alphanumeric() || next == '_'))
+}
+
+/// From where to where the function around a line goes, its comments included.
+fn function(lines: &[&str], at: usize) -> Option<(usize, usize)> {
+    let is_fn = |line: &&str| {
+        let words = line.trim_start();
+        words.find("fn ").is_some_and(|place| {
+            let before = words[..place].trim_end();
+            before.is_empty() || before.starts_with("pub") || before == "const"
+        })
+    };
+    let head = lines[..=at].iter().rposition(is_fn)?;
+    let indent = lines[head].len() - lines[head].trim_start().len();
+    let close = format!("{}}}", " ".repeat(indent));
+    let end = head + lines[head..].iter().position(|line| *line == close)? + 1;
+    let comment = |line: &&str| line.trim_start().starts_with("///");
+    let comments = lines[..head].iter().rev().take_while(|line| comment(line)).count();
+    (end > at).then_some((head - comments, end))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_function_goes_from_its_comment_to_its_closing_brace() {
+        let text = "/// a\nfn a() {\n    x\n}\n\n/// b\n/// b\nfn b() {\n    Rule::B;\n}\n";
+        let lines: Vec<&str> = text.lines().collect();
+        assert_eq!(function(&lines, 8), Some((5, 10)));
+        assert!(names("cx.fire(Rule::GrantVote, ||", "::GrantVote"));
+        assert!(!names("cx.fire(Rule::GrantVoteLate, ||", "::GrantVote"));
+    }
+}

@@ -1,0 +1,35 @@
+//! The archive of `cargo xtask package`: the workspace's sources with the built page.
+
+use anyhow::{Context, Result};
+use faultline_build::{page, shell};
+use flate2::Compression;
+use flate2::write::GzEncoder;
+use std::fs;
+use std::process::Command;
+
+use crate::sizes;
+
+/// Writes `target/package/faultline-VERSION.crate` from the tracked files and `dist/`.
+pub fn write() -> Result<()> {
+    let (root, name) = (shell::root(), concat!("faultline-", env!("CARGO_PKG_VERSION")));
+    let tracked = shell::output(Command::new("git").args(["ls-files", "-z"]).current_dir(root))
+        .context("the sources are listed with `git ls-files`: run this in a git checkout")?;
+    // The checkout's Cargo configuration would leave the page out of the installed program.
+    let sources = tracked.split_terminator('\0').filter(|file| !file.starts_with(".cargo/"));
+    let site =
+        sizes::files(&page::dist())?.into_iter().filter(|file| !sizes::is(file, &["br", "gz"]));
+
+    let folder = shell::target().join("package");
+    fs::create_dir_all(&folder)?;
+    let path = folder.join(format!("{name}.crate"));
+    let mut archive =
+        tar::Builder::new(GzEncoder::new(fs::File::create(&path)?, Compression::best()));
+    for file in sources.map(|file| root.join(file)).filter(|file| file.exists()).chain(site) {
+        let entry = std::path::Path::new(name).join(file.strip_prefix(root)?);
+        archive.append_path_with_name(&file, entry).with_context(|| file.display().to_string())?;
+    }
+    archive.into_inner()?.finish()?;
+    println!("wrote {}", path.display());
+    println!("Install it with: tar xf {name}.crate && cargo install --locked --path {name}");
+    Ok(())
+}

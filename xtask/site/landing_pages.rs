@@ -1,0 +1,285 @@
+//! A small page for each lab, at `lab/NAME/`: what search engines, link previews and readers without
+//! script see. A browser goes on from it to the lab itself, and to the run that stands behind its `#`: so
+//! the links that the page gives lead through it.
+//!
+//! | file | for |
+//! |---|---|
+//! | `lab/NAME/index.html` | title, description, the lab in words |
+//! | `stub.js` | goes on from there to `#/lab/NAME` |
+//! | `lab/NAME/poster.svg` | the still picture that an embedded lab shows before it is started |
+//! | `lab/NAME/card.svg` | the small picture of the stage in the catalogue |
+//! | `lab/NAME/preview.png` | the picture of a link's preview |
+
+use anyhow::{Context, Result, anyhow, bail};
+use faultline::draw::preview;
+use faultline::draw::svg::{self, Sheet};
+use faultline::labs::{self, Lab};
+use faultline::play::{Script, Session};
+use faultline::sim::Time;
+use lol_html::html_content::ContentType;
+use lol_html::{RewriteStrSettings, element, rewrite_str};
+use resvg::{tiny_skia, usvg};
+use std::fs;
+use std::path::Path;
+use std::str::FromStr;
+
+use faultline_build::page;
+
+/// Where they lie in the built page.
+pub const FOLDER: &str = "lab";
+
+/// How many messages a picture shows, about, at most and at least.
+const MESSAGES: (usize, usize) = (40, 5);
+
+/// A poster is no longer than this, in bytes before it is compressed: it is there before anything else.
+/// Of a lab that says much at once it shows fewer messages.
+const POSTER_MAX: usize = 20_000;
+
+/// A scenario is followed for at most so many steps.
+const STEPS_MAX: u64 = 100_000;
+
+/// A diagram with more nodes is no picture any more.
+const NODES_MAX: usize = 12;
+
+/// Width and height of a preview, in pixels: what sites show whole.
+const PREVIEW: (u32, u32) = (1200, 630);
+
+/// The name of the small picture.
+pub const CARD: &str = "card.svg";
+
+/// The script of these pages.
+pub const SCRIPT: &str = "stub.js";
+
+/// Writes them all into the built page.
+pub fn write(dist: &Path, site: Option<&Site>) -> Result<()> {
+    fs::write(dist.join(SCRIPT), page::asset(SCRIPT)?)?;
+    let fonts = fonts();
+    for lab in labs::ALL {
+        let folder = dist.join(FOLDER).join(lab.id);
+        fs::create_dir_all(&folder)?;
+        let poster = poster(lab).with_context(|| format!("no poster of {}", lab.title))?;
+        fs::write(folder.join("preview.png"), png(&preview(lab, &poster), &fonts)?)?;
+        fs::write(folder.join("poster.svg"), poster)?;
+        let place = format!("{FOLDER}/{}/", lab.id);
+        fs::write(folder.join("index.html"), named(&html(lab), &place, site)?)?;
+        fs::write(folder.join(CARD), preview::file(lab))?;
+    }
+    Ok(())
+}
+
+/// The diagram of the lab's first story that a picture has room for, about its first fault.
+fn poster(lab: &'static Lab) -> Result<String> {
+    for scenario in lab.scenarios {
+        let script: Script = scenario.script.parse()?;
+        let mut session = Session::play_script(&script)?;
+        // Nobody is there before the run begins.
+        session.seek_time(Time::ZERO);
+        if session.scene().nodes.len() <= NODES_MAX {
+            session.follow_script(STEPS_MAX);
+            let poster = drawn(&mut session, &format!("{}: {}", lab.title, scenario.title));
+            if poster.len() <= POSTER_MAX {
+                return Ok(poster);
+            }
+        }
+    }
+    bail!("each of its scenarios has more than {NODES_MAX} nodes, or says too much at once")
+}
+
+fn drawn(session: &mut Session, title: &str) -> String {
+    let steps = session.steps(0..session.position());
+    let (mut messages, least) = MESSAGES;
+    loop {
+        let (from, to) = svg::telling_part(&steps, messages);
+        let poster = svg::diagram(session, &Sheet { title: title.into(), from, to, blank: false });
+        if poster.len() <= POSTER_MAX || messages <= least {
+            return poster;
+        }
+        messages = messages * 2 / 3;
+    }
+}
+
+/// What the words in previews are drawn with.
+fn fonts() -> usvg::Options<'static> {
+    let mut options = usvg::Options::default();
+    let fonts = options.fontdb_mut();
+    fonts.load_font_data(dejavu::sans::regular().to_vec());
+    fonts.load_font_data(dejavu::sans::bold().to_vec());
+    fonts.set_sans_serif_family("DejaVu Sans");
+    options
+}
+
+/// What the lab is called and about, above as much of its poster as there is room for.
+fn preview(lab: &Lab, poster: &str) -> String {
+    let (title, summary, (width, height)) = (escaped(lab.title), escaped(lab.summary), PREVIEW);
+    // So many letters of the usual size fit into the line.
+    let size = 22 * 95 / lab.summary.chars().count().max(95);
+    format!(
+        r##"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" font-family="sans-serif">
+<rect width="{width}" height="{height}" fill="#fff"/>
+<text x="16" y="72" font-size="52" font-weight="600">{title}</text>
+<text x="16" y="116" font-size="{size}">{summary}</text>
+<g transform="translate(0 140)">{poster}</g>
+</svg>"##
+    )
+}
+
+fn png(preview: &str, fonts: &usvg::Options) -> Result<Vec<u8>> {
+    let tree = usvg::Tree::from_str(preview, fonts)?;
+    let mut picture =
+        tiny_skia::Pixmap::new(PREVIEW.0, PREVIEW.1).context("a preview has a size")?;
+    resvg::render(&tree, tiny_skia::Transform::default(), &mut picture.as_mut());
+    picture.encode_png().map_err(|error| anyhow!("the preview: {error}"))
+}
+
+fn html(lab: &Lab) -> String {
+    let (title, summary, id) = (escaped(lab.title), escaped(lab.summary), lab.id);
+    let item = |name: &str, text: &str| {
+        format!("      <li><strong>{}</strong> {}</li>\n", escaped(name), escaped(text))
+    };
+    let stories: String =
+        lab.scenarios.iter().map(|scenario| item(scenario.title, scenario.shows)).collect();
+    let claims: String = lab
+        .invariants
+        .iter()
+        .map(|claim| item(&format!("{}:", claim.name.replace('-', " ")), claim.means))
+        .collect();
+    format!(
+        r##"<!doctype html>
+<html lang="en">
+  <head>
+    <meta charset="utf-8">
+    <meta name="viewport" content="width=device-width, initial-scale=1">
+    <meta name="color-scheme" content="light dark">
+    <title>{title} · Faultline</title>
+    <meta name="description" content="{summary}">
+    <meta property="og:type" content="website">
+    <meta property="og:site_name" content="Faultline">
+    <meta property="og:title" content="{title}: break it and watch it recover">
+    <meta property="og:description" content="{summary}">
+    <meta property="og:image" content="preview.png">
+    <meta name="twitter:card" content="summary_large_image">
+    <script src="../../{SCRIPT}" data-lab="{id}"></script>
+    <link rel="icon" href="../../favicon.svg" type="image/svg+xml">
+  </head>
+  <body>
+    <main>
+      <h1>{title}</h1>
+      <p>{summary}</p>
+      <p><a href="../../#/lab/{id}">Open the lab</a></p>
+      <p><img src="poster.svg" alt="Space–time diagram of a run" width="1200"></p>
+      <h2>Stories that it tells</h2>
+      <ul>
+{stories}      </ul>
+      <h2>What always holds</h2>
+      <ul>
+{claims}      </ul>
+      <p>Faultline runs in the browser and needs JavaScript and WebAssembly.</p>
+    </main>
+  </body>
+</html>
+"##
+    )
+}
+
+/// Where the site will be: `https://HOST/path/`.
+#[derive(Clone, Debug)]
+pub struct Site(String);
+
+impl FromStr for Site {
+    type Err = String;
+
+    fn from_str(address: &str) -> Result<Site, String> {
+        let host = ["https://", "http://"].iter().find_map(|scheme| address.strip_prefix(scheme));
+        let plain = |host: &&str| {
+            !host.is_empty() && !host.starts_with('/') && !host.contains(['?', '#', '"', '<', ' '])
+        };
+        match host.filter(plain) {
+            Some(_) => Ok(Site(format!("{}/", address.trim_end_matches('/')))),
+            None => Err("expected the address of a folder, such as https://HOST/path/".into()),
+        }
+    }
+}
+
+/// A page that says where it is, with the whole address of its picture: many programs that show links
+/// read no other. Without a site it stays as it is.
+pub fn named(html: &str, place: &str, site: Option<&Site>) -> Result<String> {
+    let Some(Site(site)) = site else { return Ok(html.to_owned()) };
+    let page = format!("{site}{place}");
+    let picture = element!("meta[property='og:image']", |image| {
+        let file = image.get_attribute("content").unwrap_or_default();
+        image.set_attribute("content", &format!("{page}{file}"))?;
+        let names = format!(
+            "\n    <meta property=\"og:url\" content=\"{page}\">\n    <link rel=\"canonical\" href=\"{page}\">"
+        );
+        image.after(&names, ContentType::Html);
+        Ok(())
+    });
+    let settings = RewriteStrSettings::new().append_element_content_handler(picture);
+    rewrite_str(html, settings).map_err(|error| anyhow!("{place}: {error}"))
+}
+
+fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;").replace('`', "")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::cell::RefCell;
+
+    #[test]
+    fn a_stub_names_the_lab_and_goes_on_to_it() {
+        for lab in labs::ALL {
+            let seen = RefCell::new(Vec::new());
+            let settings = RewriteStrSettings::new().append_element_content_handler(element!(
+                "meta[property='og:title'], script, a[href], img[src]",
+                |element| {
+                    let names = ["content", "data-lab", "href", "src"];
+                    let value = names.iter().find_map(|name| element.get_attribute(name));
+                    seen.borrow_mut().push(value.unwrap_or_default());
+                    Ok(())
+                }
+            ));
+            rewrite_str(&html(lab), settings).unwrap();
+            let seen = seen.into_inner();
+            assert!(seen[0].starts_with(lab.title), "{seen:?}");
+            assert_eq!(seen[1], lab.id);
+            assert_eq!(seen[2], format!("../../#/lab/{}", lab.id));
+            assert!(html(lab).contains(&escaped(lab.scenarios[0].title)));
+            assert!(!html(lab).contains("<script>"), "{}: a policy forbids scripts inside", lab.id);
+        }
+    }
+
+    #[test]
+    fn where_the_site_is_known_pages_give_the_whole_address_of_their_picture() {
+        let site: Site = "https://example.org/labs".parse().unwrap();
+        let page = named(&html(labs::find("bully").unwrap()), "lab/bully/", Some(&site)).unwrap();
+        for name in [
+            "property=\"og:image\" content=\"https://example.org/labs/lab/bully/preview.png\"",
+            "property=\"og:url\" content=\"https://example.org/labs/lab/bully/\"",
+            "rel=\"canonical\" href=\"https://example.org/labs/lab/bully/\"",
+        ] {
+            assert!(page.contains(name), "{name}: {page}");
+        }
+        assert_eq!(named("<p>", "", None).unwrap(), "<p>");
+        for wrong in ["example.org", "https://", "https:///x", "https://x/?a", "ftp://x/"] {
+            assert!(wrong.parse::<Site>().is_err(), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn every_lab_has_a_poster_and_a_preview_that_fit_into_an_embed() {
+        let fonts = fonts();
+        for lab in labs::ALL {
+            let poster = poster(lab).unwrap();
+            let mut packed = Vec::new();
+            let params = brotli::enc::BrotliEncoderParams::default();
+            brotli::BrotliCompress(&mut poster.as_bytes(), &mut packed, &params).unwrap();
+            assert!(packed.len() < 4_000, "{}: {} bytes", lab.id, packed.len());
+            let preview = usvg::Tree::from_str(&preview(lab, &poster), &fonts).unwrap();
+            let (words, width) = (&preview.root().children()[1..3], PREVIEW.0 as f32);
+            let fits = |line: &usvg::Node| (1.0..width).contains(&line.bounding_box().right());
+            assert!(words.iter().all(fits), "{}: {words:?}", lab.id);
+        }
+    }
+}

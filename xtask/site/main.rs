@@ -1,0 +1,122 @@
+//! Builds the site for a deployment. `cargo xtask` runs this for `build`, `package` and `install`.
+//!
+//! It is a separate program because it draws pictures of the labs, and so must wait for the library to compile.
+
+mod archive;
+mod landing_pages;
+mod offline;
+mod single;
+mod sizes;
+mod split;
+
+use anyhow::{Context, Result, ensure};
+use clap::Parser;
+use faultline_build::page::{self, BOOT, Bindgen, Profile, WORKER};
+use faultline_build::{shell, sources};
+use landing_pages::Site;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+use std::time::Instant;
+
+/// See `cargo xtask --help`.
+#[derive(Parser)]
+enum Task {
+    Build {
+        #[arg(long)]
+        dev: bool,
+        #[arg(long)]
+        whole: bool,
+        #[arg(long)]
+        site: Option<Site>,
+        #[arg(long)]
+        out: Option<PathBuf>,
+    },
+    Single,
+    Archive,
+    CompleteTrunk,
+}
+
+fn main() -> ExitCode {
+    shell::exit_code(match Task::parse() {
+        Task::Build { dev, whole, site, out } => {
+            let profile = match (dev, whole) {
+                (true, _) => Profile::Quick,
+                (false, true) => Profile::Whole,
+                (false, false) => Profile::Split,
+            };
+            build(profile, site.as_ref(), &out.unwrap_or_else(page::dist))
+        }
+        Task::Single => single::write(&page::dist()),
+        Task::Archive => archive::write(),
+        Task::CompleteTrunk => complete_trunk(),
+    })
+}
+
+/// Builds the site into `dist`. A build that fails leaves the previous site as it was.
+fn build(profile: Profile, site: Option<&Site>, dist: &Path) -> Result<()> {
+    let started = Instant::now();
+    let is_replaceable = |files: Vec<String>| {
+        files.iter().all(|file| file == single::FILE) || files.iter().any(|file| file == WORKER)
+    };
+    ensure!(
+        page::files(dist).map_or(true, is_replaceable),
+        "{} is not a built page: name another folder",
+        dist.display()
+    );
+
+    let wasm = page::compile(profile)?;
+    let new = dist.with_extension("new");
+    let manifest = format!("<link rel=\"manifest\" href=\"{}\">", offline::MANIFEST);
+    let mut parts = Vec::new();
+    let program = page::assemble(&new, &sources::labs()?, &manifest, |out| match profile {
+        Profile::Split => split::write(&wasm, out).map(|written| parts = written),
+        Profile::Whole | Profile::Quick => page::bind(&mut Bindgen::new(), &wasm, out),
+    })?;
+    let index = new.join("index.html");
+    fs::write(&index, landing_pages::named(&fs::read_to_string(&index)?, "", site)?)?;
+    landing_pages::write(&new, site)?;
+    offline::write(&new, &program)?;
+    if profile != Profile::Quick {
+        single::write(&new)?;
+        eprintln!("compressing");
+        sizes::compress(&new)?;
+        sizes::report(&new, &program, &parts)?;
+    }
+    page::remove(dist)?;
+    fs::rename(&new, dist)?;
+    eprintln!("built {} in {:.1} s", dist.display(), started.elapsed().as_secs_f64());
+    Ok(())
+}
+
+/// Adds to Trunk's output the files that `index.html` does not list.
+fn complete_trunk() -> Result<()> {
+    let folder = std::env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
+    let folder = folder.context("TRUNK_STAGING_DIR is not set: only Trunk runs this command")?;
+    // Without a list of files the service worker caches nothing.
+    for script in [BOOT, WORKER] {
+        fs::write(folder.join(script), page::asset(script)?)?;
+    }
+    offline::write_manifest(&folder)?;
+    landing_pages::write(&folder, None)?;
+    sources::write(&sources::labs()?, &folder)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn the_source_of_every_rule_of_every_lab_is_found() {
+        for lab in faultline::labs::ALL {
+            let found = faultline::play::sources::parse(&sources::text(lab.id).unwrap());
+            let rules: BTreeSet<_> = lab.rulebook().rules.into_iter().map(|it| it.name).collect();
+            assert_eq!(found.iter().map(|it| it.rule.clone()).collect::<BTreeSet<_>>(), rules);
+            for source in found {
+                assert!(!source.marks.is_empty(), "{}: {source:#?}", lab.id);
+                assert!(source.lines.len() > 1, "{}: {source:#?}", lab.id);
+            }
+        }
+    }
+}

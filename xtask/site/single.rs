@@ -1,0 +1,148 @@
+//! The whole of Faultline in one HTML file: opens from a disk, a stick or a mail, with no server.
+//!
+//! A browser runs no modules and fetches nothing from `file://`, so everything stands inside: the style
+//! sheets, the program's script as a classic one, and, compressed and in base64, the wasm and the files
+//! that the page would fetch. XZ packs them a quarter smaller than what a browser can unpack by itself, so
+//! what unpacks it is inside as well.
+
+use anyhow::{Context, Result, ensure};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use faultline_build::index::{self, Link};
+use faultline_build::page::{self, BINARY, Bindgen, Profile};
+use faultline_build::{npm, shell, sources};
+use lzma_rust2::{CheckType, XzOptions, XzWriter};
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::Write;
+use std::path::Path;
+
+/// Its name, in `dist/`.
+pub const FILE: &str = "faultline.html";
+
+/// What it may weigh, in bytes; a third of it is the interpreter of the programs that learners write.
+const BUDGET: usize = 4_200_000;
+
+/// How far back the packer looks for what was there before, in bytes: over the whole program.
+const MEMORY: u32 = 1 << 22;
+
+/// Starts the program that stands in the page. What it fetches comes from the page as well: the files in
+/// it, and the page itself as it was at first.
+const START: &str = r#"
+const unpacked = (id) => {
+  const packed = Uint8Array.from(atob(document.getElementById(id).textContent), (c) => c.charCodeAt(0));
+  return new Response(new window["xz-decompress"].XzReadableStream(new Blob([packed]).stream()));
+};
+const page = document.documentElement.cloneNode(true);
+const beside = window.fetch;
+window.fetch = async (file) => {
+  if (file === "faultline.html") return new Response(`<!doctype html>\n${page.outerHTML}\n`);
+  const files = await unpacked("files").json();
+  return Object.hasOwn(files, file) ? new Response(files[file]) : beside(file);
+};
+unpacked("program")
+  .arrayBuffer()
+  .then((wasm) => wasm_bindgen({ module_or_path: wasm }))
+  .catch((error) => {
+    console.error(error);
+    const loading = document.getElementById("loading");
+    if (loading) loading.textContent = "Faultline could not start. It needs a current browser. " + error;
+  });
+"#;
+
+/// Builds the file into this folder.
+pub fn write(folder: &Path) -> Result<()> {
+    let root = shell::root();
+    let html = fs::read_to_string(root.join("index.html")).context("index.html cannot be read")?;
+    let mut failed = None;
+    let single = index::rewrite(&html, |link| {
+        inlined(link, root).unwrap_or_else(|error| {
+            failed = Some(error);
+            String::new()
+        })
+    })?;
+    if let Some(error) = failed {
+        return Err(error);
+    }
+    ensure!(single.len() <= BUDGET, "{FILE} takes {} bytes; it may take {BUDGET}", single.len());
+    fs::create_dir_all(folder)?;
+    Ok(fs::write(folder.join(FILE), single)?)
+}
+
+/// What stands in the page in the place of a link.
+fn inlined(link: &Link, root: &Path) -> Result<String> {
+    let read = |file: &Path| {
+        fs::read_to_string(root.join(file))
+            .with_context(|| format!("{} cannot be read", file.display()))
+    };
+    Ok(match link {
+        Link::Css(file) => format!("<style>{}</style>", read(file)?),
+        Link::Icon(file, mime) => {
+            let icon = STANDARD.encode(read(file)?);
+            format!("<link rel=\"icon\" href=\"data:{mime};base64,{icon}\">")
+        }
+        // These are for other pages.
+        Link::CopyFile(_) | Link::CopyDir(_) => String::new(),
+        Link::Rust(_) => program()?,
+    })
+}
+
+/// The script and the wasm. They wait for the page, whose elements they need.
+fn program() -> Result<String> {
+    let wasm = page::compile(Profile::Whole)?;
+    let out = shell::target().join("single");
+    page::remove(&out)?;
+    Bindgen::new()
+        .input_path(&wasm)
+        .remove_name_section(true)
+        .no_modules(true)?
+        .typescript(false)
+        .remove_producers_section(true)
+        .generate(&out)
+        .with_context(|| format!("wasm-bindgen could not read {}", wasm.display()))?;
+    let script = fs::read_to_string(out.join(BINARY).with_extension("js"))?;
+    let unpacker = fs::read_to_string(
+        npm::dependency("xz-decompress")?.join("dist/package/xz-decompress.min.js"),
+    )?;
+    let wasm = fs::read(out.join(format!("{BINARY}_bg.wasm")))?;
+    let wasm = packed("program", &wasm)?;
+    let files = packed("files", &serde_json::to_vec(&files()?)?)?;
+    let start = "addEventListener('DOMContentLoaded', () => {";
+    Ok(format!(
+        "{wasm}\n{files}\n<script>{}</script>\n<script>{}\n{start}{START}}});</script>",
+        safe(&unpacker),
+        safe(&script)
+    ))
+}
+
+/// What the page fetches, by its address. Pictures are not among it: with all labs at hand it draws them.
+fn files() -> Result<BTreeMap<String, String>> {
+    sources::labs()?.iter().map(|lab| Ok((sources::file(lab), sources::text(lab)?))).collect()
+}
+
+/// An element that holds these bytes.
+fn packed(id: &str, bytes: &[u8]) -> Result<String> {
+    let mut options = XzOptions::with_preset(9);
+    options.lzma_options.dict_size = MEMORY;
+    // The other kinds of checksum are unknown to what unpacks it.
+    options.set_check_sum_type(CheckType::Crc32);
+    let mut packed = XzWriter::new(Vec::new(), options)?;
+    packed.write_all(bytes)?;
+    let packed = STANDARD.encode(packed.finish()?);
+    Ok(format!("<script type=\"application/x-xz\" id=\"{id}\">{packed}</script>"))
+}
+
+/// A script that may stand in a page: nothing in it ends the element early.
+fn safe(script: &str) -> String {
+    script.replace("</script", "<\\/script")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn nothing_in_a_script_ends_it_early() {
+        assert_eq!(safe("a('</script>')"), "a('<\\/script>')");
+    }
+}

@@ -1,0 +1,148 @@
+//! Compresses what was built, and prints how large it is.
+
+use crate::{landing_pages, single};
+use anyhow::{Context, Result};
+use faultline::labs;
+use faultline_build::page;
+use std::fs;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::thread;
+
+/// The budget for a first visit to a lab, in bytes after brotli. A browser test fails above 800 kB.
+const LAB: u64 = 700_000;
+
+/// What the Python interpreter may add to that.
+const INTERPRETER: u64 = 1_300_000;
+
+/// What a lab in somebody else's page may weigh until it comes into view.
+const FRAME: u64 = 25_000;
+
+/// Files that are compressed already: doing it twice gains nothing.
+const COMPRESSED: &[&str] = &["br", "gz", "png", "jpg", "webp", "woff2", "zip"];
+
+/// Writes a `.br` and a `.gz` beside each file.
+pub fn compress(dist: &Path) -> Result<()> {
+    let files: Vec<_> = files(dist)?.into_iter().filter(|file| !is(file, COMPRESSED)).collect();
+    thread::scope(|scope| {
+        let work: Vec<_> = files
+            .iter()
+            .flat_map(|file| [scope.spawn(|| brotli(file)), scope.spawn(|| gzip(file))])
+            .collect();
+        work.into_iter().try_for_each(|work| work.join().expect("compressing does not panic"))
+    })
+}
+
+fn brotli(file: &Path) -> Result<()> {
+    let (quality, window) = (11, 22);
+    let mut out = brotli::CompressorWriter::new(
+        fs::File::create(beside(file, "br"))?,
+        1 << 16,
+        quality,
+        window,
+    );
+    out.write_all(&fs::read(file)?)?;
+    out.flush()?;
+    Ok(())
+}
+
+fn gzip(file: &Path) -> Result<()> {
+    let mut out = flate2::write::GzEncoder::new(
+        fs::File::create(beside(file, "gz"))?,
+        flate2::Compression::best(),
+    );
+    out.write_all(&fs::read(file)?)?;
+    out.finish()?;
+    Ok(())
+}
+
+/// Prints the table: the files of the program, and what is fetched before something can be used.
+pub fn report(dist: &Path, program: &str, parts: &[String]) -> Result<()> {
+    println!("{:<40}{:>10}{:>10}{:>10}", "bytes", "raw", "gzip", "brotli");
+    let weigh = |file: &str| sizes(&dist.join(file));
+    let in_program = |file: &String| weigh(&format!("{program}/{file}"));
+    let part = |name: &str| in_program(&format!("{name}.wasm"));
+    let page = weigh("index.html")?;
+    let mut start = page;
+    // The sources of the rules (`txt`) are for those who ask for them.
+    let own = |file: &&String| !is(file, &["br", "gz", "txt"]);
+    for file in page::files(&dist.join(program))?.iter().filter(own) {
+        row(file, in_program(file)?);
+        if !parts.iter().any(|part| *part == file.trim_end_matches(".wasm")) {
+            start = sum(start, in_program(file)?);
+        }
+    }
+    row(single::FILE, weigh(single::FILE)?);
+    row("first visit to the catalogue", sum(start, part("front").unwrap_or_default()));
+    for lab in parts.iter().filter_map(|part| labs::find(part)) {
+        let budget = LAB + if lab.program.is_some() { INTERPRETER } else { 0 };
+        load(&format!("first visit to {}", lab.id), sum(start, part(lab.id)?), budget);
+    }
+    let posters = labs::ALL
+        .iter()
+        .map(|lab| weigh(&format!("{}/{}/poster.svg", landing_pages::FOLDER, lab.id)));
+    let posters: Vec<_> = posters.collect::<Result<_>>()?;
+    let largest = posters.into_iter().max_by_key(|[.., brotli]| *brotli).unwrap_or_default();
+    let frame = [page::STYLES, page::BOOT].map(|file| in_program(&file.to_owned()));
+    let frame =
+        frame.into_iter().collect::<Result<Vec<_>>>()?.into_iter().fold(sum(page, largest), sum);
+    load("a frame until it comes into view", frame, FRAME);
+    Ok(())
+}
+
+/// A line of the table that has a budget.
+fn load(name: &str, sizes: [u64; 3], budget: u64) {
+    row(name, sizes);
+    if sizes[2] > budget {
+        println!("warning: this is over its budget of {budget} bytes (brotli)");
+    }
+}
+
+/// As it is, by gzip, by brotli.
+fn sizes(file: &Path) -> Result<[u64; 3]> {
+    let raw = size(file)?;
+    let compressed = |extension| size(&beside(file, extension)).unwrap_or(raw);
+    Ok([raw, compressed("gz"), compressed("br")])
+}
+
+fn sum(a: [u64; 3], b: [u64; 3]) -> [u64; 3] {
+    std::array::from_fn(|i| a[i] + b[i])
+}
+
+fn row(name: &str, [raw, gzip, brotli]: [u64; 3]) {
+    println!("{name:<40}{raw:>10}{gzip:>10}{brotli:>10}");
+}
+
+fn size(file: &Path) -> Result<u64> {
+    Ok(fs::metadata(file).with_context(|| file.display().to_string())?.len())
+}
+
+/// Returns whether a file has one of these extensions.
+pub fn is(file: impl AsRef<Path>, extensions: &[&str]) -> bool {
+    file.as_ref()
+        .extension()
+        .is_some_and(|own| extensions.iter().any(|extension| own == *extension))
+}
+
+/// `page.js` → `page.js.br`
+fn beside(file: &Path, extension: &str) -> PathBuf {
+    let mut name = file.as_os_str().to_owned();
+    name.push(".");
+    name.push(extension);
+    name.into()
+}
+
+/// All files in the folder and below, sorted.
+pub fn files(folder: &Path) -> Result<Vec<PathBuf>> {
+    let mut found = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        let path = entry?.path();
+        if path.is_dir() {
+            found.extend(files(&path)?);
+        } else {
+            found.push(path);
+        }
+    }
+    found.sort();
+    Ok(found)
+}

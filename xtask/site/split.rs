@@ -1,0 +1,82 @@
+//! Splits the program into parts that the page downloads on demand: one for each lab and each rarely used feature.
+//!
+//! `src/ui/chunk.rs` marks the split points. The splitter writes one module for the code that only one part reaches,
+//! and one for each set of parts that share code. A lab needs dozens of these modules, so each part's modules are
+//! concatenated into one file, from which `assets/chunks.js` serves the splitter's loader.
+
+use anyhow::{Context, Result, anyhow, ensure};
+use faultline::labs;
+use faultline_build::page::{self, BINARY, Bindgen};
+use faultline_build::shell;
+use serde_json::json;
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+use walrus::ModuleConfig;
+use wasm_split_cli_support::{Options, transform};
+
+/// The splitter's script, which the program calls to load a part.
+const LOADER: &str = "loader.js";
+
+/// Our script, which downloads the files.
+const CHUNKS: &str = "chunks.js";
+
+/// Writes the main file, the parts and their scripts into `out`. Returns the names of the parts.
+pub fn write(wasm: &Path, out: &Path) -> Result<Vec<String>> {
+    let folder = shell::target().join("split");
+    page::remove(&folder)?;
+    let input = fs::read(wasm).with_context(|| format!("{} cannot be read", wasm.display()))?;
+    let (main, link, glue) =
+        (folder.join("main.wasm"), format!("./{LOADER}"), format!("./{BINARY}.js"));
+    let mut options = Options::new(&input);
+    options.output_dir = &folder;
+    options.main_out_path = &main;
+    options.link_name = &link;
+    options.main_module = &glue;
+    let split = transform(options).map_err(|error| anyhow!("splitting failed: {error:#}"))?;
+
+    // For each part, the names and lengths of the modules in its file.
+    let mut parts: BTreeMap<String, Vec<(String, usize)>> = BTreeMap::new();
+    for (part, modules) in split.prefetch_map {
+        let mut file = Vec::new();
+        let contents = parts.entry(part.clone()).or_default();
+        for module in modules {
+            let bytes = stripped(&folder.join(&module).with_extension("wasm"))?;
+            contents.push((module, bytes.len()));
+            file.extend(bytes);
+        }
+        fs::write(out.join(part).with_extension("wasm"), file)?;
+    }
+    for lab in labs::LISTING {
+        ensure!(
+            parts.get(lab.id).is_some_and(|modules| !modules.is_empty()),
+            "the lab `{}` is in the main file: `src/main.rs` must reach it only through its chunk",
+            lab.id
+        );
+    }
+
+    let chunks =
+        page::fill_in(CHUNKS, &page::asset(CHUNKS)?, &[("const parts = {};", json!(parts))])?;
+    fs::write(out.join(CHUNKS), chunks)?;
+    let loader = fs::read_to_string(folder.join(LOADER))?;
+    fs::write(out.join(LOADER), format!("import {{ fetch }} from \"./{CHUNKS}\";\n{loader}"))?;
+
+    let mut bindgen = Bindgen::new();
+    // The parts call each other through the exported function table.
+    bindgen.keep_lld_exports(true).remove_producers_section(true).remove_name_section(true);
+    page::bind(&mut bindgen, &main, out)?;
+    Ok(parts.into_keys().collect())
+}
+
+/// Returns a module without names, custom sections, unused imports and the linker's padding.
+fn stripped(path: &Path) -> Result<Vec<u8>> {
+    let mut config = ModuleConfig::new();
+    config.generate_name_section(false).generate_producers_section(false);
+    let mut module =
+        config.parse_file(path).with_context(|| format!("{} cannot be read", path.display()))?;
+    for id in module.customs.iter().map(|(id, _)| id).collect::<Vec<_>>() {
+        module.customs.delete(id);
+    }
+    walrus::passes::gc::run(&mut module);
+    Ok(module.emit_wasm())
+}

@@ -1,0 +1,86 @@
+//! A page with a single lab. It is a generated crate, because Cargo compiles every dependency of the root crate.
+
+use anyhow::{Result, bail};
+use faultline_build::setup::{self, WASM};
+use faultline_build::shell::{cargo, root, run, target};
+use faultline_build::sources;
+use serde_json::json;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// The name of the generated crate.
+const CRATE: &str = "lab-page";
+
+/// Returns the id of the lab that `name` refers to: `raft`, `Raft`, `src/labs/raft/` or `faultline-raft`.
+pub fn lab_id(name: &str) -> Result<String> {
+    let labs = sources::labs()?;
+    let last = Path::new(name.trim()).file_name().unwrap_or_default().to_string_lossy();
+    let id = last.to_lowercase().replace("faultline-", "");
+    if !labs.contains(&id) {
+        bail!("there is no lab `{name}`. The labs are: {}", labs.join(", "));
+    }
+    Ok(id)
+}
+
+/// Compiles the page of one lab, and returns the path of its wasm.
+pub fn compile(lab: &str) -> Result<PathBuf> {
+    setup::wasm_target()?;
+    let folder = target().join(CRATE);
+    fs::create_dir_all(&folder)?;
+    write_if_changed(&folder.join("Cargo.toml"), &manifest(lab)?)?;
+    let guide = root().join("docs/lessons.md");
+    let main =
+        format!("faultline_ui::page!(include_str!({guide:?}); {lab}: faultline_{lab}::LAB);\n");
+    write_if_changed(&folder.join("main.rs"), &main)?;
+    // Cargo keeps the workspace's versions, and drops the entries that this crate does not need.
+    fs::copy(root().join("Cargo.lock"), folder.join("Cargo.lock"))?;
+
+    let mut build = cargo();
+    build.args(["build", "--profile", "serve", "--target", WASM, "--manifest-path"]);
+    run(build.arg(folder.join("Cargo.toml")).arg("--target-dir").arg(target()))?;
+    Ok(target().join(WASM).join("serve").join(CRATE).with_extension("wasm"))
+}
+
+fn manifest(lab: &str) -> Result<String> {
+    let workspace = fs::read_to_string(root().join("Cargo.toml"))?;
+    let tables = workspace.split("\n[").filter(|table| table.starts_with("profile.serve"));
+    let profile: String = tables.map(|table| format!("[{table}\n")).collect();
+    // A JSON string is also a TOML string.
+    let (ui, path) = (json!(root().join("src/ui")), json!(root().join("src/labs").join(lab)));
+    Ok(format!(
+        "[workspace]\n\n\
+         [package]\nname = \"{CRATE}\"\nedition = \"2024\"\n\n\
+         [[bin]]\nname = \"{CRATE}\"\npath = \"main.rs\"\n\n\
+         [dependencies]\nfaultline-ui.path = {ui}\nfaultline-{lab}.path = {path}\n\n\
+         {profile}"
+    ))
+}
+
+/// Leaves an unchanged file alone, so that Cargo does not rebuild it.
+fn write_if_changed(path: &Path, text: &str) -> Result<()> {
+    if fs::read_to_string(path).ok().as_deref() != Some(text) {
+        fs::write(path, text)?;
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lab_is_named_by_its_id_its_folder_or_its_crate() {
+        for name in ["raft", "Raft", "src/labs/raft/", "faultline-raft"] {
+            assert_eq!(lab_id(name).unwrap(), "raft", "{name}");
+        }
+        let error = lab_id("paxos").unwrap_err().to_string();
+        assert!(error.contains("no lab `paxos`") && error.contains("raft, raid"), "{error}");
+    }
+
+    #[test]
+    fn the_page_of_a_lab_uses_the_profile_of_the_workspace() {
+        let manifest = manifest("raft").unwrap();
+        assert!(manifest.contains("[profile.serve]\ninherits"), "{manifest}");
+        assert!(!manifest.contains("[profile.page]"), "{manifest}");
+    }
+}

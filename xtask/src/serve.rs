@@ -1,0 +1,196 @@
+//! `cargo xtask serve`: builds the page quickly, serves it, and rebuilds it when a source changes.
+
+use anyhow::{Context, Result};
+use clap::Args;
+use faultline_build::page::{self, Bindgen, Profile};
+use faultline_build::shell::{root, target};
+use faultline_build::sources;
+use faultline_server::{Server, Site};
+use notify::{Event, RecursiveMode, Watcher};
+use serde_json::json;
+use std::fs;
+use std::net::TcpListener;
+use std::path::{Path, PathBuf};
+use std::sync::mpsc::{self, Receiver};
+use std::time::{Duration, Instant, SystemTime};
+
+use crate::lab_page;
+
+/// The folders and files that the page is built from.
+const FOLDERS: [&str; 4] = ["src", "styles", "assets", "docs"];
+const FILES: [&str; 2] = ["index.html", "Cargo.toml"];
+
+/// An editor saves a file in several steps. Changes that are closer than this cause one rebuild.
+const DEBOUNCE: Duration = Duration::from_millis(150);
+
+/// The script that reloads the page, and the file that it polls.
+const RELOAD: &str = "reload.js";
+const STATUS: &str = "status.json";
+
+#[derive(Args)]
+pub struct ServeArgs {
+    /// Build only this lab, which is quicker: `raft`
+    lab: Option<String>,
+    /// The port to listen on; 0 takes any free one
+    #[arg(long, default_value_t = 8080)]
+    port: u16,
+    /// Only print the URL, do not open a browser
+    #[arg(long)]
+    no_open: bool,
+    /// Has no effect: this command always builds the quick page
+    #[arg(long, hide = true)]
+    dev: bool,
+}
+
+/// Serves until the program is stopped.
+pub fn serve(args: &ServeArgs) -> Result<()> {
+    let mut page = QuickPage::new(args.lab.as_deref().map(lab_page::lab_id).transpose()?);
+    let port_in_use = || {
+        format!(
+            "port {} cannot be opened: choose another with --port, or any free one with --port 0",
+            args.port
+        )
+    };
+    // Fail now rather than after the build.
+    drop(TcpListener::bind(("127.0.0.1", args.port)).with_context(port_in_use)?);
+
+    let (sender, events) = mpsc::channel();
+    let mut watcher = notify::recommended_watcher(sender)?;
+    // Editors replace a file rather than write to it, so a single file is watched through its folder.
+    watcher.watch(root(), RecursiveMode::NonRecursive)?;
+    for folder in FOLDERS {
+        watcher.watch(&root().join(folder), RecursiveMode::Recursive)?;
+    }
+
+    page.build()?;
+    let server =
+        Server::start(Site::Folder(page.site()), args.port, "").with_context(port_in_use)?;
+    let route = page.lab.as_ref().map_or(String::new(), |lab| format!("#/lab/{lab}"));
+    let url = server.url() + &route;
+    println!("Faultline is at {url} (press Ctrl-C to stop)");
+    println!("The page reloads when you save a change.");
+    if !args.no_open
+        && let Err(error) = open::that_detached(&url)
+    {
+        println!("No browser could be opened ({error}): open the URL yourself.");
+    }
+
+    loop {
+        let changed = next_change(&events)?;
+        eprintln!("\n{} changed", changed.display());
+        page.report("building")?;
+        if let Err(error) = page.build() {
+            eprintln!(
+                "error: {error:#}\nStill serving the last page that built. Save a fix to try again."
+            );
+            page.report("failed")?;
+        }
+    }
+}
+
+/// Builds the quick page with all labs, and returns its folder.
+pub fn build_once() -> Result<PathBuf> {
+    let mut page = QuickPage::new(None);
+    page.build()?;
+    Ok(page.site())
+}
+
+/// Waits until a source has changed and the changes have paused. Returns the first changed path.
+fn next_change(events: &Receiver<notify::Result<Event>>) -> Result<PathBuf> {
+    loop {
+        if let Some(path) = events.recv()?.ok().as_ref().and_then(changed_source) {
+            let quiet_at = Instant::now() + DEBOUNCE;
+            while events.recv_timeout(quiet_at.saturating_duration_since(Instant::now())).is_ok() {}
+            return Ok(path);
+        }
+    }
+}
+
+/// Returns the source that an event changes, relative to the repository. Reads and editors' temporary files do not count.
+fn changed_source(event: &Event) -> Option<PathBuf> {
+    let is_source = |path: &&Path| {
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        let is_temporary = name.starts_with(['.', '#']) || name.ends_with('~');
+        !is_temporary && FOLDERS.iter().chain(&FILES).any(|source| path.starts_with(source))
+    };
+    let mut paths = event.paths.iter().filter_map(|path| path.strip_prefix(root()).ok());
+    paths.find(is_source).filter(|_| !event.kind.is_access()).map(Path::to_owned)
+}
+
+/// The unoptimized page, with all labs or with one.
+struct QuickPage {
+    lab: Option<String>,
+    folder: PathBuf,
+    /// The modification time of the wasm that wasm-bindgen last processed.
+    bound: Option<SystemTime>,
+    /// Identifies the build that is being served.
+    build: u128,
+}
+
+impl QuickPage {
+    fn new(lab: Option<String>) -> QuickPage {
+        let folder = target().join("quick-page").join(lab.as_deref().unwrap_or("all"));
+        QuickPage { lab, folder, bound: None, build: 0 }
+    }
+
+    fn site(&self) -> PathBuf {
+        self.folder.join("site")
+    }
+
+    /// Builds the page. If that fails, the previous page stays as it was.
+    fn build(&mut self) -> Result<()> {
+        let started = Instant::now();
+        let (wasm, labs) = match &self.lab {
+            Some(lab) => (lab_page::compile(lab)?, vec![lab.clone()]),
+            None => (page::compile(Profile::Quick)?, sources::labs()?),
+        };
+        let (bindings, modified) = (self.folder.join("bindings"), fs::metadata(&wasm)?.modified()?);
+        if self.bound != Some(modified) {
+            eprintln!("generating the JavaScript bindings");
+            page::bind(&mut Bindgen::new(), &wasm, &bindings)?;
+            self.bound = Some(modified);
+        }
+
+        let (new, build) = (self.folder.join("new"), SystemTime::UNIX_EPOCH.elapsed()?.as_millis());
+        let head = format!("<script type=\"module\" src=\"{RELOAD}?build={build}\"></script>");
+        page::assemble(&new, &labs, &head, |out| page::copy_folder(&bindings, out))?;
+        fs::write(new.join(RELOAD), page::asset(RELOAD)?)?;
+        fs::write(new.join(STATUS), status(build, "ready"))?;
+        page::remove(&self.site())?;
+        fs::rename(&new, self.site())?;
+        self.build = build;
+        eprintln!("built the page in {:.1} s", started.elapsed().as_secs_f64());
+        Ok(())
+    }
+
+    /// Shows the state of the next build in the open pages.
+    fn report(&self, state: &str) -> Result<()> {
+        Ok(fs::write(self.site().join(STATUS), status(self.build, state))?)
+    }
+}
+
+/// Returns the content of [`STATUS`], as `assets/reload.js` reads it.
+fn status(build: u128, state: &str) -> String {
+    json!({ "build": build.to_string(), "state": state }).to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use notify::EventKind;
+    use notify::event::{AccessKind, ModifyKind};
+
+    #[test]
+    fn only_a_write_to_a_source_causes_a_rebuild() {
+        let change =
+            |kind, path: &str| changed_source(&Event::new(kind).add_path(root().join(path)));
+        let write = EventKind::Modify(ModifyKind::Any);
+        for source in ["src/labs/raft/rules.txt", "styles/lab.css", "index.html"] {
+            assert_eq!(change(write, source), Some(source.into()));
+            assert_eq!(change(EventKind::Access(AccessKind::Any), source), None);
+        }
+        for other in ["target", "dist", "README.md", "src/.lib.rs.swp", "src/lib.rs~"] {
+            assert_eq!(change(write, other), None, "{other}");
+        }
+    }
+}
