@@ -252,9 +252,7 @@ fn side_by_side() -> Html {
 /// notice when the leader is gone.
 const FIRST: (&str, &str) = ("raft", "?think_ms=100&client_timeout_ms=120");
 
-fn doors(progress: &Progress) -> Html {
-    let first = listed(FIRST.0).or(catalogue::listing().first());
-    let next = progress.next().unwrap_or(&catalogue::lessons()[0]);
+fn lesson_door(next: &catalogue::Listed, progress: &Progress) -> Html {
     let (lead, words) = match progress.0.is_empty() {
         true => (
             "Take a lesson",
@@ -262,6 +260,19 @@ fn doors(progress: &Progress) -> Html {
         ),
         false => ("Go on with the course", format!("{} takes", next.title)),
     };
+    html! {
+        <a class="door" href={format!("#{}", learn_hash(next.id))}>
+            <span class="door-icon">{ Icon::Flag.html() }</span>
+            <strong>{ lead }</strong>
+            <span>{ format!("{words} {} minutes.", next.minutes) }</span>
+        </a>
+    }
+}
+
+fn doors(progress: &Progress) -> Html {
+    let first = listed(FIRST.0).or(catalogue::listing().first());
+    // The page of a single new lab may have no lesson yet.
+    let next = progress.next().or(catalogue::lessons().first());
     html! {
         <div class="doors">
             if let Some(lab) = first {
@@ -271,11 +282,7 @@ fn doors(progress: &Progress) -> Html {
                     <span>{ format!("{} is running. Kill the leader.", lab.title) }</span>
                 </a>
             }
-            <a class="door" href={format!("#{}", learn_hash(next.id))}>
-                <span class="door-icon">{ Icon::Flag.html() }</span>
-                <strong>{ lead }</strong>
-                <span>{ format!("{words} {} minutes.", next.minutes) }</span>
-            </a>
+            { for next.map(|next| lesson_door(next, progress)) }
             <a class="door" href="#/teach">
                 <span class="door-icon">{ Icon::Person.html() }</span>
                 <strong>{ "For teachers" }</strong>

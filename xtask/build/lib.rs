@@ -6,4 +6,5 @@ pub mod npm;
 pub mod page;
 pub mod setup;
 pub mod shell;
+pub mod site_url;
 pub mod sources;

@@ -21,9 +21,9 @@ use lol_html::{RewriteStrSettings, element, rewrite_str};
 use resvg::{tiny_skia, usvg};
 use std::fs;
 use std::path::Path;
-use std::str::FromStr;
 
 use faultline_build::page;
+use faultline_build::site_url::Site;
 
 /// Where they lie in the built page.
 pub const FOLDER: &str = "lab";
@@ -179,25 +179,6 @@ fn html(lab: &Lab) -> String {
 </html>
 "##
     )
-}
-
-/// Where the site will be: `https://HOST/path/`.
-#[derive(Clone, Debug)]
-pub struct Site(String);
-
-impl FromStr for Site {
-    type Err = String;
-
-    fn from_str(address: &str) -> Result<Site, String> {
-        let host = ["https://", "http://"].iter().find_map(|scheme| address.strip_prefix(scheme));
-        let plain = |host: &&str| {
-            !host.is_empty() && !host.starts_with('/') && !host.contains(['?', '#', '"', '<', ' '])
-        };
-        match host.filter(plain) {
-            Some(_) => Ok(Site(format!("{}/", address.trim_end_matches('/')))),
-            None => Err("expected the address of a folder, such as https://HOST/path/".into()),
-        }
-    }
 }
 
 /// A page that says where it is, with the whole address of its picture: many programs that show links

@@ -10,6 +10,7 @@ mod tests;
 
 use anyhow::Result;
 use clap::{Parser, Subcommand};
+use faultline_build::site_url::Site;
 use faultline_build::{page, shell};
 use serve::ServeArgs;
 use std::io;
@@ -52,7 +53,7 @@ enum Task {
         /// Programs that show a preview of a link need the whole address of its picture. All else works
         /// without.
         #[arg(long, value_name = "ADDRESS", conflicts_with = "single")]
-        site: Option<String>,
+        site: Option<Site>,
         /// Write it into this folder instead of `dist/`. What was built there before is replaced.
         #[arg(long, value_name = "FOLDER", conflicts_with = "single", value_parser = absolute)]
         out: Option<PathBuf>,
@@ -124,7 +125,7 @@ fn run(task: Task) -> Result<()> {
         Task::Build { dev, whole, site: url, out, .. } => {
             let mut build = site("build");
             build.args(dev.then_some("--dev")).args(whole.then_some("--whole"));
-            build.args(url.map(|url| format!("--site={url}")));
+            build.args(url.map(|Site(url)| format!("--site={url}")));
             shell::run(build.arg("--out").arg(out.unwrap_or_else(page::dist)))
         }
         Task::Install => {

@@ -1,0 +1,22 @@
+//! The URL at which the site is hosted.
+
+use std::str::FromStr;
+
+/// Where the site will be: `https://HOST/path/`.
+#[derive(Clone, Debug)]
+pub struct Site(pub String);
+
+impl FromStr for Site {
+    type Err = String;
+
+    fn from_str(address: &str) -> Result<Site, String> {
+        let host = ["https://", "http://"].iter().find_map(|scheme| address.strip_prefix(scheme));
+        let plain = |host: &&str| {
+            !host.is_empty() && !host.starts_with('/') && !host.contains(['?', '#', '"', '<', ' '])
+        };
+        match host.filter(plain) {
+            Some(_) => Ok(Site(format!("{}/", address.trim_end_matches('/')))),
+            None => Err("expected the address of a folder, such as https://HOST/path/".into()),
+        }
+    }
+}
