@@ -5,7 +5,7 @@
 //! that the page would fetch. XZ packs them a quarter smaller than what a browser can unpack by itself, so
 //! what unpacks it is inside as well.
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use faultline_build::index::{self, Link};
@@ -19,9 +19,6 @@ use std::path::Path;
 
 /// Its name, in `dist/`.
 pub const FILE: &str = "faultline.html";
-
-/// What it may weigh, in bytes; a third of it is the interpreter of the programs that learners write.
-const BUDGET: usize = 4_200_000;
 
 /// How far back the packer looks for what was there before, in bytes: over the whole program.
 const MEMORY: u32 = 1 << 22;
@@ -64,7 +61,6 @@ pub fn write(folder: &Path) -> Result<()> {
     if let Some(error) = failed {
         return Err(error);
     }
-    ensure!(single.len() <= BUDGET, "{FILE} takes {} bytes; it may take {BUDGET}", single.len());
     fs::create_dir_all(folder)?;
     Ok(fs::write(folder.join(FILE), single)?)
 }

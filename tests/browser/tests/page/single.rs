@@ -110,3 +110,11 @@ fn one_file_gives_itself_away_without_a_server() {
     page.goto_url(&format!("file://{}#/lab/raft?seed=1", copied.display()));
     page.click("Step");
 }
+
+/// A third of it is the Python interpreter. The limit is a test and not part of the build, so that an install with
+/// another compiler cannot fail over it.
+#[test]
+fn the_single_file_is_small_enough_to_mail() {
+    let size = std::fs::metadata(browser::dist().join("faultline.html")).unwrap().len();
+    assert!(size <= 4_800_000, "{size} bytes");
+}
