@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use faultline_kit::catalogue;
 use faultline_kit::{Claim, Lab, VariantKind};
-use faultline_play::script::{ACTS, lab_named};
+use faultline_play::script::{ACTS, VERDICTS, lab_named};
 
 use super::{Code, LabsArgs};
 
@@ -32,6 +32,7 @@ pub(super) fn labs(args: &LabsArgs, out: &mut impl Write) -> io::Result<Code> {
             writeln!(out, "{:<12} {}: {}", lab.id, lab.title, lab.summary)?;
         }
         tell_claims(out, "Acts, the same in every lab", ACTS)?;
+        tell_claims(out, "Verdicts, for `expect`, `when` and `every` in every lab", VERDICTS)?;
         writeln!(out, "\n`faultline labs LAB` shows one lab with all that belongs to it.")?;
     }
     Ok(Code::Well)

@@ -180,10 +180,25 @@ fn tell_end(
     for (goal, holds) in goals {
         writeln!(out, "  {} {goal}", if *holds { "holds:         " } else { "does not hold: " })?;
     }
+    tell_verdicts(&outcome.scene(), out)?;
     for Violation { invariant, why, step, time } in violations {
         writeln!(out, "Violated at {time}, @{step}: {invariant} ({why}).")?;
     }
     problems.iter().try_for_each(|problem| writeln!(out, "{}", told(problem)))
+}
+
+/// Prints the fault strip, the outcomes of the requests and the lasting damage.
+fn tell_verdicts(scene: &Scene, out: &mut impl Write) -> io::Result<()> {
+    for fault in &scene.faults {
+        writeln!(out, "Fault {}, {}.", fault.id.0, faultline_play::strip::describe(fault))?;
+    }
+    let totals = scene.requests.totals();
+    let occurred = faultline_sim::Outcome::ALL.into_iter().filter(|outcome| totals[*outcome] > 0);
+    let counts: Vec<String> = occurred.map(|it| format!("{} {}", totals[it], it.word())).collect();
+    if !counts.is_empty() {
+        writeln!(out, "Requests: {}.", counts.join(", "))?;
+    }
+    scene.damage.iter().try_for_each(|damage| writeln!(out, "Lasting damage: {damage}."))
 }
 
 fn told(Problem { line, time, message, .. }: &Problem) -> String {

@@ -144,6 +144,14 @@ macro_rules! challenges {
     ($($rows:tt)*) => { $crate::exercises!("challenges/", $($rows)*) };
 }
 
+/// Declares [`Lab::earlier`]: `earlier! { "two-bosses" from "523e26e"; }` reads `earlier/two-bosses.523e26e.txt`.
+#[macro_export]
+macro_rules! earlier {
+    ($($id:literal from $release:literal;)*) => {
+        &[$(($id, include_str!(concat!("earlier/", $id, ".", $release, ".txt")))),*]
+    };
+}
+
 #[doc(hidden)]
 #[macro_export]
 macro_rules! exercises {

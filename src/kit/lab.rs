@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use faultline_sim::faults::FaultRecord;
-use faultline_sim::{Input, InputError, NodeId, Scene, Service, Step, StepIndex, Time, Violation};
+use faultline_sim::{
+    Input, InputError, NodeId, RequestLog, Scene, Service, Step, StepIndex, Time, Violation,
+};
 
 use crate::catalogue::Exercise;
 use crate::{Rulebook, Setup};
@@ -73,6 +75,9 @@ pub struct Lab {
     pub lessons: &'static [Exercise],
     /// The lab's challenges, shortest first, declared with [`challenges!`](crate::challenges).
     pub challenges: &'static [Exercise],
+    /// Released texts of lessons and challenges that have changed since, each with its id. Declare them with
+    /// [`earlier!`](crate::earlier). A submission is graded against the text that it was made with.
+    pub earlier: &'static [(&'static str, &'static str)],
     /// The text of `notes.md`: the notes for teachers.
     pub notes: &'static str,
     /// Whether the stage is always the ring of nodes, never a [picture of the lab's own](faultline_sim::stage).
@@ -348,6 +353,7 @@ impl Lab {
         formulas: &[],
         lessons: &[],
         challenges: &[],
+        earlier: &[],
         notes: "",
         ring_only: false,
         program: None,
@@ -494,6 +500,16 @@ pub trait Run {
 
     /// How its users fare now. Far cheaper than the whole scene.
     fn service(&self) -> Service;
+
+    /// Returns from when until when users were not served. The last stretch may still go on.
+    fn failures(&self) -> &[(Time, Time)] {
+        &[]
+    }
+
+    /// Returns the record of the clients' requests, if the run keeps one.
+    fn requests(&self) -> Option<&RequestLog> {
+        None
+    }
 
     /// Every invariant that was broken so far, each with its first time.
     fn violations(&self) -> &[Violation];

@@ -1,9 +1,9 @@
 //! A protocol, its world and its spec, put together as a [`Run`].
 
-use faultline_sim::faults::FaultRecord;
+use faultline_sim::faults::{FaultRecord, Findings};
 use faultline_sim::{
-    Broken, Input, InputError, Message, NodeId, Protocol, Scene, Service, Spec, Step, StepIndex,
-    Time, Violation, World,
+    Audience, Broken, Input, InputError, Message, NodeId, Protocol, RequestLog, Scene, Service,
+    Spec, Step, StepIndex, Time, Violation, World,
 };
 
 use super::{DOWN, Run};
@@ -15,12 +15,19 @@ pub struct Running<P: Protocol, S: Spec<P>> {
     spec: S,
     /// The first violation of each invariant.
     violations: Vec<Violation>,
+    requests: RequestLog,
+    /// The next time at which a verdict may change without a step, because a deadline passes.
+    next_change: Option<Time>,
 }
 
 impl<P: Protocol, S: Spec<P>> Running<P, S> {
-    pub fn new(world: World<P>) -> Running<P, S> {
+    pub fn new(mut world: World<P>) -> Running<P, S> {
         let spec = S::new(&world);
-        Running { world, spec, violations: Vec::new() }
+        if let Some(weakness) = spec.weakness(&world) {
+            world.name_weakness(weakness);
+        }
+        let requests = RequestLog::new(spec.audience(&world));
+        Running { world, spec, violations: Vec::new(), requests, next_change: None }
     }
 
     pub fn world(&self) -> &World<P> {
@@ -39,15 +46,46 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
             self.violations.iter().any(|known| known.invariant == broken.invariant)
         };
         let broken = broken.filter(|broken| !known(broken));
-        let (spec, world) = (&self.spec, &mut self.world);
-        let (error, service, settle) = (spec.error(world), spec.service(world), spec.settle(world));
-        let violated = broken.as_ref().map(Broken::to_string);
-        world.judge(error, violated, service, settle);
+        let Running { spec, world, requests, .. } = self;
+        let (now, settle) = (world.now(), spec.settle(world));
+        requests.advance(now, world.ledger().is_starting(now, settle));
+        spec.record(world, requests);
+        if let Some(broken) = broken.as_ref().filter(|broken| spec.is_damage(broken.invariant)) {
+            requests.add_damage(&broken.why);
+        }
+        let (error, violated) = (spec.error(world), broken.as_ref().map(Broken::to_string));
+        let is_repairing = spec.is_repairing(world);
+        world.judge_step(Findings { error, violated, requests, is_repairing, settle });
+        self.plan_next_change(now);
         let Broken { invariant, why } = broken?;
         let last = self.world.last();
         let violation = Violation { invariant, why, step: last.index, time: last.time };
         self.violations.push(violation.clone());
         Some(violation)
+    }
+
+    fn plan_next_change(&mut self, now: Time) {
+        let of_faults = self.world.ledger().next_change(now, &self.requests);
+        self.next_change = [of_faults, self.requests.next_change()].into_iter().flatten().min();
+    }
+
+    /// Applies the deadlines up to `time`, each at its own moment. So the verdicts do not depend on how often the clock
+    /// is moved, and a client that waits in a silent system is still seen to fail.
+    fn pass_time(&mut self, time: Option<Time>) {
+        while let Some(due) = self.next_change.filter(|due| Some(*due) <= time) {
+            let Running { spec, world, requests, .. } = self;
+            let (error, settle) = (spec.error(world), spec.settle(world));
+            requests.advance(due, world.ledger().is_starting(due, settle));
+            let is_repairing = spec.is_repairing(world);
+            let findings = Findings { error, violated: None, requests, is_repairing, settle };
+            world.judge_between_steps(findings, due);
+            self.plan_next_change(due);
+        }
+    }
+
+    fn with_requests(&self, scene: Scene) -> Scene {
+        let damage = self.requests.damage().map(str::to_string);
+        Scene { requests: self.requests.history().clone(), damage, ..scene }
     }
 
     /// The step that was just recorded, completed with what spec and ledger say of it.
@@ -74,10 +112,12 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
     }
 
     fn step(&mut self) -> Option<Box<Step>> {
+        self.pass_time(self.world.next_at());
         self.world.step(true).then(|| self.recorded())
     }
 
     fn skip(&mut self) -> bool {
+        self.pass_time(self.world.next_at());
         let stepped = self.world.step(false);
         if stepped {
             self.judge();
@@ -86,6 +126,7 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
     }
 
     fn wait_until(&mut self, time: Time) {
+        self.pass_time(Some(time));
         self.world.wait_until(time);
     }
 
@@ -96,7 +137,7 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
 
     fn scene(&self) -> Scene {
         let (world, spec) = (&self.world, &self.spec);
-        let mut scene = world.scene(&self.violations, spec.service(world));
+        let mut scene = self.with_requests(world.scene(&self.violations, self.service()));
         for node in &mut scene.nodes {
             node.beliefs = spec.beliefs(world, node.id);
             node.standing = spec.standing(world, node.id);
@@ -109,7 +150,7 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
     }
 
     fn outline(&self) -> Scene {
-        self.world.outline(&self.violations, self.service())
+        self.with_requests(self.world.outline(&self.violations, self.service()))
     }
 
     fn applies(&self, claim: &str) -> bool {
@@ -127,7 +168,20 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
 
     fn service(&self) -> Service {
         let judged = self.world.ledger().service().cloned();
-        judged.unwrap_or_else(|| self.spec.service(&self.world))
+        judged.unwrap_or_else(|| match self.spec.audience(&self.world) {
+            Audience::Dependents => self.spec.service(&self.world),
+            Audience::Clients(..) | Audience::Items(..) | Audience::Crowd(_) => {
+                self.requests.service()
+            }
+        })
+    }
+
+    fn failures(&self) -> &[(Time, Time)] {
+        self.world.ledger().failures()
+    }
+
+    fn requests(&self) -> Option<&RequestLog> {
+        Some(&self.requests)
     }
 
     fn violations(&self) -> &[Violation] {

@@ -485,6 +485,7 @@ pub(super) fn holds(condition: &Condition, run: &dyn Run) -> bool {
         Condition::MeansSome(selector) => run.find(selector).is_some(),
         Condition::Goal(goal) => run.holds(goal) == Some(true),
         Condition::Shows(node, what) => shows(*node, what, run) == Some(true),
+        Condition::Verdict(verdict) => verdict.holds(run),
         Condition::Not(condition) => !holds(condition, run),
     }
 }
@@ -503,7 +504,7 @@ pub(super) fn shows(node: NodeId, what: &str, run: &dyn Run) -> Option<bool> {
             | Value::Node(_)
             | Value::Text(_) => true,
         }),
-        value => Some(value.strip_prefix(' ')? == field.value.to_string()),
+        value => Some(value.strip_prefix(' ')? == field.value.to_string().trim_end_matches('.')),
     })
 }
 
@@ -518,7 +519,9 @@ fn but(condition: &Condition, run: &dyn Run) -> String {
         }
         Condition::Sent { .. } | Condition::Goal(_) => "but it does not hold".into(),
         Condition::Shows(node, _) => format!("but {node} shows something else"),
+        Condition::Verdict(verdict) => format!("but {}", verdict.facts(run)),
         Condition::Not(condition) => match **condition {
+            Condition::Verdict(_) => but(condition, run),
             Condition::MeansSome(selector) => but(&Condition::MeansSome(selector), run),
             _ => "but it holds".into(),
         },

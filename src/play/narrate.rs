@@ -51,7 +51,10 @@ impl Narrator {
         if let Some(violation) = &step.violation {
             let (invariant, why) = (violation.invariant, &violation.why);
             sentence.push_str(&format!(" This breaks {invariant}: {why}."));
-        } else if let Some(change) = weightiest(&step.faults) {
+        }
+        // A violation is the error, so only a failure adds to it.
+        let is_news = |it: &&StageChange| step.violation.is_none() || it.stage == Stage::Failure;
+        if let Some(change) = weightiest(&step.faults).filter(is_news) {
             sentence.push_str(&stage(change));
         }
         capitalized(&sentence)
@@ -336,7 +339,7 @@ when sent Hello n2 *: corrupt it
             "n1 is paused.",
             "n1 resumes.",
             "n1 crashes. Error: a node is down.",
-            "n1 restarts. Recovered: nodes: 3 of 3 served.",
+            "n1 restarts.",
         ];
         assert_eq!(acts[..expected.len()], expected);
         let to_messages = &acts[expected.len()..];
@@ -348,7 +351,7 @@ when sent Hello n2 *: corrupt it
             [
                 "is dropped.",
                 "is duplicated.",
-                "is delayed by 5 ms.",
+                "is delayed by 5 ms. Activated: m36 will arrive at another time.",
                 "is hurried along.",
                 "is damaged."
             ]

@@ -1,7 +1,7 @@
 //! The fault strip: one fault on its way from cause to recovery.
 
 use faultline_sim::faults::{FaultRecord, Reached, Stage};
-use faultline_sim::{Span, StepIndex};
+use faultline_sim::{Scene, Span, StepIndex};
 
 use super::words::{brief, clock_words};
 
@@ -112,6 +112,34 @@ fn cell(
     Cell { stage, state, reached, gap, shown_at }
 }
 
+/// Returns a fault and the stages that it has reached, in the order of their last time: `crash n1: activated, error, recovered`.
+pub fn describe(fault: &FaultRecord) -> String {
+    let later = |index: usize| fault.history[index + 1..].iter().map(|it| it.stage);
+    let reached = fault.history.iter().enumerate().skip(1);
+    let last = reached.filter(|(index, it)| later(*index).all(|stage| stage != it.stage));
+    let stages: Vec<&str> = last.map(|(_, it)| it.stage.word()).collect();
+    match stages.is_empty() {
+        true => format!("{}: no effect yet", fault.what),
+        false => format!("{}: {}", fault.what, stages.join(", ")),
+    }
+}
+
+/// Returns what keeps the system from being healthy, if anything does.
+pub fn concern(scene: &Scene) -> Option<String> {
+    let damage = scene.damage.as_ref().map(|damage| format!("lasting damage: {damage}"));
+    match (&scene.error, damage) {
+        (Some(error), Some(damage)) => Some(format!("{error}; {damage}")),
+        (Some(error), None) => Some(error.clone()),
+        (None, Some(damage)) => Some(damage),
+        (None, None) => {
+            let is_active = |fault: &FaultRecord| fault.present && fault.has(Stage::Activated);
+            let open = scene.faults.iter().any(FaultRecord::harms).then_some("not recovered yet");
+            let active = scene.faults.iter().any(is_active).then_some("a fault is still present");
+            open.or(active).map(String::from)
+        }
+    }
+}
+
 /// At most so many faults are shown at once.
 pub const ROWS_MAX: usize = 3;
 
@@ -140,8 +168,9 @@ fn exit(fault: &FaultRecord) -> Option<Cell> {
         matches!(reached.stage, Stage::Latent | Stage::Masked | Stage::FalseAlarm)
     })?;
     let now = fault.stage() == reached.stage;
-    // A fault that was latent for a while and then did harm is no longer latent.
-    if !now && reached.stage != Stage::FalseAlarm {
+    // A fault that was latent or masked for a while and then did harm no longer is.
+    let is_masked = reached.stage == Stage::Masked && !fault.has(Stage::Error);
+    if !now && !is_masked && reached.stage != Stage::FalseAlarm {
         return None;
     }
     let state = if now { CellState::Now } else { CellState::Done };

@@ -39,6 +39,8 @@ pub fn scene(count: u8) -> Scene {
         error: None,
         service: Service { users: "clients", failing: 0, total: 2, failed: false },
         failures: Vec::new(),
+        requests: Default::default(),
+        damage: None,
         violations: Vec::new(),
         metrics: Vec::new(),
         panels: Vec::new(),

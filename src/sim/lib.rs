@@ -13,7 +13,8 @@
 //! * A crash is the world's business: the node vanishes, what it [saved](Cx::save) stays, and a
 //!   restart is [`Protocol::start`] with that.
 //! * What must hold of a protocol is said in a [`Spec`], apart from the node, and checked
-//!   after each step; what became of each fault is kept in the [ledger](faults).
+//!   after each step. What clients get is kept in the [request log](requests), and what became of each fault in
+//!   the [ledger](faults).
 //! * Cloning a world is taking a snapshot.
 
 pub mod faults;
@@ -25,6 +26,7 @@ pub mod linearizability;
 pub mod network;
 pub mod panel;
 pub mod protocol;
+pub mod requests;
 pub mod rng;
 pub mod shared_vec;
 pub mod spec;
@@ -39,6 +41,7 @@ pub use input::{Input, InputError};
 pub use network::{Latency, LinkSettings};
 pub use panel::Panel;
 pub use protocol::{Cx, Message, Protocol, Roster, exactly};
+pub use requests::{Audience, Outcome, Request, RequestLog};
 pub use shared_vec::SharedVec;
 pub use spec::{Broken, Service, Spec, Violation};
 pub use time::{Span, Time};

@@ -42,6 +42,11 @@ pub struct LinkSettings {
 }
 
 impl LinkSettings {
+    /// Returns the name of the trouble that such links cause by themselves, if they do.
+    pub fn weakness(&self) -> Option<&'static str> {
+        (self.loss != Ppm::NEVER).then_some("random message loss")
+    }
+
     /// A link that loses nothing.
     pub const fn reliable(latency: Latency) -> LinkSettings {
         LinkSettings { latency, loss: Ppm::NEVER, duplication: Ppm::NEVER, corruption: Ppm::NEVER }

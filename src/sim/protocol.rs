@@ -1,5 +1,6 @@
 //! What a protocol is: a deterministic state machine without I/O, and all that it may know and do.
 
+use std::borrow::Cow;
 use std::fmt::{Debug, Display};
 use std::hash::Hash;
 use std::ops::Range;
@@ -57,7 +58,7 @@ pub trait Protocol: Clone + Debug + 'static {
     }
 
     /// Whether one of the lab's own faults is still in the node: it is slow, it fails. As long as it is,
-    /// the ledger counts the last such fault of this node as present. A crash ends it.
+    /// the ledger counts such faults of this node as present. A crash ends it.
     fn ails(&self) -> bool {
         false
     }
@@ -65,6 +66,18 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Whether such a fault does nothing until its condition comes, and outlasts a crash. Then the node tells when it
     /// [takes effect](Cx::takes_effect) and when it is [cured](Cx::is_cured), and may have several at once.
     fn lies_dormant(_fault: &Self::Fault) -> bool {
+        false
+    }
+
+    /// Returns whether a fault stays latent until the node [activates](Cx::activate_fault) it. Unlike a
+    /// [dormant](Protocol::lies_dormant) fault, it lasts while the node [ails](Protocol::ails).
+    fn is_latent(_fault: &Self::Fault) -> bool {
+        false
+    }
+
+    /// Returns whether a command can be the cause of trouble, as an operator's restart or a burst of load can. An
+    /// ordinary request cannot, and is never listed as a fault.
+    fn can_harm(_command: &Self::Command) -> bool {
         false
     }
 
@@ -253,6 +266,26 @@ impl<P: Protocol> Cx<'_, P> {
         self.effects.dormant.push((came, true));
     }
 
+    /// Reports that [latent](Protocol::is_latent) faults of this node have an effect now: those whose text begins
+    /// with these words, or all if there are none. Only the first time counts.
+    pub fn activate_fault(&mut self, words: impl Into<Cow<'static, str>>) {
+        self.effects.activations.push(words.into());
+    }
+
+    /// Reports that a check has found one of this node's faults. `came` selects a [dormant](Protocol::lies_dormant)
+    /// one, and `how` describes the check.
+    pub fn detect_fault(&mut self, came: Option<StepIndex>, how: String) {
+        self.effects.detections.push((came, how));
+    }
+
+    /// Reports that a request to `node` has had no answer for `waited`.
+    ///
+    /// If a fault explains that, the timeout has detected it, even if the fault is over by now. Unlike a
+    /// [suspicion](Cx::suspect), a timeout is never a false alarm.
+    pub fn time_out(&mut self, node: NodeId, waited: Span) {
+        self.effects.timeouts.push((node, waited));
+    }
+
     /// Tells that this node has begun to doubt another and gives it time to object. If it is right, that is a
     /// detection; a false alarm it is only when it [suspects](Cx::suspect) it.
     pub fn doubt(&mut self, node: NodeId) {
@@ -281,6 +314,9 @@ pub(super) struct Effects<P: Protocol> {
     pub saved: Option<P::Durable>,
     pub sends: Vec<(NodeId, P::Msg)>,
     pub timers: Vec<TimerEffect<P::Timer>>,
+    pub activations: Vec<Cow<'static, str>>,
+    pub detections: Vec<(Option<StepIndex>, String)>,
+    pub timeouts: Vec<(NodeId, Span)>,
     pub doubts: Vec<NodeId>,
     pub suspicions: Vec<(NodeId, bool)>,
     /// Whether it has turned work away because it has too much to do.
@@ -299,6 +335,9 @@ impl<P: Protocol> Effects<P> {
             saved: None,
             sends: Vec::new(),
             timers: Vec::new(),
+            activations: Vec::new(),
+            detections: Vec::new(),
+            timeouts: Vec::new(),
             doubts: Vec::new(),
             suspicions: Vec::new(),
             turns_away: false,
@@ -314,6 +353,9 @@ impl<P: Protocol> Effects<P> {
         self.saved = None;
         self.sends.clear();
         self.timers.clear();
+        self.activations.clear();
+        self.detections.clear();
+        self.timeouts.clear();
         self.doubts.clear();
         self.suspicions.clear();
         self.turns_away = false;

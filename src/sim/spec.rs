@@ -9,6 +9,7 @@ use serde::Serialize;
 use super::id::{NodeId, StepIndex};
 use super::panel::Panel;
 use super::protocol::Protocol;
+use super::requests::{Audience, Outcome, RequestLog};
 use super::stage::Stage;
 use super::time::{Span, Time};
 use super::view::{Belief, Metric, Standing};
@@ -29,8 +30,22 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// to work. A violated invariant is an error without being told here.
     fn error(&self, world: &World<P>) -> Option<Cow<'static, str>>;
 
-    /// How its users fare at this moment: a *failure* is what they notice, and ends when they are served again.
-    fn service(&self, world: &World<P>) -> Service;
+    /// Returns who uses the service.
+    fn audience(&self, _world: &World<P>) -> Audience {
+        Audience::Dependents
+    }
+
+    /// Reports what the last step did for clients: requests, answers and lasting damage. Called after
+    /// [`observe`](Spec::observe). Whether that is a *failure* is decided by the [log](super::requests).
+    fn record(&mut self, world: &World<P>, log: &mut RequestLog) {
+        log.sample(self.service(world), Outcome::Unanswered);
+    }
+
+    /// Returns how the [dependents](Audience::Dependents) are served now. A lab whose clients send requests
+    /// implements [`record`](Spec::record) instead.
+    fn service(&self, _world: &World<P>) -> Service {
+        Service { users: "clients", failing: 0, total: 0, failed: false }
+    }
 
     /// No longer asked: the [ledger](super::faults::Ledger) keeps account of every failure.
     fn failures(&self) -> Vec<(Time, Time)> {
@@ -39,6 +54,22 @@ pub trait Spec<P: Protocol>: Clone + 'static {
 
     /// How long after its first effect a fault without consequences counts as masked.
     fn settle(&self, world: &World<P>) -> Span;
+
+    /// Returns what causes trouble with these settings although no fault is injected, such as `random bit flips`.
+    fn weakness(&self, world: &World<P>) -> Option<&'static str> {
+        world.default_link().weakness()
+    }
+
+    /// Returns whether a repair is under way that may interrupt the service again, such as a restart that is still to
+    /// come. No fault counts as recovered meanwhile.
+    fn is_repairing(&self, _world: &World<P>) -> bool {
+        false
+    }
+
+    /// Returns whether breaking this invariant does lasting damage to clients, as a double charge does.
+    fn is_damage(&self, _invariant: &str) -> bool {
+        false
+    }
 
     /// Whether an invariant or a goal says anything about a run with these settings.
     fn applies(&self, _claim: &str, _world: &World<P>) -> bool {

@@ -9,6 +9,7 @@ use super::faults::{Alarm, FaultRecord};
 use super::id::{MsgId, NodeId, StepIndex};
 use super::network::LinkSettings;
 use super::panel::Panel;
+use super::requests::RequestHistory;
 use super::spec::{Service, Violation};
 use super::stage::Stage;
 use super::time::{Span, Time};
@@ -234,6 +235,11 @@ pub struct Scene {
     /// From when until when users were not served; the last failure may still go on.
     #[serde(rename = "failures_us", skip_serializing_if = "Vec::is_empty")]
     pub failures: Vec<(Time, Time)>,
+    /// How the clients' requests have ended.
+    pub requests: RequestHistory,
+    /// Harm that stays after the service has resumed, such as lost writes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub damage: Option<String>,
     pub violations: Vec<Violation>,
     pub metrics: Vec<Metric>,
     /// What the lab shows of the run as a whole.

@@ -11,7 +11,7 @@ use faultline_play::search::{self, Attack, attack};
 use faultline_play::words::brief;
 use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::faults::{FaultRecord, Stage};
-use faultline_sim::{FaultId, Scene, Span, Step, Time};
+use faultline_sim::{FaultId, Scene, Service, Span, Step, Time};
 
 use crate::Suite;
 use crate::content::all_scripts;
@@ -44,7 +44,7 @@ impl Told {
         }
         let failed = run.service().failed;
         if self.wrong.is_none() && (failed != self.failed || !step.faults.is_empty()) {
-            self.wrong = self.log_errs(step, failed);
+            self.wrong = self.log_errs(step, &run.service());
         }
         self.failed = failed;
         let is_due = !step.faults.is_empty() || step.index.is_multiple_of(EVERY);
@@ -56,17 +56,13 @@ impl Told {
     }
 
     /// What the sentence of a step says of the users against what is so after it.
-    fn log_errs(&self, step: &Step, failed: bool) -> Option<String> {
+    fn log_errs(&self, step: &Step, service: &Service) -> Option<String> {
+        let failed = service.failed;
         let sentence = self.narrator.sentence(step);
         let says = |stage: Stage| sentence.contains(&format!(" {}: ", capital(stage.word())));
-        let is_right = match (self.failed, failed) {
-            // A broken invariant is told first.
-            _ if step.violation.is_some() => true,
-            (false, true) => says(Stage::Failure),
-            (true, false) => says(Stage::Recovered),
-            (false, false) => !says(Stage::Failure),
-            (true, true) => !says(Stage::Recovered),
-        };
+        let reports = |stage| step.faults.iter().any(|change| change.stage == stage);
+        let is_right = says(Stage::Failure) == reports(Stage::Failure)
+            && !(failed && sentence.contains(&format!("Recovered: {service}")));
         let now = if failed { "not served" } else { "served" };
         (!is_right).then(|| format!("users are {now} after @{}: {sentence}", step.index))
     }

@@ -14,6 +14,7 @@ pub mod coverage;
 pub mod ranges;
 pub mod setups;
 pub mod story;
+pub mod verdicts;
 
 use faultline_kit::{Lab, Setup};
 use faultline_sim::Span;
@@ -25,6 +26,8 @@ pub struct Suite {
     pub lab: &'static Lab,
     /// Scenarios that remove an assumption of the corrected variant, each with the invariants that then break.
     pub broken_on_purpose: &'static [(&'static str, &'static [&'static str])],
+    /// The text of the lab's `verdicts.txt`: what a student tries first, with the expected verdicts.
+    pub first_tries: &'static str,
     /// Maximum time from the end of the last fault to a lasting recovery.
     pub recovers_within: Span,
     /// How often the goal must hold after a recovery, in percent of how often it holds without faults.
@@ -41,6 +44,7 @@ impl Suite {
         Suite {
             lab,
             broken_on_purpose: &[],
+            first_tries: "",
             recovers_within: Span::from_secs(120),
             steady_percent: 75,
             vary: |_| {},
@@ -70,7 +74,11 @@ macro_rules! lab_tests {
     ($lab:path $(, $field:ident: $value:expr)* $(,)?) => {
         faultline_kit::register_catalogue!(faultline_kit::catalogue!($lab));
 
-        static SUITE: $crate::Suite = $crate::Suite { $($field: $value,)* ..$crate::Suite::new(&$lab) };
+        static SUITE: $crate::Suite = $crate::Suite {
+            first_tries: include_str!("verdicts.txt"),
+            $($field: $value,)*
+            ..$crate::Suite::new(&$lab)
+        };
 
         mod conformance {
             $crate::tests! { content:
@@ -100,6 +108,12 @@ macro_rules! lab_tests {
                 the_corrected_variant_survives_an_adversary_and_recovers_when_it_has_gone
                 the_corrected_variant_survives_servers_that_are_slow_that_fail_and_that_are_short_of_threads
                 an_adversary_finds_mutations_by_chance_and_shrinks_what_it_finds
+            }
+            $crate::tests! { verdicts:
+                what_a_student_tries_first_has_the_written_verdicts
+                every_scenario_states_its_verdicts
+                no_goal_or_selector_hides_a_verdict
+                whatever_is_done_there_is_a_failure_if_and_only_if_clients_were_harmed
             }
             $crate::tests! { setups:
                 the_adversary_plays_every_pair_of_choices

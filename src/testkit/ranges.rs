@@ -68,7 +68,8 @@ pub fn contradiction(scene: &Scene) -> Option<String> {
     if failed && scene.service.failing == 0 {
         return Some(format!("at {} nobody fails, and that is a failure", scene.time));
     }
-    (on_strip != failed).then(|| {
+    // The strip may still show a failure while it waits for proof of the recovery.
+    (failed && !on_strip).then(|| {
         let histories: Vec<_> = scene.faults.iter().map(|it| (&it.what, &it.history)).collect();
         format!("at {} {}, and the strip says: {histories:#?}", scene.time, scene.service)
     })

@@ -36,7 +36,7 @@ impl Strip {
             first: chosen.unwrap_or(faults.len().saturating_sub(1)),
             count: faults.len(),
             service: scene.service.clone(),
-            error: scene.error.clone(),
+            error: faultline_play::strip::concern(scene),
             dispatch,
         }
     }

@@ -161,7 +161,7 @@ fn a_cut_makes_two_bosses_in_bully_and_one_leader_in_raft() {
     assert_eq!(texts(&figure(&comparison, "Writes lost")), ["not applicable", "0"]);
     let parting = comparison.parting().expect("they fare differently");
     assert!((ms(2_000)..ms(3_000)).contains(&parting.time), "{parting:?}");
-    assert_eq!(parting.outcomes[0].words(true), "two leaders, service fails");
+    assert_eq!(parting.outcomes[0].words(true), "one leader, service fails");
 }
 
 #[test]

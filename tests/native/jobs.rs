@@ -30,17 +30,18 @@ fn figure(outcome: &Outcome, name: &str) -> u64 {
     outcome.scene().metrics.iter().find(|metric| metric.name == name).unwrap().value
 }
 
-/// The next write of the lock's holder repairs the storage. Clients of the store, who miss nothing meanwhile, do
-/// not hide the failure.
+/// Clients of the store, who miss nothing meanwhile, do not hide the failure.
 #[test]
-fn a_late_write_is_a_failure_until_the_holder_writes_again() {
+fn a_late_write_is_a_failure_and_lasting_damage() {
     for (clients, served) in [(0, "users: 1 of 2 served"), (2, "users: 3 of 4 served")] {
         let changes = [("clients", clients), ("load", 0)];
-        let paused = fault(&play("raft", "job-paused-holder", &changes), "pause w1");
+        let outcome = play("raft", "job-paused-holder", &changes);
+        let paused = fault(&outcome, "pause w1");
         let late = "the storage holds a late write of an earlier lock holder";
         assert_eq!(reached(&paused, Stage::Error), Some(late));
-        assert_eq!(reached(&paused, Stage::Failure), Some(served));
-        assert_eq!(paused.history.last().unwrap().stage, Stage::Recovered);
+        let failure = format!("{served}, after a wrong result");
+        assert_eq!(reached(&paused, Stage::Failure), Some(&*failure));
+        assert_eq!(outcome.scene().damage.unwrap(), "writes after the lock had expired: 1");
     }
 }
 
@@ -77,12 +78,16 @@ fn what_two_primaries_took_is_lost_for_good_and_raft_takes_nothing_that_it_loses
     let bully = play("bully", "job-two-primaries", &[]);
     let cut = fault(&bully, "partition");
     assert!(figure(&bully, "writes lost") > 0);
-    assert_eq!(reached(&cut, Stage::Recovered), None);
-    assert!(bully.scene().error.unwrap().ends_with("accepted writes are lost"));
+    assert!(
+        reached(&cut, Stage::Recovered).unwrap().contains("lasting damage: accepted writes lost")
+    );
 
     let raft = play("raft", "job-one-primary", &[]);
     let cut = fault(&raft, "partition");
-    assert_eq!(reached(&cut, Stage::Failure), Some("users: 1 of 2 served"));
+    assert_eq!(
+        reached(&cut, Stage::Failure),
+        Some("users: 1 of 2 served, after a missed deadline")
+    );
     assert_eq!(cut.history.last().unwrap().stage, Stage::Recovered);
     assert_eq!((figure(&raft, "writes lost"), raft.scene().error), (0, None));
 }
@@ -95,7 +100,7 @@ fn work_done_twice_is_not_repaired_and_idempotent_work_needs_no_repair() {
         let pause = fault(&twice, "pause w1");
         let error = Some("tasks done twice or not at all: 1");
         assert_eq!(reached(&pause, Stage::Error), error, "{lab}");
-        assert_eq!(reached(&pause, Stage::Recovered), None, "{lab}");
+        assert_eq!(twice.scene().damage.as_deref(), error, "{lab}");
         let once = play(lab, "job-work-twice", &[("idempotent", 1)]);
         assert_eq!(reached(&fault(&once, "pause w1"), Stage::Failure), None, "{lab}");
         assert_eq!(once.run.holds("done-once"), Some(true), "{lab}");

@@ -279,7 +279,10 @@ fn an_alarm_that_nothing_done_explains_is_put_down_to_the_settings() {
     let scene = scene_of("lab phi seed=1 nodes=4 loss_percent=20\n60s stop\n");
     assert!(!scene.false_alarms.is_empty());
     let [setup] = &scene.faults[..] else { panic!("one fault: {:?}", scene.faults) };
-    assert_eq!((setup.what.as_str(), setup.introduced().time), (SETUP, Time::ZERO));
+    assert_eq!(
+        (setup.what.as_str(), setup.introduced().time),
+        ("irregular or lost heartbeats", Time::ZERO)
+    );
 }
 
 /// A node that nobody replaces serves nobody, whether its failure is known or not.

@@ -71,14 +71,24 @@ fn no_act_of_a_story_waits_for_what_another_setting_may_prevent() {
     }
 }
 
+/// Plays on for as long as a recovery may wait for its proof.
+fn scene_after_calm(outcome: &faultline::play::Outcome) -> faultline::sim::Scene {
+    let (mut run, end) = (outcome.run.snapshot(), outcome.time + faultline::sim::faults::HOLD_MAX);
+    while run.next_at().is_some_and(|next| next <= end) {
+        run.skip();
+    }
+    run.wait_until(end);
+    run.scene()
+}
+
 /// Whoever is served again sees that the fault is over.
 #[test]
 fn a_story_that_ends_with_everybody_served_ends_with_every_failure_recovered() {
     for lab in labs() {
         for scenario in lab.scenarios {
             let outcome = play(scenario.script);
-            let scene = outcome.scene();
-            if scene.service.failed {
+            let scene = scene_after_calm(&outcome);
+            if scene.failures.last().is_some_and(|(_, until)| *until >= outcome.time) {
                 continue;
             }
             for fault in &scene.faults {
@@ -102,7 +112,7 @@ fn what_nobody_calls_a_fault_is_told_as_one_when_it_does_harm() {
         ("supervisor", "a-leak-is-lived-with", "fault w1 leak"),
         ("supervisor", "a-bad-configuration-is-not", "fault w2 bad-config"),
     ] {
-        let scene = play(find(lab).unwrap().scenario(scenario).unwrap().script).scene();
+        let scene = scene_after_calm(&play(find(lab).unwrap().scenario(scenario).unwrap().script));
         let fault = scene.faults.iter().find(|fault| fault.what == what);
         let fault = fault.unwrap_or_else(|| panic!("{lab}/{scenario}: {:?}", scene.faults));
         // Users hardly notice a leak that is lived with.

@@ -2,7 +2,7 @@
 //!
 //! The detector keeps the intervals between the last heartbeats, takes them for a distribution, and asks
 //! how probable it is that a heartbeat is merely late: `phi = −log10 P(later than now)`. So at phi 1 one
-//! suspicion in ten is wrong, at phi 8 one in a hundred million, *if* the distribution is the right one.
+//! healthy heartbeat in ten comes this late, at phi 8 one in a hundred million, *if* the distribution is the right one.
 //!
 //! Which distribution is taken differs, and so do the numbers that systems show:
 //!

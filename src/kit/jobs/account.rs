@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use crate::Claim;
 use faultline_sim::world::Happening;
-use faultline_sim::{Broken, Metric, NodeId, Service, Span, Time, World};
+use faultline_sim::{Broken, Metric, NodeId, Outcome, RequestLog, Service, Span, Time, World};
 
 use super::message::{Request, TaskId};
 use super::outsider::Doing;
@@ -68,6 +68,8 @@ struct Seen {
     /// What was confirmed when it asked.
     confirmed: u32,
     asks: bool,
+    /// Its request that the request log knows to be open, and when it was sent.
+    open: Option<(Request, Time)>,
 }
 
 impl Account {
@@ -194,24 +196,60 @@ impl Account {
         }
     }
 
-    /// What is wrong with what came of the job, at this moment. A late write is repaired by the next one of
-    /// the lock's holder, and a reader by the next version; what was lost or done twice stays so.
+    /// Returns what is wrong with the job's result and will be repaired: a late write by the next one of the lock's
+    /// holder, a reader's old version by the next version. Lasting damage is [recorded](Account::record) instead.
     pub fn error<P: Employed>(&self, world: &World<P>) -> Option<Cow<'static, str>> {
-        let wrong = self.harmed(world);
-        if wrong == 0 {
-            return None;
-        }
         let what = match P::jobs(world.config()).job? {
-            Job::Primary => format!("{wrong} accepted writes are lost"),
-            Job::Lock => "the storage holds a late write of an earlier lock holder".into(),
-            Job::Tasks => format!("tasks done twice or not at all: {wrong}"),
-            Job::Config => "a reader got an older version than before".into(),
+            Job::Lock => "the storage holds a late write of an earlier lock holder",
+            Job::Config => "a reader got an older version than before",
+            Job::Primary | Job::Tasks => return None,
         };
-        Some(what.into())
+        (self.harmed(world) > 0).then_some(what.into())
     }
 
-    /// How those fare who use the leader; nothing where there is no job. They fail who wait for an answer
-    /// for too long, and all for whom it came out wrong.
+    /// Returns the number of nodes that use the leader for a job.
+    pub fn users(&self) -> usize {
+        self.outsiders.len()
+    }
+
+    /// Reports the requests of those nodes, which are the log's clients from index `first` on, and the lasting damage.
+    pub fn record<P: Employed>(&mut self, world: &World<P>, first: usize, log: &mut RequestLog) {
+        let jobs = P::jobs(world.config());
+        let Some(job) = jobs.job else { return };
+        if let Some(node) = world.last().node.filter(|node| node.letter() == 'w') {
+            let (seen, client) = (&mut self.outsiders[place(node)], first + place(node));
+            let outsider = world.node(node).and_then(P::outsider);
+            let asks = outsider.and_then(|outsider| match outsider.doing {
+                Doing::Asks { request, since, .. } => Some((request, since)),
+                _ => None,
+            });
+            if std::mem::replace(&mut seen.open, asks) != asks {
+                let went_back = job == Job::Config && seen.newest < seen.best;
+                match outsider {
+                    None => log.withdraw_all(client),
+                    Some(_) if went_back => log.answer(client as u64, Outcome::Wrong),
+                    Some(_) => log.answer(client as u64, Outcome::Correct),
+                }
+                if asks.is_some() {
+                    log.send(faultline_sim::Request::of(client, jobs.patience + jobs.patience));
+                }
+            }
+        }
+        // What is lost shows only in comparison with a leader's state.
+        let (amount, what) = match job {
+            Job::Primary | Job::Tasks if in_charge(world).is_none() => return,
+            Job::Primary => (self.lost(world), "accepted writes lost"),
+            Job::Tasks => (self.not_done_once(world), "tasks done twice or not at all"),
+            Job::Lock => {
+                (storage(world).map_or(0, |it| it.late), "writes after the lock had expired")
+            }
+            Job::Config => return,
+        };
+        log.set_damage(amount, || format!("{what}: {amount}"));
+    }
+
+    /// Returns how many users wait too long or got a wrong result; `None` without a job. Verdicts use
+    /// [`Account::record`].
     pub fn service<P: Employed>(&self, world: &World<P>) -> Option<Service> {
         let jobs = P::jobs(world.config());
         jobs.job?;

@@ -95,6 +95,10 @@ impl<M: Mechanism> Part<M> {
             Some(longest) => self.give_up(id, call, longest, cx),
             None => self.end_call(call, Outcome::TimedOut, None, cx),
         }
+        // A user who gives up only notices a failure. A client that tries again has detected a fault.
+        if !self.is_client() || self.jobs.get(id).is_some() {
+            cx.time_out(to, waited);
+        }
     }
 
     /// Tells the caller that it timed out. The thread goes on waiting for the answer, for so long.

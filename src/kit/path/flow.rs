@@ -221,7 +221,7 @@ impl Flow {
         (self.course.width, &self.course.points)
     }
 
-    /// How users fare: those of the last second, and whoever has waited for longer while the service fails.
+    /// Returns an estimate of how users fare, from the counts alone. Verdicts use [`record_requests`](super::record_requests).
     ///
     /// It fails if more than one user in ten of the last second was not served; or nobody was, and somebody has waited
     /// for half of it; or more users wait than are served in ten seconds.

@@ -2,7 +2,7 @@
 
 use faultline_sim::Span;
 
-use super::message::Class;
+use super::message::{Class, Key, Outcome};
 
 /// Counts since the part started.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -40,6 +40,8 @@ pub struct Waits {
     pub last: Span,
     /// Users who were served in the client's last step, each with the class of the request.
     pub just_served: Vec<(Class, Span)>,
+    /// Requests that began in the client's last step, and those that ended, with their outcome.
+    pub just_changed: Vec<(Key, Option<Outcome>)>,
 }
 
 /// How many buckets there are for the waits of users.

@@ -35,6 +35,7 @@ pub mod meter;
 mod numbered;
 pub mod params;
 mod part;
+mod requests;
 pub mod rule;
 pub mod shares;
 mod silence;
@@ -51,6 +52,7 @@ pub use mechanism::{At, Config, Job, Load, Mechanism, Next, Over, Room, Step, Tu
 pub use message::{CallId, Class, Key, Msg, Nature, Outcome, Request, Timer};
 pub use numbered::Numbered;
 pub use part::{CLIENT, Part, Pool, unit};
+pub use requests::{USERS, record_requests};
 pub use rule::{PathRule, Rule};
 pub use view::{littles_law, panels, pools, queue};
 

@@ -264,6 +264,14 @@ impl<M: Mechanism> Protocol for Part<M> {
         !self.health.is_well()
     }
 
+    fn is_latent(fault: &Fault<M::Fault>) -> bool {
+        matches!(fault, Fault::Slow(_) | Fault::Failing(_) | Fault::Pattern(_) | Fault::Capacity(_))
+    }
+
+    fn can_harm(command: &Command<M::Command>) -> bool {
+        matches!(command, Command::Batch(_) | Command::Own(_))
+    }
+
     fn overloaded(&self) -> bool {
         self.is_behind()
     }
@@ -312,6 +320,7 @@ impl<M: Mechanism> Part<M> {
         self.late_after = cx.config().late_after();
         self.mech.heed(cx.config());
         self.waits.just_served.clear();
+        self.waits.just_changed.clear();
         if self.is_client() {
             self.welcome_users(cx);
         }
@@ -459,6 +468,12 @@ impl<M: Mechanism> Part<M> {
         pool.traffic.enters(Place::Threads, self.clock);
         pool.busy += 1;
         let (busy, threads) = (pool.busy, pool.room.threads);
+        if self.health.slow > Span::ZERO {
+            cx.activate_fault("slow");
+        }
+        if (self.health.threads(threads)..threads).contains(&busy) {
+            cx.activate_fault("capacity");
+        }
         self.agendas[WORK].add(until, id);
         cx.fire(Rule::Path(PathRule::StartWork), || {
             format!("{key} has a thread now, and {busy} of {threads} are busy")
@@ -484,6 +499,8 @@ impl<M: Mechanism> Part<M> {
         job.stage = Stage::Calling;
         let key = job.key;
         if self.health.fails(&mut || cx.pick(1_000_000)) {
+            cx.activate_fault("failing");
+            cx.activate_fault("pattern");
             cx.fire(Rule::Path(PathRule::FailWork), || format!("the work on {key} failed"));
             return self.finish(id, Outcome::Failed, cx);
         }
@@ -575,6 +592,7 @@ impl<M: Mechanism> Part<M> {
         }
         if job.caller.is_none() {
             self.waits.add(job.class, self.clock.since(job.came), outcome.is_good());
+            self.waits.just_changed.push((job.key, Some(outcome)));
         }
     }
 

@@ -293,7 +293,7 @@ pub fn fates(last: Counts, now: Time) -> Shown {
         };
         dots.push(Dot { key: key(rank), look, letter: None, touch: None, place: rank as u32 });
     }
-    let head = if all > 10 { "Of 10 users" } else { "Users in the last second" };
+    let head = if all > 10 { "Users, in tenths" } else { "Users in the last second" };
     let tone = if bad * 10 > all { Tone::Bad } else { Tone::Good };
     let figure = match (all, last.offered) {
         (0, 0) => "no requests".into(),

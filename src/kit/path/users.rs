@@ -4,7 +4,7 @@ use faultline_sim::{Cx, Span, Time};
 
 use super::load::{self, Arrivals};
 use super::mechanism::{CLASS_DRAWS, Config, Job, Mechanism, Stage};
-use super::message::{BATCH_MAX, Class, Key, Nature};
+use super::message::{BATCH_MAX, Class, Key, Nature, Outcome};
 use super::part::{ARRIVAL, JOBS_MAX, Part, UNIT_DRAWS, unit_of};
 use super::rule::{PathRule, Rule};
 
@@ -111,6 +111,7 @@ impl<M: Mechanism> Part<M> {
         self.tally.issued += 1;
         if self.jobs.len() >= JOBS_MAX {
             self.tally.bad += 1;
+            self.waits.just_changed.extend([(Key(0), None), (Key(0), Some(Outcome::Refused))]);
             if let Some(user) = user {
                 self.think(user, cx);
             }
@@ -136,6 +137,7 @@ impl<M: Mechanism> Part<M> {
             stage: Stage::Calling,
         };
         cx.fire(Rule::Path(PathRule::SendRequest), || format!("a user sent {key}"));
+        self.waits.just_changed.push((key, None));
         let id = self.take_in_hand(job);
         self.go_on(id, cx);
     }

@@ -72,6 +72,8 @@ pub struct Client {
     memory: Memory,
     /// The read that has no answer yet.
     asked: Option<Number>,
+    /// The record that was asked for last.
+    reading: u8,
     /// The record that was written last.
     written: u8,
     /// What came of the last read that was answered: the record, and its value if it was not lost.
@@ -89,12 +91,22 @@ impl Client {
             cx.set_timer(Wait::Answer.into(), exactly(pace.patience));
         }
         let written = memory.writing.map_or(0, |writing| writing.record);
-        Client { memory, asked: None, written, got: None, draws: memory.number }
+        Client { memory, asked: None, reading: 0, written, got: None, draws: memory.number }
     }
 
     /// Whether it waits for the answer to a read.
     pub fn waits(&self) -> bool {
         self.asked.is_some()
+    }
+
+    /// Returns the record of its last read.
+    pub(super) fn reading(&self) -> u8 {
+        self.reading
+    }
+
+    /// Returns the record of its last write.
+    pub(super) fn writing(&self) -> u8 {
+        self.written
     }
 
     /// The record that it was told of last, and its value if that was not lost.
@@ -157,7 +169,7 @@ impl Client {
 
     fn read<P: User>(&mut self, record: u8, cx: &mut Cx<'_, P>) {
         let number = self.next_number();
-        self.asked = Some(number);
+        (self.asked, self.reading) = (Some(number), record);
         cx.save(self.memory.into());
         cx.fire(RecordRule::ReadRecord.into(), || format!("it needs the value of record {record}"));
         cx.send(P::pace(cx.config()).keeper, Request::Read { record, number }.into());

@@ -7,6 +7,7 @@
 
 mod client;
 mod message;
+mod requests;
 mod truth;
 
 pub use client::{Client, Memory, Pace, User, Wait};

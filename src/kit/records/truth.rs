@@ -18,12 +18,14 @@ struct Known {
     values: Vec<u64>,
     /// Whether the last reader of it got the right value.
     served: bool,
+    /// The last value that was handed out for it, if that was wrong.
+    lie: Option<u64>,
 }
 
 impl Truth {
     /// So many records, all 0.
     pub fn new(records: usize) -> Truth {
-        let record = Known { values: vec![0], served: true };
+        let record = Known { values: vec![0], served: true, lie: None };
         Truth { records: vec![record; records], misled: 0, silent_since: None }
     }
 
@@ -54,8 +56,19 @@ impl Truth {
         let known = self.known(record);
         let right = value.is_none_or(|value| known.values.contains(&value));
         known.served = right && value.is_some();
+        known.lie = value.filter(|_| !right);
         self.misled += u64::from(!right);
         right
+    }
+
+    /// Returns the number of records.
+    pub(super) fn len(&self) -> usize {
+        self.records.len()
+    }
+
+    /// Returns whether this value was wrong when it was handed out.
+    pub(super) fn is_lie(&self, record: u8, value: Option<u64>) -> bool {
+        value.is_some() && self.records[usize::from(record) - 1].lie == value
     }
 
     /// How many wrong values were handed out as right ones.
@@ -68,7 +81,7 @@ impl Truth {
         self.silent_since = waits.then(|| self.silent_since.unwrap_or(now));
     }
 
-    /// The service that the client gets: how many records it cannot read.
+    /// Returns how many records were not read correctly the last time. Verdicts use [`Truth::record`].
     pub fn service(&self, now: Time, patience: Span) -> Service {
         let total = self.records.len() as u32;
         let silent = self.silent_since.is_some_and(|since| now.since(since) > patience);

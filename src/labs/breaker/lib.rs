@@ -136,6 +136,9 @@ pub static LAB: Lab = Lab {
         "nothing-fails": "Nothing fails, and nobody is served", 3 minutes;
         "four-of-five": "Four of five", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "hang-up-early" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

@@ -11,7 +11,8 @@ use faultline_sim::panel::moment;
 use faultline_sim::stage::Stage;
 use faultline_sim::world::Happening;
 use faultline_sim::{
-    Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, Time, Value, World,
+    Audience, Belief, Broken, Condition, Metric, NodeId, Panel, RequestLog, Span, Spec, Time,
+    Value, World,
 };
 
 use super::guard::{GATEWAY, Gate, Guard, SERVICE, Why};
@@ -59,6 +60,7 @@ pub static GOALS: &[Claim] = &[
         name: "callers-free",
         means: "At least half of the gateway's threads are free, so callers do not pile up.",
     },
+    Claim { name: "no-thread-left", means: "Every thread of the gateway is busy." },
 ];
 
 pub static SELECTORS: &[Claim] = &[
@@ -133,8 +135,12 @@ impl Spec<Part<Guard>> for BreakerSpec {
         (!callers_free(gateway)).then(|| "more than half of the gateway's threads are busy".into())
     }
 
-    fn service(&self, world: &Path) -> Service {
-        self.flow.service(world.now())
+    fn audience(&self, _: &Path) -> Audience {
+        faultline_kit::path::USERS
+    }
+
+    fn record(&mut self, world: &Path, log: &mut RequestLog) {
+        faultline_kit::path::record_requests(world, log);
     }
 
     fn settle(&self, world: &Path) -> Span {
@@ -150,6 +156,9 @@ impl Spec<Part<Guard>> for BreakerSpec {
             "half-open" => Some(word == Some(Word::HalfOpen)),
             "guarded" => Some(word != Some(Word::Closed) || !self.should_open(world)),
             "callers-free" => Some(world.node(GATEWAY).is_some_and(callers_free)),
+            "no-thread-left" => Some(world.node(GATEWAY).is_some_and(|gateway| {
+                gateway.pools.iter().all(|pool| pool.busy >= pool.room.threads)
+            })),
             _ => None,
         }
     }

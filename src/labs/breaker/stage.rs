@@ -107,16 +107,25 @@ fn judged(gateway: &Part<Guard>, settings: &Settings) -> Option<Shown> {
             }
         }
     };
-    let opens = format!("{failed} failed; opens at {limit}");
     let key = Key("judged", 0);
     let in_a_row =
         matches!(gateway.mech.gate, Gate::Printed { .. }) || settings.window == Kind::InARow;
     let by_time = !in_a_row && settings.window == Kind::Time;
+    let opens = match settings.least_calls() {
+        least if !in_a_row && calls < least => {
+            format!("opens at {limit}, once there are {least} calls")
+        }
+        _ => format!("opens at {limit}"),
+    };
     if calls > SINGLY || by_time {
-        let tone = if failed >= limit { Tone::Bad } else { Tone::Plain };
+        let tone = if failed >= limit && (in_a_row || calls >= settings.least_calls()) {
+            Tone::Bad
+        } else {
+            Tone::Plain
+        };
         let (value, max) = (failed.into(), calls.into());
         let text = format!("{text}: {failed} of {calls} failed");
-        let limit = Some((limit.into(), format!("opens at {limit}")));
+        let limit = Some((limit.into(), opens));
         return Some(Shown::new(
             key,
             What::Tank(Tank { value, max, limit, text, tone, upright: false }),
@@ -133,7 +142,7 @@ fn judged(gateway: &Part<Guard>, settings: &Settings) -> Option<Shown> {
         touch: None,
     });
     let mut places = Places::bare(dots.collect(), text);
-    places.limit = Some((limit.into(), opens));
+    places.limit = Some((limit.into(), format!("{failed} failed; {opens}")));
     places.places = Some(calls.max(limit).into());
     Some(Shown::new(key, What::Places(places)))
 }

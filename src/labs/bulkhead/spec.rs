@@ -9,7 +9,7 @@ use faultline_kit::path::shares::Shares;
 use faultline_kit::path::{self, Mechanism, Part, Rule as PathRule};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Time, Value, World,
+    Audience, Belief, Broken, Metric, NodeId, Panel, RequestLog, Span, Spec, Time, Value, World,
 };
 
 use super::config::{DEPENDENCIES, Walls};
@@ -118,8 +118,12 @@ impl Spec<Part<Gate>> for BulkheadSpec {
         (full || spent).then(|| "a pool of the gateway has no thread left".into())
     }
 
-    fn service(&self, world: &Path) -> Service {
-        self.flow.service(world.now())
+    fn audience(&self, _: &Path) -> Audience {
+        faultline_kit::path::USERS
+    }
+
+    fn record(&mut self, world: &Path, log: &mut RequestLog) {
+        faultline_kit::path::record_requests(world, log);
     }
 
     fn settle(&self, _: &Path) -> Span {

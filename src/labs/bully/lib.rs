@@ -147,6 +147,9 @@ pub static LAB: Lab = Lab {
         "half-a-link": "Half a link", 3 minutes;
         "two-bosses": "Two leaders", 3 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "two-bosses" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     ring_only: true,
     start,

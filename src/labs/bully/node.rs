@@ -141,6 +141,7 @@ impl Node {
             cx.cancel_timer(timer);
         }
         let (me, epoch, all) = (self.me, self.epoch, self.asks_all);
+        cx.activate_fault("ask-all");
         let asked: Vec<NodeId> =
             cx.peers().iter().copied().filter(|&peer| all || peer > me).collect();
         cx.fire(Rule::HoldElection, || match asked.as_slice() {
@@ -504,6 +505,7 @@ impl Node {
     pub(super) fn send(&mut self, to: NodeId, kind: Kind, cx: &mut Cx<'_, Part>) {
         let me = self.me;
         if std::mem::take(&mut self.send_fails) {
+            cx.activate_fault("send-error");
             return cx.fire(Rule::SendFailed, || {
                 format!("the operating system of {me} refused to send to {to}")
             });

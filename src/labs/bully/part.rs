@@ -77,6 +77,14 @@ impl Protocol for Part {
         }
     }
 
+    fn can_harm(_: &Command) -> bool {
+        true
+    }
+
+    fn is_latent(fault: &Fault) -> bool {
+        matches!(fault, Fault::SendError | Fault::AskAll)
+    }
+
     fn view(&self) -> NodeView {
         match self {
             Part::Member(node) => view::node(node),

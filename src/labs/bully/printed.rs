@@ -172,6 +172,10 @@ impl Protocol for Printed {
         self.asks_all || self.send_fails
     }
 
+    fn is_latent(fault: &Fault) -> bool {
+        matches!(fault, Fault::SendError | Fault::AskAll)
+    }
+
     fn view(&self) -> NodeView {
         view::printed(self)
     }
@@ -198,6 +202,7 @@ impl Printed {
             });
         }
         let all = self.asks_all;
+        cx.activate_fault("ask-all");
         let higher: Vec<NodeId> =
             cx.peers().iter().copied().filter(|&peer| all || peer > me).collect();
         self.ask(begun, higher, 0, cx);
@@ -406,6 +411,7 @@ impl Printed {
 
     fn send(&mut self, to: NodeId, msg: Msg, cx: &mut Cx<'_, Printed>) -> Result<(), OsError> {
         if std::mem::take(&mut self.send_fails) {
+            cx.activate_fault("send-error");
             return Err(OsError);
         }
         cx.send(to, msg);

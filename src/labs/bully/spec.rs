@@ -9,8 +9,8 @@ use faultline_kit::jobs::{self, Account, Employed, Jobs};
 use faultline_sim::stage::{Act, Saying, Stage, Weight};
 use faultline_sim::world::Happening;
 use faultline_sim::{
-    Belief, Broken, Condition, Input, Metric, NodeId, Panel, Service, Span, Spec, Time, Value,
-    World,
+    Audience, Belief, Broken, Condition, Input, Metric, NodeId, Outcome, Panel, RequestLog,
+    Service, Span, Spec, Time, Value, World,
 };
 
 use super::config::Config;
@@ -238,17 +238,28 @@ impl<P: Elector> Spec<P> for BullySpec {
         }
     }
 
-    fn service(&self, world: &World<P>) -> Service {
-        if let Some(service) = self.account.service(world) {
-            return service;
+    fn audience(&self, _: &World<P>) -> Audience {
+        match self.account.users() {
+            0 => Audience::Dependents,
+            count => Audience::Clients("users", count),
         }
+    }
+
+    fn record(&mut self, world: &World<P>, log: &mut RequestLog) {
+        match self.account.users() {
+            0 if leaders(world).count() > 1 => log.sample(self.service(world), Outcome::Wrong),
+            0 => log.sample(self.service(world), Outcome::Unanswered),
+            _ => self.account.record(world, 0, log),
+        }
+    }
+
+    fn service(&self, world: &World<P>) -> Service {
         let leader = leaders(world).last();
         let well =
             |(id, node): &(NodeId, &P)| node.followed() == leader && served(world, *id, node);
         let total = up(world).count() as u32;
         let failing = total - up(world).filter(well).count() as u32;
-        let failed = failing * 2 >= total.max(1) || leaders(world).count() > 1;
-        Service { users: "nodes that need the leader", failing, total, failed }
+        Service { users: "nodes that need the leader", failing, total, failed: failing > 0 }
     }
 
     fn settle(&self, _world: &World<P>) -> Span {

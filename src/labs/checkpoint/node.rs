@@ -144,6 +144,10 @@ impl Protocol for Part {
         }
     }
 
+    fn can_harm(command: &Command) -> bool {
+        !matches!(command, Command::Save)
+    }
+
     fn view(&self) -> NodeView {
         view::part(self)
     }

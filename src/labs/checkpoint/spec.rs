@@ -5,7 +5,10 @@ use std::borrow::Cow;
 use faultline_kit::Claim;
 use faultline_sim::panel::{Curve, Mark, Scale};
 use faultline_sim::stage::Stage;
-use faultline_sim::{Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, World};
+use faultline_sim::{
+    Audience, Belief, Broken, Condition, Metric, NodeId, Outcome, Panel, Request, RequestLog,
+    Service, Span, Spec, World,
+};
 
 use faultline_sim::world::Happening;
 
@@ -68,6 +71,9 @@ pub struct CheckpointSpec {
     again: u64,
     /// What became of the worker's time.
     pub life: Life,
+    /// The newest result that the customer has got, and how many before it never arrived.
+    delivered: u64,
+    skipped: u64,
 }
 
 impl Spec<Part> for CheckpointSpec {
@@ -103,14 +109,44 @@ impl Spec<Part> for CheckpointSpec {
         (done < most).then(|| format!("pieces {next} to {most} are being repeated").into())
     }
 
-    fn service(&self, world: &World<Part>) -> Service {
+    fn audience(&self, world: &World<Part>) -> Audience {
+        if is_bank(world) { Audience::Dependents } else { Audience::Clients("customers", 1) }
+    }
+
+    /// The customer always waits for the next result.
+    fn record(&mut self, world: &World<Part>, log: &mut RequestLog) {
         if is_bank(world) {
-            let (failing, total) = (judge::lost(world).len(), world.roster().all('b').len());
-            let (failing, total) = (failing as u32, total as u32);
-            return Service { users: "branches", failing, total, failed: failing > 0 };
+            return log.sample(self.service(world), Outcome::Unanswered);
         }
-        let failing = done(world).is_none_or(|done| done < self.most);
-        Service { users: "customers", failing: failing.into(), total: 1, failed: failing }
+        let Some(Part::Customer(customer)) = world.node(CUSTOMER) else { return log.withdraw(0) };
+        if world.last().node != Some(CUSTOMER) {
+            return;
+        }
+        let is_new = customer.newest > self.delivered;
+        if is_new {
+            self.skipped += customer.newest - self.delivered - 1;
+            self.delivered = customer.newest;
+            log.answer(0, Outcome::Correct);
+            log.set_damage(self.skipped, || {
+                format!("results that never arrived: {}", self.skipped)
+            });
+        }
+        if is_new || world.last().happening == Happening::Start {
+            // Writing a checkpoint delays a result, and that is part of the service.
+            let config = world.config();
+            let (_, latency) = config.network.latency;
+            log.send(Request::of(0, config.piece + config.piece + config.save + latency));
+        }
+    }
+
+    fn service(&self, world: &World<Part>) -> Service {
+        let (failing, total) = (judge::lost(world).len(), world.roster().all('b').len());
+        Service {
+            users: "branches",
+            failing: failing as u32,
+            total: total as u32,
+            failed: failing > 0,
+        }
     }
 
     fn stage(&self, world: &World<Part>) -> Stage {
@@ -122,6 +158,17 @@ impl Spec<Part> for CheckpointSpec {
 
     fn settle(&self, _world: &World<Part>) -> Span {
         Span::from_secs(1)
+    }
+
+    fn is_damage(&self, invariant: &str) -> bool {
+        ["used-once", "money-kept", "restores-what-was"].contains(&invariant)
+    }
+
+    fn weakness(&self, world: &World<Part>) -> Option<&'static str> {
+        match world.config().failures > Span::ZERO {
+            true => Some("random failures of the process"),
+            false => world.default_link().weakness(),
+        }
     }
 
     fn holds(&self, goal: &str, world: &World<Part>) -> Option<bool> {

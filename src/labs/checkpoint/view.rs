@@ -18,7 +18,7 @@ pub fn part(part: &Part) -> NodeView {
             badge: "results",
             fields: vec![
                 Field::new("results", customer.used),
-                Field::notable("repeated", customer.repeated),
+                Field::new("repeated", customer.repeated),
             ],
         },
     }

@@ -140,6 +140,10 @@ impl Spec<Part> for DetectorsSpec {
         self.bound.1
     }
 
+    fn weakness(&self, _: &World<Part>) -> Option<&'static str> {
+        Some("irregular or lost heartbeats")
+    }
+
     fn holds(&self, goal: &str, world: &World<Part>) -> Option<bool> {
         match goal {
             "all-judged-right" => Some(self.pairs.all_right(world)),

@@ -121,6 +121,10 @@ impl Protocol for Part {
         matches!(self, Part::Server(server) if server.ails())
     }
 
+    fn is_latent(_: &Fault) -> bool {
+        true
+    }
+
     fn view(&self) -> NodeView {
         view::part(self)
     }

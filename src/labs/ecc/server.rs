@@ -151,6 +151,7 @@ impl Server {
             (kept.bits, kept.harmed) = (bits, place != record);
         }
         if place != Some(record) {
+            cx.activate_fault(if place.is_none() { "lose-write" } else { "misplace-write" });
             self.kept(record).harmed = true;
             self.deeds.push(Deed::Replaced(record));
             self.deeds.extend(place.map(Deed::Replaced));
@@ -166,6 +167,10 @@ impl Server {
         let write = self.kept(record).write;
         let mut bits = self.kept(record).bits.clone();
         let reading = cx.config().decode(&mut bits, Label { record, write });
+        if self.kept(record).harmed {
+            cx.activate_fault(format!("flip {record}"));
+            cx.activate_fault(format!("tamper {record}"));
+        }
         match reading {
             Reading::Clean(value) => {
                 cx.fire(Rule::ReadClean, || {
@@ -174,6 +179,7 @@ impl Server {
             }
             Reading::Corrected(value, place) => {
                 self.corrected += 1;
+                cx.detect_fault(None, format!("the code finds a wrong bit in record {record}"));
                 cx.fire(Rule::CorrectBit, || {
                     format!("the checks of record {record} locate an error in bit {place}; the corrected value is {value}")
                 });

@@ -7,7 +7,9 @@ use faultline_kit::Claim;
 use faultline_kit::records::{Client, Number, Truth};
 use faultline_sim::panel::Panel;
 use faultline_sim::stage::Stage;
-use faultline_sim::{Belief, Broken, Condition, Metric, NodeId, Service, Span, Spec, Value, World};
+use faultline_sim::{
+    Audience, Belief, Broken, Condition, Metric, NodeId, RequestLog, Span, Spec, Value, World,
+};
 
 use faultline_sim::world::Happening;
 
@@ -117,20 +119,33 @@ impl Spec<Part> for EccSpec {
         }
     }
 
+    /// Changed bits are latent until they are read. A write that went wrong has been executed, so it is an error.
     fn error(&self, _world: &World<Part>) -> Option<Cow<'static, str>> {
-        let place = self.records.iter().position(|record| record.wrong > 0)?;
+        let is_touched = |it: &Record| it.found.is_some() || it.replaced && !it.tampered;
+        let place = self.records.iter().position(|it| it.wrong > 0 && is_touched(it))?;
         Some(match self.records[place].wrong {
             1 => format!("record {} has a wrong bit", place + 1).into(),
             wrong => format!("record {} has {wrong} wrong bits", place + 1).into(),
         })
     }
 
-    fn service(&self, world: &World<Part>) -> Service {
-        self.truth.service(world.now(), world.config().pace().patience)
+    fn audience(&self, _: &World<Part>) -> Audience {
+        self.truth.audience()
+    }
+
+    fn record(&mut self, world: &World<Part>, log: &mut RequestLog) {
+        self.truth.record(world, client(world), log);
     }
 
     fn settle(&self, _world: &World<Part>) -> Span {
         Span::from_secs(1)
+    }
+
+    fn weakness(&self, world: &World<Part>) -> Option<&'static str> {
+        match world.config().flips > 0 {
+            true => Some("random bit flips"),
+            false => world.default_link().weakness(),
+        }
     }
 
     fn holds(&self, goal: &str, world: &World<Part>) -> Option<bool> {

@@ -52,6 +52,17 @@ impl Config {
         longest + longest
     }
 
+    /// Returns a warning if one round of reports fewer would tolerate a traitor, and this many do not.
+    pub fn too_many_rounds(&self) -> Option<String> {
+        let Config { generals, reports, .. } = *self;
+        (!self.signed && reports > 1 && (4..=3 * reports).contains(&generals)).then(|| {
+            format!(
+                "{reports} rounds of reports need {} generals: with {generals}, the extra round can do harm",
+                3 * reports + 1
+            )
+        })
+    }
+
     /// Changes a live parameter, or says why not.
     pub fn change(&mut self, name: &str, value: u64) -> Result<(), String> {
         match name == "generals" && value > u64::from(self.camps) {

@@ -165,10 +165,11 @@ static SCENARIOS: &[Scenario] = &[
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let mut config = Config::new(setup);
     config.camps = config.generals.max(CAMPS_MIN);
+    let warning = config.too_many_rounds();
     let link = LinkSettings::reliable(Latency::Constant(config.latency));
     let world =
         World::<General>::new(setup.seed, Roster::new(&[('n', config.camps)]), config, link);
-    Ok(Box::new(Running::<General, GeneralsSpec>::new(world)))
+    Ok(Box::new(Running::<General, GeneralsSpec>::new(world.begin_with(warning))))
 }
 
 #[cfg(test)]

@@ -79,6 +79,9 @@ impl General {
         let Some(council) = &self.council else { return };
         let (plan, truth) = (council.plan, council.heard(way));
         for (to, said) in council.report(way, self.lies) {
+            if said.is_none_or(|said| said.order != truth) {
+                cx.activate_fault(format!("tell {to}"));
+            }
             match said {
                 Some(said) if said.order == truth => {}
                 Some(said) => cx.fire(Rule::Lie, || {
@@ -252,6 +255,10 @@ impl Protocol for General {
 
     fn ails(&self) -> bool {
         !self.lies.is_empty()
+    }
+
+    fn is_latent(_: &Fault) -> bool {
+        true
     }
 
     fn view(&self) -> NodeView {

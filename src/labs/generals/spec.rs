@@ -7,7 +7,8 @@ use faultline_kit::Claim;
 use faultline_sim::stage::Stage;
 use faultline_sim::world::Happening;
 use faultline_sim::{
-    Belief, Broken, Condition, Metric, NodeId, Service, Span, Spec, Standing, World,
+    Belief, Broken, Condition, Metric, NodeId, Outcome, RequestLog, Service, Span, Spec, Standing,
+    World,
 };
 
 use super::council::{COMMANDER, Council, GENERALS_MAX, Order, Plan};
@@ -21,7 +22,7 @@ pub static INVARIANTS: &[Claim] = &[
     Claim {
         name: "loyal-agree",
         means: "All loyal generals do the same, as long as no more lie than there are rounds of reports, and either \
-                there are more than three times as many generals, or orders are signed.",
+                there are more than three times as many generals as rounds of reports, or orders are signed.",
     },
     Claim {
         name: "loyal-obey",
@@ -111,6 +112,10 @@ impl Spec<General> for GeneralsSpec {
         let astray = astray(&self.decided).len() as u32;
         let total = self.decided.len() as u32;
         Service { users: "loyal generals", failing: astray, total, failed: astray > 0 }
+    }
+
+    fn record(&mut self, world: &World<General>, log: &mut RequestLog) {
+        log.sample(self.service(world), Outcome::Wrong);
     }
 
     /// Whatever is wrong shows in the next battle.

@@ -212,6 +212,10 @@ impl Protocol for Part {
         matches!(self, Part::Server(server) if server.is_busy())
     }
 
+    fn can_harm(command: &Command) -> bool {
+        matches!(command, Command::Load(_))
+    }
+
     fn view(&self) -> NodeView {
         view::part(self)
     }

@@ -133,6 +133,10 @@ impl Protocol for Part {
         }
     }
 
+    fn can_harm(command: &Command) -> bool {
+        matches!(command, Command::Add(_))
+    }
+
     fn view(&self) -> NodeView {
         view::part(self)
     }

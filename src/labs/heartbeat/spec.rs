@@ -11,6 +11,7 @@ use faultline_sim::{
 };
 
 use super::message::Msg;
+use super::monitor::Learnt;
 use super::node::{Part, SPARE, STORE};
 use super::rules::Rule;
 use super::stage;
@@ -135,13 +136,23 @@ impl Spec<Part> for HeartbeatSpec {
     }
 
     fn service(&self, world: &World<Part>) -> Service {
-        let failing = self.shards.iter().filter(|shard| !served(shard, world)).count() as u32;
+        // Clients notice as soon as two writes in a row are missing.
+        let lately = Span(world.config().interval.0.saturating_mul(5) / 2);
+        let is_written = |shard: &&Shard| {
+            served(shard, world)
+                && shard.written.is_some_and(|(_, at)| world.now().since(at) <= lately)
+        };
+        let failing = (self.shards.len() - self.shards.iter().filter(is_written).count()) as u32;
         let total = self.shards.len() as u32;
-        Service { users: "shards that need an owner", failing, total, failed: failing * 4 >= total }
+        Service { users: "shards that need an owner", failing, total, failed: failing > 0 }
     }
 
     fn settle(&self, world: &World<Part>) -> Span {
         Span(world.config().interval.0.saturating_mul(10))
+    }
+
+    fn is_damage(&self, invariant: &str) -> bool {
+        invariant == "one-writer"
     }
 
     fn holds(&self, goal: &str, world: &World<Part>) -> Option<bool> {
@@ -304,6 +315,9 @@ fn served(shard: &Shard, world: &World<Part>) -> bool {
 fn known(part: &Part, of: NodeId) -> String {
     match part {
         Part::Monitor(monitor) => match monitor.of(of) {
+            Some(watched) if matches!(watched.learnt, Learnt::Nothing) => {
+                "nothing to explain".into()
+            }
             Some(watched) => watched.learnt.words(),
             None => "not on the list".into(),
         },

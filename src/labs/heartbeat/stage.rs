@@ -46,7 +46,7 @@ pub fn stage(
     let rows = nodes.iter().map(row).collect();
     let mut parts = vec![Shown::new(Key("nodes", 0), What::Table { heads, rows })];
     let limit = format!(
-        "Black line: a node is suspected after {} without a heartbeat.",
+        "The line is the limit: a node is suspected after {} without a heartbeat.",
         stage::brief(patience)
     );
     parts.push(Shown::text(Key("limit", 0), limit, Size::Small, Tone::Quiet));

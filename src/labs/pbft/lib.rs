@@ -208,7 +208,4 @@ faultline_testkit::lab_tests!(
     LAB,
     // Four replicas tolerate one liar, not two.
     broken_on_purpose: &[("two-liars-two-histories", &["one-history"])],
-    // Known defect (seed 107): a primary that was down during a view change still acts as the primary afterwards.
-    // Clients keep returning to it, and each time wait for their timeout.
-    steady_percent: 50,
 );

@@ -95,6 +95,10 @@ impl Protocol for Part {
         matches!(self, Part::Replica(replica) if replica.lies.is_liar())
     }
 
+    fn is_latent(_: &Fault) -> bool {
+        true
+    }
+
     fn view(&self) -> NodeView {
         match self {
             Part::Client(client) => NodeView {

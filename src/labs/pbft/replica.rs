@@ -82,6 +82,7 @@ impl Replica {
         let told = self.lies.bend(to, msg.clone(), &self.memory);
         if told != [msg] {
             let lie = self.lies.to(to);
+            cx.activate_fault("");
             cx.fire(Rule::Lie, || format!("{to} is told {lie}"));
         }
         told.into_iter().for_each(|it| cx.send(to, it));
@@ -96,6 +97,7 @@ impl Replica {
     /// A liar that is on everybody's side confirms whatever the other says.
     fn agree(&self, with: NodeId, vote: Vote, cx: &mut Cx<'_, Part>) {
         if self.lies.agrees_with(with) {
+            cx.activate_fault("");
             cx.fire(Rule::Lie, || {
                 format!("{with} is told that no. {} is {}", vote.number, vote.digest)
             });
@@ -178,6 +180,10 @@ impl Replica {
         let Vote { view, number, digest } = vote;
         let Memory { view: own, changing, .. } = *self.memory;
         if changing || view != own {
+            // The sender has missed a view change. Unless it learns of it, it leads clients to itself for ever.
+            if let Some(new) = self.memory.new_view.clone().filter(|new| new.view > view) {
+                self.tell(from, Msg::NewView(new), cx);
+            }
             return cx.fire(Rule::OtherView, || match changing {
                 true => format!("it waits for the primary of view {own}"),
                 false => format!("that is of view {view}, and this is view {own}"),
@@ -187,6 +193,7 @@ impl Replica {
             return;
         }
         let Digest::Of(request) = digest else {
+            cx.doubt(from);
             return cx.fire(Rule::RefuseForgery, || format!("no client has signed {digest}"));
         };
         let before = self.memory.slots.get(&number).and_then(|slot| slot.proposal);
@@ -228,6 +235,9 @@ impl Replica {
                 .fire(Rule::VotedBefore, || format!("{from} has voted on no. {}", vote.number));
         }
         let equal = votes.of(vote.view, vote.digest).len();
+        if vote.digest == Digest::Forged {
+            cx.doubt(from);
+        }
         let rule = if commits { Rule::CountCommit } else { Rule::CountPrepare };
         cx.fire(rule, || format!("{equal} say that no. {} is {}", vote.number, vote.digest));
         if !commits {

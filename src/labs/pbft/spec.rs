@@ -7,7 +7,8 @@ use std::rc::Rc;
 use faultline_kit::Claim;
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, Time, Value, World,
+    Audience, Belief, Broken, Condition, Metric, NodeId, Outcome, Panel, Request, RequestLog, Span,
+    Spec, Time, Value, World,
 };
 
 use super::client::Client;
@@ -143,10 +144,29 @@ impl Spec<Part> for PbftSpec {
         })
     }
 
-    fn service(&self, world: &World<Part>) -> Service {
-        let clients = world.roster().all('c');
-        let failing = clients.iter().filter(|client| self.fails(**client, world)).count() as u32;
-        Service { users: "clients", failing, total: clients.len() as u32, failed: failing > 0 }
+    fn audience(&self, world: &World<Part>) -> Audience {
+        Audience::Clients("clients", world.roster().all('c').len())
+    }
+
+    fn record(&mut self, world: &World<Part>, log: &mut RequestLog) {
+        // With two histories, no answer to any client can be trusted again.
+        if self.split.is_some() {
+            log.set_damage(1, || "honest replicas have different histories".into());
+            log.set_wronged(world.roster().all('c').len() as u32);
+        }
+        let Some(node) = world.last().node.filter(|node| node.letter() == 'c') else { return };
+        let client = place(node);
+        if world.node(node).is_none() {
+            log.withdraw_all(client);
+        }
+        for rule in world.fired() {
+            match rule {
+                Rule::Ask => log.send(Request::of(client, world.config().timeout)),
+                Rule::Believe if self.deceived[client] => log.answer(client as u64, Outcome::Wrong),
+                Rule::Believe => log.answer(client as u64, Outcome::Correct),
+                _ => {}
+            }
+        }
     }
 
     /// By then a request has been asked for that meets the fault, and another primary has had its chance.
@@ -156,17 +176,18 @@ impl Spec<Part> for PbftSpec {
     }
 
     fn holds(&self, goal: &str, world: &World<Part>) -> Option<bool> {
-        let served = !self.service(world).failed;
+        let served = self.serves_all(world);
         match goal {
             "served" => Some(served),
             "answered" => Some(self.waits == [None; 2]),
             "led" => Some(is_led(world)),
-            "outvoted" => Some(served && liar(world).is_some()),
+            "outvoted" => Some(served && self.split.is_none() && liar(world).is_some()),
             "split" => Some(self.split.is_some()),
             "level" => {
-                let mut executed = replicas(world).map(|(_, replica)| replica.memory.executed);
-                let first = executed.next();
-                Some(executed.all(|it| Some(it) == first))
+                let mut states =
+                    replicas(world).map(|(_, it)| (it.memory.executed, it.memory.account));
+                let first = states.next();
+                Some(self.split.is_none() && states.all(|it| Some(it) == first))
             }
             _ => None,
         }
@@ -339,7 +360,11 @@ impl PbftSpec {
         Ok(())
     }
 
-    /// Whether a client waits for long, or was told a lie.
+    /// Returns whether no client waits for long or was told a lie.
+    pub fn serves_all(&self, world: &World<Part>) -> bool {
+        !world.roster().all('c').iter().any(|client| self.fails(*client, world))
+    }
+
     fn fails(&self, client: NodeId, world: &World<Part>) -> bool {
         let waits = self.waits[place(client)];
         let long = |since: Time| world.now().since(since) > world.config().timeout;

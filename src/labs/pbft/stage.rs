@@ -6,7 +6,7 @@ use faultline_sim::stage::{
     Act, Cell, Column, Grid, GridRow, Key, Part as Shown, Saying, Sign, Size, Stage, Tone, Touch,
     Weight, What,
 };
-use faultline_sim::{Condition, Input, NodeId, Spec, World};
+use faultline_sim::{Condition, Input, NodeId, World};
 
 use super::lies::Lie;
 use super::message::Digest;
@@ -239,7 +239,7 @@ impl View<'_> {
     fn sayings(&self) -> Vec<Saying> {
         let config = self.world.config();
         let (liars, quorum) = (self.liars(), config.quorum());
-        let (count, failed) = (self.all.len(), self.spec.service(self.world).failed);
+        let (count, failed) = (self.all.len(), !self.spec.serves_all(self.world));
         let honest = self.all.iter().filter(|node| is_sound(self.world, **node)).count();
         let names = listed(&liars);
         let lie = if liars.len() == 1 { "lies" } else { "lie" };

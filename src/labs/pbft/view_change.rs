@@ -30,7 +30,9 @@ impl Replica {
             _ => format!("{primary} has not begun view {view}"),
         });
         // It may be honest, and others have kept it from its work.
-        cx.doubt(primary);
+        if primary != cx.me() {
+            cx.doubt(primary);
+        }
         self.change_view(view + 1, cx);
     }
 
@@ -74,6 +76,7 @@ impl Replica {
         }
         let quorum = cx.config().quorum();
         if !wish.is_proved(quorum) && !cx.config().has(Flaw::BelievesClaims) {
+            cx.doubt(from);
             return cx.fire(Rule::RefuseClaim, || format!("{from} has not enough signatures"));
         }
         self.edit().wishes.insert(from, wish);

@@ -18,7 +18,7 @@ params! {
             Param::of("interval_ms", "Heartbeat interval", "ms", (10, 10_000), 100).live();
         /// The standard deviation of the time between two heartbeats: how irregular the nodes are.
         jitter: Span = Param::of("jitter_ms", "Jitter", "ms", (0, 3_000), 10).live();
-        /// The phi at which a node is suspected: at 1, one suspicion in ten is wrong; at 8, one in a hundred
+        /// The phi at which a node is suspected: at 1, one healthy heartbeat in ten is this late; at 8, one in a hundred
         /// million.
         threshold: f64 = Param::of("threshold", "Threshold", "phi", (1, 16), 8).live();
         /// How the intervals are modelled: by the logistic approximation of Akka and Pekko, by the normal

@@ -100,6 +100,9 @@ pub static LAB: Lab = Lab {
         "pause-or-crash": "A pause is no crash", 4 minutes;
         "taught-wrong": "Taught the wrong thing", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "a-number-for-suspicion" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

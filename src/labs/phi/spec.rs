@@ -103,6 +103,10 @@ impl Spec<Part> for PhiSpec {
         Span(interval.0.saturating_mul(3))
     }
 
+    fn weakness(&self, _: &World<Part>) -> Option<&'static str> {
+        Some("irregular or lost heartbeats")
+    }
+
     fn holds(&self, goal: &str, world: &World<Part>) -> Option<bool> {
         match goal {
             "all-judged-right" => Some(self.pairs.all_right(world)),

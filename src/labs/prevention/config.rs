@@ -37,10 +37,6 @@ params! {
 impl Config {
     /// The share after this one; `None` if the next step is everybody.
     pub fn next_share(&self, share: u64) -> Option<u64> {
-        let next = share + self.step;
-        match share {
-            0 => Some(next.min(self.max)),
-            _ => (next <= self.max).then_some(next),
-        }
+        (share < self.max).then(|| self.max.min(share + self.step))
     }
 }

@@ -24,8 +24,8 @@
 //! Two in a hundred requests fail here with any version. With 1 % of the users, the new version gets sixty requests a
 //! minute, and two or more of them fail in a third of all minutes although nothing is wrong. Rolling back at that point
 //! would reject good versions, and continuing would prove nothing. The bars on the stage show the confidence interval
-//! of the failure rate. The gate needs the same number of requests at any share: a small canary affects just as many
-//! requests, it only takes longer.
+//! of the failure rate. A smaller canary hurts fewer users but takes longer, so the saving is less than
+//! proportional. While the old version does not answer, the gate has nothing to compare with, and holds.
 //!
 //! # The way back
 //!
@@ -116,6 +116,9 @@ pub static LAB: Lab = Lab {
     challenges: faultline_kit::challenges! {
         "quick-back": "Quick back", 3 minutes;
         "large-enough-and-long-enough": "Large enough, and long enough", 5 minutes;
+    },
+    earlier: faultline_kit::earlier! {
+        "bad-build-or-bad-luck" from "523e26e";
     },
     notes: include_str!("notes.md"),
     start,

@@ -56,8 +56,8 @@ impl Protocol for Part {
             (ROUTER, _) => Part::Router(Router::default()),
             (RELEASE, Durable::Plan(plan)) => Part::Release(Release::start(plan, cx)),
             (RELEASE, _) => Part::Release(Release::start(Plan::default(), cx)),
-            (_, Durable::Build(build)) => Part::Server(Server { build }),
-            (_, _) => Part::Server(Server { build: Build::default() }),
+            (_, Durable::Build(build)) => Part::Server(Server { build, excess: 0 }),
+            (_, _) => Part::Server(Server { build: Build::default(), excess: 0 }),
         }
     }
 
@@ -142,7 +142,7 @@ impl Protocol for Part {
                 let fields = vec![Field::notable("percent", router.share.percent)];
                 NodeView { role: "router", look: Look::Relay, badge: "percent", fields }
             }
-            Part::Server(Server { build }) => {
+            Part::Server(Server { build, .. }) => {
                 let fields = vec![
                     Field::notable("version", build.version),
                     Field::notable("flag", build.flag.word()),

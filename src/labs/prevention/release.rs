@@ -154,17 +154,12 @@ impl Release {
     }
 
     /// Tells a server what it has to run, unless it does. A new version waits until it has passed the barriers, and until
-    /// nobody is sent to its server.
+    /// nobody is sent to its server. A stopped version is never installed.
     fn install(&self, place: usize, cx: &mut Cx<'_, Part>) {
         let waits = match self.plan.phase {
-            Phase::Validating | Phase::Reviewing => true,
+            Phase::Validating | Phase::Reviewing | Phase::Leaving(_) | Phase::Out(_) => true,
             Phase::Installing => !self.is_confirmed,
-            Phase::Idle
-            | Phase::Canary
-            | Phase::Everybody
-            | Phase::Leaving(_)
-            | Phase::Redeploying
-            | Phase::Out(_) => false,
+            Phase::Idle | Phase::Canary | Phase::Everybody | Phase::Redeploying => false,
         };
         let build = self.plan.builds[place];
         if self.installed[place] != Some(build) && !(waits && place == self.plan.new_place()) {
@@ -310,6 +305,9 @@ impl Release {
 
     fn examine(&mut self, barrier: Barrier, cx: &mut Cx<'_, Part>) {
         if self.plan.new_build().change.is_seen_by(barrier) {
+            let check = if barrier == Barrier::Validation { "validation" } else { "the review" };
+            let (place, found) = (self.plan.new_place(), self.plan.new_build().change.words());
+            cx.detect_fault(self.plan.faults[place], format!("{check} finds {found}"));
             return self.reject(barrier, cx);
         }
         if barrier == Barrier::Validation {
@@ -410,8 +408,11 @@ impl Release {
         match (asked, is_over, is_enough) {
             (false, false, _) => return,
             (false, true, false) => {
-                return cx.fire(Rule::TooFew, || {
-                    format!("the new version has had {} of {needed} requests", new.all)
+                return cx.fire(Rule::TooFew, || match old.all < new.all {
+                    true => {
+                        format!("the old version has answered {} of {needed} requests", old.all)
+                    }
+                    false => format!("the new version has had {} of {needed} requests", new.all),
                 });
             }
             (true, _, false) => {

@@ -10,7 +10,7 @@ use super::node::{Durable, Part, RELEASE, SERVERS, USERS, place};
 use super::rules::Rule;
 use super::variants::Flaw;
 
-/// What has no answer after so long counts as failed.
+/// A request to the new version that has no answer after so long counts as failed.
 const PATIENCE: Span = Span::from_secs(1);
 
 #[derive(Clone, Debug, Default)]
@@ -94,7 +94,10 @@ impl Router {
         let mut silent = [0; 2];
         for waiting in self.waiting.drain(..late) {
             for (place, asked) in waiting.asked.into_iter().enumerate() {
-                self.counts[place].add(Count { all: asked, bad: asked });
+                // A silent old version is no standard: any bug would look like an improvement beside it.
+                if place != self.share.old {
+                    self.counts[place].add(Count { all: asked, bad: asked });
+                }
                 silent[place] += asked;
             }
         }

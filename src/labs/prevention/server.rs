@@ -11,6 +11,8 @@ use super::rules::Rule;
 #[derive(Clone, Copy, Debug)]
 pub struct Server {
     pub build: Build,
+    /// How many requests of the last group failed only because the version is bad.
+    pub excess: u64,
 }
 
 impl Server {
@@ -31,7 +33,13 @@ impl Server {
     pub fn on_requests(&mut self, group: u64, count: u64, cx: &mut Cx<'_, Part>) {
         let config = cx.config();
         let share = config.noise + self.build.harm(config, 4 * count);
-        let bad = (0..count).filter(|_| cx.pick(100) < share).count() as u64;
+        let (noise, mut bad) = (config.noise, 0);
+        self.excess = 0;
+        for _ in 0..count {
+            let drawn = cx.pick(100);
+            bad += u64::from(drawn < share);
+            self.excess += u64::from((noise..share).contains(&drawn));
+        }
         cx.fire(Rule::Answer, || format!("{bad} of {count} requests fail"));
         let answers = Msg::Answers { group, server: cx.me(), count: Count { all: count, bad } };
         cx.send(ROUTER, answers);

@@ -1,10 +1,13 @@
 //! What is checked from outside: that nobody gets a version that a gate has refused.
 
 use std::borrow::Cow;
+use std::collections::VecDeque;
 
 use faultline_kit::Claim;
 use faultline_sim::stage::Stage;
-use faultline_sim::{Belief, Broken, Metric, NodeId, Service, Span, Spec, World};
+use faultline_sim::{
+    Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, World,
+};
 
 use super::change::{Change, Flag};
 use super::gate::{Count, facts, is_worse};
@@ -55,6 +58,12 @@ pub static SELECTORS: &[Claim] = &[
     Claim { name: "bad", means: "The server with a bad version that has users." },
 ];
 
+/// How long a user waits for an answer.
+const PATIENCE: Span = Span::from_secs(1);
+
+/// Maximum number of remembered answers: twice as many as can be sent within [`PATIENCE`].
+const ANSWERS_MAX: usize = 16;
+
 /// Watches a run.
 #[derive(Clone)]
 pub struct PreventionSpec {
@@ -63,11 +72,13 @@ pub struct PreventionSpec {
     /// Changes that did not stay, and how many of them were sound.
     stopped: u64,
     sound_stopped: u64,
+    /// For the latest answers, by group and server: how many requests failed only because the version is bad.
+    excess: VecDeque<(u64, NodeId, u64)>,
 }
 
 impl Spec<Part> for PreventionSpec {
     fn new(_: &World<Part>) -> PreventionSpec {
-        PreventionSpec { hurt: 0, stopped: 0, sound_stopped: 0 }
+        PreventionSpec { hurt: 0, stopped: 0, sound_stopped: 0, excess: VecDeque::new() }
     }
 
     fn observe(&mut self, world: &World<Part>) -> Result<(), Broken> {
@@ -93,12 +104,35 @@ impl Spec<Part> for PreventionSpec {
         bad(world).map(|_| "some users have a version that fails more often".into())
     }
 
-    fn service(&self, world: &World<Part>) -> Service {
-        let Count { all, bad } = users(world).map(Users::recent).unwrap_or_default();
-        // One in twenty more than usual, with room for bad luck. Of a few requests, three may fail by chance.
-        let usual = all * world.config().noise / 100;
-        let failed = bad > usual + (all / 20).max(3) + 3 * usual.isqrt();
-        Service { users: "requests", failing: bad as u32, total: all as u32, failed }
+    fn audience(&self, _: &World<Part>) -> Audience {
+        Audience::Crowd("requests of the last second")
+    }
+
+    /// The failures that every version has are within the service's specification, so they are left out.
+    fn record(&mut self, world: &World<Part>, log: &mut RequestLog) {
+        if world.last().node == Some(USERS) && users(world).is_none() {
+            log.withdraw_all(0);
+        }
+        for (flight, msg) in world.last_sent() {
+            match (*msg, server(world, flight.from)) {
+                (Msg::Requests { group, count, .. }, _) if flight.from == USERS => {
+                    log.send(Request::new(group, PATIENCE).count(count).gives_up());
+                }
+                (Msg::Answers { group, .. }, Some(server)) => {
+                    self.excess.push_front((group, flight.from, server.excess));
+                    self.excess.truncate(ANSWERS_MAX);
+                }
+                _ => {}
+            }
+        }
+        let got_answers = world.fired().any(|rule| rule == Rule::GetAnswers);
+        let answered = users(world).and_then(|users| users.answered).filter(|_| got_answers);
+        let Some((group, from, Count { all, bad })) = answered else { return };
+        let known = self.excess.iter().find(|it| (it.0, it.1) == (group, from));
+        let excess = known.map_or(0, |it| it.2).min(bad);
+        log.answer_some(group, all - bad, Outcome::Correct);
+        log.answer_some(group, excess, Outcome::Refused);
+        log.withdraw_some(group, bad - excess);
     }
 
     /// A bad version is noticed when the step is over, if not before.
@@ -110,7 +144,7 @@ impl Spec<Part> for PreventionSpec {
         let plan = release(world).map(|release| release.plan);
         let phase = plan.map(|plan| plan.phase);
         Some(match goal {
-            "served" => users(world).is_some() && !self.service(world).failed,
+            "served" => users(world).is_some() && !fails_noticeably(world),
             "everybody" => phase == Some(Phase::Everybody),
             "canary" => phase == Some(Phase::Canary),
             "stopped" => matches!(phase, Some(Phase::Out(_))),
@@ -179,6 +213,14 @@ impl PreventionSpec {
             }
         }
     }
+}
+
+/// Returns whether one request in twenty more than usual has failed lately, with room for bad luck.
+fn fails_noticeably(world: &World<Part>) -> bool {
+    let Count { all, bad } = users(world).map(Users::recent).unwrap_or_default();
+    let usual = all * world.config().noise / 100;
+    // Of a few requests, three may fail by chance.
+    bad > usual + (all / 20).max(3) + 3 * usual.isqrt()
 }
 
 fn check_split(world: &World<Part>) -> Result<(), Broken> {

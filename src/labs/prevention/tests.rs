@@ -58,11 +58,11 @@ fn steps_of_2_percent_take_25_minutes_and_steps_that_miss_the_last_one_still_get
         std::iter::successors(config.next_share(0), next).collect::<Vec<u64>>()
     };
     assert_eq!(shares(2, 50).len(), 25);
-    assert_eq!(shares(20, 50), [20, 40]);
+    assert_eq!(shares(20, 50), [20, 40, 50]);
     assert_eq!(shares(50, 10), [10]);
     let mut run = released(&[("step_percent", 20), ("bake_s", 60)], "");
-    let took = wait(run.as_mut(), "everybody", true, 200);
-    assert!((120..140).contains(&took), "{took} s");
+    let took = wait(run.as_mut(), "everybody", true, 260);
+    assert!((180..200).contains(&took), "{took} s");
 }
 
 #[test]

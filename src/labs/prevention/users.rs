@@ -24,6 +24,8 @@ pub struct Users {
     rest: u64,
     /// The last groups, the oldest first.
     groups: VecDeque<Group>,
+    /// The last answers that were news: their group, their server, and how they ended.
+    pub answered: Option<(u64, NodeId, Count)>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -31,7 +33,7 @@ struct Group {
     number: u64,
     size: u64,
     /// How many requests each server has answered well.
-    served: [u64; 2],
+    served: [Option<u64>; 2],
 }
 
 impl Users {
@@ -50,14 +52,16 @@ impl Users {
         if self.groups.len() == REMEMBERED {
             self.groups.pop_front();
         }
-        self.groups.push_back(Group { number, size, served: [0; 2] });
+        self.groups.push_back(Group { number, size, served: [None; 2] });
         cx.fire(Rule::SendRequests, || format!("{size} requests came together in 0.25 s"));
         cx.send(ROUTER, Msg::Requests { group: number, first, count: size });
     }
 
     pub fn on_answers(&mut self, group: u64, server: NodeId, count: Count, cx: &mut Cx<'_, Part>) {
+        self.answered = None;
         if let Some(known) = self.groups.iter_mut().find(|known| known.number == group) {
-            known.served[place(server)] = count.all - count.bad;
+            let before = known.served[place(server)].replace(count.all - count.bad);
+            self.answered = before.is_none().then_some((group, server, count));
         }
         cx.fire(Rule::GetAnswers, || format!("{} of {} requests failed", count.bad, count.all));
     }
@@ -67,7 +71,7 @@ impl Users {
         let over = self.groups.len().saturating_sub(UNDER_WAY);
         let mut sum = Count::default();
         for group in self.groups.iter().take(over) {
-            let served: u64 = group.served.iter().sum();
+            let served: u64 = group.served.iter().flatten().sum();
             sum.add(Count { all: group.size, bad: group.size.saturating_sub(served) });
         }
         sum

@@ -17,6 +17,30 @@ pub enum Condition {
     Restart,
 }
 
+/// What users see of a fault's damage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Effect {
+    /// At the limit the service stops answering until it is restarted.
+    Hangs,
+    /// At the limit the service refuses orders.
+    RefusesWhenFull,
+    /// The service refuses the orders that need a damaged part.
+    RefusesDamaged,
+    /// Each order that meets the condition is confirmed although its article is already sold.
+    SellsTwice,
+}
+
+/// What a restart of the service removes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Restart {
+    /// The damage. The fault is in the code, the files or the hardware, and stays.
+    ClearsDamage,
+    /// The damage and the fault, which was only in memory.
+    ClearsFault,
+    /// Nothing: the damage is in the hardware.
+    ClearsNothing,
+}
+
 /// A kind of fault. Damage is counted in thousandths of its unit.
 #[derive(Debug)]
 pub struct Kind {
@@ -26,6 +50,8 @@ pub struct Kind {
     /// The defect in a sentence.
     pub what: &'static str,
     pub condition: Condition,
+    pub effect: Effect,
+    pub restart: Restart,
     /// What each order adds that meets the condition, and how much is tidied up in a second.
     pub each: u64,
     pub back: u64,
@@ -47,19 +73,20 @@ const fn wearing(
     (each, back): (u64, u64),
     (usual, limit): (u64, u64),
 ) -> Kind {
-    Kind { name, title, what, condition, each, back, limit, usual, gauge }
+    let (effect, restart) = (Effect::Hangs, Restart::ClearsDamage);
+    Kind { name, title, what, condition, effect, restart, each, back, limit, usual, gauge }
 }
 
 /// A fault that damages one of ten price lists whenever an unusual order comes.
 const fn rare(name: &'static str, title: &'static str, what: &'static str) -> Kind {
     let words = [name, title, what, "# of 10 price lists are damaged"];
-    wearing(words, Condition::UnusualOrder, (1_000, 0), (0, 10))
+    wearing(words, Condition::UnusualOrder, (1_000, 0), (0, 10)).with(Effect::RefusesDamaged)
 }
 
 /// A fault that the next start brings into force.
 const fn read_at_start(name: &'static str, title: &'static str, what: &'static str) -> Kind {
     let words = [name, title, what, "the service has loaded it"];
-    wearing(words, Condition::Restart, (1_000, 0), (0, 1))
+    wearing(words, Condition::Restart, (1_000, 0), (0, 1)).with(Effect::RefusesDamaged)
 }
 
 /// Software first: the leak is the course's own example.
@@ -80,21 +107,22 @@ pub static KINDS: [Kind; 12] = [
             "race-condition",
             "Race condition",
             "Two simultaneous orders can sell the same article twice.",
-            "# of 100 reserves are sold twice",
+            "# of the last 10 articles in stock are sold twice",
         ],
         Condition::OrdersAtOnce,
-        (1_000, 1_000),
-        (0, 100),
-    ),
+        (1_000, 0),
+        (0, 10),
+    )
+    .with(Effect::SellsTwice),
     wearing(
         [
             "deadlock",
             "Deadlock",
-            "Two simultaneous orders can wait for each other and keep their locks.",
+            "Two simultaneous orders can wait for each other. They are retried, and a lock stays taken.",
             "# of 100 locks are stuck",
         ],
         Condition::OrdersAtOnce,
-        (1_000, 1_000),
+        (1_000, 0),
         (0, 100),
     ),
     rare("buffer-overflow", "Buffer overflow", "A very long name overwrites the memory behind it."),
@@ -108,10 +136,16 @@ pub static KINDS: [Kind; 12] = [
         Condition::ManyOrders,
         (125, 500),
         (45, 50),
-    ),
+    )
+    .after_restart(Restart::ClearsNothing),
     rare("bad-sector", "Bad disk sector", "Old articles are stored on a broken part of the disk."),
-    rare("bit-flip", "Flipped bit", "A bit has flipped in a table that is rarely used."),
-    rare("packet-corruption", "Damaged packets", "The network card damages very long messages."),
+    rare("bit-flip", "Flipped bit", "A bit has flipped in memory, in a table that is rarely used.")
+        .after_restart(Restart::ClearsFault),
+    rare(
+        "packet-corruption",
+        "Damaged packets",
+        "The network card damages very long messages, and the service stores them.",
+    ),
     read_at_start(
         "bad-config",
         "Wrong configuration",
@@ -133,7 +167,8 @@ pub static KINDS: [Kind; 12] = [
         Condition::ManyOrders,
         (1_000, 5_000),
         (0, 300),
-    ),
+    )
+    .with(Effect::RefusesWhenFull),
 ];
 
 /// The same for the lab's list.
@@ -168,6 +203,14 @@ impl FromStr for Fault {
 }
 
 impl Kind {
+    const fn with(self, effect: Effect) -> Kind {
+        Kind { effect, ..self }
+    }
+
+    const fn after_restart(self, restart: Restart) -> Kind {
+        Kind { restart, ..self }
+    }
+
     /// From so much damage on, the fault has taken effect.
     pub fn wakes_at(&self) -> u64 {
         self.limit * 20

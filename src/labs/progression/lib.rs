@@ -95,6 +95,9 @@ pub static LAB: Lab = Lab {
         "night-watch": "The night watch", 4 minutes;
         "silence-spreads": "Silence spreads", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "a-quiet-night-and-a-sale" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY
@@ -133,6 +136,12 @@ static SCENARIOS: &[Scenario] = &[
         shows: "The website waits at most 0.25 s for an order. Orders fail, but visitors without \
                 an order still get their pages.",
         script: include_str!("scenarios/it-stays-in-one-place.txt"),
+    },
+    Scenario {
+        id: "sold-twice",
+        title: "Sold twice",
+        shows: "Every order is confirmed, and some articles are sold twice. A wrong answer is a failure too, and fixing the code does not undo it.",
+        script: include_str!("scenarios/sold-twice.txt"),
     },
     Scenario {
         id: "twelve-faults",

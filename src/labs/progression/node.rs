@@ -107,6 +107,10 @@ impl Protocol for Part {
         matches!(self, Part::Service(service) if service.stopped_by.is_some())
     }
 
+    fn can_harm(command: &Command) -> bool {
+        !matches!(command, Command::Fix(_))
+    }
+
     fn view(&self) -> NodeView {
         match self {
             Part::People(people) => NodeView {

@@ -7,13 +7,15 @@ use super::node::{Part, WEBSITE};
 use super::rules::Rule;
 
 /// Nobody waits longer for a page.
-const PATIENCE: Span = Span::from_secs(1);
+pub const PATIENCE: Span = Span::from_secs(1);
 
 #[derive(Clone, Debug)]
 pub struct People {
     /// The number of the last visit.
     last: u64,
     pub each: [Person; PERSONS],
+    /// The visit that began or ended last.
+    pub latest: Option<Visit>,
     /// How many numbers were drawn for them.
     drawn: u64,
 }
@@ -31,7 +33,7 @@ impl People {
         // After a restart no visit gets a number that was used before: there are fewer than one a millisecond.
         let last = cx.now().0 / 1_000;
         let each = [Person { waits: None, served: true }; PERSONS];
-        let people = People { last, each, drawn: cx.now().0 };
+        let people = People { last, each, latest: None, drawn: cx.now().0 };
         people.plan(cx);
         people
     }
@@ -57,6 +59,7 @@ impl People {
         // Whoever still waits asks again, and is no more patient for that.
         let since = person.waits.map_or(now, |(_, since)| since);
         person.waits = Some((visit.number, since));
+        self.latest = Some(visit);
         cx.fire(Rule::Visit, || format!("it is time for visit {}", visit.number));
         cx.send(WEBSITE, Msg::Visit(visit));
         self.plan(cx);
@@ -69,6 +72,7 @@ impl People {
                 .fire(Rule::LatePage, || format!("visit {} is no longer waiting", visit.number));
         }
         *person = Person { waits: None, served: good };
+        self.latest = Some(visit);
         match good {
             true => cx.fire(Rule::GetPage, || format!("visit {} succeeded", visit.number)),
             false => cx.fire(Rule::GetNothing, || format!("visit {} failed", visit.number)),

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use faultline_sim::{Cx, NodeId, Span, StepIndex, Time, exactly};
 
-use super::faults::{Condition, Fault, Kind};
+use super::faults::{Condition, Effect, Fault, Kind, Restart};
 use super::message::{Command, Msg, Timer, Visit};
 use super::node::Part;
 use super::rules::Rule;
@@ -23,6 +23,8 @@ pub struct Service {
     pub stopped_by: Option<Fault>,
     /// How many orders it has carried out.
     pub done: u64,
+    /// The last order that it has taken.
+    pub last_taken: Option<Visit>,
 }
 
 /// A fault in this service, and what it has damaged since the start.
@@ -77,7 +79,10 @@ impl Defect {
 
 impl Service {
     /// The process starts with the faults that are in its code, its files and its machine.
-    pub fn start(defects: Vec<Defect>, cx: &mut Cx<'_, Part>) -> Service {
+    pub fn start(mut defects: Vec<Defect>, cx: &mut Cx<'_, Part>) -> Service {
+        let in_memory = |defect: &mut Defect| defect.kind().restart == Restart::ClearsFault;
+        let cleared: Vec<Defect> = defects.extract_if(.., in_memory).collect();
+        cleared.iter().for_each(|defect| cx.is_cured(defect.came));
         let mut service = Service { defects, last_order: cx.now(), ..Service::default() };
         let count = service.defects.len();
         cx.fire(Rule::StartService, || {
@@ -87,7 +92,12 @@ impl Service {
             if defect.kind().condition == Condition::Restart && !defect.fixed {
                 defect.damage = defect.kind().fails_at();
                 defect.wake(cx);
+            } else if defect.kind().restart == Restart::ClearsNothing && defect.is_error() {
+                defect.wake(cx);
             }
+        }
+        if !cleared.is_empty() {
+            service.save(cx);
         }
         service
     }
@@ -114,7 +124,11 @@ impl Service {
         defects.retain(|defect| !defect.fixed || keeps_memory);
         for defect in &mut defects {
             defect.awake = false;
-            defect.damage = if keeps_memory { defect.damage } else { 0 };
+            match defect.kind().restart {
+                _ if keeps_memory => {}
+                Restart::ClearsNothing => defect.wear(cx.now().since(self.last_order), false),
+                Restart::ClearsDamage | Restart::ClearsFault => defect.damage = 0,
+            }
         }
         cx.cancel_timer(Timer::Work);
         *self = Service::start(defects, cx);
@@ -176,7 +190,7 @@ impl Service {
             });
         }
         let (since, busy) = (cx.now().since(self.last_order), !self.in_hand.is_empty());
-        self.last_order = cx.now();
+        (self.last_order, self.last_taken) = (cx.now(), Some(visit));
         for defect in &mut self.defects {
             let kind = defect.kind();
             defect.wear(
@@ -191,8 +205,15 @@ impl Service {
             if defect.damage >= kind.wakes_at() && !defect.fixed {
                 defect.wake(cx);
             }
-            let wears = matches!(kind.condition, Condition::ManyOrders | Condition::OrdersAtOnce);
-            if wears && defect.damage >= kind.fails_at() {
+            if kind.effect == Effect::SellsTwice && busy && !defect.fixed {
+                cx.fire(Rule::SellTwice, || {
+                    format!(
+                        "order {} read the stock before the previous order had changed it",
+                        visit.number
+                    )
+                });
+            }
+            if kind.effect == Effect::Hangs && defect.damage >= kind.fails_at() {
                 self.stopped_by = Some(defect.fault);
             }
         }
@@ -239,11 +260,12 @@ impl Service {
 
     /// What keeps it from carrying out this order.
     fn obstacle(&self, visit: Visit) -> Option<&'static Kind> {
-        let hits = |defect: &&Defect| match defect.kind().condition {
-            Condition::Restart => defect.damage > 0,
+        let hits = |defect: &&Defect| match (defect.kind().effect, defect.kind().condition) {
+            (Effect::RefusesDamaged, Condition::Restart) => defect.damage > 0,
             // Each person's article is in one of the ten price lists.
-            Condition::UnusualOrder => (visit.person() as u64) < defect.damage / 1_000,
-            Condition::ManyOrders | Condition::OrdersAtOnce => false,
+            (Effect::RefusesDamaged, _) => (visit.person() as u64) < defect.damage / 1_000,
+            (Effect::RefusesWhenFull, _) => defect.damage >= defect.kind().fails_at(),
+            (Effect::Hangs | Effect::SellsTwice, _) => false,
         };
         self.defects.iter().find(hits).map(Defect::kind)
     }

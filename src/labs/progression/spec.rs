@@ -4,7 +4,9 @@ use std::borrow::Cow;
 
 use faultline_kit::Claim;
 use faultline_sim::stage::Stage;
-use faultline_sim::{Belief, Broken, Metric, NodeId, Service, Span, Spec, World};
+use faultline_sim::{
+    Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, World,
+};
 
 use super::message::PERSONS;
 use super::node::{PEOPLE, Part, SERVICE, SPARE, WEBSITE};
@@ -57,11 +59,21 @@ pub struct ProgressionSpec {
     /// Pages that people got, and those that they did not get.
     served: u64,
     failed: u64,
+    /// For each person, the last visit whose article was already sold.
+    oversold: [Option<u64>; PERSONS],
+    /// The number of such orders that were confirmed.
+    sold_twice: u64,
 }
 
 impl Spec<Part> for ProgressionSpec {
     fn new(_: &World<Part>) -> ProgressionSpec {
-        ProgressionSpec { woken: [false; 2], served: 0, failed: 0 }
+        ProgressionSpec {
+            woken: [false; 2],
+            served: 0,
+            failed: 0,
+            oversold: [None; PERSONS],
+            sold_twice: 0,
+        }
     }
 
     fn observe(&mut self, world: &World<Part>) -> Result<(), Broken> {
@@ -104,14 +116,36 @@ impl Spec<Part> for ProgressionSpec {
         wrong(SERVICE).or_else(|| wrong(SPARE)).or_else(full)
     }
 
-    fn service(&self, world: &World<Part>) -> Service {
-        let failing = people(world).map_or(0, people::People::failing);
-        Service {
-            users: "people",
-            failing: failing as u32,
-            total: PERSONS as u32,
-            failed: failing > 0,
+    fn audience(&self, _: &World<Part>) -> Audience {
+        Audience::Clients("people", PERSONS)
+    }
+
+    fn record(&mut self, world: &World<Part>, log: &mut RequestLog) {
+        let Some(node) = world.last().node else { return };
+        if node == PEOPLE && people(world).is_none() {
+            (0..PERSONS).for_each(|person| log.withdraw_all(person));
         }
+        let visit = match service(world, node) {
+            Some(service) => service.last_taken,
+            None => people(world).and_then(|people| people.latest),
+        };
+        let Some(visit) = visit else { return };
+        let (person, id) = (visit.person(), visit.person() as u64);
+        for rule in world.fired() {
+            match rule {
+                Rule::Visit => log.send(Request::of(person, people::PATIENCE)),
+                Rule::SellTwice => self.oversold[person] = Some(visit.number),
+                Rule::GetNothing => log.answer(id, Outcome::Refused),
+                Rule::GetPage if self.oversold[person] == Some(visit.number) => {
+                    self.sold_twice += 1;
+                    // The damage counts as the wrong result of this visit.
+                    log.withdraw(id);
+                }
+                Rule::GetPage => log.answer(id, Outcome::Correct),
+                _ => {}
+            }
+        }
+        log.set_damage(self.sold_twice, || format!("articles sold twice: {}", self.sold_twice));
     }
 
     /// Damage becomes an error after a few seconds at the latest, if orders go on as they come.

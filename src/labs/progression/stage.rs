@@ -8,7 +8,7 @@ use faultline_sim::stage::{
 use faultline_sim::{Condition as Up, Input, World};
 
 use super::config::{NIGHT, SALE};
-use super::faults::{Condition, KINDS, Kind};
+use super::faults::{Condition, Effect, KINDS, Kind};
 use super::node::{Part, SERVICE, SPARE, WEBSITE};
 use super::service::Defect;
 use super::spec::{people, service, waiting};
@@ -47,9 +47,12 @@ impl View {
         let defect = there.reduce(|best, next| if far(next) > far(best) { next } else { best });
         let failing = people(world).map_or(0, |people| people.failing());
         let stops = service.is_some_and(|it| it.stopped_by.is_some());
+        let sells_twice = |defect: &Defect| defect.fault.kind().effect == Effect::SellsTwice;
         let reached = match defect {
             None => Reached::Nothing,
-            Some(it) if stops || it.is_error() && failing > 0 => Reached::Failure,
+            Some(it) if stops || it.is_error() && (failing > 0 || sells_twice(it)) => {
+                Reached::Failure
+            }
             Some(it) if it.is_error() => Reached::Error,
             Some(it) if it.awake => Reached::Activated,
             Some(_) => Reached::Fault,
@@ -63,6 +66,11 @@ impl View {
             rate: config.rate,
             unusual: config.unusual,
         }
+    }
+
+    /// Returns whether users notice nothing. An order for an article that is sold twice looks successful.
+    fn is_masked(&self) -> bool {
+        self.failing == 0 && self.kind().is_none_or(|kind| kind.effect != Effect::SellsTwice)
     }
 
     fn kind(&self) -> Option<&'static Kind> {
@@ -225,7 +233,7 @@ fn failure(world: &World<Part>, view: &View) -> Step {
         });
     }
     let mut step = step(view, Reached::Failure, "Failure", inside);
-    if view.reached == Reached::Failure && view.failing == 0 {
+    if view.reached == Reached::Failure && view.is_masked() {
         step.head = "Failure, masked".into();
     }
     step
@@ -308,6 +316,9 @@ fn saying(view: &View) -> Option<Saying> {
         Reached::Fault if view.failing == 0 => point(
             "There is a fault, but it does no harm",
             match kind.condition {
+                Condition::ManyOrders if view.rate / 2 > kind.back / kind.each => {
+                    "Orders now come faster than it can bear, and the damage begins to grow."
+                }
                 Condition::ManyOrders => "It is dormant until more orders come.",
                 Condition::OrdersAtOnce => {
                     "It is dormant until two orders arrive at the same time."
@@ -325,7 +336,7 @@ fn saying(view: &View) -> Option<Saying> {
             "The internal state is wrong, but no user has noticed yet",
             "There is still time to break the chain.".into(),
         ),
-        Reached::Failure if view.failing == 0 => point(
+        Reached::Failure if view.is_masked() => point(
             "The order service fails, but no user notices",
             "The second server answers instead.".into(),
         ),

@@ -6,7 +6,7 @@ use faultline_sim::{Input, NodeId, Span};
 
 use super::LAB;
 use super::config::SALE;
-use super::faults::{Condition, KINDS, Kind};
+use super::faults::{Condition, Effect, KINDS, Kind};
 use super::node::SERVICE;
 
 fn begin(kind: &Kind) -> Box<dyn Run> {
@@ -68,7 +68,10 @@ fn each_fault_is_dormant_until_its_condition_comes_and_then_leads_to_an_error_an
 
 #[test]
 fn what_has_no_condition_any_more_or_is_fixed_does_not_come_to_a_failure() {
-    for kind in KINDS.iter().filter(|kind| kind.condition != Condition::Restart) {
+    // With a race condition, the first error is already a failure.
+    let has_time =
+        |kind: &&Kind| kind.condition != Condition::Restart && kind.effect != Effect::SellsTwice;
+    for kind in KINDS.iter().filter(has_time) {
         for fixes in [false, true] {
             let mut run = begin(kind);
             turn(run.as_mut(), kind, true);

@@ -76,7 +76,11 @@ impl Website {
     /// Looks how long each thread has waited.
     pub fn look(&mut self, cx: &mut Cx<'_, Part>) {
         let (now, timeout) = (cx.now(), cx.config().timeout);
-        if !self.suspects && self.waiting.iter().any(|it| now.since(it.since) >= PATIENCE) {
+        let longest = self.waiting.first().map_or(Span::ZERO, |it| now.since(it.since));
+        if longest >= PATIENCE.min(timeout) || cx.config().spare && longest >= HURRY {
+            cx.time_out(SERVICE, longest);
+        }
+        if !self.suspects && longest >= PATIENCE {
             self.suspects = true;
             cx.fire(Rule::SuspectService, || format!("it has not answered for {PATIENCE}"));
             cx.suspect(SERVICE);

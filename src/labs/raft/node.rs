@@ -421,6 +421,10 @@ impl Protocol for Part {
         match fault {}
     }
 
+    fn can_harm(command: &Ask) -> bool {
+        matches!(command, Ask::Order(_))
+    }
+
     fn view(&self) -> NodeView {
         match self {
             Part::Server(server) => server.view(),

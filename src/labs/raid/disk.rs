@@ -90,6 +90,13 @@ impl Disk {
                 let lies = std::mem::take(&mut self.lies);
                 let place = if lies { (stripe + 1) % cx.config().stripes } else { stripe };
                 let sector = self.slots[usize::from(place)].sector;
+                if self.harmed[usize::from(place)] {
+                    cx.activate_fault(format!("lose-sector {}", place + 1));
+                    cx.activate_fault(format!("flip {}", place + 1));
+                }
+                if lies {
+                    cx.activate_fault("lie");
+                }
                 cx.fire(Rule::ReadSector, || match sector {
                     Some(_) => format!("the sector of stripe {} is readable", stripe + 1),
                     None => format!("the sector of stripe {} is unreadable", stripe + 1),

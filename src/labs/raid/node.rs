@@ -117,6 +117,10 @@ impl Protocol for Part {
         matches!(self, Part::Disk(disk) if disk.ails())
     }
 
+    fn is_latent(_: &Fault) -> bool {
+        true
+    }
+
     fn view(&self) -> NodeView {
         view::part(self)
     }

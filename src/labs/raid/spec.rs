@@ -7,7 +7,8 @@ use faultline_kit::Claim;
 use faultline_kit::records::{Client, Truth};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, Time, Value, World,
+    Audience, Belief, Broken, Condition, Metric, NodeId, Panel, RequestLog, Span, Spec, Time,
+    Value, World,
 };
 
 use faultline_sim::world::Happening;
@@ -30,7 +31,10 @@ pub static INVARIANTS: &[Claim] = &[
 ];
 
 pub static GOALS: &[Claim] = &[
-    Claim { name: "all-there", means: "No record is lost." },
+    Claim {
+        name: "all-there",
+        means: "No record is lost, or every lost one has been written again.",
+    },
     Claim { name: "whole", means: "Every disk is up and has all of its chunks." },
     Claim {
         name: "bears-a-rack",
@@ -50,6 +54,8 @@ const CLIENT: NodeId = NodeId::client(1);
 #[derive(Clone)]
 pub struct RaidSpec {
     truth: Truth,
+    /// For each record, whether the array has ever given it up. Writing it again does not bring the old value back.
+    was_lost: Vec<bool>,
     /// What the array knew before the last step.
     knew: Option<Rc<Kept>>,
     /// How many equations were solved, when the last one was, and which it was.
@@ -63,6 +69,7 @@ impl Spec<Part> for RaidSpec {
     fn new(world: &World<Part>) -> RaidSpec {
         RaidSpec {
             truth: Truth::new(world.config().records().into()),
+            was_lost: vec![false; world.config().records().into()],
             knew: None,
             solved: (0, Time::ZERO, None),
             asked: None,
@@ -103,8 +110,18 @@ impl Spec<Part> for RaidSpec {
         stale.map(|disk| format!("d{} does not have all of its chunks yet", disk + 1).into())
     }
 
-    fn service(&self, world: &World<Part>) -> Service {
-        self.truth.service(world.now(), world.config().pace().patience)
+    fn audience(&self, _: &World<Part>) -> Audience {
+        self.truth.audience()
+    }
+
+    fn record(&mut self, world: &World<Part>, log: &mut RequestLog) {
+        self.truth.record(world, client(world), log);
+        if let Some(array) = array(world) {
+            let lost = array.kept.lost.iter().zip(&mut self.was_lost);
+            lost.for_each(|(is_lost, was_lost)| *was_lost |= *is_lost);
+        }
+        let lost = self.was_lost.iter().filter(|was_lost| **was_lost).count() as u64;
+        log.set_damage(lost, || format!("records whose value was lost: {lost}"));
     }
 
     fn settle(&self, _world: &World<Part>) -> Span {
@@ -129,7 +146,9 @@ impl Spec<Part> for RaidSpec {
                 };
                 Some((1..=config.racks).all(survives))
             }
-            "served" => Some(!self.service(world).failed),
+            "served" => {
+                Some(!self.truth.service(world.now(), world.config().pace().patience).failed)
+            }
             _ => None,
         }
     }

@@ -145,6 +145,10 @@ impl Protocol for Part {
         matches!(self, Part::Worker(worker) if worker.starts)
     }
 
+    fn is_latent(_: &HalfSpeed) -> bool {
+        true
+    }
+
     fn view(&self) -> NodeView {
         let view = |role, look, badge, fields| NodeView { role, look, badge, fields };
         match self {

@@ -5,15 +5,18 @@ use std::collections::VecDeque;
 
 use faultline_kit::Claim;
 use faultline_sim::stage::Stage;
-use faultline_sim::{Belief, Broken, Metric, NodeId, Service, Span, Spec, World};
+use faultline_sim::{
+    Audience, Belief, Broken, Metric, NodeId, Request, RequestLog, Span, Spec, World,
+};
 
 use super::balancer::Balancer;
 use super::member::Member;
 use super::message::{Group, Msg, Write};
 use super::node::{BALANCER, Part, STORAGE, USERS};
+use super::rules::Rule;
 use super::stage;
 use super::storage::Storage;
-use super::users::{Outcome, Users};
+use super::users::{Outcome, PATIENCE, Users};
 use super::worker::Worker;
 
 pub static INVARIANTS: &[Claim] = &[
@@ -132,9 +135,26 @@ impl Spec<Part> for RedundancySpec {
         Some(format!("{node} has more to do than it can").into())
     }
 
-    fn service(&self, world: &World<Part>) -> Service {
-        let Outcome { all, failed } = outcome(world);
-        Service { users: "requests", failing: failed as u32, total: all as u32, failed: failed > 0 }
+    fn audience(&self, _: &World<Part>) -> Audience {
+        Audience::Crowd("requests of the last second")
+    }
+
+    fn record(&mut self, world: &World<Part>, log: &mut RequestLog) {
+        log.set_damage(self.lost, || format!("{} confirmed requests were overwritten", self.lost));
+        if world.last().node != Some(USERS) {
+            return;
+        }
+        let Some(users) = users(world) else { return log.withdraw_all(0) };
+        for (_, msg) in world.last_sent() {
+            if let Msg::Requests(Group { number, count }) = *msg {
+                log.send(Request::new(number, PATIENCE).count(count).gives_up());
+            }
+        }
+        if let Some(group) = users.answered
+            && world.fired().any(|rule| rule == Rule::GetAnswers)
+        {
+            log.answer_some(group.number, group.count, faultline_sim::Outcome::Correct);
+        }
     }
 
     /// Requests pile up for a while before a server falls, and a standby waits before it takes over.

@@ -12,7 +12,7 @@ use super::rules::Rule;
 pub const TOGETHER: Span = Span::from_ms(100);
 
 /// Nobody waits longer for an answer.
-const PATIENCE: Span = Span::from_secs(1);
+pub const PATIENCE: Span = Span::from_secs(1);
 
 /// How many groups are sent in a second.
 const A_SECOND: usize = 10;
@@ -25,6 +25,8 @@ pub struct Users {
     groups: VecDeque<Sent>,
     /// How many requests had no answer in time, since the beginning.
     pub failed: u64,
+    /// The requests that the last answers were news of.
+    pub answered: Option<Group>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -78,7 +80,8 @@ impl Users {
             |sent: &&mut Sent| sent.group.number == group.number && now.since(sent.at) < PATIENCE;
         match self.groups.iter_mut().find(waits) {
             Some(sent) => {
-                sent.answered[place(server)] = group.count;
+                let before = std::mem::replace(&mut sent.answered[place(server)], group.count);
+                self.answered = Some(Group { count: group.count.saturating_sub(before), ..group });
                 cx.fire(Rule::GetAnswers, || format!("{} requests were answered", group.count));
             }
             None => cx.fire(Rule::LateAnswers, || format!("nobody waits longer than {PATIENCE}")),

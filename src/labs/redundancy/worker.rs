@@ -64,6 +64,7 @@ impl Worker {
 
     fn begin(&self, group: Group, cx: &mut Cx<'_, Part>) {
         let speed = self.speed(cx.config().capacity);
+        cx.activate_fault("half-speed");
         cx.set_timer(Timer::Work, exactly(Span(group.count * 1_000_000 / speed)));
     }
 

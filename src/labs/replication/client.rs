@@ -58,6 +58,8 @@ pub struct Read {
     pub answers: Vec<(NodeId, Version)>,
     /// The newest answer, once there are enough.
     pub result: Option<Version>,
+    /// While a read repair is under way: the version that it spreads, and the replicas that are known to have it.
+    repair: Option<(Version, Vec<NodeId>)>,
     tries: u64,
 }
 
@@ -197,6 +199,7 @@ impl Client {
     /// A replica says which version it has.
     pub fn on_has(&mut self, from: NodeId, version: Version, cx: &mut Cx<'_, Part>) {
         self.newest = self.newest.max(version.number);
+        self.count_repair(from, version, cx);
         let Some(write) = &mut self.write else { return };
         let needs = cx.config().writes_to();
         if version == write.version {
@@ -268,7 +271,14 @@ impl Client {
         };
         let request = cx.unique();
         let needs = asked.len();
-        self.read = Some(Read { request, needs, answers: Vec::new(), result: None, tries: 0 });
+        self.read = Some(Read {
+            request,
+            needs,
+            answers: Vec::new(),
+            result: None,
+            repair: None,
+            tries: 0,
+        });
         cx.fire(Rule::ReadSome, || format!("it asks {needs} of them for their newest version"));
         asked.into_iter().for_each(|replica| cx.send(replica, Msg::Read(request)));
         cx.set_timer(Timer::ReadAgain, exactly(cx.config().retry));
@@ -277,10 +287,14 @@ impl Client {
     fn read_again(&mut self, cx: &mut Cx<'_, Part>) {
         let Some(read) = self.read.as_mut().filter(|read| read.result.is_none()) else { return };
         read.tries += 1;
-        let (request, has, needs) = (read.request, read.answers.len(), read.needs);
+        let (message, has) = match &read.repair {
+            Some((version, has)) => (Msg::Put(*version), has.len()),
+            None => (Msg::Read(read.request), read.answers.len()),
+        };
+        let needs = read.needs;
         let waited = cx.config().retry;
         cx.fire(Rule::AskAll, || format!("{has} of {needs} have answered after {waited}"));
-        send_to_all(&Msg::Read(request), cx);
+        send_to_all(&message, cx);
         cx.set_timer(Timer::ReadAgain, exactly(waited));
     }
 
@@ -292,7 +306,9 @@ impl Client {
         cx: &mut Cx<'_, Part>,
     ) {
         self.newest = self.newest.max(version.number);
-        let waits = |read: &&mut Read| read.request == request && read.result.is_none();
+        let waits = |read: &&mut Read| {
+            read.request == request && read.result.is_none() && read.repair.is_none()
+        };
         let Some(read) = self.read.as_mut().filter(waits) else {
             return cx.fire(Rule::IgnoreOldAnswer, || "that read is over".into());
         };
@@ -315,17 +331,44 @@ impl Client {
             }
             return;
         }
+        let (outdated, current): (Vec<_>, Vec<_>) =
+            read.answers.iter().partition(|(_, it)| it.number < newest.number);
+        if !cx.config().repair || cx.config().primary || outdated.is_empty() {
+            return self.finish_read(newest, cx);
+        }
+        cx.fire(Rule::ReadRepair, || format!("{} had an older version", outdated.len()));
+        outdated
+            .into_iter()
+            .for_each(|(replica, _): &(NodeId, Version)| cx.send(*replica, Msg::Put(newest)));
+        read.repair = Some((newest, current.into_iter().map(|(replica, _)| *replica).collect()));
+    }
+
+    /// Ends a read once as many replicas as it asked have its result, so that the next read cannot miss that.
+    fn count_repair(&mut self, from: NodeId, version: Version, cx: &mut Cx<'_, Part>) {
+        let Some(read) = &mut self.read else { return };
+        let Some((newest, has)) = &mut read.repair else { return };
+        if version.number >= newest.number && !has.contains(&from) {
+            has.push(from);
+        }
+        if has.len() < read.needs {
+            return;
+        }
+        let newest = *newest;
+        read.repair = None;
+        // If its own write was confirmed meanwhile, the read is repeated when its timer fires.
+        if !cx.config().session || newest.rank() >= self.kept.known.rank() {
+            self.finish_read(newest, cx);
+        }
+    }
+
+    fn finish_read(&mut self, newest: Version, cx: &mut Cx<'_, Part>) {
+        let Some(read) = &mut self.read else { return };
+        let has = read.answers.len();
         read.result = Some(newest);
-        let outdated = read.answers.iter().filter(|(_, it)| it.number < newest.number);
-        let outdated: Vec<NodeId> = outdated.map(|(replica, _)| *replica).collect();
-        self.kept.known = known.max(newest);
+        self.kept.known = self.kept.known.max(newest);
         cx.save(Durable::Client(self.kept));
         cx.cancel_timer(Timer::ReadAgain);
         cx.fire(Rule::TakeNewest, || format!("the newest of {has} answers is {newest}"));
-        if cx.config().repair && !cx.config().primary && !outdated.is_empty() {
-            cx.fire(Rule::ReadRepair, || format!("{} had an older version", outdated.len()));
-            outdated.into_iter().for_each(|replica| cx.send(replica, Msg::Put(newest)));
-        }
     }
 }
 

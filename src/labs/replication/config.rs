@@ -30,7 +30,8 @@ params! {
         read: Span = Param::of("read_ms", "Read every", "ms", (20, 60_000), 2_000).live();
         /// A client accepts nothing older than what it has written or read itself. It asks again instead.
         session: bool = Param::words("session", "Sessions", SWITCH, 0).live();
-        /// A client that finds an outdated replica while it reads brings it up to date. Only without a primary.
+        /// A client that finds an outdated replica while it reads brings it up to date, and waits for that before
+        /// it uses the result. Then, if 2R is more than N, no later read is older. Only without a primary.
         repair: bool = Param::words("read_repair", "Read repair", SWITCH, 0).live();
         /// A client without an answer for this long asks all replicas.
         retry: Span = Param::of("retry_ms", "Ask again after", "ms", (10, 60_000), 500);

@@ -166,6 +166,12 @@ static SCENARIOS: &[Scenario] = &[
         script: include_str!("scenarios/two-primaries.txt"),
     },
     Scenario {
+        id: "an-empty-primary",
+        title: "The primary returns empty",
+        shows: "The primary is back with an empty disk before anybody has missed it. It asks for a failover, and a replica with the confirmed writes takes over.",
+        script: include_str!("scenarios/an-empty-primary.txt"),
+    },
+    Scenario {
         id: "my-own-words",
         title: "Where is what I have just written?",
         shows: "A client reads from a replica that does not have its own write yet. With sessions it asks on until it finds it.",

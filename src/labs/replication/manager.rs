@@ -43,13 +43,7 @@ impl Manager {
                 let waited = cx.config().detect;
                 cx.fire(Rule::SuspectPrimary, || format!("{primary} has been silent for {waited}"));
                 cx.suspect(primary);
-                self.decision.primary = None;
-                if !cx.config().has(Flaw::SameEpoch) {
-                    self.decision.epoch += 1;
-                }
-                cx.save(Durable::Manager(self.decision));
-                cx.cancel_timer(Timer::Beat);
-                self.ask(cx);
+                self.fail_over(cx);
             }
             Timer::Collect if self.answers.is_empty() => self.ask(cx),
             Timer::Collect => self.choose(cx),
@@ -61,6 +55,25 @@ impl Manager {
             | Timer::Ship
             | Timer::ShipAgain => panic!("the manager sets no such timer"),
         }
+    }
+
+    /// Handles a primary's report that it has lost its log.
+    pub fn on_resign(&mut self, from: NodeId, epoch: u64, cx: &mut Cx<'_, Part>) {
+        if self.decision == (Decision { epoch, primary: Some(from) }) {
+            cx.cancel_timer(Timer::Silence);
+            cx.doubt(from);
+            self.fail_over(cx);
+        }
+    }
+
+    fn fail_over(&mut self, cx: &mut Cx<'_, Part>) {
+        self.decision.primary = None;
+        if !cx.config().has(Flaw::SameEpoch) {
+            self.decision.epoch += 1;
+        }
+        cx.save(Durable::Manager(self.decision));
+        cx.cancel_timer(Timer::Beat);
+        self.ask(cx);
     }
 
     /// Asks all replicas what they have. Whoever answers takes nothing more from an older primary.

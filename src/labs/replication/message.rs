@@ -56,6 +56,10 @@ pub enum Msg {
     Alive {
         epoch: u64,
     },
+    /// From the primary to the failover manager: it has lost its disk and cannot lead this epoch.
+    Resign {
+        epoch: u64,
+    },
 }
 
 impl fmt::Display for Msg {
@@ -70,7 +74,9 @@ impl fmt::Display for Msg {
             Msg::Ack { epoch, number } => write!(f, "epoch {epoch}: has {number}"),
             Msg::Fence { epoch } => write!(f, "epoch {epoch} begins"),
             Msg::State { newest, .. } => write!(f, "has {newest} of epoch {}", newest.epoch),
-            Msg::Lead { epoch } | Msg::Alive { epoch } => write!(f, "epoch {epoch}"),
+            Msg::Lead { epoch } | Msg::Alive { epoch } | Msg::Resign { epoch } => {
+                write!(f, "epoch {epoch}")
+            }
         }
     }
 }
@@ -78,7 +84,7 @@ impl fmt::Display for Msg {
 impl Message for Msg {
     const KINDS: &'static [&'static str] = &[
         "WRITE", "WRITTEN", "PUT", "HAS", "READ", "VALUE", "LOG", "ACK", "FENCE", "STATE", "LEAD",
-        "ALIVE",
+        "ALIVE", "RESIGN",
     ];
 
     fn kind(&self) -> &'static str {
@@ -95,6 +101,7 @@ impl Message for Msg {
             Msg::State { .. } => "STATE",
             Msg::Lead { .. } => "LEAD",
             Msg::Alive { .. } => "ALIVE",
+            Msg::Resign { .. } => "RESIGN",
         }
     }
 }

@@ -38,8 +38,8 @@ impl Protocol for Part {
 
     fn start(durable: Durable, cx: &mut Cx<'_, Part>) -> Part {
         match (cx.me().letter(), durable) {
-            ('n', Durable::Replica(kept)) => Part::Replica(Replica::start(kept)),
-            ('n', _) => Part::Replica(Replica::start(Kept::default())),
+            ('n', Durable::Replica(kept)) => Part::Replica(Replica::start(kept, cx)),
+            ('n', _) => Part::Replica(Replica::start(Kept::default(), cx)),
             ('m', Durable::Manager(decision)) => Part::Manager(Manager::start(Some(decision), cx)),
             ('m', _) => Part::Manager(Manager::start(None, cx)),
             (_, Durable::Client(memory)) => Part::Client(Client::start(memory, cx)),
@@ -61,12 +61,14 @@ impl Protocol for Part {
                 | Msg::Has(_)
                 | Msg::Value { .. }
                 | Msg::State { .. }
-                | Msg::Alive { .. } => panic!("this is never sent to a replica"),
+                | Msg::Alive { .. }
+                | Msg::Resign { .. } => panic!("this is never sent to a replica"),
             },
             (Part::Manager(manager), Msg::State { epoch, newest }) => {
                 manager.on_state(from, epoch, newest, cx);
             }
             (Part::Manager(manager), Msg::Alive { epoch }) => manager.on_alive(from, epoch, cx),
+            (Part::Manager(manager), Msg::Resign { epoch }) => manager.on_resign(from, epoch, cx),
             (Part::Client(client), Msg::Has(version)) => client.on_has(from, version, cx),
             (Part::Client(client), Msg::Written { request, version }) => {
                 client.on_written(from, request, version, cx);

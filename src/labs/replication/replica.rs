@@ -23,6 +23,8 @@ pub struct Replica {
     pub kept: Kept,
     /// While it is the primary.
     pub leads: Option<Leading>,
+    /// Whether it has started after the beginning of the run. Only at the beginning is an empty disk complete.
+    is_restarted: bool,
 }
 
 /// What only a primary knows.
@@ -54,8 +56,8 @@ struct Asked {
 const IN_VAIN: u64 = 4;
 
 impl Replica {
-    pub fn start(kept: Kept) -> Replica {
-        Replica { kept, leads: None }
+    pub fn start(kept: Kept, cx: &Cx<'_, Part>) -> Replica {
+        Replica { kept, leads: None, is_restarted: cx.now() > Time::ZERO }
     }
 
     fn save(&self, cx: &mut Cx<'_, Part>) {
@@ -90,6 +92,11 @@ impl Replica {
     pub fn on_lead(&mut self, epoch: u64, cx: &mut Cx<'_, Part>) {
         if epoch < self.kept.epoch {
             return self.refuse(epoch, cx);
+        }
+        // A replica saves an epoch before it can be chosen in it.
+        if self.is_restarted && epoch > self.kept.epoch && !cx.config().has(Flaw::SameEpoch) {
+            cx.fire(Rule::Resign, || format!("its disk knows nothing of epoch {epoch}"));
+            return cx.send(MANAGER, Msg::Resign { epoch });
         }
         if self.leads.is_none() || epoch > self.kept.epoch {
             self.kept.epoch = epoch;

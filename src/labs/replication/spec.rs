@@ -6,10 +6,12 @@ use faultline_kit::Claim;
 use faultline_sim::stage::Stage;
 use faultline_sim::world::Happening;
 use faultline_sim::{
-    Belief, Broken, Condition, Metric, NodeId, Service, Span, Spec, Time, Value, World,
+    Audience, Belief, Broken, Condition, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec,
+    Time, Value, World,
 };
 
 use super::client::Client;
+use super::config::PATIENCE;
 use super::epochs::Epochs;
 use super::log::Version;
 use super::manager::Manager;
@@ -77,7 +79,7 @@ pub static SELECTORS: &[Claim] = &[
     },
 ];
 
-/// How long a loss counts as an error. Nobody can undo it, and the run goes on with what there is.
+/// How long the stage points out a loss or a failover.
 const TOLD_FOR: Span = Span::from_secs(5);
 
 /// How many confirmed writes are remembered, to find two with the same number.
@@ -189,9 +191,6 @@ impl Spec<Part> for ReplicationSpec {
                 (Some(_), None) => {}
             }
         }
-        if self.has_just_lost(world.now()) {
-            return Some(self.loss().into());
-        }
         if let Some((one, _)) = self.conflict {
             return Some(format!("two different writes are number {}", one.number).into());
         }
@@ -200,12 +199,41 @@ impl Spec<Part> for ReplicationSpec {
         down.next().map(|replica| format!("{replica} is down: one copy less").into())
     }
 
-    fn service(&self, world: &World<Part>) -> Service {
-        let clients = world.roster().all('c');
-        let unserved =
-            clients.iter().filter(|id| client(world, **id).is_some_and(Client::is_unserved));
-        let failing = unserved.count() as u32;
-        Service { users: "clients", failing, total: clients.len() as u32, failed: failing > 0 }
+    fn audience(&self, _: &World<Part>) -> Audience {
+        Audience::Clients("clients", self.readers.len())
+    }
+
+    fn record(&mut self, world: &World<Part>, log: &mut RequestLog) {
+        log.set_damage(self.lost, || self.loss());
+        let Some(id) = world.last().node.filter(|id| id.letter() == 'c') else { return };
+        let (config, place) = (world.config(), usize::from(id.number()) - 1);
+        let Some(client) = client(world, id) else { return log.withdraw_all(place) };
+        let (read, write) = (2 * place as u64, 2 * place as u64 + 1);
+        let request = |id, retry: Span| Request::new(id, Span(retry.0 * PATIENCE)).client(place);
+        for rule in world.fired() {
+            match rule {
+                Rule::ReadSome => log.send(request(read, config.retry)),
+                Rule::AskPrimary | Rule::PutToSome => {
+                    log.send(request(write, config.write_again()))
+                }
+                Rule::HearWritten => log.answer(write, Outcome::Correct),
+                Rule::TakeNewest if !self.readers[place].is_stale => {
+                    log.answer(read, Outcome::Correct)
+                }
+                Rule::TakeNewest => {
+                    let asked = client.read.as_ref().map_or(0, |read| read.answers.len());
+                    let (writes_to, all) = (config.writes_to(), self.held.len());
+                    match asked + writes_to <= all {
+                        true => log.answer_flawed(
+                            read,
+                            format!("a read can miss a write: R + W = {asked} + {writes_to} is not more than N = {all}"),
+                        ),
+                        false => log.answer(read, Outcome::Wrong),
+                    }
+                }
+                _ => {}
+            }
+        }
     }
 
     /// If nothing has come of a fault by the time that everybody has written and read again, nothing will.
@@ -217,7 +245,7 @@ impl Spec<Part> for ReplicationSpec {
     fn holds(&self, goal: &str, world: &World<Part>) -> Option<bool> {
         let every = |is: fn(&Reader) -> bool| !self.readers.iter().any(is);
         Some(match goal {
-            "served" => !self.service(world).failed,
+            "served" => is_served(world),
             "fresh" => every(|reader| reader.is_stale),
             "own-writes" => every(|reader| reader.lacks_own),
             "never-back" => every(|reader| reader.went_back),
@@ -232,7 +260,7 @@ impl Spec<Part> for ReplicationSpec {
             "bears-a-crash" => {
                 let mut replicas = world.roster().all('n').iter();
                 let is_down = |id: &NodeId| world.condition(*id) == Some(Condition::Down);
-                replicas.any(is_down) && !self.service(world).failed
+                replicas.any(is_down) && is_served(world)
             }
             _ => return None,
         })
@@ -472,6 +500,11 @@ impl ReplicationSpec {
         }
         Ok(())
     }
+}
+
+/// Returns whether no client has given up waiting.
+fn is_served(world: &World<Part>) -> bool {
+    !world.roster().all('c').iter().any(|id| client(world, *id).is_some_and(Client::is_unserved))
 }
 
 /// The replicas that take writes, whether they should or not.

@@ -4,7 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use faultline_kit::Nothing;
-use faultline_sim::{Cx, Field, Look, Message, NodeId, NodeView, Protocol, exactly};
+use faultline_sim::{Cx, Field, Look, Message, NodeId, NodeView, Protocol, Span, exactly};
 
 use super::config::Config;
 use super::rules::Rule;
@@ -33,6 +33,8 @@ pub struct Client {
     pub confirmed: u64,
     /// How often the client has sent the newest request.
     pub sent: u64,
+    /// The number before its first payment: 0, unless it has lost its disk.
+    base: u64,
 }
 
 #[derive(Clone, Debug)]
@@ -50,6 +52,8 @@ pub struct Disk {
     number: u64,
     /// The client's `confirmed`, the server's `charges`.
     count: u64,
+    /// The client's `base`.
+    base: u64,
 }
 
 /// A message, with the number of the payment that it is about.
@@ -82,13 +86,14 @@ impl Protocol for Part {
     type Durable = Disk;
     type Rule = Rule;
 
-    fn start(Disk { number, count }: Disk, cx: &mut Cx<'_, Part>) -> Part {
+    fn start(Disk { number, count, base }: Disk, cx: &mut Cx<'_, Part>) -> Part {
         if cx.me() == SERVER {
             return Part::Server(Server { last: number, charges: count });
         }
         // Without a disk to read, the clock is higher than any number that was used before.
-        let (number, count) = if number == 0 { (clock(cx), clock(cx)) } else { (number, count) };
-        let mut client = Client { number, confirmed: count, sent: 0 };
+        let [number, count, base] =
+            if number == 0 { [clock(cx); 3] } else { [number, count, base] };
+        let mut client = Client { number, confirmed: count, sent: 0, base };
         if client.waits() {
             cx.fire(Rule::GoOnAsking, || format!("payment {number} was not confirmed"));
             client.send(cx);
@@ -141,8 +146,8 @@ impl Protocol for Part {
                 look: Look::Relay,
                 badge: "payments",
                 fields: vec![
-                    Field::notable("payments", client.number),
-                    Field::new("confirmed", client.confirmed),
+                    Field::notable("payments", client.number - client.base),
+                    Field::new("confirmed", client.confirmed - client.base),
                     Field::new("times asked", client.sent),
                 ],
             },
@@ -202,6 +207,7 @@ impl Client {
             1 => format!("request {number} had no reply"),
             _ => format!("request {number} had no reply, although it was sent {sent} times"),
         });
+        cx.time_out(SERVER, Span(cx.config().timeout.0 * sent));
         if sent == PATIENCE {
             cx.fire(Rule::SuspectServer, || format!("{PATIENCE} requests had no reply"));
             cx.suspect(SERVER);
@@ -228,7 +234,7 @@ impl Client {
     }
 
     fn save(&self, cx: &mut Cx<'_, Part>) {
-        cx.save(Disk { number: self.number, count: self.confirmed });
+        cx.save(Disk { number: self.number, count: self.confirmed, base: self.base });
     }
 }
 
@@ -245,7 +251,7 @@ impl Server {
         self.last = number;
         self.charges += 1;
         let remembered = if cx.config().has(Flaw::MemoryNotSaved) { 0 } else { number };
-        cx.save(Disk { number: remembered, count: self.charges });
+        cx.save(Disk { number: remembered, count: self.charges, base: 0 });
         cx.fire(Rule::Charge, || format!("request {number} is new; the last one was {last}"));
         cx.send(CLIENT, Msg::Reply(number));
     }

@@ -3,7 +3,9 @@
 use std::borrow::Cow;
 
 use faultline_kit::Claim;
-use faultline_sim::{Belief, Broken, Metric, NodeId, Service, Span, Spec, World};
+use faultline_sim::{
+    Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, World,
+};
 
 use super::node::{CLIENT, Client, PATIENCE, Part};
 use super::rules::Rule;
@@ -77,9 +79,26 @@ impl Spec<Part> for RequestSpec {
         in_doubt(world).then(|| doubt().into())
     }
 
-    fn service(&self, world: &World<Part>) -> Service {
-        let failing = client(world).is_some_and(|it| it.waits() && it.sent > PATIENCE);
-        Service { users: "customers", failing: failing.into(), total: 1, failed: failing }
+    fn audience(&self, _: &World<Part>) -> Audience {
+        Audience::Clients("customers", 1)
+    }
+
+    fn record(&mut self, world: &World<Part>, log: &mut RequestLog) {
+        for rule in world.fired() {
+            match rule {
+                Rule::Pay => log.send(Request::of(0, Span(world.config().timeout.0 * PATIENCE))),
+                Rule::TakeReply => log.answer(0, Outcome::Correct),
+                _ => {}
+            }
+        }
+        let extra = self.charges.saturating_sub(self.payments);
+        let missing = self.confirmed.saturating_sub(self.charges);
+        log.set_damage(extra + missing, || match extra {
+            0 => "a confirmed payment was never charged".into(),
+            1 => "the card was charged twice".into(),
+            _ => format!("the card was charged {extra} times too often"),
+        });
+        log.set_wronged((extra + missing > 0).into());
     }
 
     /// If nothing has come of a fault by the next payment, nothing will.

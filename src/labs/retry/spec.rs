@@ -8,7 +8,9 @@ use faultline_kit::path::{self, Outcome, Part, Rule as PathRule};
 use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::Happening;
-use faultline_sim::{Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Time, World};
+use faultline_sim::{
+    Audience, Belief, Broken, Metric, NodeId, Panel, RequestLog, Span, Spec, Time, World,
+};
 
 use super::backoff::Jitter;
 use super::budget::{Budget, Kind};
@@ -135,12 +137,20 @@ impl Spec<Part<Retrier>> for RetrySpec {
         (!self.is_quiet(world.now())).then(|| "more than 1 of 10 calls is a retry".into())
     }
 
-    fn service(&self, world: &Path) -> Service {
-        self.flow.service(world.now())
+    fn audience(&self, _: &Path) -> Audience {
+        faultline_kit::path::USERS
+    }
+
+    fn record(&mut self, world: &Path, log: &mut RequestLog) {
+        faultline_kit::path::record_requests(world, log);
     }
 
     fn settle(&self, _: &Path) -> Span {
         Span::from_secs(3)
+    }
+
+    fn is_damage(&self, invariant: &str) -> bool {
+        invariant == "done-once"
     }
 
     fn holds(&self, goal: &str, world: &Path) -> Option<bool> {

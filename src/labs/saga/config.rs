@@ -46,14 +46,20 @@ impl Config {
         self.style == Style::Choreography && !self.is_printed()
     }
 
-    /// What is wrong with the times, if no answer can come in time.
+    /// Returns a warning if answers cannot come before the transfer service gives up a step or suspects it.
     pub fn too_impatient(&self) -> Option<String> {
-        let answer = self.latency + self.latency;
-        (self.timeout <= answer).then(|| {
-            format!(
-                "timeout_ms is {}, but an answer takes {answer}: every step will count as failed",
-                self.timeout
-            )
-        })
+        let (answer, timeout) = (self.latency + self.latency, self.timeout);
+        let is_too_short = |timeouts: u64| Span(timeout.0 * timeouts) <= answer;
+        let tries = if self.is_printed() { 1 } else { self.tries };
+        // A choreography never gives a step up, and suspects the next one at the first timeout.
+        let (gives_up, suspects) = match self.is_choreography() {
+            true => (false, is_too_short(1)),
+            false => (is_too_short(tries), is_too_short(tries.min(2))),
+        };
+        let result = match gives_up {
+            true => "every step will count as failed",
+            false => "services that work will be suspected",
+        };
+        suspects.then(|| format!("timeout_ms is {timeout}, but an answer takes {answer}: {result}"))
     }
 }

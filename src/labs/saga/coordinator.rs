@@ -1,7 +1,7 @@
 //! The transfer service. It writes down what it is about to do before it asks for it, so that a crash at any moment
 //! leaves behind where to go on.
 
-use faultline_sim::{Cx, NodeId, exactly};
+use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{Deed, Msg, STEPS, Timer, node_of};
 use super::node::{Durable, Part};
@@ -142,6 +142,7 @@ impl Coordinator {
                 self.go_to(phase, first, transfer, cx);
             }
             (Deed::Do, false) => {
+                cx.doubt(from);
                 cx.fire(Rule::TurnBack, || format!("{from} refuses step {}", step + 1));
                 self.undo_before(step, cx);
             }
@@ -156,6 +157,7 @@ impl Coordinator {
             // It is asked again after the timeout.
             (Deed::Undo, false) => {
                 self.asked = 0;
+                cx.doubt(from);
                 cx.fire(Rule::UndoFails, || format!("{from} cannot undo step {}", step + 1));
             }
             (Deed::Confirm, _) if step < last => {
@@ -187,6 +189,7 @@ impl Coordinator {
     pub fn on_timeout(&mut self, cx: &mut Cx<'_, Part>) {
         let (Journal { transfer, phase, step }, asked) = (self.journal, self.asks());
         self.asked += 1;
+        cx.time_out(asked, Span(cx.config().timeout.0 * self.asked));
         let tries = if cx.config().is_printed() { 1 } else { cx.config().tries };
         if self.asked == tries.min(2) {
             cx.fire(Rule::Suspect, || format!("{asked} has not answered in time"));

@@ -101,6 +101,9 @@ pub static LAB: Lab = Lab {
         "lost-answer": "The sum is wrong", 4 minutes;
         "spent-already": "Spent already", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "the-money-in-the-middle" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

@@ -101,6 +101,10 @@ impl Protocol for Part {
         matches!(self, Part::Step(step) if step.refuses || step.refuses_undo)
     }
 
+    fn is_latent(_: &Fault) -> bool {
+        true
+    }
+
     fn view(&self) -> NodeView {
         match self {
             Part::Coordinator(coordinator) => {

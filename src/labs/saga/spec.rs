@@ -4,10 +4,12 @@ use std::borrow::Cow;
 
 use faultline_kit::Claim;
 use faultline_sim::stage::Stage;
-use faultline_sim::{Belief, Broken, Metric, NodeId, Service, Span, Spec, Time, World};
+use faultline_sim::{
+    Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, Time, World,
+};
 
 use super::coordinator::{Journal, Phase};
-use super::message::{ANNA, BEN, STEPS, TRANSFERS, node_of};
+use super::message::{AMOUNT, ANNA, BEN, STEPS, TRANSFERS, node_of};
 use super::node::{Durable, Part};
 use super::rules::Rule;
 use super::stage;
@@ -61,11 +63,21 @@ pub struct SagaSpec {
     failed: u64,
     /// What was missing when the last transfer was over: it stays lost while the next one is under way.
     lost: i64,
+    /// Whether a step of this transfer was refused for lack of money.
+    lacks_money: bool,
 }
 
 impl Spec<Part> for SagaSpec {
     fn new(_: &World<Part>) -> SagaSpec {
-        SagaSpec { carried: [0; STEPS], turned: Time::ZERO, kept: 0, undone: 0, failed: 0, lost: 0 }
+        SagaSpec {
+            carried: [0; STEPS],
+            turned: Time::ZERO,
+            kept: 0,
+            undone: 0,
+            failed: 0,
+            lost: 0,
+            lacks_money: false,
+        }
     }
 
     fn observe(&mut self, world: &World<Part>) -> Result<(), Broken> {
@@ -117,9 +129,42 @@ impl Spec<Part> for SagaSpec {
         }
     }
 
-    fn service(&self, world: &World<Part>) -> Service {
-        let failed = self.lost != 0 || world.now().since(self.turned) > patience(world);
-        Service { users: "customers", failing: if failed { 2 } else { 0 }, total: 2, failed }
+    fn audience(&self, _: &World<Part>) -> Audience {
+        Audience::Clients("customers", 1)
+    }
+
+    /// The customer waits for the end of a transfer, and between two transfers for the next one to begin.
+    fn record(&mut self, world: &World<Part>, log: &mut RequestLog) {
+        let request = Request::of(0, patience(world));
+        if world.last().index == 0 {
+            log.send(request);
+        }
+        for rule in world.fired() {
+            let outcome = match rule {
+                Rule::Begin => None,
+                Rule::AllDone => Some(Outcome::Correct),
+                // Refusing to overdraw an account is the right answer.
+                Rule::TakenBack if self.lacks_money => Some(Outcome::Correct),
+                Rule::TakenBack => Some(Outcome::Refused),
+                Rule::RefuseStep => {
+                    let step = world.last().node.and_then(|node| world.node(node));
+                    self.lacks_money = matches!(step, Some(Part::Step(step)) if !step.refuses);
+                    continue;
+                }
+                _ => continue,
+            };
+            match outcome {
+                Some(outcome) => log.answer(0, outcome),
+                None => log.withdraw(0),
+            }
+            self.lacks_money = false;
+            log.send(request);
+        }
+        log.set_damage(self.lost.unsigned_abs().div_ceil(AMOUNT), || match self.lost {
+            1.. => format!("{} are lost", self.lost),
+            _ => format!("{} appeared from nowhere", -self.lost),
+        });
+        log.set_wronged((self.lost != 0).into());
     }
 
     /// By then a transfer has come to an end, or to something that goes wrong.
@@ -127,10 +172,14 @@ impl Spec<Part> for SagaSpec {
         patience(world)
     }
 
+    fn is_damage(&self, invariant: &str) -> bool {
+        invariant == "done-once"
+    }
+
     fn holds(&self, goal: &str, world: &World<Part>) -> Option<bool> {
         let phase = journal(world).phase;
         match goal {
-            "served" => Some(!self.service(world).failed),
+            "served" => Some(self.lost == 0 && world.now().since(self.turned) <= patience(world)),
             "over" => Some(phase.is_over()),
             "kept" => Some(phase == Phase::Kept),
             "middle" => Some(missing(world) != 0),

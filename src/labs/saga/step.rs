@@ -118,6 +118,7 @@ impl Step {
         let takes = takes_money(cx.me(), transfer);
         if self.refuses || takes == Some(true) && money < AMOUNT {
             self.record.state = State::Refused;
+            cx.activate_fault("refuse");
             cx.fire(Rule::RefuseStep, || match self.refuses {
                 true => format!("it refuses every step, here of transfer {transfer}"),
                 false => format!("the balance is only {money}, too low for transfer {transfer}"),
@@ -159,6 +160,7 @@ impl Step {
                 format!("the step of transfer {transfer} was not carried out here")
             });
         } else if self.refuses_undo || takes == Some(false) && money < AMOUNT {
+            cx.activate_fault("refuse-undo");
             cx.fire(Rule::CannotUndo, || match self.refuses_undo {
                 true => format!("it refuses every undo, here of transfer {transfer}"),
                 false => format!("only {money} are left, too little to undo transfer {transfer}"),
@@ -210,6 +212,7 @@ impl Step {
     pub fn on_timeout(&mut self, cx: &mut Cx<'_, Part>) {
         if let Some((to, _)) = self.record.deed {
             cx.fire(Rule::AskAgain, || format!("{to} has not answered in time"));
+            cx.time_out(to, cx.config().timeout);
             cx.suspect(to);
             self.pass_on(cx);
         }
@@ -235,6 +238,7 @@ impl Step {
             }
             // The next step refuses: this one is undone, and tells the one before.
             (Deed::Do, false) => {
+                cx.doubt(from);
                 cx.fire(Rule::TurnBack, || format!("{from} refuses transfer {transfer}"));
                 if self.undo(cx) {
                     self.save(cx);

@@ -8,7 +8,9 @@ use faultline_kit::path::{self, Part, Rule as PathRule};
 use faultline_kit::{Claim, Setup};
 use faultline_sim::panel::{Curve, Mark, Scale};
 use faultline_sim::stage::Stage;
-use faultline_sim::{Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Time, World};
+use faultline_sim::{
+    Audience, Belief, Broken, Metric, NodeId, Panel, RequestLog, Span, Spec, Time, World,
+};
 
 use super::config::{IMPORTANT, Policy, rank};
 use super::rules::Rule;
@@ -136,12 +138,20 @@ impl Spec<Part<Shedder>> for ShedSpec {
         over.then(|| "more requests wait than can be served soon".into())
     }
 
-    fn service(&self, world: &Path) -> Service {
-        self.flow.service(world.now())
+    fn audience(&self, _: &Path) -> Audience {
+        faultline_kit::path::USERS
+    }
+
+    fn record(&mut self, world: &Path, log: &mut RequestLog) {
+        faultline_kit::path::record_requests(world, log);
     }
 
     fn settle(&self, _: &Path) -> Span {
         Span::from_secs(3)
+    }
+
+    fn weakness(&self, _: &Path) -> Option<&'static str> {
+        Some("peaks in the load")
     }
 
     fn holds(&self, goal: &str, world: &Path) -> Option<bool> {

@@ -26,7 +26,8 @@ pub fn stage(world: &Path, last: Counts) -> Stage {
     let mut row = vec![people, way];
     for &service in world.roster().all(SERVICE.letter()) {
         let number = service.number().into();
-        let able = format!("capacity: {} calls/s", stage::grouped(world.config().capacity()));
+        let able =
+            format!("capacity: {} calls/s on average", stage::grouped(world.config().capacity()));
         let inside = vec![
             Shown::text(Key("able", number), able, Size::Small, Tone::Quiet),
             Shown::row(

@@ -118,6 +118,7 @@ impl Host {
         cx.cancel_timer(Timer::Beat);
         self.failed = false;
         if self.bad_config {
+            cx.activate_fault("bad-config");
             self.process = None;
             cx.cancel_timer(Timer::Up);
             cx.fire(Rule::CannotStart, || {
@@ -173,6 +174,7 @@ impl Host {
         let leak = cx.config().leak;
         let process = self.process.as_mut().expect("the timer goes with the process");
         if self.leaks {
+            cx.activate_fault("leak");
             process.memory = (process.memory + leak).min(100);
             let memory = process.memory;
             cx.fire(Rule::LeakMemory, || format!("{memory} % of its memory is used"));

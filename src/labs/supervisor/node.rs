@@ -175,6 +175,14 @@ impl Protocol for Part {
         }
     }
 
+    fn is_latent(fault: &Fault) -> bool {
+        matches!(fault, Fault::Leak | Fault::BadConfig)
+    }
+
+    fn can_harm(command: &Command) -> bool {
+        matches!(command, Command::Kill)
+    }
+
     fn view(&self) -> NodeView {
         view::part(self)
     }

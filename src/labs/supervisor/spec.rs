@@ -9,7 +9,8 @@ use faultline_sim::panel::{Line, Mark, Scale, moment};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::Happening;
 use faultline_sim::{
-    Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, Time, Value, World,
+    Audience, Belief, Broken, Condition, Metric, NodeId, Outcome, Panel, Request, RequestLog, Span,
+    Spec, Time, Value, World,
 };
 
 use super::host::{Host, State};
@@ -162,12 +163,39 @@ impl Spec<Part> for SupervisorSpec {
         (down.ready > 0).then(|| Cow::Owned(format!("{} is not ready", down.node)))
     }
 
-    fn service(&self, world: &World<Part>) -> Service {
-        let failing =
-            self.workers.iter().filter(|worker| !self.served_lately(worker, world)).count();
-        let total = self.workers.len() as u32;
-        let failing = failing as u32;
-        Service { users: "processes that serve", failing, total, failed: failing * 4 >= total }
+    fn is_repairing(&self, world: &World<Part>) -> bool {
+        let restarts =
+            |it: &Supervisor| matches!(it.doing, Doing::Waiting { .. } | Doing::Starting { .. });
+        supervisor(world).is_some_and(restarts) || self.error(world).is_some()
+    }
+
+    fn audience(&self, _: &World<Part>) -> Audience {
+        Audience::Clients("processes that serve", self.workers.len())
+    }
+
+    /// The client sends each request to every process, so each process counts as a service of its own.
+    fn record(&mut self, world: &World<Part>, log: &mut RequestLog) {
+        if world.last().node != Some(CLIENT) {
+            return;
+        }
+        let Some(Part::Client(client)) = world.node(CLIENT) else {
+            return (0..self.workers.len()).for_each(|index| log.withdraw_all(index));
+        };
+        let asks = world.fired().any(|rule| rule == Rule::AskService);
+        let count = self.workers.len() as u64;
+        for (index, worker) in self.workers.iter().enumerate() {
+            let id = |number: u64| number * count + index as u64;
+            let is_starting = worker.served_at.is_none() && self.served_lately(worker, world);
+            if asks && !is_starting {
+                log.send(Request::new(id(client.sent), patience(world)).client(index).gives_up());
+            }
+            if matches!(world.last().happening, Happening::Deliver { from, .. } if from == worker.node)
+                && let Some(answer) = client.answers.iter().find(|it| it.from == worker.node)
+            {
+                let outcome = if answer.served { Outcome::Correct } else { Outcome::Refused };
+                log.answer(id(answer.number), outcome);
+            }
+        }
     }
 
     fn settle(&self, world: &World<Part>) -> Span {
@@ -284,9 +312,7 @@ impl SupervisorSpec {
     }
 
     fn served_lately(&self, worker: &Worker, world: &World<Part>) -> bool {
-        let lately = Span(
-            world.config().request.0.saturating_mul(4) + world.config().network.latency.1.0 * 4,
-        );
+        let lately = patience(world);
         if world.condition(CLIENT) != Some(Condition::Up) {
             // Nobody asks.
             return true;
@@ -572,4 +598,10 @@ fn supervisor(world: &World<Part>) -> Option<&Supervisor> {
 fn name(node: NodeId) -> &'static str {
     const NAMES: [&str; 6] = ["w1", "w2", "w3", "w4", "w5", "w6"];
     NAMES.get(usize::from(node.number()) - 1).copied().unwrap_or("another")
+}
+
+/// Returns how long the client waits for a process: four requests, and a round trip through another process.
+fn patience(world: &World<Part>) -> Span {
+    let config = world.config();
+    Span(config.request.0.saturating_mul(4) + config.network.latency.1.0 * 4)
 }

@@ -8,7 +8,9 @@ use faultline_kit::path::shares::Shares;
 use faultline_kit::path::{self, Part, Rule as PathRule};
 use faultline_sim::panel::Scale;
 use faultline_sim::stage::Stage;
-use faultline_sim::{Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Value, World};
+use faultline_sim::{
+    Audience, Belief, Broken, Metric, NodeId, Panel, RequestLog, Span, Spec, Value, World,
+};
 
 use super::feature::{ALL, Feature};
 use super::mechanism::Health;
@@ -133,12 +135,20 @@ impl Spec<Part<Shop>> for ToggleSpec {
         full.then(|| "the gateway has no free thread".into())
     }
 
-    fn service(&self, world: &Path) -> Service {
-        self.flow.service(world.now())
+    fn audience(&self, _: &Path) -> Audience {
+        faultline_kit::path::USERS
+    }
+
+    fn record(&mut self, world: &Path, log: &mut RequestLog) {
+        faultline_kit::path::record_requests(world, log);
     }
 
     fn settle(&self, world: &Path) -> Span {
         world.config().settings().off_for + Span::from_secs(3)
+    }
+
+    fn is_damage(&self, invariant: &str) -> bool {
+        invariant == "charged-once"
     }
 
     fn holds(&self, goal: &str, world: &Path) -> Option<bool> {

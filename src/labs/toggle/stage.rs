@@ -111,7 +111,7 @@ fn sayings(world: &Path, shop: &Gateway, last: Counts) -> Option<Saying> {
         lost => format!("{lost} threads are gone"),
     };
     let all = match last.bad {
-        0 => "and everybody is served".to_string(),
+        0 => "and keeps answering".to_string(),
         bad => format!("and {bad} of {} users are not served", last.good + last.bad),
     };
     let (listed, either) = (simple.join(" and "), simple.join(" or "));

@@ -113,6 +113,7 @@ impl Guard {
             if self.tries[version] == Try::Works {
                 self.tries[version] = Try::Silent;
                 cx.fire(Rule::Silent, || format!("{node} has not answered for {timeout}"));
+                cx.time_out(node, timeout);
                 cx.suspect(node);
                 if self.method == Method::RecoveryBlock {
                     return self.next(version, cx);

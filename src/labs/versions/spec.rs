@@ -4,7 +4,9 @@ use std::borrow::Cow;
 
 use faultline_kit::Claim;
 use faultline_sim::stage::Stage;
-use faultline_sim::{Belief, Broken, Metric, NodeId, Service, Span, Spec, World};
+use faultline_sim::{
+    Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, World,
+};
 
 use super::config::{Config, Method, Mistakes, Test};
 use super::guard::{Decision, Guard, Try};
@@ -170,10 +172,27 @@ impl Spec<Part> for VersionsSpec {
         Some(format!("{erring} has made a mistake").into())
     }
 
-    fn service(&self, world: &World<Part>) -> Service {
-        let last = users(world).and_then(|users| users.last.as_ref());
-        let failing = last.is_some_and(|last| is_failure(last, world.config()));
-        Service { users: "users", failing: failing.into(), total: 1, failed: failing }
+    fn audience(&self, _: &World<Part>) -> Audience {
+        Audience::Clients("users", 1)
+    }
+
+    fn record(&mut self, world: &World<Part>, log: &mut RequestLog) {
+        let Some(users) = users(world) else { return log.withdraw_all(0) };
+        let is_wrong = || users.last.as_ref().is_some_and(|last| is_failure(last, world.config()));
+        for rule in world.fired() {
+            match rule {
+                Rule::Ask => {
+                    // A request by hand replaces the open one, with a new deadline.
+                    log.withdraw(0);
+                    log.send(Request::of(0, world.config().patience()));
+                }
+                Rule::GetAnswer if is_wrong() => log.answer(0, Outcome::Wrong),
+                Rule::GetAnswer => log.answer(0, Outcome::Correct),
+                Rule::GetNothing => log.answer(0, Outcome::Refused),
+                Rule::GiveUp => log.answer(0, Outcome::Unanswered),
+                _ => {}
+            }
+        }
     }
 
     /// If nothing has come of a mistake when the next request is answered, nothing will.

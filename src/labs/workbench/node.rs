@@ -151,6 +151,14 @@ impl Protocol for Node {
         matches!(self, Node::Payments(payments) if payments.failing != Ppm::NEVER)
     }
 
+    fn can_harm(command: &Command) -> bool {
+        matches!(command, Command::Ask(_))
+    }
+
+    fn is_latent(fault: &Fault) -> bool {
+        matches!(fault, Fault::Failing(_))
+    }
+
     fn view(&self) -> NodeView {
         match self {
             Node::Computer(computer) => computer.view(),

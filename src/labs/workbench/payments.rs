@@ -63,6 +63,7 @@ impl Payments {
         let all = Ppm::percent(100).0;
         self.credit += all.saturating_sub(self.failing.0);
         if self.credit < all {
+            cx.activate_fault("failing");
             cx.fire(Rule::Unavailable, || format!("{} of its calls fail", self.failing));
             return Err(Error::Unavailable);
         }

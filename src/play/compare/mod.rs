@@ -318,7 +318,8 @@ impl Side {
             }
         }
         self.session.seek_time(time);
-        self.track.saw(time);
+        // A deadline may have passed since the last step.
+        self.track.observe(&self.session, &[]);
         true
     }
 

@@ -91,15 +91,11 @@ impl Track {
         self.until
     }
 
-    /// Nothing else happened until then.
-    pub fn saw(&mut self, time: Time) {
-        self.until = self.until.max(time);
-    }
-
     /// Takes in steps that were done for the first time. `session` stands just after the last one.
     pub fn observe(&mut self, session: &Session, steps: &[Rc<Step>]) {
         let time = session.clock();
-        self.saw(time);
+        self.until = self.until.max(time);
+        self.note_deadlines(session);
         let last = self.samples.last().copied().unwrap_or_default();
         let mut tally = last.tally_at(time);
         let mut outcome = last.outcome;
@@ -117,6 +113,21 @@ impl Track {
         tally.most_leaders = tally.most_leaders.max(outcome.leaders);
         if !steps.is_empty() {
             self.samples.push(Sample { time, outcome, tally });
+        }
+    }
+
+    /// Takes in the failures that began or ended since the last step, because a deadline passed.
+    fn note_deadlines(&mut self, session: &Session) {
+        let (failures, lasts) = (session.failures(), session.service().failed);
+        let since = self.samples.last().map_or(Time::ZERO, |sample| sample.time);
+        let first = failures.partition_point(|(_, until)| *until <= since).saturating_sub(1);
+        let changes =
+            failures[first..].iter().flat_map(|&(from, until)| [(from, true), (until, false)]);
+        let count = 2 * (failures.len() - first) - usize::from(lasts && !failures.is_empty());
+        for (time, failed) in changes.take(count).filter(|(time, _)| *time > since) {
+            let last = self.samples.last().copied().unwrap_or_default();
+            let outcome = Outcome { failed, ..last.outcome };
+            self.samples.push(Sample { time, outcome, tally: last.tally_at(time) });
         }
     }
 

@@ -37,6 +37,7 @@ fn sentence(lab: &Lab, condition: &Condition) -> String {
         Condition::MeansSome(selector) => format!("There is a {}.", spaced(selector)),
         Condition::Sent { kind, from, to } => format!("{from} sends {kind} to {to}."),
         Condition::Shows(node, what) => format!("{node} shows “{what}”."),
+        Condition::Verdict(verdict) => verdict.sentence(),
         Condition::Not(other) => format!("This is not so: {}", sentence(lab, other)),
     }
 }

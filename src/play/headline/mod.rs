@@ -14,7 +14,7 @@ use std::cmp::Reverse;
 use crate::narrate::capitalized;
 use faultline_kit::Lab;
 use faultline_kit::words::listed;
-use faultline_sim::faults::NOT_SERVED;
+use faultline_sim::faults::{FaultRecord, NOT_SERVED, Stage};
 use faultline_sim::stage::{Saying, Weight};
 use faultline_sim::view::{NodeView, SceneNode};
 use faultline_sim::{Condition, Look, NodeId, Scene, Span, Time, Value};
@@ -28,6 +28,7 @@ const TOLD_FOR: Span = Span::from_secs(5);
 pub fn headline(lab: &Lab, scene: &Scene) -> Saying {
     let mut sayings = vec![calm(scene)];
     sayings.extend(faults(scene));
+    sayings.extend(damage(scene));
     sayings.extend(error(scene));
     sayings.extend(service(scene));
     // A lab that has sentences of its own knows better whether this run is about a leader.
@@ -75,7 +76,7 @@ fn finish(text: &mut String) {
 
 /// What is true when nothing else is to be said.
 fn calm(scene: &Scene) -> Saying {
-    let quiet = scene.error.is_none() && !scene.service.failed;
+    let quiet = crate::strip::concern(scene).is_none() && !scene.service.failed;
     let sound = quiet && ill(scene).is_empty() && !is_cut(scene);
     let text = match (sound, scene.faults.is_empty()) {
         _ if scene.time == Time::ZERO => "Everything is about to begin",
@@ -108,7 +109,7 @@ fn faults(scene: &Scene) -> Option<Saying> {
     };
     let (down, paused): (Vec<_>, Vec<_>) =
         (of(Condition::Down).collect(), of(Condition::Paused).collect());
-    let served = if scene.service.failed { "" } else { ", and users do not notice" };
+    let served = if have_noticed(scene) { "" } else { ", and users do not notice" };
     let text = match (down.len(), paused.len(), is_cut(scene)) {
         (0, 0, false) => return None,
         (0, 0, true) => format!("Some links are cut{served}"),
@@ -130,10 +131,25 @@ fn some_of(nodes: &[NodeId]) -> String {
     }
 }
 
+/// Returns whether users are harmed now, or were and have not recovered from it.
+fn have_noticed(scene: &Scene) -> bool {
+    let is_noticed = |it: &FaultRecord| it.harms() && it.has(Stage::Failure);
+    scene.service.failed || scene.faults.iter().any(is_noticed)
+}
+
+/// Harm that stays after the service has resumed.
+fn damage(scene: &Scene) -> Option<Saying> {
+    let damage = scene.damage.as_ref()?;
+    Some(Saying::new(Weight::Wrong, "The damage remains", capitalized(damage)))
+}
+
 /// What is wrong inside, as the lab says it.
 fn error(scene: &Scene) -> Option<Saying> {
     let error = scene.error.as_ref()?;
-    let more = if scene.service.failed { "" } else { "Users have not noticed so far." };
+    let has_failed =
+        scene.faults.iter().any(|it| (it.present || it.harms()) && it.has(Stage::Failure));
+    let more =
+        if has_failed || have_noticed(scene) { "" } else { "Users have not noticed so far." };
     Some(Saying::new(Weight::Wrong, capitalized(error), more))
 }
 
@@ -147,6 +163,7 @@ fn service(scene: &Scene) -> Option<Saying> {
     // Where nothing more is known than that users are not served, it is told who is ill.
     let why = match scene.error.as_deref().filter(|error| *error != NOT_SERVED) {
         Some(error) => capitalized(error),
+        None if let Some(damage) = &scene.damage => capitalized(damage),
         None => faults(scene).map_or_else(String::new, |ill| ill.text),
     };
     let of = format!("{failing} of {total}");
@@ -210,9 +227,10 @@ fn leaders(scene: &Scene) -> Option<Saying> {
         let noticed =
             !standing.is_empty() || scene.nodes.iter().any(|node| node.suspects.contains(&led.id));
         let what = if led.condition == Condition::Down { "has crashed" } else { "is paused" };
+        // Whether the election will end is not known: a node may be stuck in it.
         let text = match noticed {
             false => format!("The leader {} {what}. Nobody has noticed yet", led.id),
-            true => format!("The leader {} {what}. The others choose a new one", led.id),
+            true => format!("The leader {} {what}, and there is no new one yet", led.id),
         };
         let candidates: Vec<NodeId> = standing.iter().map(|node| node.id).collect();
         let more = match candidates.len() {

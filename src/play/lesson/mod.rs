@@ -73,7 +73,7 @@ use super::script::{Condition, Script};
 pub use assignment::{Assignment, Version};
 pub use check::check;
 pub use faultline_kit::catalogue::Listed;
-pub use library::{listed, text_of};
+pub use library::{earlier_texts, listed, text_of};
 pub use outline::{Outline, outline};
 pub use playing::{
     Missed, Move, Outcome, Playing, Shown, ShownGoal, ShownQuestion, ShownSeeds, ShownTask,

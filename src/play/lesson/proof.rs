@@ -114,6 +114,9 @@ fn in_condition(condition: &Condition) -> Vec<NodeId> {
     match condition {
         Condition::Means(_, node) | Condition::Shows(node, _) => vec![*node],
         Condition::Not(condition) => in_condition(condition),
-        Condition::Sent { .. } | Condition::MeansSome(_) | Condition::Goal(_) => Vec::new(),
+        Condition::Sent { .. }
+        | Condition::MeansSome(_)
+        | Condition::Goal(_)
+        | Condition::Verdict(_) => Vec::new(),
     }
 }

@@ -161,7 +161,7 @@ fn in_condition(condition: &Condition, named: &mut Vec<NodeId>) {
             }
         }
         Condition::Means(_, node) | Condition::Shows(node, _) => named.push(*node),
-        Condition::MeansSome(_) | Condition::Goal(_) => {}
+        Condition::MeansSome(_) | Condition::Goal(_) | Condition::Verdict(_) => {}
         Condition::Not(condition) => in_condition(condition, named),
     }
 }

@@ -8,7 +8,7 @@ use faultline_kit::Lab;
 use faultline_sim::{Latency, LinkSettings, Span};
 
 use super::act::Word;
-use super::{suggest, values};
+use super::{suggest, values, verdict};
 
 /// The words of a mended line, each with its column in the original.
 pub(super) struct Mended(Vec<Token>);
@@ -32,6 +32,14 @@ pub(super) fn line(words: &[Word<'_>], lab: &Lab) -> Mended {
         && first.is("at")
     {
         tokens.remove(0);
+    }
+    // `crash n3 at 1s`
+    if tokens.first().is_some_and(|first| suggest::verbs().any(|verb| first.is(verb)))
+        && let Some(at) = tokens.iter().rposition(|token| token.is("at"))
+        && values::time(&joined(&tokens[at + 1..]), "").is_ok()
+    {
+        tokens.remove(at);
+        tokens.rotate_left(at);
     }
     let Some(first) = tokens.first() else { return Mended(tokens) };
     let (mut done, from) = if first.is("when") || first.is("every") {
@@ -59,7 +67,7 @@ pub(super) fn condition(words: &[Word<'_>]) -> Mended {
 pub(super) fn setup(words: &[Word<'_>], names: &[(&str, &'static str)]) -> Mended {
     let mut done: Vec<Token> = Vec::new();
     for token in without_mark(tokens(words)) {
-        let text = token.text.trim_end_matches([',', ';']).to_lowercase();
+        let text = token.text.trim_end_matches([',', ';']).to_lowercase().replace(':', "=");
         match done.last_mut() {
             Some(last) if continues(&last.text, &text) => last.text.push_str(&text),
             _ => done.push(Token { column: token.column, text }),
@@ -188,12 +196,38 @@ fn moment(tokens: &[Token]) -> (Vec<Token>, usize) {
 
 /// A condition, as far as its colon: all small but for the kind of a message.
 fn condition_tokens(tokens: &[Token]) -> Vec<Token> {
+    if let Some(verdict) = verdict_tokens(tokens) {
+        return verdict;
+    }
     let sent = tokens.iter().position(|token| token.is("sent"));
     let kind = sent.map_or(tokens.len(), |sent| sent + 1);
     let mut done = with_nodes(&tokens[..kind]);
     done.extend(tokens.get(kind).cloned());
     done.extend(with_nodes(tokens.get(kind + 1..).unwrap_or_default()));
     done
+}
+
+/// A verdict as scripts write it: `no failure`, `2 faults`, `false alarm`. Its numbers are not nodes.
+fn verdict_tokens(tokens: &[Token]) -> Option<Vec<Token>> {
+    let text = joined(tokens).to_lowercase().replace("false alarm", "false-alarm");
+    let (text, colon) = text.strip_suffix(':').map_or((text.as_str(), ""), |text| (text, ":"));
+    let mut words: Vec<&str> = text.split_whitespace().collect();
+    let start = words.iter().position(|word| !["when", "every", "not", "no"].contains(word))?;
+    match words[start.saturating_sub(1)..] {
+        ["no", "fault" | "faults"] => words[start - 1..].copy_from_slice(&["faults", "0"]),
+        ["no", ..] => words[start - 1] = "not",
+        _ => {}
+    }
+    if let [count, "fault" | "faults"] = words[start..] {
+        words[start..].copy_from_slice(&["faults", count]);
+    }
+    let is_verdict = |word: &&str| verdict::first_words().any(|first| first == *word);
+    words.iter().take(start + 1).any(is_verdict).then_some(())?;
+    let token =
+        |(word, typed): (&&str, &Token)| Token { column: typed.column, text: word.to_string() };
+    let mut done: Vec<Token> = words.iter().zip(tokens).map(token).collect();
+    done.last_mut()?.text.push_str(colon);
+    Some(done)
 }
 
 /// The same words, small, with each node as scripts write it: `node 3` is one.
@@ -219,8 +253,21 @@ fn with_nodes(tokens: &[Token]) -> Vec<Token> {
 
 /// Two nodes, with whatever people put between them to say which way.
 fn from_to(tokens: &[Token]) -> Vec<Token> {
-    let between = |token: &&Token| !["->", "→", "=>", "to"].iter().any(|sign| token.is(sign));
-    with_nodes(&tokens.iter().filter(between).cloned().collect::<Vec<_>>())
+    const SIGNS: [&str; 5] = ["->", "→", "=>", "-", "to"];
+    let mut apart = Vec::new();
+    for token in tokens.iter().filter(|token| !SIGNS.iter().any(|sign| token.is(sign))) {
+        let are_nodes =
+            |(from, to): &(&str, &str)| values::node(from).and(values::node(to)).is_ok();
+        match SIGNS.iter().filter_map(|sign| token.text.split_once(sign)).find(are_nodes) {
+            Some((from, to)) => {
+                apart.extend(
+                    [from, to].map(|text| Token { column: token.column, text: text.into() }),
+                );
+            }
+            None => apart.push(token.clone()),
+        }
+    }
+    with_nodes(&apart)
 }
 
 // ---- acts ----
@@ -294,21 +341,29 @@ fn set(tokens: &[Token], lab: &Lab) -> Vec<Token> {
     done
 }
 
-/// Groups of nodes, with commas between nodes and `|` or `/` between groups.
+/// Groups of nodes, with commas between nodes, and `|` or `/` between groups or brackets around them.
 fn partition(tokens: &[Token]) -> Vec<Token> {
-    let mut apart = Vec::new();
+    const ENDS: [char; 5] = ['|', '/', '}', ']', ')'];
+    let is_sign = |c: char| ENDS.contains(&c) || ['{', '[', '(', ','].contains(&c);
+    let mut apart: Vec<Token> = Vec::new();
+    let mut after_bracket = false;
     for token in tokens {
         let mut column = token.column;
-        for part in token.text.split_inclusive(['|', '/', ',']) {
-            let name = part.trim_end_matches(['|', '/', ',']);
+        for part in token.text.split_inclusive(is_sign) {
+            let name = part.trim_end_matches(is_sign);
             if !name.is_empty() {
                 apart.push(Token { column, text: name.to_string() });
+                after_bracket = false;
             }
             column += part.chars().count();
-            if part.ends_with(['|', '/']) {
+            if part.ends_with(ENDS) && !after_bracket {
                 apart.push(Token { column: column - 1, text: "|".into() });
+                after_bracket = !part.ends_with(['|', '/']);
             }
         }
+    }
+    if after_bracket {
+        apart.pop();
     }
     with_nodes(&apart)
 }

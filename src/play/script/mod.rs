@@ -36,6 +36,7 @@
 //! | `GOAL` | while the goal holds |
 //! | `n1 FIELD VALUE` | while the node shows that: `n1 term 2` |
 //! | `c1 FIELD` | while it shows anything there but `none`, `no`, `nobody` or 0: `c1 asks` |
+//! | `failure`, `faults 1`, … | while the fault strip shows that; see [`VERDICTS`] |
 //! | `not …` | while that is not so |
 //!
 //! This is how scripts are written, and how they are always printed. They are read more generously: a line that is
@@ -57,6 +58,7 @@ pub(super) mod parse;
 pub(super) mod setup;
 pub(super) mod suggest;
 pub mod values;
+mod verdict;
 
 use std::fmt;
 use std::str::FromStr;
@@ -68,6 +70,7 @@ use faultline_sim::{Input, NodeId, Span, StepIndex, Time};
 pub use act::{Names, Template};
 pub use check::{Finding, Reviewed, check, find, review};
 pub use suggest::{lab_named, no_scenario};
+pub use verdict::{VERDICTS, Verdict};
 
 /// Every act that a line may do, by its form, and what it means.
 pub static ACTS: &[Claim] = &[
@@ -160,6 +163,8 @@ pub enum Condition {
     Shows(NodeId, String),
     /// One of the others, but for a message, is not so.
     Not(Box<Condition>),
+    /// The fault strip or the clients' requests show this.
+    Verdict(Verdict),
 }
 
 /// One end of a message.
@@ -323,6 +328,7 @@ impl fmt::Display for Condition {
             Condition::MeansSome(selector) => f.write_str(selector),
             Condition::Goal(goal) => f.write_str(goal),
             Condition::Shows(node, what) => write!(f, "{node} {what}"),
+            Condition::Verdict(verdict) => write!(f, "{verdict}"),
             Condition::Not(condition) => write!(f, "not {condition}"),
         }
     }

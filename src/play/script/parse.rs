@@ -7,7 +7,7 @@ use super::act::{Names, Read, Template, Word, Wrong, at, words};
 use super::setup::first_line;
 use super::{
     Act, Condition, LINES_MAX, Line, Party, Script, ScriptError, TEXT_MAX, TEXT_MAX_IN_WORDS,
-    TIME_MAX, Trigger, clean, mend, suggest, values,
+    TIME_MAX, Trigger, VERDICTS, Verdict, clean, mend, suggest, values,
 };
 
 pub(super) fn script(text: &str, labs: &[&'static Lab]) -> Result<Script, ScriptError> {
@@ -33,11 +33,11 @@ pub(super) fn script(text: &str, labs: &[&'static Lab]) -> Result<Script, Script
             continue;
         }
         let (number, words) = (line.number, line.words());
-        let Some(first) = words.first() else { continue };
+        let Some(first) = before_slashes(&words).first() else { continue };
         let on = |wrong: Wrong| wrong.on(number);
         match &mut script {
             None => {
-                let setup = first_line(&words, labs).map_err(on)?;
+                let setup = first_line(before_slashes(&words), labs).map_err(on)?;
                 script = Some(Script { setup, lines: Vec::new(), digest: None });
             }
             Some(Script { digest: Some(_), .. }) => {
@@ -46,8 +46,8 @@ pub(super) fn script(text: &str, labs: &[&'static Lab]) -> Result<Script, Script
             }
             Some(script) => {
                 // It may stand after the mark of a list.
-                if let Some(place) = words.iter().take(2).position(is_digest) {
-                    script.digest = Some(digest(&words[place..]).map_err(on)?);
+                if let Some(place) = before_slashes(&words).iter().take(2).position(is_digest) {
+                    script.digest = Some(digest(&before_slashes(&words)[place..]).map_err(on)?);
                     continue;
                 }
                 let (trigger, act) = line_as_meant(&words, script.setup.lab()).map_err(on)?;
@@ -65,7 +65,7 @@ pub(super) fn script(text: &str, labs: &[&'static Lab]) -> Result<Script, Script
 
 pub(super) fn single_act(text: &str, lab: &'static Lab) -> Result<Act, String> {
     let line = clean::clean(text);
-    let words = line.words();
+    let words = before_slashes(&line.words()).to_vec();
     if words.is_empty() {
         return Err("expected an act such as `crash n1`".into());
     }
@@ -73,7 +73,8 @@ pub(super) fn single_act(text: &str, lab: &'static Lab) -> Result<Act, String> {
         let mended = mend::act(&words, lab);
         let words = mended.words();
         not_empty(&words, "expected an act such as `crash n1`")?;
-        act(&words, lab, false).map_err(|wrong| suggest::act(&words, lab).unwrap_or(wrong))
+        act(&words, lab, false)
+            .map_err(|wrong| suggest::act(&words, lab).map_or(wrong, |it| verified(it, lab)))
     });
     read.map_err(|wrong| wrong.message)
 }
@@ -109,12 +110,35 @@ pub(crate) fn line_as_meant(words: &[Word<'_>], lab: &'static Lab) -> Read<(Trig
     if let Some((trigger, place)) = spoken(words, &["say"], lab) {
         return Ok((trigger, Act::Say(joined(&words[place + 1..]))));
     }
+    let words = before_slashes(words);
+    not_empty(words, "expected a line such as `1s crash n1`")?;
     line(words, lab).or_else(|_| {
         let mended = mend::line(words, lab);
         let words = mended.words();
         not_empty(&words, "expected a line such as `1s crash n1`")?;
-        line(&words, lab).map_err(|wrong| suggest::line(&words, lab).unwrap_or(wrong))
+        line(&words, lab)
+            .map_err(|wrong| suggest::line(&words, lab).map_or(wrong, |it| verified(it, lab)))
     })
+}
+
+/// Returns the words before a `//` comment. Captions keep such words, so `clean` cannot remove them.
+fn before_slashes<'a, 'b>(words: &'a [Word<'b>]) -> &'a [Word<'b>] {
+    words.split(|word| word.text.starts_with("//")).next().unwrap_or_default()
+}
+
+/// Removes the suggestion from a message unless it can be read as a line or as an action.
+fn verified(mut wrong: Wrong, lab: &'static Lab) -> Wrong {
+    let Some((problem, rest)) = wrong.message.split_once("did you mean `") else { return wrong };
+    let meant = words(rest.trim_end_matches("`?"), 1);
+    let as_line = || line(&mend::line(&meant, lab).words(), lab).is_ok();
+    let as_action = || act(&mend::act(&meant, lab).words(), lab, true).is_ok();
+    if spoken(&meant, &["say"], lab).is_none() && !as_line() && !as_action() {
+        wrong.message = match problem.trim_end_matches([';', ' ']) {
+            "" => "expected an act such as `crash n1`".into(),
+            problem => problem.into(),
+        };
+    }
+    wrong
 }
 
 /// A trigger, and the place of one of these verbs, after which stands a text of which nothing is mended.
@@ -186,7 +210,7 @@ fn digest(words: &[Word<'_>]) -> Read<String> {
     Ok(digits.to_ascii_lowercase())
 }
 
-fn nothing_after(words: &[Word<'_>], count: usize) -> Read<()> {
+pub(super) fn nothing_after(words: &[Word<'_>], count: usize) -> Read<()> {
     match words.get(count) {
         None => Ok(()),
         Some(word) => wrong(word.column, format!("`{}` is too much here", word.text)),
@@ -285,6 +309,7 @@ fn condition(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Condi
             inner @ (Condition::Means(..)
             | Condition::MeansSome(_)
             | Condition::Goal(_)
+            | Condition::Verdict(_)
             | Condition::Shows(..)) => Ok(Condition::Not(Box::new(inner))),
         },
         "sent" => {
@@ -309,10 +334,15 @@ fn condition(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Condi
                     column: end(words),
                     message: format!("expected what {node} shows, such as `{node} term 2`"),
                 })?;
-                return Ok(Condition::Shows(node, joined(&words[1..])));
+                // A full stop ends the sentence; it is not part of what the node shows.
+                let what = joined(&words[1..]).trim_end_matches(['.', ' ']).to_string();
+                return Ok(Condition::Shows(node, what));
             }
             let Some(goal) = claim(lab.goals.iter(), name) else {
-                return wrong(first.column, no_condition(words, lab));
+                return match Verdict::read(words)? {
+                    Some(verdict) => Ok(Condition::Verdict(verdict)),
+                    None => wrong(first.column, no_condition(words, lab)),
+                };
             };
             nothing_after(words, 1)?;
             Ok(Condition::Goal(goal))
@@ -322,7 +352,9 @@ fn condition(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Condi
 
 /// What is wrong with words that are no condition of this lab, and what was meant if that is clear.
 fn no_condition(words: &[Word<'_>], lab: &Lab) -> String {
-    let claims = || lab.goals.iter().chain(lab.words_for_nodes()).map(|claim| claim.name);
+    let verdicts = || VERDICTS.iter().filter(|claim| !claim.name.contains(' '));
+    let claims =
+        || lab.goals.iter().chain(lab.words_for_nodes()).chain(verdicts()).map(|claim| claim.name);
     let typed = joined(words);
     let (not, rest) = match typed.strip_prefix('!').or_else(|| typed.strip_prefix("no ")) {
         Some(rest) => ("not ", rest.trim_start()),
@@ -340,7 +372,7 @@ fn conditions(lab: &Lab) -> String {
     let mut names = vec!["`sent KIND FROM TO`".to_string()];
     names.extend(lab.words_for_nodes().map(|claim| format!("`{}`", claim.name)));
     names.extend(lab.goals.iter().map(|claim| format!("`{}`", claim.name)));
-    names.join(", ")
+    format!("{}, or a verdict such as `failure`", names.join(", "))
 }
 
 fn claim(mut claims: impl Iterator<Item = &'static Claim>, name: &str) -> Option<&'static str> {
@@ -484,6 +516,11 @@ every sent Hi * *: duplicate it
 1.000s set greet_ms 50
 1.000s expect first n2
 1.000s expect first
+1.000s expect failure
+when not false-alarm: expect faults 2
+every fault 2 latent: expect not damage
+when unserved: expect requests wrong
+1.000s expect requests late 0
 1.000s say Two nodes, one of them: “first”.
 when n1 answers 2: say It has two.
 when not n2 answers: stop
@@ -537,6 +574,11 @@ digest 0123456789abcdef
             ("when sent Hello n1: crash n1", 20, "a receiver"),
             ("when not sent Hello * *: crash n1", 10, "after `not`"),
             ("1s expect sent Hello * *", 11, "after `expect`"),
+            ("1s expect faults", 18, "a number"),
+            ("1s expect fault 0 error", 17, "from 1 upward"),
+            ("1s expect fault 1 broken", 19, "detected"),
+            ("1s expect requests bad", 20, "unanswered"),
+            ("1s expect failur", 11, "did you mean `failure`"),
             ("digest 123", 8, "16 hexadecimal"),
         ];
         for (line, column, expected) in lines {
@@ -566,6 +608,59 @@ digest 0123456789abcdef
             assert_eq!((error.line, error.column), (1, column), "{text}: {error}");
             assert!(error.message.contains(expected), "{text}: {error}");
         }
+    }
+
+    #[test]
+    fn spellings_with_one_meaning_are_accepted() {
+        let spellings = [
+            ("lab: ring", "lab ring"),
+            ("Lab:ring nodes:5 seed: 3 // five", "lab ring nodes=5 seed=3"),
+            ("lab ring\n1s cut n1-n2", "lab ring\n1s cut n1 n2"),
+            ("lab ring\n1s heal N1->N2", "lab ring\n1s heal n1 n2"),
+            ("lab ring\n1s link n1–n2 loss=5%", "lab ring\n1s link n1 n2 loss=5%"),
+            ("lab ring\n1s partition {n1 n2} {n3}", "lab ring\n1s partition n1 n2 | n3"),
+            ("lab ring\n1s partition [n1, n2], [n3]", "lab ring\n1s partition n1 n2 | n3"),
+            ("lab ring\n1s partition ( n1 ) | (n2 n3)", "lab ring\n1s partition n1 | n2 n3"),
+            ("// why\nlab ring\n1s command n1 add 4 // now", "lab ring\n1s command n1 add 4"),
+            ("lab ring\ncrash n3 at 1.250s", "lab ring\n1.250s crash n3"),
+            ("lab ring\nslow n3 50 ms at 2 s", "lab ring\n2s slow n3 50ms"),
+            ("lab ring\n1s expect no failure", "lab ring\n1s expect not failure"),
+            ("lab ring\n1s expect 2 Faults", "lab ring\n1s expect faults 2"),
+            ("lab ring\nwhen False alarm: stop", "lab ring\nwhen false-alarm: stop"),
+        ];
+        for (typed, meant) in spellings {
+            let read = |text| testing::script(text).map(|script| script.to_string());
+            assert_eq!(read(typed), Ok(read(meant).unwrap()), "{typed}");
+        }
+        let caption = testing::script("lab ring\n1s say this // stays").unwrap();
+        assert_eq!(caption.lines[0].act, super::Act::Say("this // stays".into()));
+    }
+
+    #[test]
+    fn every_suggested_line_or_action_can_be_read() {
+        let pieces = [
+            "crash", "slow", "disk", "stop", "add", "if", "when", "warm", "then", "n1", "n2", "at",
+            "1s", "4", "x",
+        ];
+        let mut suggested = 0;
+        for round in 0..3_000 {
+            let mut rng = Rng::new(2, Purpose::Outside(0), round);
+            let count = 1 + rng.below(5);
+            let line: Vec<_> =
+                (0..count).map(|_| pieces[rng.below(pieces.len() as u64) as usize]).collect();
+            let Err(error) = testing::script(&format!("lab ring\n{}", line.join(" "))) else {
+                continue;
+            };
+            let Some((_, meant)) = error.message.split_once("did you mean `") else { continue };
+            // A single word replaces a word of the line.
+            let Some(meant) = meant.strip_suffix("`?").filter(|meant| meant.contains(' ')) else {
+                continue;
+            };
+            let is_read = |start| testing::script(&format!("lab ring\n{start}{meant}")).is_ok();
+            assert!(is_read("") || is_read("1s "), "{line:?}: {error}");
+            suggested += 1;
+        }
+        assert!(suggested > 50, "only {suggested} suggestions");
     }
 
     #[test]

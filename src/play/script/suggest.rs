@@ -144,7 +144,7 @@ pub(super) fn first_line(words: &[Word<'_>]) -> Option<String> {
 pub(super) fn line(words: &[Word<'_>], lab: &Lab) -> Option<Wrong> {
     let first = words.first()?;
     let says = |column: usize, message: String| Some(Wrong { column, message });
-    if ["//", "--", "/*", ";", "%"].iter().any(|sign| first.text.starts_with(sign)) {
+    if ["--", "/*", ";", "%"].iter().any(|sign| first.text.starts_with(sign)) {
         return says(first.column, "comments begin with `#`".into());
     }
     if first.text == "lab" {

@@ -266,6 +266,11 @@ impl Session {
         self.run.service()
     }
 
+    /// Returns from when until when users were not served. The last stretch may still go on.
+    pub fn failures(&self) -> &[(Time, Time)] {
+        self.run.failures()
+    }
+
     /// Whether a goal of the lab holds now; `None` if it has no such goal.
     pub fn holds(&self, goal: &str) -> Option<bool> {
         self.run.holds(goal)

@@ -5,46 +5,50 @@
 //!      └ latent     └ masked
 //! ```
 //!
-//! This is the one place that says what the stages mean, and the one source for everything that shows
-//! them: the fault strip, the diagram, the counters, the narration, comparisons and exports. The words are
-//! those of Avizienis, Laprie, Randell and Landwehr (2004): a *fault* is the cause, an *error* is wrong
-//! state inside, a *failure* is what users notice.
+//! This is the one source for everything that shows the stages: the fault strip, the diagram, the counters, the
+//! narration, comparisons and exports. The terms are those of Avizienis, Laprie, Randell and Landwehr (2004): a *fault*
+//! is the cause, an *error* is wrong internal state, and a *failure* is harm to a client.
 //!
-//! | stage | when it is reached | when it is over |
-//! |---|---|---|
-//! | introduced | the cause is there: a crash, a cut, a setting or a request that does harm, a flaw in the code | |
-//! | activated | it has its first effect: a message was lost at the cut, a timer of the paused node came due | |
-//! | error | the lab's [`Spec`](super::spec::Spec) finds wrong state, or an invariant is violated | the state is right again |
-//! | failure | users are not served | they are served again |
-//! | detected | a node, not a client, suspects one that cannot answer, rejects a damaged message, or turns work away | |
-//! | recovered | the failure is over, or the error if it never became a failure | trouble begins again |
-//! | latent | a [settling time](super::spec::Spec::settle) has passed without an effect | it has one |
-//! | masked | it had an effect, and a settling time later nothing had gone wrong | |
-//! | false alarm | a node suspects a node that could answer | |
+//! | stage | when it is reached |
+//! |---|---|
+//! | introduced | the cause is there: a crash, a cut, a harmful setting or operator's command, a flaw in the code |
+//! | activated | something touches it: a message is lost at the cut, a damaged record is read |
+//! | error | the lab's [`Spec`](super::spec::Spec) finds wrong state, an invariant is violated, or answers are degraded |
+//! | failure | the [request log](super::requests) shows a harmed client |
+//! | detected | a node, not a client, finds it by a check, a vote, a checksum or a timeout, or turns work away |
+//! | recovered | the failure is over, or the error if there was no failure, and clients have confirmed that |
+//! | latent | a [settling time](super::spec::Spec::settle) has passed without an effect |
+//! | masked | it had an effect or was found, and a settling time later nothing had gone wrong |
+//! | false alarm | a node suspects a node that could answer |
 //!
-//! * **A failure ends before the error may.** Users are served again while two servers still believe that they
-//!   lead: that is *recovered*, and its note says what is still wrong.
-//! * **Whoever cannot answer in time is rightly suspected**, crashed or not: paused, cut off, hanging because it
+//! * **A failure ends before the error may.** Clients are served again while two servers still believe that they
+//!   lead: that is *recovered*, and its note says what is still wrong, and what damage remains.
+//! * **A pause in a failure is no recovery.** Every request from the time of the trouble must have ended, and every
+//!   client must have been served again. Without that proof, or while a fault is present that strikes only now and
+//!   then, the calm must last a settling time, or [`HOLD_MAX`] if that is shorter. The recovery is then dated to the
+//!   beginning of the calm.
+//! * **A node that cannot answer in time is rightly suspected**, crashed or not: paused, cut off, hanging because it
 //!   or its disk is slow, [overloaded](super::Protocol::overloaded), or with one of the lab's own faults.
-//!   What the network loses or delays by chance is another matter: that suspicion is a false alarm.
-//! * **Whoever [turns work away](super::Cx::turn_away)** because there is too much of it has detected what does harm
-//!   then. A queue that is full for a moment, and harms nobody, is no news.
-//! * **Every failure and every violation has a cause.** It is ascribed to the faults that are active and not yet
-//!   borne; else to the newest setting, request or hand-fired timer, which then appears as a fault from when it was
-//!   made; else to what the run began with, [`SETUP`]. Settings that cannot work are a fault from the start and say
-//!   why. An error that no fault explains, such as a pool that is full for a moment, opens no row.
-//! * **Before the system has worked**, for a settling time at most, nothing but a violated invariant counts.
-//! * **A pause between two failures is no recovery**: trouble that returns within a settling time goes on, as
-//!   if it had never been away.
+//!   A suspicion that follows from what the network loses or delays by chance is a false alarm.
+//! * **A node that [turns work away](super::Cx::turn_away)** has detected whatever does harm at that moment.
+//! * **Every failure and every violation has a cause.** It is ascribed to the active faults, including those that
+//!   ended while the harmed request was open. Without one, it is ascribed to the newest setting, hand-fired timer or
+//!   [harmful command](super::Protocol::can_harm), then to the lab's known [weakness](super::Spec::weakness), then to a
+//!   fault of the last half minute, and else to [`SETUP`]. Settings that cannot work are a fault from the
+//!   start. An error that no fault explains, such as a pool that is full for a moment, opens no row.
+//! * **Wrong answers that the design allows**, such as stale reads with small quorums, have a row of their own. They
+//!   neither count against injected faults nor delay their recovery.
+//! * **Before the system has worked**, for a settling time at most, only a violated invariant counts.
 
+mod assess;
 mod blame;
 mod record;
 mod stage;
 
+pub use assess::{Findings, HOLD_MAX};
 pub use record::{FaultRecord, Reached};
 pub use stage::{Stage, StageChange};
 
-use std::borrow::Cow;
 use std::rc::Rc;
 
 use serde::Serialize;
@@ -54,7 +58,7 @@ use super::spec::Service;
 use super::time::{Span, Time};
 
 /// The fault to which an error is ascribed that nothing done to the run explains.
-pub const SETUP: &str = "the code or its settings";
+pub const SETUP: &str = "a weakness of the setup";
 
 /// A node that suspected another which could have answered.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -67,12 +71,12 @@ pub struct Alarm {
     pub fault: Option<FaultId>,
 }
 
-/// Something that was done to the run and is no fault by itself: a setting, a request, a timer fired by hand.
+/// Something that was done to the run and is no fault by itself: a setting, an operator's command, a timer fired by hand.
 #[derive(Clone, Debug)]
 struct Act {
     what: String,
     at: Moment,
-    /// The setting that it changed. It may do harm until somebody changes it again; a request, only for a
+    /// The setting that it changed. It may do harm until somebody changes it again; a command, only for a
     /// settling time.
     param: Option<String>,
     /// The fault as which it appears, since it has done harm.
@@ -105,8 +109,25 @@ pub struct Ledger {
     introduced: u32,
     /// The fault that lies in what the run began with, once there is one.
     setup: Option<FaultId>,
-    /// What is wrong inside after the last step, and since when something has been.
-    error: Option<(Rc<str>, Time)>,
+    /// The name of that fault, if the setup is known to cause trouble by itself.
+    weakness: Option<&'static str>,
+    /// When somebody last acted on the run.
+    acted_at: Time,
+    /// The row of the design flaw once it has done harm, and when it last did.
+    flaw: Option<(FaultId, Time)>,
+    /// Present faults that may strike again after a pause, and faults whose trouble has returned once.
+    /// Each has the least calm that its recovery waits for.
+    intermittent: Vec<(FaultId, Span)>,
+    /// What is wrong inside after the last step.
+    error: Option<Rc<str>>,
+    /// Whether clients are harmed by anything but the design flaw.
+    is_failing: bool,
+    /// When that last began, and when it was last so.
+    failed: (Time, Time),
+    /// See [`Spec::is_repairing`](crate::Spec::is_repairing).
+    is_repairing: bool,
+    /// When there last was an error or a failure.
+    troubled_until: Time,
     /// How users fared after the last step; nothing before the first.
     service: Option<Service>,
     /// From when until when users were not served; the last one may still go on.
@@ -122,6 +143,8 @@ pub struct Ledger {
     awake: Vec<usize>,
     /// What changed in this step.
     fresh: Vec<StageChange>,
+    /// What has changed since the last step, for the next one to report.
+    carried: Vec<StageChange>,
 }
 
 /// Where in the run something happens.
@@ -134,16 +157,6 @@ pub(super) struct Moment {
 
 /// Where a run begins.
 const START: Moment = Moment { time: Time::ZERO, step: 0, node: None };
-
-/// What is found of the system after a step.
-pub(super) struct Findings {
-    /// What is wrong inside.
-    pub error: Option<Cow<'static, str>>,
-    /// The invariant that this step violated, in words.
-    pub violated: Option<String>,
-    pub service: Service,
-    pub settle: Span,
-}
 
 impl Ledger {
     pub fn faults(&self) -> impl Iterator<Item = &FaultRecord> {
@@ -161,7 +174,7 @@ impl Ledger {
 
     /// What is wrong inside the system, if anything.
     pub fn error(&self) -> Option<&str> {
-        self.error.as_ref().map(|(error, _)| &**error)
+        self.error.as_deref()
     }
 
     /// How users fare; nothing before the first step.
@@ -174,12 +187,9 @@ impl Ledger {
         &self.failures
     }
 
-    fn fails(&self) -> bool {
-        self.service.as_ref().is_some_and(|service| service.failed)
-    }
-
     pub(super) fn begin_step(&mut self) {
         self.fresh.clear();
+        self.fresh.append(&mut self.carried);
     }
 
     pub(super) fn next_id(&self) -> FaultId {
@@ -192,7 +202,8 @@ impl Ledger {
         if self.faults.len() == RECORDS_MAX {
             let over = self.faults.iter().position(|fault| !fault.present && !fault.harms());
             let over = over.unwrap_or(0);
-            Rc::make_mut(&mut self.faults).remove(over);
+            let forgotten = Rc::make_mut(&mut self.faults).remove(over).id;
+            self.intermittent.retain(|(id, _)| *id != forgotten);
             self.awake.retain(|place| *place != over);
             self.awake.iter_mut().filter(|place| **place > over).for_each(|place| *place -= 1);
         }
@@ -204,9 +215,44 @@ impl Ledger {
         id
     }
 
+    pub(super) fn note_input(&mut self, time: Time) {
+        self.acted_at = time;
+    }
+
+    pub(super) fn name_weakness(&mut self, weakness: &'static str) {
+        self.weakness = Some(weakness);
+    }
+
+    /// Makes the recovery from a fault wait for a calm period, until the fault ends.
+    pub(super) fn mark_intermittent(&mut self, id: FaultId) {
+        self.await_calm(id, Span::ZERO);
+    }
+
+    /// The same, with a calm period of at least `least`.
+    pub(super) fn await_calm(&mut self, id: FaultId, least: Span) {
+        if self.least_calm(id).is_none() {
+            self.intermittent.push((id, least));
+        }
+    }
+
+    fn least_calm(&self, id: FaultId) -> Option<Span> {
+        self.intermittent.iter().find(|(other, _)| *other == id).map(|(_, least)| *least)
+    }
+
+    /// Returns the newest fault whose error or failure is not over.
+    pub(super) fn harming(&self) -> Option<FaultId> {
+        self.newest(FaultRecord::harms).map(|place| self.faults[place].id)
+    }
+
+    pub(super) fn is_activated(&self, id: FaultId) -> bool {
+        self.place(id).is_some_and(|place| self.faults[place].has(Stage::Activated))
+    }
+
     /// The run begins with settings that cannot work, for the reason that `what` gives.
     pub(super) fn begin_with(&mut self, what: String) {
-        self.setup = Some(self.introduce(what, START));
+        let id = self.introduce(what, START);
+        self.mark_intermittent(id);
+        self.setup = Some(id);
     }
 
     /// Remembers an act that is no fault by itself, in case it does harm. `param`: the setting that it changes.
@@ -236,6 +282,7 @@ impl Ledger {
     pub(super) fn end(&mut self, id: FaultId, at: Moment) {
         let Some(place) = self.place(id) else { return };
         if self.faults[place].present {
+            self.intermittent.retain(|(other, _)| *other != id);
             let fault = self.record(place);
             fault.present = false;
             fault.ended = Some(at.time);
@@ -252,7 +299,8 @@ impl Ledger {
     ) {
         let known = id.and_then(|id| self.place(id));
         let place = known
-            .or_else(|| self.faults.iter().rposition(|fault| fault.harms()))
+            .or_else(|| self.newest(FaultRecord::harms))
+            .or_else(|| self.newer_than_acts(|fault| fault.is_active(at.time, self.settle), at))
             .unwrap_or_else(|| self.newest_cause(self.settle, at));
         // Whoever notices later what is over already, or known, detects nothing new.
         let fault = &self.faults[place];
@@ -265,7 +313,7 @@ impl Ledger {
     /// A node turns work away because it has more to do than it can. That tells of whatever does harm now; a queue that
     /// is full for a moment, and harms nobody, is no news.
     pub(super) fn detect_overload(&mut self, by: NodeId, at: Moment) {
-        let newest = self.faults.iter().rposition(|fault| fault.harms());
+        let newest = self.newest(FaultRecord::harms);
         if let Some(place) =
             newest.filter(|&it| !self.faults[it].has_since_recovery(Stage::Detected))
         {
@@ -277,7 +325,11 @@ impl Ledger {
 
     pub(super) fn false_alarm(&mut self, mut alarm: Alarm, at: Moment) {
         let known = alarm.fault.and_then(|id| self.place(id));
-        let place = known.unwrap_or_else(|| self.newest_cause(Span::ZERO, at));
+        let has_just_ended =
+            |fault: &FaultRecord| !fault.present && fault.is_active(at.time, self.settle);
+        let place = known
+            .or_else(|| self.newer_than_acts(has_just_ended, at))
+            .unwrap_or_else(|| self.newest_cause(self.settle, at));
         alarm.fault = Some(self.faults[place].id);
         let at = Moment { node: Some(alarm.by), ..at };
         self.reach(place, Stage::FalseAlarm, at, &|| {
@@ -290,166 +342,22 @@ impl Ledger {
         alarms.push(alarm);
     }
 
-    /// Takes what is found of the system after a step, and moves the faults accordingly.
-    pub(super) fn assess(&mut self, findings: Findings, at: Moment) {
-        let Findings { mut error, violated, mut service, settle } = findings;
-        service.failed &= service.failing > 0;
-        let well = error.is_none() && !service.failed;
-        let starts = !self.began && !well && at.time.since(Time::ZERO) < settle;
-        // At the beginning itself some nodes have not started yet.
-        self.began |= well && at.time > Time::ZERO;
-        service.failed &= !starts;
-        // As after most steps: nothing is wrong, nothing was, and no fault can move.
-        if well && violated.is_none() && self.error.is_none() && !self.fails() && self.open == 0 {
-            (self.service, self.settle) = (Some(service), settle);
-            return;
-        }
-        if service.failed && error.is_none() {
-            error = Some(Cow::Borrowed(NOT_SERVED));
-        }
-        let failed_before = self.fails();
-        self.note_failure(service.failed, failed_before, at.time);
-        let fails = service.failed;
-        self.service = Some(service);
-        let error = violated.clone().map(Cow::Owned).or(error);
-        let began = self.note_error(error, at.time);
-        let grave = violated.is_some() || fails;
-        if grave || (self.began && self.error.is_some()) {
-            let fails_anew = fails && !failed_before;
-            let begins = began || violated.is_some() || fails_anew;
-            if fails_anew || (begins && !self.harms()) {
-                self.relapse(settle, at);
-            }
-            self.assess_trouble(begins, grave, settle, at);
-        }
-        self.settle = settle;
-        if self.open > 0 {
-            self.assess_recovery(at);
-            self.assess_quiet(settle, at);
-        }
-    }
-
-    /// Takes over what is wrong inside now. True if nothing was before.
-    fn note_error(&mut self, error: Option<Cow<'static, str>>, now: Time) -> bool {
-        let Some(text) = error else {
-            self.error = None;
-            return false;
-        };
-        match &mut self.error {
-            Some((known, _)) => {
-                if **known != *text {
-                    *known = text.into();
-                }
-                false
-            }
-            None => {
-                self.error = Some((text.into(), now));
-                true
-            }
-        }
-    }
-
-    fn note_failure(&mut self, fails: bool, failed_before: bool, now: Time) {
-        if !fails && !failed_before {
-            return;
-        }
-        let failures = Rc::make_mut(&mut self.failures);
-        match failures.last_mut() {
-            // It ends in the step after which users are served.
-            Some((_, until)) if failed_before => *until = now,
-            Some(_) | None => failures.push((now, now)),
-        }
-        if failures.len() > FAILURES_MAX {
-            let pause = |place: &usize| failures[*place].0.since(failures[place - 1].1);
-            let shortest = (1..failures.len()).min_by_key(pause).expect("there are several");
-            failures[shortest - 1].1 = failures[shortest].1;
-            failures.remove(shortest);
-        }
-    }
-
-    /// Something is wrong: says so of the faults behind it. `begins`: it was not so before this step. `grave`: it is
-    /// more than an error that may pass unnoticed.
-    fn assess_trouble(&mut self, begins: bool, grave: bool, settle: Span, at: Moment) {
-        let blamed = match (self.harms(), begins) {
-            (true, _) => self.joining(settle, at),
-            (false, true) => self.blamed(grave, settle, at),
-            // What users no longer notice may stay wrong.
-            (false, false) => Vec::new(),
-        };
-        for place in blamed {
-            if !self.faults[place].has_since_recovery(Stage::Error) {
-                let error = self.error().unwrap_or_default().to_string();
-                self.reach(place, Stage::Error, at, &|| error.clone());
-            }
-        }
-        let Some(service) = self.service.clone().filter(|service| service.failed) else { return };
-        for awake in 0..self.awake.len() {
-            let place = self.awake[awake];
-            let fault = &self.faults[place];
-            if fault.harms() && !fault.has_since_recovery(Stage::Failure) {
-                self.reach(place, Stage::Failure, at, &|| service.to_string());
-            }
-        }
-    }
-
-    fn harms(&self) -> bool {
-        self.awake.iter().any(|place| self.faults[*place].harms())
-    }
-
-    fn assess_recovery(&mut self, at: Moment) {
-        let Some(service) = self.service.clone().filter(|service| !service.failed) else { return };
-        for awake in 0..self.awake.len() {
-            let place = self.awake[awake];
-            let fault = &self.faults[place];
-            let over = fault.has_since_recovery(Stage::Failure) || self.error.is_none();
-            if fault.harms() && over {
-                let error = self.error().map(str::to_string);
-                self.reach(place, Stage::Recovered, at, &|| match &error {
-                    Some(error) => format!("{service}; still wrong: {error}"),
-                    None => service.to_string(),
-                });
-            }
-        }
-    }
-
-    /// Says of faults that did no harm for a settling time that they are latent or masked.
-    fn assess_quiet(&mut self, settle: Span, at: Moment) {
-        for awake in 0..self.awake.len() {
-            let place = self.awake[awake];
-            if self.faults[place].quiet_since().is_some_and(|since| at.time.since(since) >= settle)
-            {
-                self.settle_one(place, at);
-            }
-        }
-        let faults = Rc::clone(&self.faults);
-        self.awake.retain(|place| !faults[*place].is_dormant());
-        self.open = self.awake.iter().filter(|place| faults[**place].is_open()).count();
-    }
-
-    /// Says of a fault that did no harm that it is latent or masked.
-    fn settle_one(&mut self, place: usize, at: Moment) {
-        let fault = &self.faults[place];
-        if fault.has(Stage::Masked) {
-            return;
-        }
-        if fault.has(Stage::Activated) {
-            self.reach(place, Stage::Masked, at, &|| "users never noticed".into());
-        } else if !fault.has(Stage::Latent) {
-            let note = if fault.present {
-                "it is there and has had no effect"
-            } else {
-                "it came and went without effect"
-            };
-            self.reach(place, Stage::Latent, at, &|| note.into());
-        }
-    }
-
     /// A fault's record, to be written to. Snapshots keep it as it was.
     fn record(&mut self, place: usize) -> &mut FaultRecord {
         if let Err(before) = self.awake.binary_search(&place) {
             self.awake.insert(before, place);
         }
         Rc::make_mut(&mut Rc::make_mut(&mut self.faults)[place])
+    }
+
+    /// Returns whether a row is that of the design flaw, which takes no part in the blame for other trouble.
+    fn is_flaw(&self, place: usize) -> bool {
+        self.flaw.is_some_and(|(id, _)| self.faults[place].id == id)
+    }
+
+    /// Returns the newest fault that satisfies a condition.
+    fn newest(&self, condition: impl Fn(&FaultRecord) -> bool) -> Option<usize> {
+        (0..self.faults.len()).rfind(|&it| !self.is_flaw(it) && condition(&self.faults[it]))
     }
 
     fn place(&self, id: FaultId) -> Option<usize> {

@@ -21,7 +21,7 @@ pub struct FaultRecord {
     pub ended: Option<Time>,
     /// Every stage that it reached, in order. The first is always `Introduced`.
     pub history: Vec<Reached>,
-    /// The step since which it appears as a fault: that of its introduction, or, for a setting or a request,
+    /// The step since which it appears as a fault: that of its introduction, or, for a setting or a command,
     /// that in which it first did harm.
     pub known: StepIndex,
 }
@@ -55,13 +55,14 @@ impl FaultRecord {
     }
 
     /// Whether it has an error or a failure that is not over.
-    pub(super) fn harms(&self) -> bool {
+    pub fn harms(&self) -> bool {
         let harm = |stage| matches!(stage, Stage::Error | Stage::Failure);
         let last = self.history.iter().rev().find(|r| harm(r.stage) || r.stage == Stage::Recovered);
         last.is_some_and(|reached| harm(reached.stage))
     }
 
-    pub(super) fn has(&self, stage: Stage) -> bool {
+    /// Returns whether it has ever reached this stage.
+    pub fn has(&self, stage: Stage) -> bool {
         self.reached(stage).is_some()
     }
 
@@ -90,9 +91,7 @@ impl FaultRecord {
 
     /// Whether it may change its stage without a further touch.
     pub(super) fn is_open(&self) -> bool {
-        let settled =
-            self.has(Stage::Masked) || self.has(Stage::Latent) || self.has(Stage::Recovered);
-        self.present || self.harms() || !settled
+        self.present || !self.is_borne()
     }
 
     /// Whether time alone does not change its stage any more.

@@ -45,14 +45,15 @@ impl Stage {
             }
             Stage::Activated => "The fault has had its first effect.",
             Stage::Error => "Something is wrong inside the system; users may not have noticed yet.",
-            Stage::Failure => "Users notice: they are not served.",
+            Stage::Failure => "Users notice: an answer is wrong, refused, late or missing.",
             Stage::Detected => {
-                "A node has noticed: it suspects one that cannot answer, rejects a damaged message, or turns work away \
-                 because it has too much to do."
+                "A node has found it: by a check, a vote, a checksum or a timeout, or because it has too much to do."
             }
             Stage::Recovered => "Users are served again, or the error is gone before they noticed.",
             Stage::Latent => "The fault is there and has had no effect so far.",
-            Stage::Masked => "The fault had an effect, and users never noticed.",
+            Stage::Masked => {
+                "The fault had an effect or was found in time, and users never noticed."
+            }
             Stage::FalseAlarm => "A node suspects another one that could answer.",
         }
     }

@@ -17,6 +17,7 @@ use crate::time::{Span, Time};
 use crate::trace::{Cause, Change, Digest, Held, Loss, Step, TimerSet};
 use crate::view::{Condition, Envelope, Fate, Look, NodeView};
 
+use super::ailments::Ailment;
 use super::nodes::{Call, Nodes};
 use super::queue::{Event, Queue, What};
 use super::{Happening, Last};
@@ -102,9 +103,9 @@ pub struct Slot {
     pub slow_disk_by: Option<FaultId>,
     pub skew_by: Option<FaultId>,
     pub wiped_by: Option<FaultId>,
-    /// One of the lab's own, which lasts until the node [ails](Nodes::ails) no more, whatever cured it. Or the
+    /// The lab's own faults, which last until the node [ails](Nodes::ails) no more, whatever cured it. Or the
     /// crash of its machine, if that runs again and what ran on it does not.
-    pub ails_by: Option<FaultId>,
+    pub ailments: Vec<Ailment>,
     /// Those of the lab's own that wait for their condition, or have met it, each with the step that brought it.
     pub dormant: Vec<(StepIndex, FaultId)>,
     /// The last fault of the node that is over, and when it ended: it explains what was noticed of it before.
@@ -145,6 +146,8 @@ pub struct Link {
     pub heard: Time,
     /// The last message that did not, since one did: the step in which it died, and the fault.
     pub silenced: Option<(StepIndex, Option<FaultId>)>,
+    /// The last fault that lost or delayed a message here, and when that message's way ends.
+    pub disturbed: Option<(FaultId, Time)>,
 }
 
 #[derive(Clone, Debug)]
@@ -406,6 +409,7 @@ impl Core {
         let moment = self.moment();
         self.links[link].silenced = Some((moment.step, fault));
         let Some(fault) = fault else { return };
+        self.links[link].disturbed = Some((fault, self.now));
         self.blame(fault);
         let Flight { id, from, to, .. } = *flight;
         self.ledger.activate(fault, moment, &|| match why {
@@ -437,12 +441,15 @@ impl Core {
     pub fn call(&mut self, nodes: &mut dyn Nodes, slot: usize, call: Call) {
         let shown = self.views.get_mut(slot).and_then(Option::take);
         let before = shown.or_else(|| self.record.as_ref().and_then(|_| nodes.view(slot)));
+        let hung_by = self.woken_fault(slot).filter(|_| nodes.ails(slot));
         nodes.handle(self, slot, call);
+        if let Some(fault) = hung_by.filter(|_| !nodes.ails(slot)) {
+            self.slots[slot].excuse = Some((fault, self.now));
+        }
         self.slots[slot].started = true;
-        if self.slots[slot].ails_by.is_some() && !nodes.ails(slot) {
-            let cured = self.slots[slot].ails_by.take();
-            self.slots[slot].excuse = cured.map(|fault| (fault, self.now));
-            self.end_fault(cured);
+        if !self.slots[slot].ailments.is_empty() && !nodes.ails(slot) {
+            self.slots[slot].excuse = self.ailment(slot).map(|fault| (fault, self.now));
+            self.end_ailments(slot);
         }
         let Some(record) = &mut self.record else { return };
         let after = nodes.view(slot);
@@ -545,7 +552,7 @@ impl Slot {
             slow_disk_by: None,
             skew_by: None,
             wiped_by: None,
-            ails_by: None,
+            ailments: Vec::new(),
             dormant: Vec::new(),
             excuse: None,
         }

@@ -2,7 +2,8 @@
 
 use std::hash::Hasher;
 
-use crate::id::{FaultId, StepIndex};
+use crate::faults::HOLD_MAX;
+use crate::id::FaultId;
 use crate::input::{Input, InputError};
 use crate::network::LinkSettings;
 use crate::time::Time;
@@ -41,10 +42,19 @@ impl Core {
         };
         self.begin(nodes, slot, happening, None, cause);
         self.digest.write(input.to_string().as_bytes());
+        self.ledger.note_input(self.now);
         if fault.is_some() {
             let moment = self.moment();
-            self.ledger.introduce(input.to_string(), moment);
-        } else if let Input::Set(..) | Input::Command(..) | Input::FireTimer(..) = input {
+            let id = self.ledger.introduce(input.to_string(), moment);
+            match input {
+                Input::Crash(_) | Input::Pause(_) | Input::Partition(_) => {}
+                // Random loss has long pauses, however quickly the lab settles.
+                Input::Link(..) => self.ledger.await_calm(id, HOLD_MAX),
+                _ => self.ledger.mark_intermittent(id),
+            }
+        } else if matches!(input, Input::Set(..) | Input::FireTimer(..))
+            || matches!(input, Input::Command(..)) && nodes.can_harm()
+        {
             let param = match input {
                 Input::Set(param, _) => Some(param.clone()),
                 _ => None,
@@ -52,7 +62,7 @@ impl Core {
             let moment = self.moment();
             self.ledger.note_act(input.to_string(), param, moment);
         }
-        self.carry_out(nodes, checked, fault);
+        self.carry_out(nodes, input, checked, fault);
         self.refresh_queue();
         Ok(())
     }
@@ -67,7 +77,13 @@ impl Core {
         }
     }
 
-    fn carry_out(&mut self, nodes: &mut dyn Nodes, checked: Checked, fault: Option<FaultId>) {
+    fn carry_out(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        input: &Input,
+        checked: Checked,
+        fault: Option<FaultId>,
+    ) {
         match checked {
             Checked::Crash(slot) => self.crash(nodes, slot, fault),
             Checked::Restart(slot) => self.restart(nodes, slot),
@@ -111,18 +127,14 @@ impl Core {
                 self.call(nodes, slot, Call::Asked);
             }
             Checked::Fault(slot) => {
-                if let Some(fault) = fault {
-                    let how = || "it took effect at once".into();
-                    self.ledger.activate(fault, self.moment(), &how);
+                if let (Some(fault), Input::Fault(_, text)) = (fault, input) {
+                    if !nodes.is_latent() {
+                        let how = || "it took effect at once".into();
+                        self.ledger.activate(fault, self.moment(), &how);
+                    }
+                    self.add_ailment(slot, fault, text);
                 }
                 self.call(nodes, slot, Call::Asked);
-                let lasts = nodes.ails(slot);
-                let before =
-                    std::mem::replace(&mut self.slots[slot].ails_by, fault.filter(|_| lasts));
-                self.end_fault(before);
-                if !lasts {
-                    self.end_fault(fault);
-                }
             }
             Checked::Set => {
                 // What is on its way has its fate already.
@@ -136,8 +148,7 @@ impl Core {
     fn crash(&mut self, nodes: &mut dyn Nodes, slot: usize, fault: Option<FaultId>) {
         let paused_by = std::mem::replace(&mut self.slots[slot].down_by, fault);
         self.end_fault(paused_by);
-        let ailed_by = self.slots[slot].ails_by.take();
-        self.end_fault(ailed_by);
+        self.end_ailments(slot);
         let had_timers = !self.slots[slot].timers.is_empty();
         let this = &mut self.slots[slot];
         this.timers.clear();
@@ -183,9 +194,9 @@ impl Core {
         self.set_condition(slot, Condition::Up);
         self.slots[slot].busy_until = self.now;
         self.call(nodes, slot, Call::Start);
-        match nodes.ails(slot) {
-            true => self.slots[slot].ails_by = crashed_by,
-            false => self.end_fault(crashed_by),
+        match crashed_by {
+            Some(fault) if nodes.ails(slot) => self.add_ailment(slot, fault, "crash"),
+            Some(_) | None => self.end_fault(crashed_by),
         }
     }
 
@@ -317,29 +328,16 @@ impl Core {
         let seq = self.queue.push(time, What::Deliver(place));
         let flight = self.flights.get_mut(place).expect("it was checked");
         (flight.arrives_at, flight.seq) = (time, seq);
-        if fault.is_none() {
-            return;
-        }
+        let Some(delay) = fault else { return };
         let before = (flight.fault, flight.tampered);
         if flight.fate == Fate::Travelling {
             (flight.fault, flight.tampered) = (fault, true);
+            let (id, (from, to)) = (flight.id, flight.slots());
+            self.hold_back(self.link(from, to), delay, id, time);
             self.supersede(before);
         } else {
             // It will not be read, late or not.
             self.end_fault(fault);
-        }
-    }
-
-    /// A fault that waited for its condition takes effect, or is cured. `came` is the step that brought it.
-    pub fn dormant_fault(&mut self, slot: usize, came: StepIndex, cured: bool) {
-        let dormant = &mut self.slots[slot].dormant;
-        let Some(place) = dormant.iter().position(|(step, _)| *step == came) else { return };
-        if cured {
-            let (_, fault) = dormant.remove(place);
-            self.end_fault(Some(fault));
-        } else {
-            let fault = dormant[place].1;
-            self.ledger.activate(fault, self.moment(), &|| "its condition has come".into());
         }
     }
 

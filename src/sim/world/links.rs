@@ -77,8 +77,11 @@ impl Core {
             (fate, fault) = (Fate::Lost, altered_by);
         } else if corrupted {
             (fate, fault) = (Fate::Corrupted, altered_by);
-        } else if altered_by.is_some() && settings.latency != self.default_link.latency {
-            fault = altered_by;
+        } else if let Some(altered_by) = altered_by
+            && settings.latency != self.default_link.latency
+        {
+            fault = Some(altered_by);
+            self.hold_back(link, altered_by, MsgId(self.next_msg), departs + latency);
         }
         let mut flight = Flight { fate, fault, ..self.flight(from, to_slot, departs, latency) };
         let first = flight.clone();
@@ -92,6 +95,13 @@ impl Core {
             flight
         });
         Sending { first, copy }
+    }
+
+    /// Notes that a fault makes a message arrive at another time.
+    pub fn hold_back(&mut self, link: usize, fault: FaultId, msg: MsgId, arrives_at: Time) {
+        self.links[link].disturbed = Some((fault, arrives_at));
+        self.ledger
+            .activate(fault, self.moment(), &|| format!("{msg} will arrive at another time"));
     }
 
     /// A second copy of a message that is on its way, as somebody outside makes one.

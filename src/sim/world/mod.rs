@@ -7,9 +7,11 @@
 //! | `queue.rs` | what is due next |
 //! | `links.rs` | what becomes of a message that is sent |
 //! | `silence.rs` | suspicions, and what has kept a node silent |
+//! | `ailments.rs` | the faults that only a lab knows |
 //! | `check.rs`, `inputs.rs` | what somebody outside does |
 //! | `scene.rs` | all that there is to see |
 
+mod ailments;
 mod check;
 mod core;
 mod inputs;
@@ -26,6 +28,7 @@ use super::id::{MsgId, NodeId, StepIndex};
 use super::input::{Input, InputError};
 use super::network::LinkSettings;
 use super::protocol::{Protocol, Roster};
+use super::requests::{Audience, Outcome, RequestLog};
 use super::spec::{Service, Violation};
 use super::time::{Span, Time};
 use super::trace::{Digest, Step};
@@ -94,6 +97,16 @@ impl<P: Protocol> World<P> {
             self.core.ledger.begin_with(what);
         }
         self
+    }
+
+    /// Names what causes trouble in this setup although no fault is injected.
+    pub fn name_weakness(&mut self, weakness: &'static str) {
+        self.core.ledger.name_weakness(weakness);
+    }
+
+    /// Returns the settings of the links that nobody has altered.
+    pub fn default_link(&self) -> LinkSettings {
+        self.core.default_link
     }
 
     pub fn now(&self) -> Time {
@@ -277,7 +290,6 @@ impl<P: Protocol> World<P> {
     }
 
     /// The same as [`assess`](World::assess), with the invariant that this step violated, in words.
-    #[inline(always)]
     pub fn judge(
         &mut self,
         error: Option<Cow<'static, str>>,
@@ -285,8 +297,25 @@ impl<P: Protocol> World<P> {
         service: Service,
         settle: Span,
     ) {
-        let findings = Findings { error, violated, service, settle };
+        let mut requests = RequestLog::new(Audience::Dependents);
+        requests.sample(service, Outcome::Unanswered);
+        self.judge_step(Findings {
+            error,
+            violated,
+            requests: &requests,
+            is_repairing: false,
+            settle,
+        });
+    }
+
+    /// Moves the faults according to what was found after the last step.
+    pub fn judge_step(&mut self, findings: Findings<'_>) {
         self.core.ledger.assess(findings, self.core.moment());
+    }
+
+    /// Moves the faults at a `time` between two steps, at which a deadline has passed. The next step reports it.
+    pub fn judge_between_steps(&mut self, findings: Findings<'_>, time: Time) {
+        self.core.ledger.assess_between_steps(findings, time, self.core.next_step);
     }
 
     /// All that there is to see, but for what only the lab's spec knows.

@@ -54,6 +54,12 @@ pub trait Nodes {
     /// Whether the fault that was [read](Nodes::read) does nothing until its condition comes.
     fn lies_dormant(&self) -> bool;
 
+    /// Whether the fault that was [read](Nodes::read) stays latent until the node activates it.
+    fn is_latent(&self) -> bool;
+
+    /// Whether the command that was [read](Nodes::read) can be the cause of trouble.
+    fn can_harm(&self) -> bool;
+
     /// Whether a node has more to do than it can.
     fn overloaded(&self, slot: usize) -> bool;
 
@@ -198,14 +204,26 @@ impl<P: Protocol> NodesOf<P> {
                 }
             }
         }
+        for words in &self.effects.activations {
+            core.activate_ailments(slot, words);
+        }
+        for (came, how) in &self.effects.detections {
+            core.self_check(slot, *came, how);
+        }
         for &(came, cured) in &self.effects.dormant {
             core.dormant_fault(slot, came, cured);
+        }
+        let mut explained = Vec::new();
+        for &(of, waited) in &self.effects.timeouts {
+            if core.time_out(&*self, slot, of, waited) {
+                explained.push(of);
+            }
         }
         for &of in &self.effects.doubts {
             core.doubt(&*self, slot, of);
         }
         for &(of, suspected) in &self.effects.suspicions {
-            core.suspicion(&*self, slot, of, suspected);
+            core.suspicion(&*self, slot, of, suspected, explained.contains(&of));
         }
         if self.effects.turns_away {
             core.ledger.detect_overload(core.slots[slot].id, core.moment());
@@ -286,6 +304,14 @@ impl<P: Protocol> Nodes for NodesOf<P> {
 
     fn lies_dormant(&self) -> bool {
         matches!(&self.asked, Some(Asked::Fault(fault)) if P::lies_dormant(fault))
+    }
+
+    fn is_latent(&self) -> bool {
+        matches!(&self.asked, Some(Asked::Fault(fault)) if P::is_latent(fault))
+    }
+
+    fn can_harm(&self) -> bool {
+        matches!(&self.asked, Some(Asked::Command(command)) if P::can_harm(command))
     }
 
     fn overloaded(&self, slot: usize) -> bool {

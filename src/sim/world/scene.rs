@@ -23,6 +23,8 @@ impl Core {
             error: self.ledger.error().map(str::to_string),
             service: self.ledger.service().cloned().unwrap_or(service),
             failures: self.ledger.failures().to_vec(),
+            requests: Default::default(),
+            damage: None,
             violations: violations.to_vec(),
             metrics: Vec::new(),
             panels: Vec::new(),
@@ -91,7 +93,7 @@ impl Core {
             standing: None,
             suspects: slot.suspects.clone(),
             waiting: slot.waiting.len() as u64,
-            ails: slot.ails_by.is_some() || !slot.dormant.is_empty(),
+            ails: !slot.ailments.is_empty() || !slot.dormant.is_empty(),
         }
     }
 }

@@ -2,14 +2,28 @@
 
 use crate::faults::{Alarm, Moment};
 use crate::id::{FaultId, NodeId, StepIndex};
+use crate::time::{Span, Time};
 use crate::view::{Condition, Look};
 
 use super::core::{Core, Link, Slot};
 use super::nodes::Nodes;
 
+/// A client that gives up notices a failure. Detecting the fault is up to the system.
+fn is_client(nodes: &dyn Nodes, slot: usize) -> bool {
+    nodes.view(slot).is_some_and(|view| view.look == Look::Client)
+}
+
 impl Core {
-    /// A node tells that it takes another for failed, or no longer does.
-    pub fn suspicion(&mut self, nodes: &dyn Nodes, slot: usize, of: NodeId, suspected: bool) {
+    /// A node tells that it takes another for failed, or no longer does. `is_explained`: the suspicion follows a
+    /// [timeout](Core::time_out) that has detected a fault.
+    pub fn suspicion(
+        &mut self,
+        nodes: &dyn Nodes,
+        slot: usize,
+        of: NodeId,
+        suspected: bool,
+        is_explained: bool,
+    ) {
         let suspects = &mut self.slots[slot].suspects;
         let place = suspects.binary_search(&of);
         match (suspected, place) {
@@ -27,17 +41,19 @@ impl Core {
         if let Some(record) = &mut self.record {
             record.blames = record.blames.or(step);
         }
-        // A client that gives up notices a failure. To detect one is up to the system.
-        if nodes.view(slot).is_some_and(|view| view.look == Look::Client) {
+        if is_explained || is_client(nodes, slot) {
             return;
         }
         if self.is_silent(nodes, suspect, slot) {
-            self.ledger.detect(fault, by, moment, &|| match by == of {
+            self.detect(fault, slot, suspect, &|| match by == of {
                 true => format!("{by} has found a fault in itself"),
                 false => format!("{by} suspects {of}"),
             });
         } else {
             let Moment { time, step, .. } = moment;
+            // A node that has just answered is suspected for what it said, not for a silence.
+            let has_answered = self.links[self.link(suspect, slot)].heard == self.now;
+            let fault = fault.or_else(|| self.ledger.harming().filter(|_| has_answered));
             self.ledger.false_alarm(Alarm { by, of, time, step, fault }, moment);
         }
     }
@@ -46,10 +62,56 @@ impl Core {
     pub fn doubt(&mut self, nodes: &dyn Nodes, slot: usize, of: NodeId) {
         let Some(suspect) = self.roster.slot(of) else { return };
         if self.is_silent(nodes, suspect, slot) {
-            let (by, moment) = (self.slots[slot].id, self.moment());
-            let (fault, _) = self.silence(slot, suspect);
-            self.ledger.detect(fault, by, moment, &|| format!("{by} suspects {of}"));
+            let (by, (fault, _)) = (self.slots[slot].id, self.silence(slot, suspect));
+            self.detect(fault, slot, suspect, &|| format!("{by} suspects {of}"));
         }
+    }
+
+    /// Records that a request of a node has had no answer for `waited`. Returns whether a fault explains that.
+    pub fn time_out(&mut self, nodes: &dyn Nodes, slot: usize, of: NodeId, waited: Span) -> bool {
+        let Some(suspect) = self.roster.slot(of) else { return false };
+        let asked = Time(self.now.0.saturating_sub(self.slots[slot].clock.global_span(waited).0));
+        let there = &self.slots[suspect];
+        let was_away = there.excuse.filter(|(_, ended)| *ended >= asked).map(|(fault, _)| fault);
+        let fault = self.obstacle(slot, suspect).or(self.disturbance(slot, suspect, asked));
+        let hangs_by = || self.woken_fault(suspect).filter(|_| nodes.ails(suspect));
+        let Some(fault) = fault.or(was_away).or(there.slow_by).or_else(hangs_by) else {
+            return false;
+        };
+        let by = self.slots[slot].id;
+        self.detect(Some(fault), slot, suspect, &|| format!("{by} times out waiting for {of}"));
+        true
+    }
+
+    /// Records the detection of a fault, and of the other active faults in the same node.
+    fn detect(
+        &mut self,
+        fault: Option<FaultId>,
+        slot: usize,
+        suspect: usize,
+        how: &dyn Fn() -> String,
+    ) {
+        let (by, moment) = (self.slots[slot].id, self.moment());
+        let mut faults: Vec<_> = self.active_ailments(suspect).map(Some).collect();
+        if !faults.contains(&fault) {
+            faults = vec![fault];
+        }
+        faults.into_iter().for_each(|fault| self.ledger.detect(fault, by, moment, how));
+    }
+
+    /// Returns the fault that keeps a node from answering another right now.
+    fn obstacle(&self, slot: usize, suspect: usize) -> Option<FaultId> {
+        let cut = |from, to| self.links[self.link(from, to)].cut_by;
+        let own = self.slots[suspect].down_by.or_else(|| self.ailment(suspect));
+        own.or(cut(suspect, slot)).or(cut(slot, suspect))
+    }
+
+    /// Returns the latest fault that has lost or delayed a message between two nodes at or after `since`.
+    fn disturbance(&self, slot: usize, suspect: usize, since: Time) -> Option<FaultId> {
+        let links = [self.link(suspect, slot), self.link(slot, suspect)];
+        let disturbances = links.into_iter().filter_map(|link| self.links[link].disturbed);
+        let latest = disturbances.max_by_key(|(_, time)| *time);
+        latest.filter(|(_, time)| *time >= since).map(|(fault, _)| fault)
     }
 
     /// Whether a node cannot answer another, so that it is right to suspect it.
@@ -61,7 +123,7 @@ impl Core {
         let hangs = there.busy_until > self.now;
         let was_away = self.excuse(there, from_there).is_some();
         there.condition != Condition::Up
-            || there.ails_by.is_some()
+            || !there.ailments.is_empty()
             || nodes.ails(suspect)
             || nodes.overloaded(suspect)
             || from_there.cut_by.is_some()
@@ -83,8 +145,7 @@ impl Core {
         let from_there = &self.links[self.link(suspect, slot)];
         let to_there = &self.links[self.link(slot, suspect)];
         let begun = |fault: FaultId| (Some(fault), self.introduced(fault));
-        let present = there.down_by.or(there.ails_by).or(from_there.cut_by).or(to_there.cut_by);
-        if let Some(fault) = present {
+        if let Some(fault) = self.obstacle(slot, suspect) {
             return begun(fault);
         }
         for link in [from_there, to_there] {
@@ -99,7 +160,9 @@ impl Core {
         }
         let lasting = there.slow_by.or(there.slow_disk_by).or(there.skew_by);
         let altered = self.settings(suspect, slot).1.or(self.settings(slot, suspect).1);
-        match lasting.or(altered).or(self.slots[slot].skew_by) {
+        let recently = Time(self.now.0.saturating_sub(self.ledger.settle.0));
+        let delayed = self.disturbance(slot, suspect, recently);
+        match lasting.or(altered).or(self.slots[slot].skew_by).or(delayed) {
             Some(fault) => begun(fault),
             None => (None, None),
         }

@@ -96,7 +96,7 @@ impl Component for Grade {
                 <p class="lead">{ "Give out a lesson or a challenge, collect what your learners hand in, and grade all of it at once. Nothing leaves this browser." }</p>
                 <section class="stack">
                     <h2>{ "Give out a task" }</h2>
-                    { html! { <GiveOut /> } }
+                    if !faultline_kit::catalogue::lessons().is_empty() { <GiveOut /> }
                 </section>
                 <section class="stack">
                     <h2>{ "Grade what was handed in" }</h2>

@@ -39,7 +39,7 @@ impl Desk {
 
     /// The work that was done here before, as far as it fits the lesson of today.
     pub fn kept(&self) -> Work {
-        let kept = kept_at(&self.place).filter(|kept| kept.about == self.key.about);
+        let kept = kept_at(&self.place).filter(|kept| kept.about.leads_to(&self.key.about));
         kept.and_then(|kept| kept.work(&self.key.lesson).ok()).unwrap_or_default()
     }
 

@@ -51,7 +51,7 @@ fn a_failure_by_load_alone_is_shaded_too() {
     assert!(scene.faults[0].what.starts_with("rate is 200"), "{:?}", scene.faults);
     let diagram = DiagramReader::default().read(&mut session, &scene, Time(0), to);
     let [failing] = &diagram.failing[..] else { panic!("{:?}", diagram.failing) };
-    assert!(failing.from < Time(2_000_000) && failing.to > Time(3_900_000), "{failing:?}");
+    assert!(failing.from < Time(2_000_000) && failing.lasts, "{failing:?}");
     assert_eq!(failing.text, "requests of the last second fail");
 }
 
@@ -72,12 +72,12 @@ fn that_nobody_is_answered_is_shaded_too_but_not_that_a_run_begins() {
         (scene.service.failed, diagram.failing)
     };
     assert_eq!(failing(Time(400_000)), (false, Vec::new()));
-    let (failed, shaded) = failing(Time(4_000_000));
+    let (failed, shaded) = failing(Time(8_000_000));
     let [stretch] = &shaded[..] else { panic!("{shaded:?}") };
-    // The first have waited for half a second; sixty come each second.
-    let begins = Time(500_000)..Time(600_000);
+    // The first have waited for five seconds; sixty come each second.
+    let begins = Time(5_000_000)..Time(5_100_000);
     assert!(failed && begins.contains(&stretch.from), "{stretch:?}");
-    assert!(stretch.to > Time(3_900_000), "{stretch:?}");
+    assert!(stretch.to > Time(7_900_000), "{stretch:?}");
 }
 
 #[test]

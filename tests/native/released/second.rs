@@ -15,7 +15,8 @@ use faultline::labs::{ALL, find};
 use faultline::play::Script;
 use faultline::play::course::Progress;
 use faultline::play::import::import;
-use faultline::play::lesson::{self, Playing};
+use faultline::play::lesson::hand_in::About;
+use faultline::play::lesson::{self, Offers, Playing, Question, Then};
 use faultline::play::link::{Link, pairs, unpack};
 
 use super::{digest, expected};
@@ -39,6 +40,7 @@ fn files(folder: &str) -> Vec<String> {
 #[test]
 fn links_give_the_same_runs() {
     let (table, mut labs) = (read("links.tsv"), BTreeSet::new());
+    let mut changed = Vec::new();
     for row in table.lines().skip(1) {
         let (link, released) = row.split_once('\t').unwrap();
         let (lab, query) = link.strip_prefix("/lab/").unwrap().split_once('?').unwrap();
@@ -47,9 +49,13 @@ fn links_give_the_same_runs() {
         query.retain(|(name, _)| name != "v");
         let reading = Link::read(find(lab).unwrap(), &query);
         assert_eq!((damage, reading.notices), (vec![], vec![]), "{link}");
-        assert_eq!(digest(&reading.link.script().unwrap()), expected(released), "{link}");
+        let today = digest(&reading.link.script().unwrap());
+        if today != expected(released) {
+            changed.push(format!("{released}\t{today}\t{link}"));
+        }
         labs.insert(lab);
     }
+    assert!(changed.is_empty(), "{}", changed.join("\n"));
     assert_eq!(labs.len(), 26);
 }
 
@@ -80,6 +86,28 @@ fn lessons_open() {
         let lesson = lesson::read(&text, ALL).unwrap_or_else(|error| panic!("{file}: {error}"));
         assert!(text.contains(&lesson.title) && !lesson.cards.is_empty(), "{file}");
         Playing::begin(lesson, 0).unwrap_or_else(|error| panic!("{file}: {error}"));
+    }
+}
+
+/// Saved work refers to questions, choices and tasks by position.
+#[test]
+fn work_on_a_released_lesson_fits_the_lesson_of_today() {
+    let shape = |text: &str| -> Vec<usize> {
+        let cards = lesson::read(text, ALL).unwrap().cards.into_iter();
+        let choices = |card: lesson::Card| match card.then {
+            Then::Read => 0,
+            Then::Try(_) => 1,
+            Then::Ask(Question { offers: Offers::Choices(choices), .. }) => 3 + choices.len(),
+            Then::Ask(_) => 2,
+        };
+        cards.map(choices).collect()
+    };
+    for file in files("lessons") {
+        let (id, released) = (Path::new(&file).file_stem().unwrap().to_str().unwrap(), read(&file));
+        let today = lesson::text_of(id).unwrap();
+        let is_known = About::new(Some(id), &released).leads_to(&About::new(Some(id), today));
+        assert!(is_known, "{id} has changed: add its released text to the lab's `earlier!`");
+        assert_eq!(shape(&released), shape(today), "{id}");
     }
 }
 

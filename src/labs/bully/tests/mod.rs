@@ -219,13 +219,13 @@ fn a_crashed_leader_is_an_error_a_failure_then_detected_and_recovered_from() {
 }
 
 #[test]
-fn a_follower_that_cannot_hear_the_leader_is_an_error_before_it_is_a_failure() {
+fn a_follower_that_cannot_hear_the_leader_is_not_served() {
     let mut run = settled(5);
     let n = NodeId::server;
     run.apply(&Input::Cut(n(5), n(1))).unwrap();
     let scene = run.scene();
     assert!(scene.error.is_some());
-    assert_eq!((scene.service.failing, scene.service.failed), (1, false));
+    assert_eq!((scene.service.failing, scene.service.failed), (1, true));
 }
 
 #[test]

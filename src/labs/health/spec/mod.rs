@@ -12,7 +12,8 @@ use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::Happening;
 use faultline_sim::{
-    Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Standing, Time, World,
+    Audience, Belief, Broken, Metric, NodeId, Outcome, Panel, Request, RequestLog, Span, Spec,
+    Standing, Time, World,
 };
 
 use super::message::{Page, Probe};
@@ -214,11 +215,30 @@ impl Spec<Part> for HealthSpec {
         unwell.or_else(database).map(Cow::Owned)
     }
 
-    fn service(&self, world: &World<Part>) -> Service {
-        let (right, sent) = self.lately();
-        let failing = sent.saturating_sub(right + self.on_their_way(world)) as u32;
-        let total = sent.max(1) as u32;
-        Service { users: "pages of the last second", failing, total, failed: failing * 10 >= total }
+    fn audience(&self, _: &World<Part>) -> Audience {
+        Audience::Crowd("pages of the last second")
+    }
+
+    fn record(&mut self, world: &World<Part>, log: &mut RequestLog) {
+        if world.last().node != Some(CLIENT) {
+            return;
+        }
+        let Some(Part::Client(client)) = world.node(CLIENT) else { return log.withdraw_all(0) };
+        // The balancer gives up first, and its error message needs time to arrive.
+        let patience = world.config().answer_within() + world.config().answer_within();
+        for rule in world.fired() {
+            match (rule, client.last) {
+                (Rule::AskPage, _) => log.send(Request::new(client.sent, patience).gives_up()),
+                (Rule::GetPage, Some((number, Page::Right))) => {
+                    log.answer(number, Outcome::Correct)
+                }
+                (Rule::GetPage, Some((number, Page::Wrong))) => log.answer(number, Outcome::Wrong),
+                (Rule::GetPage, Some((number, Page::Failed))) => {
+                    log.answer(number, Outcome::Refused)
+                }
+                _ => {}
+            }
+        }
     }
 
     fn settle(&self, world: &World<Part>) -> Span {

@@ -7,9 +7,10 @@ use crate::kv::{Answer, Command};
 use crate::log::{Entry, Index, Payload, Term};
 use crate::node::{Part, Server};
 use faultline_sim::linearizability::{self as history, Act, OpId, Operation, Register};
-use faultline_sim::{Broken, NodeId, Time, Value, World};
+use faultline_sim::{Broken, NodeId, Outcome, Request, RequestLog, Time, Value, World};
 
 use super::{LINEARIZABLE, RaftSpec, Verdict, place};
+use crate::rules::Rule;
 
 impl RaftSpec {
     pub(super) fn after_client(
@@ -52,6 +53,23 @@ impl RaftSpec {
             seen.waits = Some((op, key, world.now()));
         }
         verdict
+    }
+
+    /// Reports the requests that a client sent or had answered in the last step.
+    pub(super) fn record_clients(&self, world: &World<Part>, log: &mut RequestLog) {
+        let Some(id) = world.last().node.filter(|id| id.letter() == 'c') else { return };
+        let client = place(id);
+        if world.node(id).is_none() {
+            log.withdraw_all(client);
+        }
+        let outcome = if self.is_answer_wrong { Outcome::Wrong } else { Outcome::Correct };
+        for rule in world.fired() {
+            match rule {
+                Rule::ClientAnswered => log.answer(client as u64, outcome),
+                Rule::ClientAsk => log.send(Request::of(client, world.config().client_timeout)),
+                _ => {}
+            }
+        }
     }
 
     /// Somebody asked a leader to write, outside any session. That too is an operation of the

@@ -20,7 +20,8 @@ use faultline_sim::linearizability::{self, OpId};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::Happening;
 use faultline_sim::{
-    Belief, Broken, Metric, NodeId, Panel, Service, SharedVec, Span, Spec, Time, Value, World,
+    Audience, Belief, Broken, Metric, NodeId, Outcome, Panel, RequestLog, Service, SharedVec, Span,
+    Spec, Time, Value, World,
 };
 
 use super::kv::{Key, Known, Store};
@@ -66,6 +67,8 @@ pub struct RaftSpec {
     answered: u64,
     /// What came of the leader's job.
     account: Account,
+    /// Whether the last step gave a client an answer that no order of the operations explains.
+    is_answer_wrong: bool,
 }
 
 /// What a server looked like when it last acted.
@@ -137,11 +140,14 @@ impl Spec<Part> for RaftSpec {
             hasty_at: None,
             answered: 0,
             account: Account::new(world),
+            is_answer_wrong: false,
         }
     }
 
     fn observe(&mut self, world: &World<Part>) -> Verdict {
-        self.judge(world).and(self.account.observe(world))
+        let verdict = self.judge(world);
+        self.is_answer_wrong = verdict.as_ref().is_err_and(|it| it.invariant == LINEARIZABLE);
+        verdict.and(self.account.observe(world))
     }
 
     fn error(&self, world: &World<Part>) -> Option<Cow<'static, str>> {
@@ -152,29 +158,39 @@ impl Spec<Part> for RaftSpec {
         unled.or_else(|| self.account.error(world))
     }
 
-    fn service(&self, world: &World<Part>) -> Service {
-        let of_job = self.account.service(world);
-        if self.clients.is_empty() && of_job.is_none() {
-            return self.service_of_servers(world);
+    fn audience(&self, _: &World<Part>) -> Audience {
+        match self.clients.len() + self.account.users() {
+            0 => Audience::Dependents,
+            count if self.account.users() > 0 => Audience::Clients("users", count),
+            count => Audience::Clients("clients", count),
         }
-        let patience = world.config().client_timeout;
-        let waits_long = |client: &&SeenClient| {
-            client.waits.is_some_and(|(_, _, since)| world.now().since(since) > patience)
-        };
-        let no_job = Service { users: "clients", failing: 0, total: 0, failed: false };
-        let mut service = of_job.unwrap_or(no_job);
-        service.failing += self.clients.iter().filter(waits_long).count() as u32;
-        service.total += self.clients.len() as u32;
-        service.failed = service.failing > 0;
-        service
+    }
+
+    fn record(&mut self, world: &World<Part>, log: &mut RequestLog) {
+        match self.audience(world) {
+            Audience::Dependents => log.sample(self.service(world), Outcome::Unanswered),
+            _ => self.record_clients(world, log),
+        }
+        self.account.record(world, self.clients.len(), log);
+    }
+
+    fn service(&self, world: &World<Part>) -> Service {
+        self.service_of_servers(world)
     }
 
     fn settle(&self, world: &World<Part>) -> Span {
-        // Two elections, if the first one is split; and an election and a client's patience, for only
+        // Two elections, if the first one is split; and an election, a client's pause and its patience, for only
         // then do those who asked the old leader come again.
         let config = world.config();
         let election = config.election_timeout().end;
-        (election + election).max(election + config.client_timeout)
+        let thinks = config.load && !self.clients.is_empty();
+        let idle = if thinks { config.thinking().end } else { Span::ZERO };
+        (election + election).max(election + idle + config.client_timeout)
+    }
+
+    fn is_damage(&self, invariant: &str) -> bool {
+        [LEADER_COMPLETENESS, STATE_MACHINE_SAFETY, APPLIED_STAYS, EXACTLY_ONCE]
+            .contains(&invariant)
     }
 
     fn holds(&self, goal: &str, world: &World<Part>) -> Option<bool> {

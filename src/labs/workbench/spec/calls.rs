@@ -12,8 +12,8 @@ use crate::user::User;
 use faultline_sim::stage::{Act, Saying, Stage, Weight};
 use faultline_sim::world::Happening;
 use faultline_sim::{
-    Broken, Condition, Input, Metric, NodeId, Protocol, Service, SharedVec, Span, StepIndex, Time,
-    World,
+    Audience, Broken, Condition, Input, Metric, NodeId, Outcome, Protocol, Request, RequestLog,
+    SharedVec, Span, StepIndex, Time, World,
 };
 
 use super::{Judge, actor, up};
@@ -28,6 +28,7 @@ pub struct Calls {
     latest: VecDeque<Time>,
     served: u64,
     failed: u64,
+    charged_twice: u64,
     /// The invalid orders that the service has refused.
     refused: SharedVec<u64>,
     has_refused_twice: bool,
@@ -50,6 +51,7 @@ impl Calls {
             && world.fired().any(|rule| rule == Rule::Charge)
             && payments.charges.iter().rev().skip(1).any(|charge| charge.order == order)
         {
+            self.charged_twice += 1;
             let why = format!("{SERVICE} has charged order {order} twice");
             return Err(Broken { invariant: "charged-once", why });
         }
@@ -101,9 +103,32 @@ impl Judge for Calls {
         Some(format!("the last call of {node} to the payment service failed").into())
     }
 
-    fn service(&self, world: &World<Node>) -> Service {
-        let failing = users(world).filter(|user| user.was_served == Some(false)).count() as u32;
-        Service { users: "users", failing, total: users(world).count() as u32, failed: failing > 0 }
+    fn audience(&self, world: &World<Node>) -> Audience {
+        Audience::Clients("users", world.roster().all('c').len())
+    }
+
+    fn record(&self, world: &World<Node>, log: &mut RequestLog) {
+        log.set_damage(self.charged_twice, || {
+            format!("orders charged twice: {}", self.charged_twice)
+        });
+        let Some(node) = world.last().node.filter(|node| node.letter() == 'c') else { return };
+        let user = usize::from(node.number()) - 1;
+        if world.node(node).is_none() {
+            log.withdraw_all(user);
+        }
+        let by_timer = world.last().happening == Happening::Timer;
+        for rule in world.fired() {
+            match rule {
+                // Nobody waits for an invalid order that was sent by hand.
+                Rule::Order if by_timer => {
+                    log.send(Request::of(user, world.config().user_timeout()))
+                }
+                Rule::Served => log.answer(user as u64, Outcome::Correct),
+                Rule::NotServed if by_timer => log.answer(user as u64, Outcome::Unanswered),
+                Rule::NotServed => log.answer(user as u64, Outcome::Refused),
+                _ => {}
+            }
+        }
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> bool {

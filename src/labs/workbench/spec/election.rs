@@ -6,9 +6,12 @@ use std::collections::BTreeMap;
 use crate::computer::Computer;
 use crate::config::Class;
 use crate::node::Node;
-use faultline_sim::{Belief, Broken, Metric, NodeId, Service, Value, World};
+use faultline_sim::{Belief, Broken, Condition, Metric, NodeId, Service, Time, Value, World};
 
 use super::{Judge, actor, up};
+
+/// By this time the first elections should be over.
+const STARTED: Time = Time(3_000_000);
 
 #[derive(Clone, Default)]
 pub struct Election {
@@ -55,13 +58,20 @@ impl Judge for Election {
 
     fn service(&self, world: &World<Node>) -> Service {
         let total = up(world).count() as u32;
-        let stopped = up(world).filter(|(_, it)| !it.is_running()).count() as u32;
-        let failing = if self.last.is_some() { total - up_with_leader(world) } else { stopped };
+        let is_awake = |node: &NodeId| world.condition(*node) == Some(Condition::Up);
+        let mut leaders: Vec<NodeId> = leaders(world).filter(is_awake).collect();
+        // Raft's terms keep two leaders apart. Bully has nothing of the kind, so only one of them can be right.
+        if world.config().class == Class::Bully {
+            leaders.drain(..leaders.len().saturating_sub(1));
+        }
+        let failing = total - followers(world, &leaders);
+        // Every node begins with an election of its own, even after it has heard of a leader.
+        let is_starting = world.now() < STARTED && world.ledger().faults().next().is_none();
         Service {
             users: "nodes with a leader",
             failing,
             total,
-            failed: failing > 0 && failing == total,
+            failed: failing > 0 && !is_starting,
         }
     }
 
@@ -110,7 +120,10 @@ pub fn leader(world: &World<Node>) -> Option<NodeId> {
 
 /// How many nodes follow one that is up and leads.
 fn up_with_leader(world: &World<Node>) -> u32 {
-    let leaders: Vec<NodeId> = leaders(world).collect();
+    followers(world, &leaders(world).collect::<Vec<_>>())
+}
+
+fn followers(world: &World<Node>, leaders: &[NodeId]) -> u32 {
     let follows = |(_, it): &(NodeId, &Computer)| {
         it.is_running() && it.shown.leader.is_some_and(|it| leaders.contains(&it))
     };

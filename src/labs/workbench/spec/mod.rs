@@ -8,7 +8,9 @@ use std::borrow::Cow;
 
 use faultline_kit::Claim;
 use faultline_sim::stage::{Saying, Stage, Weight};
-use faultline_sim::{Belief, Broken, Metric, NodeId, Service, Span, Spec, World};
+use faultline_sim::{
+    Audience, Belief, Broken, Metric, NodeId, Outcome, RequestLog, Service, Span, Spec, World,
+};
 
 use super::computer::{Computer, State};
 use super::config::Class;
@@ -80,7 +82,15 @@ fn claims(class: Class) -> &'static [&'static str] {
 trait Judge {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken>;
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>>;
-    fn service(&self, world: &World<Node>) -> Service;
+    fn audience(&self, _world: &World<Node>) -> Audience {
+        Audience::Dependents
+    }
+    fn record(&self, world: &World<Node>, log: &mut RequestLog) {
+        log.sample(self.service(world), Outcome::Unanswered);
+    }
+    fn service(&self, _world: &World<Node>) -> Service {
+        Service { users: "users", failing: 0, total: 0, failed: false }
+    }
     /// False for a goal about another class.
     fn holds(&self, goal: &str, world: &World<Node>) -> bool;
     fn metrics(&self, world: &World<Node>) -> Vec<Metric>;
@@ -142,6 +152,14 @@ impl Spec<Node> for WorkbenchSpec {
             }
             None => self.judge().error(world),
         }
+    }
+
+    fn audience(&self, world: &World<Node>) -> Audience {
+        self.judge().audience(world)
+    }
+
+    fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
+        self.judge().record(world, log);
     }
 
     fn service(&self, world: &World<Node>) -> Service {

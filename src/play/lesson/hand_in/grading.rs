@@ -185,14 +185,14 @@ impl Grading {
         self.acts.push(acts);
     }
 
-    /// The lesson that a hand-in is about, as it is today.
+    /// Returns the lesson that a submission is about: the text that it was made with if that is known, else today's.
     fn lesson_of(&self, about: &About) -> Option<(About, &str)> {
         let same_text = self.own.iter().find(|(own, _)| own.sum == about.sum);
         let own = same_text.or_else(|| self.own.iter().find(|(own, _)| own.id == about.id));
         if let Some((own, text)) = own {
             return Some((own.clone(), text));
         }
-        let (listed, text) = (listed(&about.id)?, text_of(&about.id)?);
+        let (listed, text) = (listed(&about.id)?, about.earlier_text().or(text_of(&about.id))?);
         Some((About::new(Some(listed.id), text), text))
     }
 

@@ -60,6 +60,17 @@ impl About {
         let id = id.map_or_else(|| slug(&outline(text).title), str::to_string);
         About { id, sum: sum(text), seed: None }
     }
+
+    /// Returns the text of the built-in lesson as it was released with this sum, if it has changed since.
+    pub fn earlier_text(&self) -> Option<&'static str> {
+        super::earlier_texts(&self.id).find(|text| sum(text) == self.sum)
+    }
+
+    /// Returns whether work that was saved for this lesson belongs to `today`, which may be a corrected text.
+    pub fn leads_to(&self, today: &About) -> bool {
+        let is_same_text = self.sum == today.sum || self.earlier_text().is_some();
+        (&self.id, self.seed) == (&today.id, today.seed) && is_same_text
+    }
 }
 
 /// The letters and digits of a title, with `-` between its words.

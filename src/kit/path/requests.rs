@@ -1,0 +1,46 @@
+//! Reports the users' requests of a request-path lab to the request log.
+
+use faultline_sim::world::{Happening, World};
+use faultline_sim::{Audience, Outcome as Verdict, Request, RequestLog, Span};
+
+use super::CLIENT;
+use super::flow::acting;
+use super::mechanism::Mechanism;
+use super::message::Outcome;
+use super::part::Part;
+
+/// The users of every request-path lab.
+pub const USERS: Audience = Audience::Crowd("requests of the last second");
+
+/// An answer that takes longer is late, even if the client has no timeout or a longer one.
+const PATIENCE: Span = Span::from_secs(5);
+
+/// Reports the requests that began or ended in the last step.
+pub fn record_requests<M: Mechanism>(world: &World<Part<M>>, log: &mut RequestLog) {
+    let Some(node) = world.last().node.filter(|node| node.letter() == CLIENT) else { return };
+    let client = usize::from(node.number());
+    if world.node(node).is_none() || world.last().happening == Happening::Start {
+        log.withdraw_all(client);
+    }
+    let Some((_, part)) = acting(world) else { return };
+    for &(key, outcome) in &part.waits.just_changed {
+        match outcome {
+            None => log.send(Request::new(key.0, PATIENCE).client(client)),
+            Some(outcome) => log.answer(key.0, verdict(outcome)),
+        }
+    }
+}
+
+fn verdict(outcome: Outcome) -> Verdict {
+    match outcome {
+        // Rejecting an invalid request is the right answer to it.
+        Outcome::Ok | Outcome::Invalid => Verdict::Correct,
+        Outcome::Degraded => Verdict::Degraded,
+        Outcome::TimedOut => Verdict::Unanswered,
+        Outcome::Failed
+        | Outcome::Refused
+        | Outcome::Expired
+        | Outcome::Conflict
+        | Outcome::Cancelled => Verdict::Refused,
+    }
+}

@@ -1,0 +1,44 @@
+//! Reports the client's reads and writes to the request log.
+
+use faultline_sim::{Audience, NodeId, Outcome, Request, RequestLog, World};
+
+use super::{Client, RecordRule, Truth, User};
+
+/// The ids of the two requests that the client can have open.
+const READ: u64 = 0;
+const WRITE: u64 = 1;
+
+impl Truth {
+    /// Returns the records as the users of the service.
+    pub fn audience(&self) -> Audience {
+        Audience::Items("records", self.len())
+    }
+
+    /// Reports what the client sent and got in the last step. `client` is `None` while it is down.
+    pub fn record<P: User>(&self, world: &World<P>, client: Option<&Client>, log: &mut RequestLog) {
+        if world.last().node != Some(NodeId::client(1)) {
+            return;
+        }
+        let Some(client) = client else {
+            return [READ, WRITE].into_iter().for_each(|id| log.withdraw(id));
+        };
+        let patience = P::pace(world.config()).patience;
+        let request = |id, record: u8| Request::new(id, patience).client(usize::from(record) - 1);
+        for rule in world.fired() {
+            let is = |other: RecordRule| rule == other.into();
+            if is(RecordRule::ReadRecord) {
+                log.send(request(READ, client.reading()));
+            } else if is(RecordRule::WriteRecord) {
+                log.send(request(WRITE, client.writing()));
+            } else if is(RecordRule::HearWritten) {
+                log.answer(WRITE, Outcome::Correct);
+            } else if is(RecordRule::HearLost) {
+                log.answer(READ, Outcome::Refused);
+            } else if is(RecordRule::HearValue) {
+                let is_wrong =
+                    client.got().is_some_and(|(record, value)| self.is_lie(record, value));
+                log.answer(READ, if is_wrong { Outcome::Wrong } else { Outcome::Correct });
+            }
+        }
+    }
+}

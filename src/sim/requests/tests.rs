@@ -1,0 +1,119 @@
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+
+use super::*;
+
+const PATIENCE: Span = Span::from_ms(100);
+
+fn at(log: &mut RequestLog, ms: u64) -> &mut RequestLog {
+    log.advance(Time::ZERO + Span::from_ms(ms), false);
+    log
+}
+
+fn count(log: &RequestLog, outcome: Outcome) -> u64 {
+    log.history().totals()[outcome]
+}
+
+#[test]
+fn a_client_is_failing_from_its_deadline_until_the_late_answer() {
+    let mut log = RequestLog::new(Audience::Clients("clients", 2));
+    log.send(Request::of(1, PATIENCE));
+    assert!(!at(&mut log, 100).service().failed);
+    assert_eq!(at(&mut log, 101).service().to_string(), "clients: 1 of 2 served");
+    assert_eq!(count(&log, Outcome::Unanswered), 1);
+    at(&mut log, 300).answer(1, Outcome::Correct);
+    assert!(!log.service().failed);
+    assert_eq!([Outcome::Late, Outcome::Unanswered].map(|it| count(&log, it)), [1, 0]);
+    assert!(!log.has_served_all_since(Time::ZERO), "a late answer does not prove a recovery");
+}
+
+#[test]
+fn wrong_and_refused_answers_are_failures_and_degraded_ones_are_not() {
+    let outcomes = [Outcome::Correct, Outcome::Degraded, Outcome::Wrong, Outcome::Refused];
+    for audience in [Audience::Clients("", 1), Audience::Items("", 1), Audience::Crowd("")] {
+        let failed = outcomes.map(|outcome| {
+            let mut log = RequestLog::new(audience);
+            log.send(Request::of(0, PATIENCE));
+            log.answer(0, outcome);
+            log.service().failed
+        });
+        assert_eq!(failed, [false, false, true, true], "{audience:?}");
+    }
+}
+
+#[test]
+fn asking_again_does_not_move_the_deadline() {
+    let mut log = RequestLog::new(Audience::Clients("clients", 1));
+    log.send(Request::of(0, PATIENCE));
+    at(&mut log, 90).send(Request::of(0, PATIENCE));
+    assert!(at(&mut log, 101).service().failed);
+}
+
+#[test]
+fn a_crowd_fails_until_a_window_after_the_last_harm_and_a_good_answer() {
+    let mut log = RequestLog::new(Audience::Crowd("requests"));
+    log.send(Request::new(1, PATIENCE).count(10).gives_up());
+    log.answer_some(1, 7, Outcome::Correct);
+    assert_eq!(at(&mut log, 101).service().to_string(), "requests: 7 of 10 served");
+    assert!(at(&mut log, 5_000).service().failed, "nothing shows that it works again");
+    log.send(Request::new(2, PATIENCE));
+    log.answer(2, Outcome::Correct);
+    assert!(!at(&mut log, 5_001).service().failed);
+}
+
+#[test]
+fn a_wrong_item_keeps_failing_while_other_items_are_served() {
+    let mut log = RequestLog::new(Audience::Items("records", 3));
+    for (item, outcome, failing) in
+        [(0, Outcome::Wrong, 1), (1, Outcome::Correct, 1), (0, Outcome::Correct, 0)]
+    {
+        log.send(Request::new(0, PATIENCE).client(item));
+        log.answer(0, outcome);
+        assert_eq!(log.service().failing, failing);
+    }
+    log.send(Request::new(0, PATIENCE));
+    assert_eq!(at(&mut log, 101).service().failing, 3);
+}
+
+#[test]
+fn damage_is_a_failure_for_a_moment_and_stays_visible() {
+    let mut log = RequestLog::new(Audience::Clients("clients", 1));
+    log.set_damage(3, || "3 writes are lost".into());
+    assert!(log.service().failed);
+    assert!(!at(&mut log, 1_000).service().failed);
+    assert_eq!((log.damage(), count(&log, Outcome::Wrong)), (Some("3 writes are lost"), 3));
+}
+
+#[test]
+fn deadlines_do_not_run_while_the_system_starts() {
+    let mut log = RequestLog::new(Audience::Clients("clients", 1));
+    log.advance(Time::ZERO, true);
+    log.send(Request::of(0, PATIENCE));
+    assert!(!at(&mut log, 500).service().failed);
+    assert!(at(&mut log, 601).service().failed);
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Default::default() })]
+
+    /// Each step waits, sends a request, and perhaps answers an earlier one.
+    #[test]
+    fn every_request_ends_with_exactly_one_outcome(
+        steps in prop::collection::vec((0..2_000_u64, 1..5_u64, any::<bool>(), 0..40_u64, 0..4_usize), 1..40),
+    ) {
+        let mut log = RequestLog::new(Audience::Crowd("requests"));
+        let (mut now, mut sent) = (0, 0);
+        for (id, (wait, size, gives_up, answered, outcome)) in (0..).zip(steps) {
+            now += wait;
+            let request = Request::new(id, Span::from_secs(1)).count(size);
+            at(&mut log, now).send(if gives_up { request.gives_up() } else { request });
+            sent += size;
+            log.answer_some(answered, 2, Outcome::ALL[outcome]);
+        }
+        let history = at(&mut log, now + 2_000).history();
+        let all = |counts: &OutcomeCounts| counts.harmed() + counts.served();
+        prop_assert_eq!(all(&history.totals()), sent);
+        prop_assert_eq!(history.intervals().1.iter().map(all).sum::<u64>(), sent);
+        prop_assert!(history.intervals().1.len() <= INTERVALS_MAX);
+    }
+}

@@ -1,0 +1,105 @@
+//! What follows from a [`RequestLog`]: whether the service is failing, and whether it has proved to work again.
+
+use crate::spec::Service;
+use crate::time::{Span, Time};
+
+use super::{Audience, Experience, Outcome, RequestLog, WINDOW};
+
+impl Experience {
+    /// A late answer is harm, but it ends the wait.
+    fn is_failing(&self) -> bool {
+        self.last.is_some_and(|last| last.is_harmful() && last != Outcome::Late)
+    }
+}
+
+impl RequestLog {
+    /// Returns how the clients are served now.
+    pub fn service(&self) -> Service {
+        self.judge(true)
+    }
+
+    /// Returns how the clients would be served without the design flaw.
+    pub(crate) fn service_without_flaw(&self) -> Service {
+        self.judge(false)
+    }
+
+    /// Returns how long the service must work to count as recovered. Dependents get no answers that could prove it.
+    pub(crate) fn proof_time(&self) -> Span {
+        if self.audience == Audience::Dependents { Span::from_ms(500) } else { Span::ZERO }
+    }
+
+    /// Returns the design flaw, while a client's latest answer is wrong because of it.
+    pub(crate) fn active_flaw(&self) -> Option<&str> {
+        self.flaw.as_deref().filter(|_| self.experiences.iter().any(|it| it.is_flawed))
+    }
+
+    fn judge(&self, counts_flaw: bool) -> Service {
+        let is_failing = |it: &Experience| it.is_failing() && (counts_flaw || !it.is_flawed);
+        let (users, failing, total) = match self.audience {
+            Audience::Clients(users, total) => {
+                let waits = |client| self.overdue.iter().any(|overdue| overdue.client == client);
+                let clients = self.experiences.iter().enumerate();
+                let failing = clients.filter(|(client, it)| is_failing(it) || waits(*client));
+                (users, failing.count() as u32, total as u32)
+            }
+            Audience::Items(users, total) => {
+                let is_silent =
+                    !self.overdue.is_empty() || self.latest.last == Some(Outcome::Unanswered);
+                let failing = self.experiences.iter().filter(|it| is_silent || is_failing(it));
+                (users, failing.count() as u32, total as u32)
+            }
+            Audience::Crowd(users) => {
+                let failing = self.recent_sum.harmed().max(self.overdue.len() as u64);
+                (users, failing as u32, (failing + self.recent_sum.served()) as u32)
+            }
+            Audience::Dependents => match &self.sampled {
+                Some(service) if service.failed || self.damage_ends().is_none() => {
+                    return service.clone();
+                }
+                Some(service) => (service.users, 0, service.total),
+                None => ("clients", 0, 0),
+            },
+        };
+        let failing = failing.max(self.wronged).max(self.damage_ends().is_some().into());
+        Service { users, failing, total: total.max(failing), failed: failing > 0 }
+    }
+
+    /// Returns when new damage stops counting as a current failure, if it still does.
+    fn damage_ends(&self) -> Option<Time> {
+        self.damaged_at.map(|at| at + WINDOW).filter(|end| *end > self.now)
+    }
+
+    /// Returns the next time at which the verdict may change although nothing is reported.
+    pub fn next_change(&self) -> Option<Time> {
+        let is_crowd = matches!(self.audience, Audience::Crowd(_));
+        let harm_ends = self.last_harm.filter(|_| is_crowd).map(|(at, ..)| at + WINDOW);
+        let harm_ends = harm_ends.filter(|end| *end > self.now);
+        [self.next_expiry, harm_ends, self.damage_ends()].into_iter().flatten().min()
+    }
+
+    /// Returns whether clients get degraded answers now.
+    pub(crate) fn is_degraded(&self) -> bool {
+        self.recent_sum[Outcome::Degraded] > 0
+    }
+
+    /// Returns when the latest harmed request was sent, and its outcome, if it was harmed just now.
+    pub(crate) fn new_harm(&self) -> Option<(Time, Outcome)> {
+        let (at, sent, outcome) = self.last_harm?;
+        (at == self.now).then_some((sent, outcome))
+    }
+
+    /// Returns whether a request that was sent before `time` may still be harmed.
+    pub(crate) fn is_undecided(&self, time: Time) -> bool {
+        self.open.front().is_some_and(|open| open.sent < time)
+    }
+
+    /// Returns whether every client that has ever asked has had a good answer in time, at or after `time`.
+    pub(crate) fn has_served_all_since(&self, time: Time) -> bool {
+        let is_served = |it: &Experience| it.last.is_none() || it.served_at >= Some(time);
+        match self.audience {
+            Audience::Clients(..) => self.experiences.iter().all(is_served),
+            Audience::Items(..) | Audience::Crowd(_) => is_served(&self.latest),
+            Audience::Dependents => true,
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! Property-based tests of the readers of lessons, submissions, mail, frame messages and saved progress.
+
+use std::fs;
+
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use faultline::labs::ALL;
+use faultline::play::course::{Place, Progress, tasks};
+use faultline::play::embed::messages::{Letter, Request, Unread};
+use faultline::play::lesson::hand_in::{self, About};
+use faultline::play::lesson::{self, text_of};
+use proptest::prelude::*;
+use proptest::sample::{Index, select};
+use proptest::test_runner::RngSeed;
+use serde_json::json;
+
+fn lessons() -> impl Strategy<Value = &'static str> {
+    select(tasks().map(|task| text_of(task.id).unwrap()).collect::<Vec<_>>())
+}
+
+fn submissions() -> impl Strategy<Value = String> {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/523e26e/submissions");
+    let mut paths: Vec<_> = fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()).collect();
+    paths.sort();
+    select(paths.iter().map(|path| fs::read_to_string(path).unwrap()).collect::<Vec<_>>())
+}
+
+/// Up to four edits, each a position, a number of characters to delete there, and a text to insert.
+fn edits() -> impl Strategy<Value = Vec<(Index, usize, String)>> {
+    prop::collection::vec((any::<Index>(), 0..30_usize, "[\\[\\]:|#@= \n0-9a-zé💥]{0,6}"), 1..5)
+}
+
+fn edited(text: &str, edits: &[(Index, usize, String)]) -> String {
+    let mut text: Vec<char> = text.chars().collect();
+    for (index, deleted, inserted) in edits {
+        let start = index.index(text.len() + 1);
+        text.splice(start..text.len().min(start + deleted), inserted.chars());
+    }
+    text.into_iter().collect()
+}
+
+/// Wraps a text at spaces and puts `prefix` before each line, as a mail program does.
+fn wrapped(text: &str, width: usize, prefix: &str) -> String {
+    let mut lines: Vec<String> = Vec::new();
+    for line in text.lines() {
+        lines.push(prefix.into());
+        for word in line.split(' ') {
+            if lines.last().is_some_and(|last| last.len() + word.len() > width) {
+                lines.push(prefix.into());
+            }
+            *lines.last_mut().unwrap() += &format!("{word} ");
+        }
+    }
+    lines.join("\r\n")
+}
+
+fn base64_lines(text: &str, width: usize) -> String {
+    let encoded = BASE64_STANDARD.encode(text).into_bytes();
+    encoded.chunks(width).map(|line| format!("{}\r\n", str::from_utf8(line).unwrap())).collect()
+}
+
+fn quoted_printable(text: &str, width: usize) -> String {
+    let escape = |byte: u8| match byte {
+        b' '..=b'~' if byte != b'=' => char::from(byte).to_string(),
+        _ => format!("={byte:02X}"),
+    };
+    let line = |line: &str| {
+        let pieces = line.as_bytes().chunks(width / 3);
+        let pieces = pieces.map(|piece| piece.iter().copied().map(escape).collect::<String>());
+        pieces.collect::<Vec<_>>().join("=\r\n") + "\r\n"
+    };
+    text.lines().map(line).collect()
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Default::default() })]
+
+    #[test]
+    fn a_damaged_lesson_is_read_or_refused_at_one_of_its_lines(text in lessons(), edits in edits()) {
+        let text = edited(text, &edits);
+        match lesson::read(&text, ALL) {
+            Ok(lesson) => prop_assert!(!lesson.cards.is_empty()),
+            Err(error) => prop_assert!((1..=text.lines().count() + 1).contains(&error.line), "{}", error),
+        }
+    }
+
+    #[test]
+    fn a_lesson_is_the_same_however_an_editor_saves_it(
+        text in lessons(),
+        start in select(vec!["", "\u{feff}"]),
+        line_end in select(vec!["\r\n", "\r", " \n", "\u{2028}"]),
+    ) {
+        let saved = format!("{start}{}", text.replace('\n', line_end));
+        let texts = |text| lesson::read(text, ALL).map(|it| it.cards.into_iter().map(|card| card.texts).collect::<Vec<_>>());
+        prop_assert_eq!(texts(&saved), texts(text));
+        prop_assert_eq!(About::new(None, &saved), About::new(None, text));
+    }
+
+    #[test]
+    fn a_submission_survives_wrapping_and_quoting(
+        text in submissions(),
+        width in 64..100_usize,
+        prefix in select(vec!["", "> ", "> > "]),
+        around in "[A-Za-z ,.\n]{0,60}",
+    ) {
+        let sent = format!("{around}\n{}\n{around}", wrapped(&text, width, prefix));
+        prop_assert_eq!(hand_in::find(&sent), hand_in::find(&text));
+    }
+
+    #[test]
+    fn a_damaged_submission_is_read_or_refused_with_a_reason(text in submissions(), edits in edits()) {
+        for found in hand_in::find(&edited(&text, &edits)) {
+            let work = found.map_err(|broken| broken.why).and_then(|found| {
+                let Some(text) = text_of(&found.about.id) else { return Ok(()) };
+                found.work(&lesson::read(text, ALL).unwrap()).map(drop)
+            });
+            prop_assert_ne!(work, Err(String::new()));
+        }
+    }
+
+    #[test]
+    fn a_submission_survives_the_encodings_of_mail(text in submissions(), is_base64: bool, width in 15..=19_usize) {
+        let (encoding, body) = match is_base64 {
+            true => ("base64", base64_lines(&text, 4 * width)),
+            false => ("quoted-printable", quoted_printable(&text, 4 * width)),
+        };
+        let mail = format!(
+            "Subject: Homework\r\nContent-Type: text/plain; charset=utf-8\r\n\
+             Content-Transfer-Encoding: {encoding}\r\n\r\n{body}"
+        );
+        prop_assert_eq!(hand_in::find(&mail), hand_in::find(&text));
+    }
+
+    #[test]
+    fn a_frame_message_keeps_its_id_and_text(id in "[ -~é💥]{0,16}", act in "[ -~\n\té💥]{0,40}") {
+        let sent = json!({"ns": "faultline", "v": 1, "id": id, "type": "inject", "act": act});
+        prop_assert_eq!(Letter::read(&sent.to_string()), Ok(Letter { id, request: Request::Inject { act } }));
+    }
+
+    #[test]
+    fn only_frame_messages_with_our_namespace_are_answered(edits in edits()) {
+        let text = edited(r#"{"ns":"faultline","v":1,"id":"7","type":"seek","t":1.5}"#, &edits);
+        let is_ours = serde_json::from_str::<serde_json::Value>(&text).is_ok_and(|it| it["ns"] == "faultline");
+        prop_assert_eq!(Letter::read(&text) != Err(Unread::NotOurs), is_ours);
+    }
+
+    #[test]
+    fn saved_progress_is_read_back_and_merging_loses_nothing(
+        places in prop::collection::vec((any::<Index>(), any::<bool>(), 0..20_usize), 2..12),
+    ) {
+        let ids: Vec<&str> = tasks().map(|task| task.id).collect();
+        let progress = |places: &[(Index, bool, usize)]| {
+            let place = |(index, is_done, step): &(Index, bool, usize)| (*index.get(&ids), Place { is_done: *is_done, step: *step });
+            Progress(places.iter().map(place).collect())
+        };
+        let (here, there) = places.split_at(places.len() / 2);
+        let (here, there) = (progress(here), progress(there));
+        prop_assert_eq!(Progress::read(&here.to_string()), Ok(here.clone()));
+        let mut merged = here.clone();
+        merged.add(&there);
+        for (id, place) in here.0.iter().chain(&there.0) {
+            prop_assert!(merged.0[id].step >= place.step && merged.0[id].is_done >= place.is_done);
+        }
+    }
+}

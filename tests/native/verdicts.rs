@@ -1,0 +1,127 @@
+//! Scripts on which a verdict, a lab or a text was once wrong. `tests/cases` holds them, each with its expectations.
+
+use std::fs;
+
+use faultline::play::narrate::Narrator;
+use faultline::play::{Limits, Outcome, Script, watch_script};
+
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases");
+
+fn case(name: &str) -> String {
+    fs::read_to_string(format!("{FOLDER}/{name}")).unwrap()
+}
+
+/// Plays a script, and returns its outcome and what `faultline run --changes` says of it.
+fn play(text: &str) -> (Outcome, Vec<String>) {
+    let script: Script = text.replace("; ", "\n").parse().unwrap();
+    let (narrator, mut told) = (Narrator::new(script.setup.lab()), Vec::new());
+    let outcome = watch_script(&script, Limits::default(), &mut |step, _| {
+        told.extend(step.is_turning_point().then(|| narrator.sentence(step)));
+    });
+    (outcome.unwrap(), told)
+}
+
+fn count(told: &[String], words: &str) -> usize {
+    told.iter().filter(|sentence| sentence.contains(words)).count()
+}
+
+#[test]
+fn every_case_meets_its_expectations() {
+    let names: Vec<_> = fs::read_dir(FOLDER).unwrap().map(|it| it.unwrap().file_name()).collect();
+    assert!(names.len() >= 20);
+    for name in names.iter().map(|name| name.to_str().unwrap()) {
+        let (outcome, _) = play(&case(name));
+        assert_eq!(outcome.problems, [], "{name}");
+        let breaks_on_purpose =
+            ["double-charge-is-a-failure.txt", "two-histories.txt"].contains(&name);
+        assert_eq!(!outcome.violations.is_empty(), breaks_on_purpose, "{name}");
+    }
+}
+
+#[test]
+fn failures_and_recoveries_are_narrated_once_with_their_lasting_damage() {
+    let cases = [
+        ("double-charge-is-a-failure.txt", "Recovered", 0),
+        ("double-charge-is-a-failure.txt", "Failure", 1),
+        ("overwritten-records-are-a-failure.txt", "lasting damage: 1080 confirmed requests", 1),
+        ("stale-read-is-told.txt", "Failure", 1),
+        ("leader-crash-recovers-once.txt", "Failure", 1),
+        ("leader-crash-recovers-once.txt", "Recovered", 1),
+        ("validation-detects.txt", "Detected: validation finds a syntax error", 1),
+    ];
+    for (name, words, times) in cases {
+        assert_eq!(count(&play(&case(name)).1, words), times, "{name}: {words}");
+    }
+}
+
+#[test]
+fn a_smaller_canary_hurts_fewer_users_but_not_in_proportion() {
+    let median = |percent: u64| {
+        let hurt = |seed: u64| {
+            let setup = format!("seed={seed} step_percent={percent}");
+            let text =
+                case("small-canary-hurts-fewer.txt").replace("seed=100001 step_percent=1", &setup);
+            play(&text).0.scene().metrics[0].value
+        };
+        let mut all: Vec<u64> = (1..=15).map(hurt).collect();
+        all.sort_unstable();
+        all[all.len() / 2]
+    };
+    let [small, medium, large] = [1, 10, 50].map(median);
+    assert!(small < medium && medium < large && large < 50 * small, "{small}, {medium}, {large}");
+}
+
+#[test]
+fn the_narration_leaves_out_what_is_untrue_or_no_news() {
+    let all = |verb| ["n1", "n2", "n3", "n4"].map(|node| format!("+0ms {verb} {node}; ")).concat();
+    let restarted =
+        format!("lab pbft; 3s say go; {}+5s say go; {}+60s stop", all("crash"), all("restart"));
+    let cases = [
+        (restarted.as_str(), "n1 suspects n1"),
+        (
+            "lab prevention; 1s fault r1 bug; +0ms command r1 release; when failure: crash g1; +5s stop",
+            "Recovered",
+        ),
+        ("lab checkpoint; 40s fault w1 die; +60s stop", "repeated 2"),
+    ];
+    for (script, words) in cases {
+        let (outcome, told) = play(script);
+        assert_eq!((outcome.problems, count(&told, words)), (vec![], 0), "{script}");
+    }
+}
+
+#[test]
+fn a_client_that_lost_its_disk_counts_its_payments_from_zero() {
+    let script = "lab request; 4s crash c1; +0ms wipe c1; +0ms restart c1; +300ms expect c1 payments 1; +0ms stop";
+    assert_eq!(play(script).0.problems, []);
+}
+
+#[test]
+fn the_stage_explains_what_looks_like_a_contradiction() {
+    let stage = |lab: &str, scenario: &str, until: &str| {
+        let lab = faultline::labs::find(lab).unwrap();
+        let mut script: Script = lab.scenario(scenario).unwrap().script.parse().unwrap();
+        script.lines.retain(|line| {
+            line.act.to_string().starts_with(['f', 'p']) || line.act.to_string().starts_with("set")
+        });
+        format!("{:?}", play(&format!("{script}{until} stop")).0.scene().stage)
+    };
+    assert!(
+        stage("breaker", "outage-with-a-breaker", "1136ms").contains("once there are 10 calls")
+    );
+    assert!(!stage("progression", "the-day-of-the-sale", "5100ms").contains("It is dormant"));
+}
+
+#[test]
+fn a_herd_that_still_waits_is_not_healthy() {
+    let script = faultline::labs::find("retry").unwrap().scenario("herd").unwrap().script;
+    let (start, _) = script.split_once("+500ms").unwrap();
+    let (outcome, _) = play(&format!("{start}550ms expect not recovered\n+0ms stop"));
+    let headline = faultline::play::headline::headline(
+        faultline::labs::find("retry").unwrap(),
+        &outcome.scene(),
+    );
+    assert_eq!(outcome.problems, []);
+    assert!(faultline::play::strip::concern(&outcome.scene()).is_some());
+    assert!(!headline.text.contains("Everything works"), "{}", headline.text);
+}
