@@ -21,6 +21,10 @@ pub struct Listing {
     pub section: &'static str,
     /// See [`Lab::summary`].
     pub summary: &'static str,
+    /// See [`Lab::tagline`].
+    pub tagline: &'static str,
+    /// See [`Lab::thumbnail`].
+    pub thumbnail: &'static str,
     /// How many scenarios it has.
     pub scenarios: usize,
     /// What there is of [`BREAKS`] in it.
@@ -44,6 +48,10 @@ pub struct Lab {
     pub section: &'static str,
     /// What a learner can see here, in one sentence.
     pub summary: &'static str,
+    /// Its idea in under ten words, for its tile on the front page.
+    pub tagline: &'static str,
+    /// The picture on that tile: an SVG of 200 by 140, coloured by the classes of `styles/drawing.css`.
+    pub thumbnail: &'static str,
     pub params: &'static [Param],
     /// The live parameters that a learner turns beside the stage while the lab runs, by name: the load first, if
     /// there is one; four at the most.
@@ -337,6 +345,8 @@ impl Lab {
         title: "",
         section: "",
         summary: "",
+        tagline: "",
+        thumbnail: "",
         params: &[],
         beside_stage: &[],
         variants: &[],
@@ -376,7 +386,8 @@ impl Lab {
             breaks[2] |= params[place].live && says(params[place].unit, "requests/s");
             place += 1;
         }
-        Listing { id, title, section, summary, scenarios: scenarios.len(), breaks, ring_only }
+        let (tagline, thumbnail, scenarios) = (self.tagline, self.thumbnail, scenarios.len());
+        Listing { id, title, section, summary, tagline, thumbnail, scenarios, breaks, ring_only }
     }
 
     pub fn variant(&self, name: &str) -> Option<&'static Variant> {

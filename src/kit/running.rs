@@ -142,6 +142,7 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
             node.beliefs = spec.beliefs(world, node.id);
             node.standing = spec.standing(world, node.id);
             node.panels.extend(spec.node_panels(world, node.id));
+            node.caption = spec.caption(world, node);
         }
         scene.metrics = spec.metrics(world);
         scene.panels = spec.panels(world);

@@ -22,6 +22,7 @@ pub fn node(id: NodeId, look: Look) -> SceneNode {
         suspects: Vec::new(),
         waiting: 0,
         ails: false,
+        caption: None,
     }
 }
 

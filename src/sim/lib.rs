@@ -22,6 +22,7 @@ pub mod faults;
 pub mod fixtures;
 pub mod id;
 pub mod input;
+pub mod labels;
 pub mod linearizability;
 pub mod network;
 pub mod panel;
@@ -38,6 +39,7 @@ pub mod world;
 
 pub use id::{FaultId, MsgId, NodeId, Ppm, StepIndex};
 pub use input::{Input, InputError};
+pub use labels::{MessageLabel, NodeCaption, Topic};
 pub use network::{Latency, LinkSettings};
 pub use panel::Panel;
 pub use protocol::{Cx, Message, Protocol, Roster, exactly};

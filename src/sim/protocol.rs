@@ -128,6 +128,11 @@ pub trait Message: Clone + Debug + Display + PartialEq + Hash {
     fn part(&self) -> Option<(u32, u32)> {
         None
     }
+
+    /// Returns its plain words for the stage. Without them, the stage spells out the [kind](Message::kind).
+    fn label(&self) -> Option<crate::MessageLabel> {
+        None
+    }
 }
 
 /// All that a handler may know of, or do to, the world. Effects are pushed, so none can be forgotten.

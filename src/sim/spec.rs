@@ -105,6 +105,15 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         Vec::new()
     }
 
+    /// Returns the line under a node's role on the stage. Without one, the stage shows its belief or its badge.
+    fn caption(
+        &self,
+        _world: &World<P>,
+        _node: &crate::view::SceneNode,
+    ) -> Option<crate::NodeCaption> {
+        None
+    }
+
     /// The lab's large picture. Empty where its nodes stand in a ring. Called only to draw a scene.
     fn stage(&self, _world: &World<P>) -> Stage {
         Stage::default()

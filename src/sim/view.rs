@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use super::faults::{Alarm, FaultRecord};
 use super::id::{MsgId, NodeId, StepIndex};
+use super::labels::{MessageLabel, NodeCaption};
 use super::network::LinkSettings;
 use super::panel::Panel;
 use super::requests::RequestHistory;
@@ -277,6 +278,9 @@ pub struct SceneNode {
     pub waiting: u64,
     /// Whether one of the lab's own faults is in it.
     pub ails: bool,
+    /// What the lab says of it on the stage.
+    #[serde(skip)]
+    pub caption: Option<NodeCaption>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -308,6 +312,9 @@ pub struct Envelope {
     /// How far something larger has come with it, that travels in several messages: 4 of 7 pieces.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub part: Option<(u32, u32)>,
+    /// What the lab calls it on the stage.
+    #[serde(skip)]
+    pub label: Option<MessageLabel>,
     pub sent_at: Time,
     pub arrives_at: Time,
 }

@@ -253,7 +253,7 @@ pub const HANGS: Span = Span::from_secs(5);
 /// The users of the client, with how many calls they make, and the way to whom they call.
 pub fn users<M: Mechanism>(world: &World<Part<M>>, last: Counts, to: NodeId) -> [Shown; 2] {
     let client = NodeId::client(1);
-    let people = What::Users { text: "users".into(), note: String::new() };
+    let people = What::Users { text: "Users".into(), note: String::new() };
     let streams = vec![Stream {
         look: Look::Waits,
         a_second: last.offered,

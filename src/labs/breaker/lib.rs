@@ -100,6 +100,8 @@ pub static LAB: Lab = Lab {
     id: "breaker",
     title: "Circuit breaker",
     section: "Fault isolation",
+    tagline: "Stop calling a service that keeps failing.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "Stop calling a service that keeps failing. Count the failure rate, not failures in a row.",
     params: config::PARAMS,
     beside_stage: &["rate", "failure_percent", "size"],

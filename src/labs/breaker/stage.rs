@@ -4,7 +4,8 @@ use faultline_kit::path::flow::Counts;
 use faultline_kit::path::{Part, stage};
 use faultline_sim::panel::Lever;
 use faultline_sim::stage::{
-    Act, Dot, Key, Look, Part as Shown, Places, Saying, Stage, Stream, Tank, Tone, Weight, What,
+    Act, Dot, Key, Look, Part as Shown, Phases, Places, Saying, Size, Stage, Stream, Tank, Tone,
+    Weight, What,
 };
 use faultline_sim::{Input, NodeId, Span, World};
 
@@ -27,7 +28,7 @@ pub fn stage(world: &World<Part<Guard>>, last: Counts) -> Stage {
     }
     let threads = stage::threads(world, GATEWAY, 0, stage::plain);
     let mut row = vec![people, way, stage::server(world, GATEWAY, "Gateway", vec![threads])];
-    row.push(Shown::new(Key("breaker", 0), lever(gateway, settings, world)));
+    row.push(Shown::new(Key("breaker", 0), lever(gateway)));
     let (mut next, mut last_service) = (Some(SERVICE), SERVICE);
     while let Some(service) = next {
         let inside = vec![
@@ -39,29 +40,67 @@ pub fn stage(world: &World<Part<Guard>>, last: Counts) -> Stage {
         next = world.config().behind(service);
     }
     let mut parts = vec![Shown::row(Key("all", 0), row)];
-    parts.extend(judged(gateway, settings));
+    let below = [
+        judged(gateway, settings).map(|calls| evidence(gateway, calls)),
+        outlook(gateway, settings, world),
+    ];
+    parts.push(Shown::row(Key("below", 0), below.into_iter().flatten().collect()));
     let (acts, sayings) = (acts(world, last_service), sayings(world, last, last_service));
     Stage { parts, acts, sayings }
 }
 
-fn lever(gateway: &Part<Guard>, settings: &Settings, world: &World<Part<Guard>>) -> What {
-    let clock = world.clock(GATEWAY).unwrap_or(gateway.clock);
-    let (position, text) = match (gateway.mech.word(), &gateway.mech.gate) {
-        (None, _) => return stage::no_lever("No breaker: calls go through"),
-        (Some(Word::Closed), _) => (Lever::Closed, "Closed: calls go through".to_string()),
-        (Some(Word::HalfOpen), Gate::Corrected(_)) => {
-            let permits = stage::counted(settings.permits.into(), "call", "calls");
-            (Lever::HalfOpen, format!("Half-open: up to {permits}"))
-        }
-        (Some(Word::HalfOpen), _) => (Lever::HalfOpen, "Half-open: calls go through".to_string()),
-        (Some(Word::Open), Gate::Corrected(Breaker { state: State::Open { since, wait }, .. })) => {
-            // In tenths, or nobody could read it.
-            let left = Span((*since + *wait).since(clock).us().div_ceil(100_000) * 100_000);
-            (Lever::Open, format!("Open: rejects calls for {left}"))
-        }
-        (Some(Word::Open), _) => (Lever::Open, "Open: rejects calls".to_string()),
+fn lever(gateway: &Part<Guard>) -> What {
+    let (position, text) = match gateway.mech.word() {
+        None => return stage::no_lever("No breaker: calls go through"),
+        Some(Word::Closed) => (Lever::Closed, "Breaker is closed: Calls go through"),
+        Some(Word::HalfOpen) => (Lever::HalfOpen, "Breaker is half-open: Trial calls go through"),
+        Some(Word::Open) => (Lever::Open, "Breaker is open: No call gets through"),
     };
-    What::Lever(position, text)
+    What::Lever(position, text.into())
+}
+
+/// Returns the calls that the breaker judges, under a heading.
+fn evidence(gateway: &Part<Guard>, calls: Shown) -> Shown {
+    let is_closed = gateway.mech.word() == Some(Word::Closed);
+    let heading = if is_closed { "What it watches" } else { "Why it opened" };
+    let heading = Shown::text(Key("evidence", 1), heading, Size::Normal, Tone::Plain);
+    Shown::column(Key("evidence", 0), vec![heading, calls])
+}
+
+/// Returns the breaker's three states, and what leads from the present one to the next.
+fn outlook(
+    gateway: &Part<Guard>,
+    settings: &Settings,
+    world: &World<Part<Guard>>,
+) -> Option<Shown> {
+    let clock = world.clock(GATEWAY).unwrap_or(gateway.clock);
+    let open = match &gateway.mech.gate {
+        Gate::Corrected(Breaker { state: State::Open { since, wait }, .. }) => {
+            // In tenths of a second, so that it can be read while it counts down.
+            let left = Span((*since + *wait).since(clock).us().div_ceil(100_000) * 100_000);
+            format!("Open for {left} more")
+        }
+        Gate::Corrected(_) | Gate::Printed { .. } | Gate::None => "Open".into(),
+    };
+    let trials = match gateway.mech.gate {
+        Gate::Corrected(_) => stage::counted(settings.permits.into(), "trial call", "trial calls"),
+        Gate::Printed { .. } | Gate::None => "all calls".into(),
+    };
+    let (current, next) = match gateway.mech.word()? {
+        Word::Closed => (0, "It opens when too many calls fail".to_string()),
+        Word::Open => (1, format!("Then it tests the service with {trials}")),
+        Word::HalfOpen => (2, format!("It tests the service with {trials}")),
+    };
+    let names = vec!["Closed".into(), open, "Half-open".into()];
+    let phases = Phases { names, current, is_normal: current == 0 };
+    Some(Shown::column(
+        Key("outlook", 0),
+        vec![
+            Shown::text(Key("outlook", 1), "What happens next", Size::Normal, Tone::Plain),
+            Shown::new(Key("outlook", 2), What::Phases(phases)),
+            Shown::text(Key("outlook", 3), next, Size::Small, Tone::Quiet),
+        ],
+    ))
 }
 
 /// Exactly what the rule looks at, and where its limit is.

@@ -71,6 +71,8 @@ pub static LAB: Lab = Lab {
     id: "bulkhead",
     title: "Bulkheads",
     section: "Fault isolation",
+    tagline: "Keep a slow service from taking every thread.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "A slow dependency uses up everybody's threads, unless each dependency has its own pool.",
     params: config::PARAMS,
     beside_stage: &["rate", "threads_a", "threads_b", "threads_c"],

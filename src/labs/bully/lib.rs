@@ -116,6 +116,8 @@ pub static LAB: Lab = Lab {
     id: "bully",
     title: "Bully",
     section: "Leader election",
+    tagline: "The highest id wins, until the network splits.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "The node with the highest id wins. A partition gives you two leaders.",
     params: config::PARAMS,
     variants: variants::VARIANTS,

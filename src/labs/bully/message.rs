@@ -5,6 +5,7 @@ use std::str::FromStr;
 
 use faultline_kit::jobs::{JobMsg, JobTimer};
 use faultline_sim::Message;
+use faultline_sim::{MessageLabel, Topic};
 
 /// The number of a round of elections, from 1 upward. All that belongs to one round bears its number,
 /// so that a node can tell a new election from the echo of an old one.
@@ -94,6 +95,17 @@ impl Message for Msg {
         "Stored",
         "Fenced",
     ];
+
+    fn label(&self) -> Option<MessageLabel> {
+        Some(match self.kind {
+            Kind::Election => MessageLabel::request(Topic::Election, "Anyone higher?"),
+            Kind::Ok => MessageLabel::reply(Topic::Election, "I am"),
+            Kind::Coordinator => MessageLabel::request(Topic::Work, "I lead now"),
+            Kind::Heartbeat => MessageLabel::request(Topic::Routine, "Heartbeat"),
+            Kind::Ack => MessageLabel::reply(Topic::Routine, "OK"),
+            Kind::Job(_) => return None,
+        })
+    }
 
     fn kind(&self) -> &'static str {
         match self.kind {

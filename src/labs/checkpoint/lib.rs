@@ -75,6 +75,8 @@ pub static LAB: Lab = Lab {
     id: "checkpoint",
     title: "Checkpoints",
     section: "Recovery",
+    tagline: "Save too rarely, and you lose work.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "Save too often and you waste time, too rarely and you lose work. An incomplete \
               checkpoint is worse than none.",
     params: config::PARAMS,

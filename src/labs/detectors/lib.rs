@@ -103,6 +103,8 @@ pub static LAB: Lab = Lab {
     id: "detectors",
     title: "Detectors compared",
     section: "Failure detection",
+    tagline: "Seven detectors watch the same crash.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "Seven detectors get the same heartbeats: compare their detection times and false \
               alarms.",
     params: config::PARAMS,

@@ -81,6 +81,8 @@ pub static LAB: Lab = Lab {
     id: "ecc",
     title: "Checksums and ECC",
     section: "Error detection and correction",
+    tagline: "Flip a bit, and see if the code finds it.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "Checksums detect errors. Error-correcting codes repair one wrong bit, but three \
               wrong bits fool them.",
     params: config::PARAMS,

@@ -78,6 +78,8 @@ pub static LAB: Lab = Lab {
     id: "generals",
     title: "Byzantine generals",
     section: "Error detection and correction",
+    tagline: "One liar can split three generals.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "One liar can split three generals. It takes four to outvote him.",
     params: config::PARAMS,
     beside_stage: &["order", "reports", "signatures"],

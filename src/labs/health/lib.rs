@@ -89,6 +89,8 @@ pub static LAB: Lab = Lab {
     id: "health",
     title: "Health checks",
     section: "Failure detection",
+    tagline: "One deep check can take every server out.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "Deep checks turn one broken dependency into a full outage, and shallow ones miss a server that answers wrongly.",
     params: config::PARAMS,
     beside_stage: &["floor_percent", "liveness", "readiness"],

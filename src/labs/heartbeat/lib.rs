@@ -80,6 +80,8 @@ pub static LAB: Lab = Lab {
     id: "heartbeat",
     title: "Heartbeat",
     section: "Failure detection",
+    tagline: "Is the server dead, or is it only slow?",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "All a monitor gets is silence: detect fast and be wrong, or be right and slow.",
     params: config::PARAMS,
     beside_stage: &["threshold", "interval_ms", "loss_percent"],

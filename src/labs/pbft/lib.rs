@@ -93,6 +93,8 @@ pub static LAB: Lab = Lab {
     id: "pbft",
     title: "PBFT: agreeing with liars",
     section: "Error detection and correction",
+    tagline: "Four replicas outvote one liar.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "Four replicas outvote one liar. Two liars stop everything, or write two histories.",
     params: config::PARAMS,
     beside_stage: &["pause_ms", "timeout_ms"],

@@ -78,6 +78,8 @@ pub static LAB: Lab = Lab {
     id: "phi",
     title: "Phi accrual",
     section: "Failure detection",
+    tagline: "Turn silence into a level of suspicion.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "Suspicion is a number, scaled to how regular the heartbeats are.",
     params: config::PARAMS,
     beside_stage: &["threshold", "jitter_ms"],

@@ -76,6 +76,8 @@ pub static LAB: Lab = Lab {
     id: "prevention",
     title: "Fault prevention",
     section: "Fault prevention",
+    tagline: "Every barrier lets some faults through.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "Every barrier misses some faults. A canary needs enough users and enough time to \
               detect a bad version.",
     params: config::PARAMS,

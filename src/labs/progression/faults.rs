@@ -32,13 +32,13 @@ pub enum Effect {
 
 /// What a restart of the service removes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Restart {
+pub enum Cleared {
     /// The damage. The fault is in the code, the files or the hardware, and stays.
-    ClearsDamage,
+    Damage,
     /// The damage and the fault, which was only in memory.
-    ClearsFault,
+    Fault,
     /// Nothing: the damage is in the hardware.
-    ClearsNothing,
+    Nothing,
 }
 
 /// A kind of fault. Damage is counted in thousandths of its unit.
@@ -51,7 +51,7 @@ pub struct Kind {
     pub what: &'static str,
     pub condition: Condition,
     pub effect: Effect,
-    pub restart: Restart,
+    pub restart: Cleared,
     /// What each order adds that meets the condition, and how much is tidied up in a second.
     pub each: u64,
     pub back: u64,
@@ -73,7 +73,7 @@ const fn wearing(
     (each, back): (u64, u64),
     (usual, limit): (u64, u64),
 ) -> Kind {
-    let (effect, restart) = (Effect::Hangs, Restart::ClearsDamage);
+    let (effect, restart) = (Effect::Hangs, Cleared::Damage);
     Kind { name, title, what, condition, effect, restart, each, back, limit, usual, gauge }
 }
 
@@ -137,10 +137,10 @@ pub static KINDS: [Kind; 12] = [
         (125, 500),
         (45, 50),
     )
-    .after_restart(Restart::ClearsNothing),
+    .after_restart(Cleared::Nothing),
     rare("bad-sector", "Bad disk sector", "Old articles are stored on a broken part of the disk."),
     rare("bit-flip", "Flipped bit", "A bit has flipped in memory, in a table that is rarely used.")
-        .after_restart(Restart::ClearsFault),
+        .after_restart(Cleared::Fault),
     rare(
         "packet-corruption",
         "Damaged packets",
@@ -207,7 +207,7 @@ impl Kind {
         Kind { effect, ..self }
     }
 
-    const fn after_restart(self, restart: Restart) -> Kind {
+    const fn after_restart(self, restart: Cleared) -> Kind {
         Kind { restart, ..self }
     }
 

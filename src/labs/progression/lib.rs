@@ -72,6 +72,8 @@ pub static LAB: Lab = Lab {
     id: "progression",
     title: "Fault, error, failure",
     section: "Fault and failure",
+    tagline: "Break the chain before users notice.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "A defect does no harm until it is activated. Break the chain before users notice.",
     params: config::PARAMS,
     beside_stage: &["rate", "unusual_percent", "timeout_ms", "spare"],

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use faultline_sim::{Cx, NodeId, Span, StepIndex, Time, exactly};
 
-use super::faults::{Condition, Effect, Fault, Kind, Restart};
+use super::faults::{Cleared, Condition, Effect, Fault, Kind};
 use super::message::{Command, Msg, Timer, Visit};
 use super::node::Part;
 use super::rules::Rule;
@@ -80,7 +80,7 @@ impl Defect {
 impl Service {
     /// The process starts with the faults that are in its code, its files and its machine.
     pub fn start(mut defects: Vec<Defect>, cx: &mut Cx<'_, Part>) -> Service {
-        let in_memory = |defect: &mut Defect| defect.kind().restart == Restart::ClearsFault;
+        let in_memory = |defect: &mut Defect| defect.kind().restart == Cleared::Fault;
         let cleared: Vec<Defect> = defects.extract_if(.., in_memory).collect();
         cleared.iter().for_each(|defect| cx.is_cured(defect.came));
         let mut service = Service { defects, last_order: cx.now(), ..Service::default() };
@@ -92,7 +92,7 @@ impl Service {
             if defect.kind().condition == Condition::Restart && !defect.fixed {
                 defect.damage = defect.kind().fails_at();
                 defect.wake(cx);
-            } else if defect.kind().restart == Restart::ClearsNothing && defect.is_error() {
+            } else if defect.kind().restart == Cleared::Nothing && defect.is_error() {
                 defect.wake(cx);
             }
         }
@@ -126,8 +126,8 @@ impl Service {
             defect.awake = false;
             match defect.kind().restart {
                 _ if keeps_memory => {}
-                Restart::ClearsNothing => defect.wear(cx.now().since(self.last_order), false),
-                Restart::ClearsDamage | Restart::ClearsFault => defect.damage = 0,
+                Cleared::Nothing => defect.wear(cx.now().since(self.last_order), false),
+                Cleared::Damage | Cleared::Fault => defect.damage = 0,
             }
         }
         cx.cancel_timer(Timer::Work);

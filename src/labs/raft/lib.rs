@@ -186,6 +186,7 @@ mod election;
 mod figure4;
 mod goals;
 mod kv;
+mod labels;
 mod lease;
 mod log;
 mod membership;
@@ -220,6 +221,9 @@ pub static LAB: Lab = Lab {
     id: "raft",
     title: "Raft",
     section: "Leader election",
+    beside_stage: &["election_ms_min", "election_ms_max"],
+    tagline: "Only a majority can elect or commit.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "Only a majority can elect a leader or commit. An old leader may still think it leads, but nothing it writes is committed.",
     params: config::PARAMS,
     variants: variants::VARIANTS,

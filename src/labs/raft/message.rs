@@ -7,7 +7,7 @@
 use std::fmt;
 
 use faultline_kit::jobs::{JobMsg, JobTimer};
-use faultline_sim::{Message, NodeId, Time};
+use faultline_sim::{Message, MessageLabel, NodeId, Time};
 
 use super::kv::{Answer, Command, Item, Serial};
 use super::log::{Entries, Index, Position, Term};
@@ -287,6 +287,10 @@ impl Message for Msg {
             Msg::Printed(rpc) => rpc.kind(),
             Msg::Job(job) => job.kind(),
         }
+    }
+
+    fn label(&self) -> Option<MessageLabel> {
+        super::labels::message(self)
     }
 
     fn part(&self) -> Option<(u32, u32)> {

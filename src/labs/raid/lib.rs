@@ -74,6 +74,8 @@ pub static LAB: Lab = Lab {
     id: "raid",
     title: "RAID and erasure coding",
     section: "Data redundancy",
+    tagline: "Lose any two disks, and none of the data.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "With erasure coding any two of four disks may fail, for the same disk space as two \
               copies.",
     params: config::PARAMS,

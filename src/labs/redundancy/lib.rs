@@ -70,6 +70,8 @@ pub static LAB: Lab = Lab {
     id: "redundancy",
     title: "Redundant servers",
     section: "Hardware redundancy",
+    tagline: "Will the spare take over when you need it?",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "Three servers share the load, or one waits for the other to die. Both can fail although most of it works.",
     params: config::PARAMS,
     beside_stage: &["rate", "capacity"],

@@ -72,6 +72,8 @@ pub static LAB: Lab = Lab {
     id: "replication",
     title: "Replication and quorums",
     section: "Data redundancy",
+    tagline: "Make every read meet the newest write.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "A read surely finds the newest write only if both must share a replica: R + W > N.",
     params: config::PARAMS,
     beside_stage: &["write_quorum", "read_quorum", "lag_ms"],

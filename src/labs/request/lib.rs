@@ -62,6 +62,8 @@ pub static LAB: Lab = Lab {
     id: "request",
     title: "Request and reply",
     section: "Fault isolation",
+    tagline: "No reply. Did the payment go through?",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "No reply does not mean that nothing happened. Send the request again, and let the server recognize it.",
     params: config::PARAMS,
     beside_stage: &["timeout_ms", "pause_ms"],

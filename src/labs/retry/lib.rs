@@ -113,6 +113,8 @@ pub static LAB: Lab = Lab {
     id: "retry",
     title: "Timeouts and retries",
     section: "Fault isolation",
+    tagline: "One request becomes three, then nine.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "Retries multiply, and clients that fail together retry together.",
     params: config::PARAMS,
     beside_stage: &["rate", "attempts", "jitter", "budget"],

@@ -74,6 +74,8 @@ pub static LAB: Lab = Lab {
     id: "saga",
     title: "Saga and compensation",
     section: "Recovery",
+    tagline: "Undo what others have already seen.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "A compensation does not turn back time: others see the intermediate state, and the \
               undo can fail.",
     params: config::PARAMS,

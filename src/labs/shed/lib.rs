@@ -84,6 +84,8 @@ pub static LAB: Lab = Lab {
     id: "shed",
     title: "Load shedding",
     section: "Graceful degradation",
+    tagline: "Reject some users to serve more of them.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "Under overload, rejecting early serves more users. A long queue serves only those who have given up.",
     params: config::PARAMS,
     beside_stage: &["rate", "policy", "bound"],

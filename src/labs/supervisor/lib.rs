@@ -87,6 +87,8 @@ pub static LAB: Lab = Lab {
     id: "supervisor",
     title: "Restart supervision",
     section: "Recovery",
+    tagline: "A restart clears the error, not the fault.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "A restart removes the error, not the fault: limit restarts, back off, then escalate once.",
     params: config::PARAMS,
     variants: variants::VARIANTS,

@@ -79,6 +79,8 @@ pub static LAB: Lab = Lab {
     id: "swim",
     title: "SWIM",
     section: "Failure detection",
+    tagline: "Ask others before you declare it dead.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "Each member probes one other per period, and gossip spreads the result.",
     params: config::PARAMS,
     variants: variants::VARIANTS,

@@ -90,6 +90,8 @@ pub static LAB: Lab = Lab {
     id: "toggle",
     title: "Feature toggles",
     section: "Graceful degradation",
+    tagline: "Switch off what matters least.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "Drop the least valuable features first, and be able to turn them on again.",
     params: config::PARAMS,
     beside_stage: &["rate", "order"],

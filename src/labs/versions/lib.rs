@@ -83,6 +83,8 @@ pub static LAB: Lab = Lab {
     id: "versions",
     title: "N versions and recovery blocks",
     section: "Software redundancy",
+    tagline: "Three programs vote on one answer.",
+    thumbnail: include_str!("thumbnail.svg"),
     summary: "A vote helps against mistakes that versions do not share. A recovery block is as good as its test.",
     params: config::PARAMS,
     beside_stage: &["common_percent", "errs_percent", "test", "mistakes"],

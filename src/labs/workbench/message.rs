@@ -147,6 +147,11 @@ impl Message for Msg {
         RECOVER,
     ];
 
+    /// The names are those of the learner's code.
+    fn label(&self) -> Option<faultline_sim::MessageLabel> {
+        Some(faultline_sim::MessageLabel::request(faultline_sim::Topic::Work, self.kind()))
+    }
+
     fn kind(&self) -> &'static str {
         match self {
             Msg::Word { word, call, .. } => {

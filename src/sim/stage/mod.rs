@@ -184,6 +184,7 @@ pub enum What {
     Timeline(Timeline),
     Plot(Plot),
     Ranges(Ranges),
+    Phases(Phases),
     /// What somebody says or believes, beside what is so.
     Says {
         says: String,
@@ -364,6 +365,16 @@ pub struct Card {
     pub head: String,
     pub lines: Vec<String>,
     pub tone: Tone,
+}
+
+/// The states that a mechanism passes through, with the present one marked.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Phases {
+    pub names: Vec<String>,
+    /// The index of the present state.
+    pub current: usize,
+    /// Whether the present state is the normal one.
+    pub is_normal: bool,
 }
 
 /// Steps that follow from each other: boxes of one size with arrows between them.
@@ -548,6 +559,7 @@ impl Part {
             | What::Timeline(_)
             | What::Plot(_)
             | What::Ranges(_)
+            | What::Phases(_)
             | What::Says { .. } => Vec::new(),
         }
     }

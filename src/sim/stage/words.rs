@@ -82,6 +82,7 @@ impl Part {
             What::Ranges(ranges) => {
                 joined(&ranges.ranges.iter().map(|range| &range.text).collect::<Vec<_>>())
             }
+            What::Phases(phases) => format!("now: {}", phases.names[phases.current]),
             What::Says { says, truth, .. } => format!("says {says}; in truth {truth}"),
         }
     }

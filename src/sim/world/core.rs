@@ -587,6 +587,7 @@ impl Flights {
             kind,
             text: text.map_or_else(|| in_words(content), Rc::clone),
             part,
+            label: nodes.label(place),
             sent_at: flight.sent_at,
             arrives_at: flight.arrives_at,
         }

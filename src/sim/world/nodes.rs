@@ -34,6 +34,9 @@ pub trait Nodes {
     /// The kind and the content of a message, and which part of something larger it is.
     fn message(&self, place: u32) -> (&'static str, &dyn Display, Option<(u32, u32)>);
 
+    /// Returns the lab's words for a message.
+    fn label(&self, place: u32) -> Option<crate::MessageLabel>;
+
     /// Whether two messages say the same.
     fn same_message(&self, place: u32, other: u32) -> bool;
 
@@ -274,6 +277,10 @@ impl<P: Protocol> Nodes for NodesOf<P> {
     fn message(&self, place: u32) -> (&'static str, &dyn Display, Option<(u32, u32)>) {
         let msg = self.messages[place as usize].as_ref().expect("it lies at its place");
         (msg.kind(), msg, msg.part())
+    }
+
+    fn label(&self, place: u32) -> Option<crate::MessageLabel> {
+        self.messages[place as usize].as_ref()?.label()
     }
 
     fn same_message(&self, place: u32, other: u32) -> bool {

@@ -94,6 +94,7 @@ impl Core {
             suspects: slot.suspects.clone(),
             waiting: slot.waiting.len() as u64,
             ails: !slot.ailments.is_empty() || !slot.dormant.is_empty(),
+            caption: None,
         }
     }
 }

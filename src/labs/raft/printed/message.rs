@@ -4,6 +4,7 @@ use std::fmt;
 
 use super::super::log::Term;
 use super::super::message::{AppendEntries, RequestVote, RequestVoteReply};
+use faultline_sim::{MessageLabel, Topic};
 
 /// A call, or the answer to one. The paper's messages, over a connection of its own each.
 #[derive(Clone, Debug, PartialEq, Hash)]
@@ -45,6 +46,19 @@ impl Rpc {
             What::AppendEntries(request) if request.entries.is_empty() => "Heartbeat",
             What::AppendEntries(_) => "AppendEntries",
             What::AppendEntriesReply { .. } => "AppendEntriesReply",
+        }
+    }
+
+    /// Returns its plain words for the stage.
+    pub fn label(&self) -> MessageLabel {
+        match &self.what {
+            What::RequestVote(_) => MessageLabel::request(Topic::Election, "Vote for me?"),
+            What::RequestVoteReply(reply) => crate::labels::vote(reply.granted),
+            What::AppendEntries(request) if request.entries.is_empty() => {
+                MessageLabel::request(Topic::Routine, "Heartbeat")
+            }
+            What::AppendEntries(_) => MessageLabel::request(Topic::Work, "Store entries"),
+            What::AppendEntriesReply { .. } => MessageLabel::reply(Topic::Routine, "Reply"),
         }
     }
 }

@@ -18,10 +18,11 @@ use std::rc::Rc;
 use faultline_kit::jobs::Account;
 use faultline_sim::linearizability::{self, OpId};
 use faultline_sim::stage::Stage;
+use faultline_sim::view::SceneNode;
 use faultline_sim::world::Happening;
 use faultline_sim::{
-    Audience, Belief, Broken, Metric, NodeId, Outcome, Panel, RequestLog, Service, SharedVec, Span,
-    Spec, Time, Value, World,
+    Audience, Belief, Broken, Metric, NodeCaption, NodeId, Outcome, Panel, RequestLog, Service,
+    SharedVec, Span, Spec, Time, Value, World,
 };
 
 use super::kv::{Key, Known, Store};
@@ -250,6 +251,10 @@ impl Spec<Part> for RaftSpec {
 
     fn panels(&self, world: &World<Part>) -> Vec<Panel> {
         self.panels_of(world)
+    }
+
+    fn caption(&self, world: &World<Part>, node: &SceneNode) -> Option<NodeCaption> {
+        super::labels::node(world, node)
     }
 
     fn stage(&self, world: &World<Part>) -> Stage {

@@ -1,0 +1,125 @@
+//! The words of Raft's messages and nodes on the stage.
+
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Condition, MessageLabel, NodeCaption, Topic, World};
+
+use super::client::Client;
+use super::kv::Command;
+use super::log::Payload;
+use super::message::{Appended, Msg, Outcome};
+use super::node::{Part, Role, Server};
+
+pub(super) fn message(message: &Msg) -> Option<MessageLabel> {
+    use Topic::{Election, Routine, Work};
+    Some(match message {
+        Msg::RequestVote(_) => MessageLabel::request(Election, "Vote for me?"),
+        Msg::RequestVoteReply(reply) => vote(reply.granted),
+        Msg::PreVote(_) => MessageLabel::request(Election, "Would you vote?"),
+        Msg::PreVoteReply(reply) => vote(reply.granted),
+        Msg::TimeoutNow(_) => MessageLabel::request(Election, "Take over"),
+        Msg::AppendEntries(request) => match request.entries.iter().next() {
+            None => MessageLabel::request(Routine, "Heartbeat"),
+            Some((_, entry)) => {
+                MessageLabel::request(Work, store(request.entries.len(), &entry.payload))
+            }
+        },
+        Msg::AppendEntriesReply(reply) => match reply.outcome {
+            Appended::Matches(_) => MessageLabel::reply(Routine, "OK"),
+            Appended::Conflict(_) => MessageLabel::reply(Work, "My log differs"),
+            Appended::Stale => MessageLabel::reply(Election, "You are outdated"),
+        },
+        Msg::InstallSnapshot(_) => MessageLabel::request(Work, "Snapshot"),
+        Msg::InstallSnapshotReply(_) => MessageLabel::reply(Work, "Received"),
+        Msg::ClientRequest(request) => match request.command {
+            Command::Put { key, value } => {
+                MessageLabel::request(Work, format!("Write {key}={value}"))
+            }
+            Command::Get { key } => MessageLabel::request(Work, format!("Read {key}")),
+        },
+        Msg::ClientReply(reply) => match reply.outcome {
+            Outcome::Done(_) => MessageLabel::reply(Work, "Done"),
+            Outcome::NotLeader(Some(leader)) => MessageLabel::reply(Work, format!("Ask {leader}")),
+            Outcome::NotLeader(None) => MessageLabel::reply(Work, "No leader"),
+        },
+        Msg::Printed(rpc) => rpc.label(),
+        Msg::Job(_) => return None,
+    })
+}
+
+pub(super) fn vote(granted: bool) -> MessageLabel {
+    MessageLabel::reply(Topic::Election, if granted { "Yes" } else { "No" })
+}
+
+fn store(count: u64, first: &Payload) -> String {
+    match (count, first) {
+        (1, Payload::Command { command: Command::Put { key, value }, .. }) => {
+            format!("Store {key}={value}")
+        }
+        (1, _) => "Store 1 entry".into(),
+        _ => format!("Store {count} entries"),
+    }
+}
+
+pub(super) fn node(world: &World<Part>, node: &SceneNode) -> Option<NodeCaption> {
+    let part = world.node(node.id).filter(|_| node.condition == Condition::Up)?;
+    match part {
+        Part::Server(it) => Some(server(world, it, node)),
+        Part::Client(it) => Some(client(it)),
+        _ => None,
+    }
+}
+
+fn server(world: &World<Part>, server: &Server, node: &SceneNode) -> NodeCaption {
+    let term = format!("term {}", server.term());
+    match server.role {
+        Role::Leader { .. } => NodeCaption::new(term),
+        Role::Candidate { votes, .. } | Role::PreCandidate { votes } => {
+            let (has, needs) = (votes.len(), server.members.majority());
+            let short = format!("{has} of {needs} votes");
+            // Two sets of voters need a majority each, which one count cannot show.
+            let progress = (has < needs).then_some((has, needs));
+            NodeCaption {
+                text: format!("{term}, has {short}"),
+                short,
+                progress,
+                ..NodeCaption::default()
+            }
+        }
+        Role::Follower => {
+            let is_misled = node.beliefs.first().is_some_and(|belief| !belief.right);
+            let election = node.timers.iter().find(|timer| timer.name == "election");
+            match (server.leader, server.disk.voted_for, election) {
+                (Some(leader), ..) if !is_misled => NodeCaption::new(format!("follows {leader}")),
+                (None, Some(vote), _) if vote != node.id => {
+                    NodeCaption::new(format!("voted for {vote}"))
+                }
+                (Some(leader), ..) if world.condition(leader) == Some(Condition::Up) => {
+                    NodeCaption::new(format!("still follows {leader}"))
+                }
+                (.., Some(timer)) => {
+                    let left = timer.due.since(world.now()).us().div_ceil(1_000);
+                    let short = format!("{left} ms left");
+                    NodeCaption {
+                        text: format!("times out in {left} ms"),
+                        short,
+                        ..NodeCaption::default()
+                    }
+                }
+                (.., None) => NodeCaption::new(term),
+            }
+        }
+    }
+}
+
+fn client(client: &Client) -> NodeCaption {
+    let Some(request) = client.under_way else {
+        return match client.finished {
+            Some(_) => NodeCaption { peer: Some(client.leader), ..NodeCaption::new("served") },
+            None => NodeCaption::new("idle"),
+        };
+    };
+    // The second try is often only a redirection to the leader.
+    let is_trouble = request.tries > 2;
+    let text = if is_trouble { "no answer" } else { "waiting" };
+    NodeCaption { is_trouble, peer: Some(request.server), ..NodeCaption::new(text) }
+}
