@@ -25,6 +25,7 @@
 pub mod announce;
 pub mod batch;
 pub mod bench;
+pub mod chain;
 #[cfg(test)]
 mod chip_tests;
 pub mod compare;
@@ -40,6 +41,7 @@ pub mod glossary;
 pub mod headline;
 mod history;
 pub mod import;
+pub mod labels;
 pub mod lesson;
 pub mod link;
 mod marks;

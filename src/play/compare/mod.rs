@@ -12,6 +12,7 @@ mod figures;
 pub mod pairs;
 mod playing;
 mod request;
+pub mod suggestions;
 mod table;
 mod track;
 

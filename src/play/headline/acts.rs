@@ -2,7 +2,8 @@
 
 use faultline_kit::Lab;
 use faultline_sim::stage::Act;
-use faultline_sim::{Condition, Input, NodeId, Scene};
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Condition, Input, Look, Scene};
 
 /// At most so many acts are offered.
 pub const ACTS_MAX: usize = 3;
@@ -18,32 +19,21 @@ pub fn acts(lab: &Lab, scene: &Scene) -> Vec<Act> {
     acts
 }
 
-/// Take the leader away, in one way or another, and bring it back.
+/// Returns the action that kills the leader, or else a candidate, and those that repair what is broken.
 fn of_leaders(scene: &Scene) -> Vec<Act> {
-    let mut acts = Vec::new();
-    if scene.links.iter().any(|link| link.cut) {
-        acts.push(Act::new("Mend all links", vec![Input::HealAll]));
-    }
-    for node in &scene.nodes {
-        let id = node.id;
-        match node.condition {
-            Condition::Down => {
-                acts.push(Act::new(format!("Start {id} again"), vec![Input::Restart(id)]))
-            }
-            Condition::Paused => {
-                acts.push(Act::new(format!("Resume {id}"), vec![Input::Resume(id)]))
-            }
-            Condition::Up => {}
-        }
-    }
-    let Some(leader) = super::leader(scene) else { return acts };
-    let crash = Act::new(format!("Crash the leader {leader}"), vec![Input::Crash(leader)]);
-    if !acts.is_empty() {
-        acts.insert(1, crash);
-        return acts;
-    }
-    let others: Vec<NodeId> =
-        scene.nodes.iter().map(|node| node.id).filter(|id| *id != leader).collect();
-    let apart = Input::Partition(vec![vec![leader], others]);
-    vec![crash, Act::new(format!("Cut the leader {leader} off"), vec![apart])]
+    let is_candidate =
+        |node: &&SceneNode| node.condition == Condition::Up && node.view.look == Look::Candidate;
+    let leader = super::leader(scene).map(|id| (id, "leader"));
+    let target = leader.or_else(|| Some((scene.nodes.iter().find(is_candidate)?.id, "candidate")));
+    let kill =
+        target.map(|(id, role)| Act::new(format!("Kill {id}, the {role}"), vec![Input::Crash(id)]));
+    let is_cut = scene.links.iter().any(|link| link.cut);
+    let heal = is_cut.then(|| Act::new("Heal the network", vec![Input::HealAll]));
+    let repairs =
+        scene.nodes.iter().filter_map(|&SceneNode { id, condition, .. }| match condition {
+            Condition::Down => Some(Act::new(format!("Restart {id}"), vec![Input::Restart(id)])),
+            Condition::Paused => Some(Act::new(format!("Resume {id}"), vec![Input::Resume(id)])),
+            Condition::Up => None,
+        });
+    kill.into_iter().chain(heal).chain(repairs).collect()
 }

@@ -8,6 +8,7 @@
 //! crashed, whether users are served) is said here. Of all that is true, the heaviest [`Weight`] is told.
 
 mod acts;
+mod phrase;
 
 use std::cmp::Reverse;
 
@@ -20,6 +21,7 @@ use faultline_sim::view::{NodeView, SceneNode};
 use faultline_sim::{Condition, Look, NodeId, Scene, Span, Time, Value};
 
 pub use acts::acts;
+pub use phrase::key_phrase;
 
 /// A broken promise is told for so long; then the run goes on.
 const TOLD_FOR: Span = Span::from_secs(5);
@@ -230,7 +232,9 @@ fn leaders(scene: &Scene) -> Option<Saying> {
         // Whether the election will end is not known: a node may be stuck in it.
         let text = match noticed {
             false => format!("The leader {} {what}. Nobody has noticed yet", led.id),
-            true => format!("The leader {} {what}, and there is no new one yet", led.id),
+            true => campaign(led, &standing).unwrap_or_else(|| {
+                format!("The leader {} {what}, and there is no new one yet", led.id)
+            }),
         };
         let candidates: Vec<NodeId> = standing.iter().map(|node| node.id).collect();
         let more = match candidates.len() {
@@ -249,6 +253,18 @@ fn leaders(scene: &Scene) -> Option<Saying> {
         }
     };
     Some(Saying::new(Weight::Failing, text, "There is no leader now."))
+}
+
+/// Returns what the only candidate lacks to replace the leader, if its lab counts votes.
+fn campaign(led: &SceneNode, candidates: &[&SceneNode]) -> Option<String> {
+    let [candidate] = candidates else { return None };
+    let (has, needs) = candidate.caption.as_ref()?.progress?;
+    let state = if led.condition == Condition::Down { "down" } else { "paused" };
+    let votes = match needs - has {
+        1 => "one more vote".to_string(),
+        missing => format!("{missing} more votes"),
+    };
+    Some(format!("The leader is {state}, and {} needs {votes} to replace it", candidate.id))
 }
 
 fn both(names: &[NodeId]) -> String {

@@ -21,6 +21,8 @@ const STEPS_MAX: u64 = 60_000;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rhythm {
     parts: Vec<Part>,
+    /// The script's actions, each with its time.
+    actions: Vec<(Time, String)>,
 }
 
 /// A part of a run, and its time on screen in microseconds.
@@ -32,6 +34,16 @@ struct Part {
 }
 
 impl Rhythm {
+    /// Returns when the script ends.
+    pub fn end(&self) -> Time {
+        self.parts.last().map_or(Time::ZERO, |part| part.until)
+    }
+
+    /// Returns the script's actions in its own words, each with its time.
+    pub fn actions(&self) -> &[(Time, String)] {
+        &self.actions
+    }
+
     /// The simulated time that passes from `now` on while so much time passes on screen. Nothing when the story is
     /// over.
     pub fn passes(&self, now: Time, on_screen: Span) -> Option<Span> {
@@ -49,7 +61,7 @@ impl Rhythm {
 
     /// The simulated time that passes in a second on screen, on average.
     pub fn mean(&self) -> Span {
-        let until = self.parts.last().map_or(Time::ZERO, |part| part.until);
+        let until = self.end();
         let seconds = self.on_screen(until).us().div_ceil(1_000_000);
         Span(until.since(Time::ZERO).us() / seconds.max(1))
     }
@@ -78,8 +90,12 @@ impl Session {
         let limits = Limits { steps: STEPS_MAX, ..Limits::default() };
         let mut player = Player::new(self.followed()?, limits, true).ok()?;
         let (mut moments, mut first_act) = (Vec::new(), None);
+        let mut actions = Vec::new();
         while let Some(turn) = player.turn() {
             let Turn::Step { step, .. } = turn else { continue };
+            if let Cause::Input { input, .. } = &step.cause {
+                actions.push((step.time, input.to_string()));
+            }
             if step.time > Time::ZERO && step.is_turning_point() {
                 moments.push(step.time);
                 if first_act.is_none() && matches!(step.cause, Cause::Input { .. }) {
@@ -99,7 +115,7 @@ impl Session {
         stretch(before, 0, PRELUDE);
         let begun = lasts(before);
         stretch(after, LEAST - begun, MOST - begun);
-        (!parts.is_empty()).then_some(Rhythm { parts })
+        (!parts.is_empty()).then_some(Rhythm { parts, actions })
     }
 }
 

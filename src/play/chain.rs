@@ -1,0 +1,96 @@
+//! The chain from fault to recovery: five steps, each with a few words.
+
+use faultline_kit::Lab;
+use faultline_sim::faults::{FaultRecord, Stage};
+use faultline_sim::{Service, Span, StepIndex};
+
+use crate::labels;
+use crate::strip::{Cell, strip_row};
+use crate::words::brief;
+
+/// One step of the chain.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ChainStep {
+    pub stage: Stage,
+    /// "Fault", "Error" and so on.
+    pub title: &'static str,
+    /// What happened, in a few words: "by n2, after 163 ms". Empty while there is no fault.
+    pub detail: String,
+    /// The whole account, for a tooltip.
+    pub note: String,
+    /// The event at which the step was reached, and the first position that shows it.
+    pub reached: Option<(StepIndex, StepIndex)>,
+}
+
+/// Returns the five steps of a fault, or the empty chain.
+///
+/// *Masked* takes the place of *Recovered*, and *False alarm* that of *Detected*, when that is how it went.
+pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
+    let row = strip_row(fault);
+    let cell = |stage| row.cells.iter().find(|cell| cell.stage == stage).expect("the row has it");
+    let or_exit = |stage, exit| {
+        let exit = row.exit.as_ref().filter(|it| it.stage == exit && cell(stage).reached.is_none());
+        exit.unwrap_or(cell(stage))
+    };
+    let cells = [
+        cell(Stage::Introduced),
+        cell(Stage::Error),
+        cell(Stage::Failure),
+        or_exit(Stage::Detected, Stage::FalseAlarm),
+        or_exit(Stage::Recovered, Stage::Masked),
+    ];
+    cells.map(|cell| ChainStep {
+        stage: cell.stage,
+        title: title(cell.stage),
+        detail: fault.map_or_else(String::new, |fault| detail(lab, fault, cell)),
+        note: cell.reached.as_ref().map_or_else(String::new, |reached| reached.note.clone()),
+        reached: cell.reached.as_ref().map(|it| (it.step, cell.shown_at.unwrap_or(it.step) + 1)),
+    })
+}
+
+fn title(stage: Stage) -> &'static str {
+    match stage {
+        Stage::Introduced | Stage::Activated | Stage::Latent => "Fault",
+        Stage::Error => "Error",
+        Stage::Failure => "Failure",
+        Stage::Detected => "Detected",
+        Stage::FalseAlarm => "False alarm",
+        Stage::Recovered => "Recovered",
+        Stage::Masked => "Masked",
+    }
+}
+
+fn detail(lab: &Lab, fault: &FaultRecord, cell: &Cell) -> String {
+    let Some(reached) = &cell.reached else {
+        let is_open = fault.harms() || fault.present && !fault.has(Stage::Masked);
+        let is_awaited = cell.stage == Stage::Recovered && fault.harms();
+        return match (is_awaited, is_open) {
+            (true, _) => "not yet",
+            (false, true) => "",
+            (false, false) if cell.stage == Stage::Failure => "none",
+            (false, false) => "",
+        }
+        .into();
+    };
+    let after = match cell.gap {
+        None | Some(Span::ZERO) => "at once".to_string(),
+        Some(gap) => format!("after {}", brief(gap)),
+    };
+    match cell.stage {
+        Stage::Introduced if fault.has(Stage::Activated) => labels::fault(lab, &fault.what),
+        Stage::Introduced => format!("{}, dormant", labels::fault(lab, &fault.what)),
+        Stage::Error | Stage::Masked => reached.note.clone(),
+        _ => reached.by.map_or(after.clone(), |by| format!("by {by}, {after}")),
+    }
+}
+
+/// Returns how the users fare: "0 of 2 clients served".
+pub fn service_status(service: &Service) -> String {
+    let users = service.users.split(" of ").next().unwrap_or_default();
+    let users = users.split(" that ").next().unwrap_or_default();
+    match service.total {
+        0 if service.failed => "Not served".into(),
+        0 => "No requests".into(),
+        total => format!("{} of {total} {users} served", total - service.failing),
+    }
+}

@@ -1,0 +1,51 @@
+//! Ready-made comparisons: the few that show most about a lab.
+
+use faultline_kit::{Setup, VariantKind, Witness};
+
+/// How many comparisons are suggested at most.
+const SUGGESTIONS_MAX: usize = 3;
+
+/// A setup that is worth showing beside the present one.
+pub struct Suggestion {
+    pub title: String,
+    /// What there is to see.
+    pub shows: String,
+    pub setup: Setup,
+    /// The script to play in both runs; without one, they replay what was done in the lab.
+    pub witness: Option<&'static Witness>,
+}
+
+/// Returns two or three comparisons: variants on a script that exposes their flaw, and then other seeds and settings.
+pub fn suggestions(setup: &Setup) -> Vec<Suggestion> {
+    let lab = setup.lab();
+    let flawed = lab.variants.iter().filter(|variant| variant.kind != VariantKind::Corrected);
+    let variants = flawed.filter_map(|variant| {
+        let witness = variant.witnesses.first()?;
+        let mut setup = setup.clone();
+        setup.set_variant(variant.name).ok()?;
+        let title = match variant.kind {
+            VariantKind::Mutation => format!("With a bug: {}", variant.name.replace('-', " ")),
+            VariantKind::AsPrinted | VariantKind::Corrected => "As printed in the course".into(),
+        };
+        Some(Suggestion { title, shows: witness.shows.into(), setup, witness: Some(witness) })
+    });
+    let mut suggestions: Vec<Suggestion> = variants.take(SUGGESTIONS_MAX).collect();
+    let doubled = lab.turned().filter(|param| param.choices.is_empty()).find_map(|param| {
+        let (mut other, value) = (setup.clone(), setup.param(param.name).checked_mul(2)?);
+        other
+            .set_param(param.name, value)
+            .ok()
+            .filter(|()| other != *setup && other.start().is_ok())?;
+        let title = format!("{}: {}", param.label, crate::labels::setting(param, value));
+        let shows = "The same actions, with this setting doubled.".into();
+        Some(Suggestion { title, shows, setup: other, witness: None })
+    });
+    let mut reseeded = setup.clone();
+    reseeded.seed = setup.seed.wrapping_add(1);
+    let (title, shows) =
+        ("Another random seed".into(), "The same actions, with different luck.".into());
+    suggestions.extend(doubled);
+    suggestions.push(Suggestion { title, shows, setup: reseeded, witness: None });
+    suggestions.truncate(SUGGESTIONS_MAX);
+    suggestions
+}

@@ -1,0 +1,132 @@
+//! Short plain labels for actions, messages and settings, in place of script syntax and protocol codes.
+
+use faultline_kit::{Lab, Param};
+use faultline_sim::view::Envelope;
+use faultline_sim::{MessageLabel, Span, Topic};
+
+use crate::narrate::capitalized;
+
+/// Returns the label of an action that a script writes as `words`: "Kill n4" for `crash n4`.
+pub fn action(lab: &Lab, words: &str) -> String {
+    let (verb, rest) = words.split_once(' ').unwrap_or((words, ""));
+    let (first, more) = rest.split_once(' ').unwrap_or((rest, ""));
+    match verb {
+        "crash" => format!("Kill {rest}"),
+        "partition" => match rest.split(" | ").collect::<Vec<_>>()[..] {
+            [one, other] if !one.contains(' ') && !other.contains(' ') => {
+                format!("Cut {one}–{other}")
+            }
+            [one, _] if !one.contains(' ') => format!("Cut off {one}"),
+            _ => "Split the network".into(),
+        },
+        "heal" if rest == "all" => "Heal the network".into(),
+        "heal" => format!("Repair {first} to {more}"),
+        "cut" => format!("Cut {first} to {more}"),
+        "link" => format!("Change link {first} to {}", more.split(' ').next().unwrap_or_default()),
+        "command" | "fault" => format!("{first}: {}", more.replace('-', " ")),
+        "set" => match lab.param(first).and_then(|param| Some((param, param.read(more).ok()?))) {
+            Some((param, value)) => format!("{}: {}", param.label, setting(param, value)),
+            None => capitalized(words),
+        },
+        _ => capitalized(words),
+    }
+}
+
+/// Returns what a fault is, as the chain shows it: "n4 crashed" for `crash n4`.
+pub fn fault(lab: &Lab, what: &str) -> String {
+    match what.split_once(' ') {
+        Some(("crash", node)) => format!("{node} crashed"),
+        Some(("pause", node)) => format!("{node} paused"),
+        Some(("partition", groups)) if groups.split(' ').count() > 3 => "network split".into(),
+        Some(("partition" | "cut" | "link" | "command" | "fault" | "set", _)) => action(lab, what),
+        _ => what.into(),
+    }
+}
+
+/// Returns the value of a setting with its unit: "1.5 s" for 1500 ms.
+pub fn setting(param: &Param, value: u64) -> String {
+    match param.unit {
+        "" => param.text(value),
+        "ms" if value >= 1_000 && value.is_multiple_of(100) => Span::from_ms(value).to_string(),
+        unit => format!("{value} {unit}"),
+    }
+}
+
+/// Returns a message's label: its lab's, or else its kind in ordinary spelling.
+pub fn message(message: &Envelope) -> MessageLabel {
+    let mut label = message.label.clone().unwrap_or_else(|| of_kind(message.kind));
+    if let Some((part, of)) = message.part {
+        label.text = format!("{} {part}/{of}", label.text).into();
+    }
+    label
+}
+
+/// Returns the label of a kind of message: "Not leader" for `NotLeader`, "Ping req" for `PING-REQ`.
+pub fn of_kind(kind: &str) -> MessageLabel {
+    let mut words = String::new();
+    let mut after_small = false;
+    for letter in kind.chars() {
+        if after_small && letter.is_uppercase() {
+            words.push(' ');
+        }
+        after_small = letter.is_lowercase();
+        words.push(if matches!(letter, '-' | '_') { ' ' } else { letter.to_ascii_lowercase() });
+    }
+    let topic =
+        if matches!(&*words, "heartbeat" | "ping" | "ack") { Topic::Routine } else { Topic::Work };
+    let is_reply =
+        matches!(words.rsplit(' ').next(), Some("reply" | "answer" | "ack" | "ok" | "error"));
+    MessageLabel { text: capitalized(&words).into(), topic, is_reply }
+}
+
+/// Returns how a speed is called: "20× slower" for 50 ms of simulated time in a second.
+pub fn speed(per_second: Span) -> String {
+    const SECOND: u64 = 1_000_000;
+    match per_second.us().max(1) {
+        SECOND => "Real time".into(),
+        us if us < SECOND => format!("{}× slower", SECOND / us),
+        us => format!("{}× faster", us / SECOND),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const LAB: Lab = Lab {
+        params: &[Param::of("lag_ms", "Replication lag", "ms", (0, 9_000), 5)],
+        ..Lab::EMPTY
+    };
+
+    #[test]
+    fn actions_have_plain_labels() {
+        for (words, label) in [
+            ("crash n4", "Kill n4"),
+            ("restart n4", "Restart n4"),
+            ("partition n1 | n2", "Cut n1–n2"),
+            ("partition n1 | n2 n3", "Cut off n1"),
+            ("partition n1 n2 | n3 n4", "Split the network"),
+            ("link n1 n2 loss=30%", "Change link n1 to n2"),
+            ("fault s1 race-condition", "s1: race condition"),
+            ("set lag_ms 1500", "Replication lag: 1.5 s"),
+            ("set lag_ms 1234", "Replication lag: 1234 ms"),
+        ] {
+            assert_eq!(action(&LAB, words), label);
+        }
+        assert_eq!(fault(&LAB, "crash n4"), "n4 crashed");
+        assert_eq!(fault(&LAB, "a weakness of the setup"), "a weakness of the setup");
+    }
+
+    #[test]
+    fn kinds_of_messages_are_spelled_out() {
+        assert_eq!(of_kind("NotLeader"), MessageLabel::request(Topic::Work, "Not leader"));
+        assert_eq!(of_kind("PRE-PREPARE"), MessageLabel::request(Topic::Work, "Pre prepare"));
+        assert_eq!(of_kind("ACK"), MessageLabel::reply(Topic::Routine, "Ack"));
+    }
+
+    #[test]
+    fn speeds_are_relative_to_real_time() {
+        let speeds = [50, 1_000, 5_000].map(|ms| speed(Span::from_ms(ms)));
+        assert_eq!(speeds, ["20× slower", "Real time", "5× faster"]);
+    }
+}
