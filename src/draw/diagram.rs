@@ -417,6 +417,7 @@ mod tests {
             kind: "Vote",
             text: "".into(),
             part: None,
+            label: None,
             sent_at: Time(sent_ms * 1_000),
             arrives_at: Time(arrives_ms * 1_000),
         }

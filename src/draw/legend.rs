@@ -1,12 +1,10 @@
 //! What the marks on the stage mean: those that can be seen now.
 
-use faultline_play::words::{SceneExt, node_states, role_badge};
+use faultline_play::words::{SceneExt, node_states};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, Scene};
 
-use super::card::{Newest, NodeCard, in_brief};
-
-/// A mark on the stage.
+/// A mark on the stage. `Belief`, `Log`, `Level` and `Text` are no longer drawn: captions say them in words.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Sign {
     /// The picture inside a node.
@@ -35,12 +33,7 @@ pub enum Sign {
 pub fn legend(scene: &Scene) -> Vec<(Sign, String)> {
     let mut legend: Vec<(Sign, String)> = Vec::new();
     for (sign, means) in scene.nodes.iter().flat_map(|node| signs(scene, node)) {
-        let is_new = match &sign {
-            // One such text explains the others.
-            Sign::Text(_) => !legend.iter().any(|(known, _)| matches!(known, Sign::Text(_))),
-            _ => !legend.iter().any(|(known, _)| *known == sign),
-        };
-        if is_new {
+        if legend.iter().all(|(known, _)| *known != sign) {
             legend.push((sign, means));
         }
     }
@@ -54,7 +47,6 @@ pub fn legend(scene: &Scene) -> Vec<(Sign, String)> {
 }
 
 fn signs(scene: &Scene, node: &SceneNode) -> Vec<(Sign, String)> {
-    let card = NodeCard::new(scene, node);
     let states = node_states(node);
     let has = |beginning: &str| states.iter().any(|state| state.starts_with(beginning));
     let mut signs = match node.condition {
@@ -73,28 +65,9 @@ fn signs(scene: &Scene, node: &SceneNode) -> Vec<(Sign, String)> {
         Sign::Timer,
         "time until its next timer",
     );
-    if let Some(crown) = &card.crown {
-        let (right, about) = (crown.right, crown.about);
-        let verdict = if right { "right" } else { "wrong" };
-        let means = match about {
-            "leader" => format!("who it thinks is the leader: {verdict}"),
-            _ => format!("what it believes: {verdict}"),
-        };
-        add(true, Sign::Belief { right }, &means);
-    }
-    match card.strip {
-        Newest::Log(_) => add(true, Sign::Log, "newest log entries by term; filled: committed"),
-        Newest::Level { .. } | Newest::Levels(_) => add(true, Sign::Level, "how full it is"),
-        Newest::Nothing | Newest::State(_) => {}
-    }
     add(!scene.suspected_by(node.id).is_empty(), Sign::Suspected, "suspected of having failed");
     add(node.ails, Sign::Fault, "has a fault");
     add(has("slow"), Sign::Slow, "slow");
     add(has("clock"), Sign::Clock, "its clock runs wrong");
-    if let Some(badge) = role_badge(node)
-        && let Some(brief) = in_brief(&badge)
-    {
-        add(true, Sign::Text(brief), &badge);
-    }
     signs
 }

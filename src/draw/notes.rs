@@ -3,7 +3,7 @@
 use faultline_sim::view::SceneLink;
 use faultline_sim::{NodeId, Scene};
 
-use super::ring::{Point, Rect, Ring, line};
+use super::ring::{Point, Rect, Ring, aside, line};
 use super::traffic::free_label;
 use faultline_play::words::link_differences;
 
@@ -19,6 +19,9 @@ pub struct LinkNote {
 
 /// How far along a link its words may stand, the best places first.
 const SHARES: [f64; 7] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.27, 0.73];
+
+/// How far beside a link they may stand, if it is too short for them.
+const SIDES: [f64; 5] = [0.0, 28.0, -28.0, 56.0, -56.0];
 
 /// The settings of every link that has its own: once for both directions, or for each. What there is no
 /// room for is left out: the link's line is dotted, and its name has it all.
@@ -36,12 +39,14 @@ pub fn link_notes(scene: &Scene, ring: &Ring) -> Vec<LinkNote> {
             false => format!("{}→{} {text}", link.from, link.to),
         };
         let (from, to) = line(ring, link.from.min(link.to), link.from.max(link.to));
-        let place = |share: f64| {
-            let at = from.towards(to, share);
+        let place = |(side, share): (f64, f64)| {
+            let at = aside(from.towards(to, share), (from, to), side * ring.unit);
             let (label, rect) = free_label(ring, at, text.clone(), &taken)?;
             Some((Point { x: at.x, y: at.y + label.below }, rect))
         };
-        if let Some((at, rect)) = SHARES.into_iter().find_map(place) {
+        if let Some((at, rect)) =
+            SIDES.into_iter().flat_map(|side| SHARES.map(|share| (side, share))).find_map(place)
+        {
             taken.push(rect);
             notes.push(LinkNote { between: (link.from, link.to), at, text, rect });
         }

@@ -2,7 +2,6 @@
 
 use super::ring::{Point, Rect, Ring, aside, way};
 use super::traffic::{Amount, Flow};
-use faultline_play::words::initials;
 
 /// Where along its way the number of a flow may stand: first near the sender, so that the numbers of both
 /// directions do not meet.
@@ -69,10 +68,9 @@ pub fn pills(flows: &[Flow], ring: &Ring) -> Vec<Pill> {
         }
     }
     for flow in flows {
-        let letters = initials(flow.kind);
         let words = match flow.amount {
-            Amount::Now(count) => format!("{letters} ×{count}"),
-            Amount::Rate { arrived, .. } => format!("{letters} {arrived}/s"),
+            Amount::Now(count) => format!("×{count}"),
+            Amount::Rate { arrived, .. } => format!("{arrived}/s"),
         };
         place(flow, words, false);
     }

@@ -37,7 +37,7 @@ pub fn file(lab: &'static Lab) -> String {
 /// Links, messages where they are, and nodes.
 pub fn picture(scene: &Scene) -> String {
     let ring = Ring::small(&scene.nodes, WIDTH as f64, HEIGHT as f64);
-    let mut svg = String::from("<path stroke=\"var(--link,#b4bac3)\" d=\"");
+    let mut svg = String::from("<path stroke=\"var(--wire,#d3d1ca)\" d=\"");
     for tie in &ring.ties {
         let ((x1, y1), (x2, y2)) = (whole(ring.at(tie.a)), whole(ring.at(tie.b)));
         put(&mut svg, format_args!("M{x1} {y1}L{x2} {y2}"));
@@ -53,19 +53,19 @@ pub fn picture(scene: &Scene) -> String {
         put(
             &mut svg,
             format_args!(
-                "<rect fill=\"var(--ink,#1a1a1a)\" x=\"{x}\" y=\"{y}\" width=\"12\" height=\"8\" rx=\"4\"/>"
+                "<rect fill=\"var(--ink,#171a21)\" x=\"{x}\" y=\"{y}\" width=\"12\" height=\"8\" rx=\"4\"/>"
             ),
         );
     }
     let size = ring.radius as i64;
     for node in &scene.nodes {
         let fill = match (node.condition, node.view.look) {
-            (Condition::Down, _) => "var(--down,#d9dce0)",
-            (_, Look::Leader) => "var(--leader,#0072b2)",
-            (_, Look::Candidate) => "var(--candidate,#e69f00)",
-            (_, Look::Follower) => "var(--follower,#8ccbf0)",
-            (_, Look::Client) => "var(--client,#e3e6ea)",
-            (_, Look::Server | Look::Store | Look::Relay) => "var(--server,#d5e8f5)",
+            (Condition::Down, _) => "var(--sunken,#efede8)",
+            (_, Look::Leader) => "var(--work,#2450d8)",
+            (_, Look::Candidate) => "var(--doubt-fill,#f7bb3c)",
+            (_, Look::Follower) => "var(--work-soft,#e4ebfe)",
+            (_, Look::Client) => "var(--surface,#fff)",
+            (_, Look::Server | Look::Store | Look::Relay) => "var(--surface,#fff)",
         };
         // Who asks and who answers is no peer: a square.
         let round = match node.view.look {
@@ -77,7 +77,7 @@ pub fn picture(scene: &Scene) -> String {
         put(
             &mut svg,
             format_args!(
-                "<rect fill=\"{fill}\" stroke=\"var(--outline,#1a1a1a)\" stroke-width=\"1.5\" x=\"{left}\" y=\"{top}\" width=\"{wide}\" height=\"{wide}\" rx=\"{round}\""
+                "<rect fill=\"{fill}\" stroke=\"var(--edge,#828792)\" stroke-width=\"1.5\" x=\"{left}\" y=\"{top}\" width=\"{wide}\" height=\"{wide}\" rx=\"{round}\""
             ),
         );
         svg.push_str(match node.view.look {
@@ -103,7 +103,7 @@ fn crown(svg: &mut String, x: i64, y: i64, half: i64) {
     put(
         svg,
         format_args!(
-            "<path fill=\"var(--on-leader,#fff)\" d=\"M{left} {high}L{a} {y}L{x} {high}L{b} {y}L{right} {high}V{low}H{left}Z\"/>"
+            "<path fill=\"var(--on-solid,#fff)\" d=\"M{left} {high}L{a} {y}L{x} {high}L{b} {y}L{right} {high}V{low}H{left}Z\"/>"
         ),
     );
 }

@@ -1,17 +1,21 @@
-//! Where nodes and links stand on the stage: peers on a ring, services in columns.
+//! Where nodes and links stand on the stage: peers on a ring, services in columns, the sides of a partition apart.
 //!
-//! No two things overlap: of several arrangements the one is taken that shows most and whose boxes are
-//! all apart. It depends on the nodes and on the room alone, not on what happens, so nothing jumps.
+//! Of several arrangements, the one is taken that shows most while nothing overlaps. It depends only on the nodes, the
+//! partition and the room, so nothing else that happens makes a node jump.
 
 mod boxes;
+mod cast;
+mod regions;
 mod seating;
 #[cfg(test)]
 mod tests;
 
-use faultline_sim::NodeId;
 use faultline_sim::view::SceneNode;
+use faultline_sim::{NodeId, Scene};
 
 pub use boxes::{Card, Rect, Side};
+use cast::Cast;
+pub use regions::{Region, jagged};
 
 /// A place on the stage.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -39,26 +43,33 @@ pub struct Ring {
     pub height: f64,
     /// Pixels for each of the sixteen parts of the text size: 1 at the usual one.
     pub unit: f64,
-    /// The radius of every node.
+    /// The radius of a node. Clients may be smaller: see [`Ring::radius_of`].
     pub radius: f64,
     pub detail: Detail,
     pub seats: Vec<Seat>,
     /// The links that are drawn even when nothing is the matter with them: see also [`Ring::reaching`].
     pub ties: Vec<Tie>,
-    cast: seating::Cast,
-    buttons: boxes::Buttons,
+    /// The sides of a partition; empty while the network is whole.
+    pub regions: Vec<Region>,
+    /// The lines between those sides.
+    pub borders: Vec<(Point, Point)>,
+    /// The room for the table of logs, if the nodes keep logs and the stage is wide.
+    pub logs: Option<Rect>,
+    /// Whether messages carry their names in the protocol instead of plain words.
+    pub protocol_names: bool,
+    cast: Cast,
 }
 
 /// How much is said of each node beside its picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detail {
-    /// Role, states, what it believes and the end of its log.
+    /// Two lines: its role, and what it believes or lacks.
     Full,
-    /// One line of words, what it believes with the end of its log, and the button.
+    /// The same two lines, shortened.
     Belief,
-    /// One line of words, and the button.
+    /// One line.
     Words,
-    /// One line of words.
+    /// One small line.
     Bare,
     /// Nothing: its name alone, inside.
     Dots,
@@ -73,7 +84,7 @@ pub struct Seat {
     pub outside: bool,
     /// Where its words stand.
     pub card: Card,
-    /// Where the button that kills or restarts it stands, where there is room for one.
+    /// Always `None`: a node has no button of its own. The field remains for programs that read it.
     pub button: Option<Point>,
 }
 
@@ -88,20 +99,44 @@ pub struct Tie {
 impl Ring {
     /// Places nodes on a stage of this size; `unit` is the text size in sixteenths.
     pub fn new(nodes: &[SceneNode], width: f64, height: f64, unit: f64) -> Ring {
-        seating::seated(nodes, (width, height), unit)
+        seating::seated(&Cast::new(nodes), (width, height), unit)
     }
 
-    /// The same for other nodes, another size or another text size; `None` where nothing of that has
-    /// changed, as at most events.
+    /// Like [`Ring::new`], with the sides of a partition apart.
+    pub fn of_scene(scene: &Scene, width: f64, height: f64, unit: f64) -> Ring {
+        seating::seated(&Cast::of_scene(scene), (width, height), unit)
+    }
+
+    /// Returns the layout for other nodes, another size or another text size; `None` if none of these has changed.
     pub fn renewed(&self, nodes: &[SceneNode], width: f64, height: f64, unit: f64) -> Option<Ring> {
-        let same = (self.width, self.height, self.unit) == (width, height, unit);
+        self.recast(&Cast::new(nodes), (width, height), unit)
+    }
+
+    /// Like [`Ring::renewed`], and also when a partition begins or ends.
+    pub fn renewed_for(&self, scene: &Scene, width: f64, height: f64, unit: f64) -> Option<Ring> {
+        self.recast(&Cast::of_scene(scene), (width, height), unit)
+    }
+
+    fn recast(&self, cast: &Cast, size: (f64, f64), unit: f64) -> Option<Ring> {
+        let is_same = ((self.width, self.height), self.unit, &self.cast) == (size, unit, cast);
         // If a client has its links here, they are the last ones.
         let last = self.ties.last().map(|tie| tie.a);
-        (!same || self.cast != seating::Cast::new(nodes))
-            .then(|| Ring::new(nodes, width, height, unit).reaching(last))
+        let protocol_names = self.protocol_names;
+        (!is_same)
+            .then(|| Ring { protocol_names, ..seating::seated(cast, size, unit).reaching(last) })
     }
 
-    /// Without words and buttons: for a picture of a few fingers' width.
+    /// Returns the radius of a node.
+    pub fn radius_of(&self, id: NodeId) -> f64 {
+        let is_client = self.cast.clients.contains(&id) && self.cast.columns.is_empty();
+        if is_client { self.client_radius() } else { self.radius }
+    }
+
+    fn client_radius(&self) -> f64 {
+        (self.radius * 0.66).max(20.0 * self.unit).min(self.radius)
+    }
+
+    /// Without words: for a picture of a few fingers' width.
     pub fn small(nodes: &[SceneNode], width: f64, height: f64) -> Ring {
         seating::small(nodes, (width, height))
     }
@@ -116,37 +151,34 @@ impl Ring {
         self.seat_of(id).map_or(middle, |seat| seat.at)
     }
 
-    /// All that a seat takes up: the node with its timer's arc, if it has one, its words, its button.
+    /// All that a seat takes up: the node with its timer's arc, if it has one, and its words.
     pub fn boxes(&self, seat: &Seat) -> Vec<Rect> {
         let outside = if seat.outside { boxes::BARE_RIM } else { boxes::ARC };
-        let mut boxes = vec![Rect::around(seat.at, self.radius + outside * self.unit)];
+        let mut boxes = vec![Rect::around(seat.at, self.radius_of(seat.id) + outside * self.unit)];
         if seat.card.height > 0.0 {
             boxes.push(seat.card.rect());
         }
-        boxes.extend(seat.button.map(|at| Rect::around(at, boxes::BUTTON * self.unit / 2.0)));
         boxes
     }
 
     /// Whether a box is on the stage and free of all nodes and their words.
     pub fn is_free(&self, rect: &Rect) -> bool {
         rect.is_within(self.width, self.height)
+            && self.logs.is_none_or(|logs| !logs.meets(rect))
             && self.seats.iter().all(|seat| self.boxes(seat).iter().all(|own| !own.meets(rect)))
     }
 }
 
-/// How far from a node's rim a message begins and ends its way, so that it does not lie on the node.
-const BESIDE: f64 = 17.0;
-/// Half the width and the height of what a message is drawn as, at the usual text size.
-const PILL: (f64, f64) = (17.0, 9.5);
+/// The gap between a node's rim and the end of a link, at the usual text size.
+const LINK_GAP: f64 = 15.0;
 
-/// The straight way of a message between two nodes, on its own side of the link: as far from the other
-/// side that those which meet on the link pass each other without touching.
+/// How far a message travels to the right of its link, so that two dots pass each other.
+const LANE: f64 = 3.0;
+
+/// Returns the straight path of a message between two nodes.
 pub fn way(ring: &Ring, from: NodeId, to: NodeId) -> (Point, Point) {
-    let (a, b) = between(ring, from, to, ring.radius + BESIDE * ring.unit);
-    let length = a.distance(b).max(1.0);
-    let (across, along) = ((a.y - b.y).abs() / length, (b.x - a.x).abs() / length);
-    let lane = (PILL.0 * across + PILL.1 * along) * ring.unit;
-    let lane = lane.min(ring.radius * 0.8);
+    let (a, b) = line(ring, from, to);
+    let lane = LANE * ring.unit;
     (aside(a, (a, b), lane), aside(b, (a, b), lane))
 }
 
@@ -156,14 +188,10 @@ pub fn aside(at: Point, (from, to): (Point, Point), by: f64) -> Point {
     Point { x: at.x + (from.y - to.y) * share, y: at.y + (to.x - from.x) * share }
 }
 
-/// The straight line between two nodes, from rim to rim.
+/// Returns the straight line between two nodes, which ends a little before each.
 pub fn line(ring: &Ring, from: NodeId, to: NodeId) -> (Point, Point) {
-    between(ring, from, to, ring.radius)
-}
-
-fn between(ring: &Ring, from: NodeId, to: NodeId, inset: f64) -> (Point, Point) {
     let (a, b) = (ring.at(from), ring.at(to));
-    let distance = a.distance(b).max(1.0);
-    let rim = (inset / distance).min(0.45);
-    (a.towards(b, rim), b.towards(a, rim))
+    let gap = (LINK_GAP * ring.unit).min(ring.radius * 0.4);
+    let inset = |id| ((ring.radius_of(id) + gap) / a.distance(b).max(1.0)).min(0.45);
+    (a.towards(b, inset(from)), b.towards(a, inset(to)))
 }

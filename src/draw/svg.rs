@@ -69,14 +69,14 @@ struct Inks {
 }
 
 const COLOURS: Inks = Inks {
-    leader: "#0072b2",
-    candidate: "#b37a00",
-    message: "#4b5159",
-    lost: "#b34e00",
-    act: "#d55e00",
-    words: "#8a3d00",
+    leader: "#2450d8",
+    candidate: "#b87c00",
+    message: "#565b67",
+    lost: "#bd340c",
+    act: "#d43c0c",
+    words: "#bd340c",
     violation: "#b3002d",
-    failing: "#d55e00",
+    failing: "#d43c0c",
 };
 
 /// For any printer.
@@ -150,7 +150,7 @@ fn picture(diagram: &Diagram, sheet: &Sheet) -> String {
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {height}\" width=\"{WIDTH}\" \
          height=\"{height}\" role=\"img\" font-family=\"system-ui,sans-serif\" font-size=\"13\" \
-         fill=\"#1a1a1a\">\n<title>{}</title>\n<rect width=\"{WIDTH}\" height=\"{height}\" \
+         fill=\"#171a21\">\n<title>{}</title>\n<rect width=\"{WIDTH}\" height=\"{height}\" \
          fill=\"#fff\"/>\n<text x=\"16\" y=\"26\" font-size=\"17\" font-weight=\"600\">{}</text>\n",
         escaped(&sheet.title),
         escaped(&sheet.title),
@@ -275,8 +275,8 @@ fn times(axes: &Axes, svg: &mut String) {
     while time <= axes.from.0 + axes.span.us() {
         let x = px(axes.x(Time(time)));
         svg.push_str(&format!(
-            "<path d=\"M{x} {top}V{foot}\" stroke=\"#e1e4e8\"/>\n<text x=\"{x}\" y=\"{}\" \
-             text-anchor=\"middle\" font-size=\"12\" fill=\"#4b5159\">{}</text>\n",
+            "<path d=\"M{x} {top}V{foot}\" stroke=\"#e5e3dc\"/>\n<text x=\"{x}\" y=\"{}\" \
+             text-anchor=\"middle\" font-size=\"12\" fill=\"#565b67\">{}</text>\n",
             foot + 20,
             Time(time),
         ));
@@ -313,14 +313,14 @@ fn life_line(lane: &Lane, row: usize, axes: &Axes, svg: &mut String) {
                 line(y, &format!("stroke=\"{ink}\" stroke-width=\"5\" stroke-dasharray=\"7 5\""));
             }
             LaneState::Role(Look::Follower | Look::Server | Look::Store | Look::Relay) => {
-                line(y, "stroke=\"#4b5159\" stroke-width=\"2\"");
+                line(y, "stroke=\"#565b67\" stroke-width=\"2\"");
             }
-            LaneState::Role(Look::Client) => line(y, "stroke=\"#767d87\" stroke-width=\"1.5\""),
+            LaneState::Role(Look::Client) => line(y, "stroke=\"#828792\" stroke-width=\"1.5\""),
             LaneState::Paused => {
-                line(y, "stroke=\"#767d87\" stroke-width=\"2\" stroke-dasharray=\"2 5\"");
+                line(y, "stroke=\"#828792\" stroke-width=\"2\" stroke-dasharray=\"2 5\"");
             }
             LaneState::Down => {
-                line(y, "stroke=\"#b4bac3\" stroke-width=\"1\" stroke-dasharray=\"1 7\"");
+                line(y, "stroke=\"#d3d1ca\" stroke-width=\"1\" stroke-dasharray=\"1 7\"");
                 svg.push_str(&cross(start, y, 7));
             }
         }
@@ -329,7 +329,7 @@ fn life_line(lane: &Lane, row: usize, axes: &Axes, svg: &mut String) {
     for (time, badge) in lane.badges.iter().filter(|(time, _)| !busy && *time <= axes.until) {
         let (x, y) = (px(axes.x(*time) + 30), px(y - 80));
         svg.push_str(&format!(
-            "<text x=\"{x}\" y=\"{y}\" font-size=\"11\" fill=\"#4b5159\">{}</text>\n",
+            "<text x=\"{x}\" y=\"{y}\" font-size=\"11\" fill=\"#565b67\">{}</text>\n",
             escaped(badge)
         ));
     }
@@ -426,7 +426,7 @@ fn cross(x: i64, y: i64, arm: i64) -> String {
     let across = 2 * arm;
     format!(
         "<path d=\"M{left} {top}l{across} {across}M{right} {top}l-{across} {across}\" \
-         stroke=\"#1a1a1a\" stroke-width=\"2\"/>"
+         stroke=\"#171a21\" stroke-width=\"2\"/>"
     )
 }
 

@@ -5,11 +5,13 @@ use std::rc::Rc;
 
 use faultline_sim::trace::{Cause, Loss};
 use faultline_sim::view::{Envelope, Fate, Flight};
-use faultline_sim::{MsgId, NodeId, Scene, Step, Time};
+use faultline_sim::{MessageLabel, MsgId, NodeId, Scene, Step, Time, Topic};
 
 use super::notes::link_notes;
-use super::pills::{Pill, pill_at, pill_half, pills};
+use super::pills::{Pill, pills};
 use super::ring::{Point, Rect, Ring, Seat, way};
+use super::stage::letters;
+use faultline_play::labels;
 use faultline_play::words::{initials, kind_words};
 
 /// From so many messages in one direction of a link on, a flow is drawn.
@@ -22,10 +24,14 @@ const BEADS_MAX: usize = 200;
 const CUT_AT: f64 = 0.5;
 const LOST_AT: f64 = 0.8;
 const REFUSED_AT: f64 = ARRIVED_AT;
-/// What a message says stands beside its kind if it has no more letters.
-const BRIEF: usize = 24;
+/// At most so many messages carry words, the newest first.
+const LABELS_MAX: usize = 4;
+
+/// The font size and half the height of a message's label, at the usual text size.
+pub const LABEL_SIZE: f64 = 14.0;
+pub const LABEL_HALF_HEIGHT: f64 = 14.0;
 /// Where on its way a message stands while motion is not wanted.
-const STILL_AT: f64 = 0.42;
+const STILL_AT: f64 = 0.5;
 
 /// What is on its way, as the stage shows it.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -42,9 +48,12 @@ pub struct Traffic {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Single {
     pub id: MsgId,
-    /// What stands on it: its kind in letters; of something larger, how far that has come: `4/7`. Nothing where there is
-    /// no room for letters: in a flow, or on another message.
+    /// Its words: "Vote for me?". Empty if it is drawn as a dot.
     pub tag: String,
+    pub topic: Topic,
+    pub is_reply: bool,
+    /// Where it began, and where it is headed.
+    pub way: (Point, Point),
     /// What can be seen of its fate. That the link will lose it, nobody knows.
     pub fate: Option<&'static str>,
     pub label: Option<Label>,
@@ -110,9 +119,10 @@ fn two_digits(number: u64) -> u64 {
     (number + unit / 2) / unit * unit
 }
 
-/// What to draw of the messages in flight. Words stand beside them, and those of a flow are told apart,
-/// only while time stands still; `chosen` is always drawn by itself. With `streams`, those are shown in their place, and only what
-/// waits at a node beside them. No words are put where the traces of `recent` messages are.
+/// Returns what to draw of the messages in flight.
+///
+/// The messages of a flow are told apart only while time stands still; `chosen` is always drawn by itself. `streams`
+/// replace the messages that are still travelling. No words are put on the crosses of `recent` losses.
 pub fn traffic(
     scene: &Scene,
     ring: &Ring,
@@ -125,105 +135,91 @@ pub fn traffic(
     for flight in &scene.messages {
         links.entry((flight.message.from, flight.message.to)).or_default().push(flight);
     }
-    let crowded = scene.messages.len() > SINGLES_MAX;
-    let flows = |flights: &[&Flight]| {
-        streams.is_some() || flights.len() >= if crowded { 2 } else { FLOW_MIN }
-    };
-    let beads = !moving && streams.is_none() && scene.messages.len() <= BEADS_MAX;
-    let mut shown = Traffic::default();
-    let mut labels = Labels::default();
-    labels.taken.extend(link_notes(scene, ring).into_iter().map(|note| note.rect));
-    let traces = recent.iter().filter_map(|step| trace_of(&step.cause, ring));
-    labels.taken.extend(traces.map(|(at, half)| pill_at(at, half, ring.unit)));
-    for flight in scene.messages.iter().filter(|flight| {
-        let message = &flight.message;
-        !flows(&links[&(message.from, message.to)]) || chosen == Some(message.id)
-    }) {
+    let least = if scene.messages.len() > SINGLES_MAX { 2 } else { FLOW_MIN };
+    let is_flow = |flights: &[&Flight]| streams.is_some() || flights.len() >= least;
+    let mut flows = streams.unwrap_or_default().to_vec();
+    for (&(from, to), flights) in links.iter().filter(|(_, flights)| is_flow(flights)) {
+        let counted =
+            flights.iter().filter(|flight| streams.is_none() || flight.fate == Fate::Waiting);
+        let (count, kind) =
+            (counted.clone().count() as u64, commonest(counted.map(|it| it.message.kind)));
+        if count > 0 && flows.iter().all(|flow| (flow.from, flow.to) != (from, to)) {
+            flows.push(Flow { from, to, amount: Amount::Now(count), kind });
+        }
+    }
+    let pills = pills(&flows, ring);
+    let mut taken: Vec<Rect> = link_notes(scene, ring).into_iter().map(|note| note.rect).collect();
+    taken.extend(pills.iter().map(|pill| pill.rect(ring.unit)));
+    let losses = recent.iter().filter_map(|step| loss_place(&step.cause, ring));
+    taken.extend(losses.map(|at| Rect::around(at, 10.0 * ring.unit)));
+
+    let has_dots = !moving && streams.is_none() && scene.messages.len() <= BEADS_MAX;
+    let mut flights: Vec<&Flight> = scene.messages.iter().collect();
+    flights.sort_by_key(|it| {
+        (chosen != Some(it.message.id), std::cmp::Reverse(it.message.sent_at), it.message.id)
+    });
+    let (mut singles, mut labelled) = (Vec::new(), 0);
+    for flight in flights {
+        let (message, is_chosen) = (&flight.message, chosen == Some(flight.message.id));
+        let in_flow = !is_chosen && is_flow(&links[&(message.from, message.to)]);
+        // What waits lies at one place, where the flow's number tells it.
+        if in_flow && (!has_dots || flight.fate == Fate::Waiting) {
+            continue;
+        }
+        let MessageLabel { text, topic, is_reply } = stage_label(message, ring);
         let at = flight_at(flight, ring, scene.time, false);
-        labels.taken.push(pill_at(at, pill_half(&tag(&flight.message)), ring.unit));
-    }
-    shown.flows = streams.unwrap_or_default().to_vec();
-    for (&(from, to), flights) in links.iter() {
-        let mut flights = flights.clone();
-        if streams.is_some() {
-            let streams = |flow: &Flow| (flow.from, flow.to) == (from, to);
-            flights.retain(|flight| flight.fate == Fate::Waiting);
-            if flights.is_empty() || shown.flows.iter().any(streams) {
-                continue;
-            }
+        let (room, way) = (label_rect(at, &text, ring.unit), way(ring, message.from, message.to));
+        let is_wanted = !in_flow && topic != Topic::Routine && labelled < LABELS_MAX;
+        let has_words = is_chosen || is_wanted && has_room(&room, ring, &taken);
+        if has_words {
+            taken.push(room);
+            labelled += 1;
         }
-        if flows(&flights) {
-            let amount = Amount::Now(flights.len() as u64);
-            let kind = commonest(flights.iter().map(|flight| flight.message.kind));
-            shown.flows.push(Flow { from, to, amount, kind });
-        }
-    }
-    shown.pills = pills(&shown.flows, ring);
-    labels.taken.extend(shown.pills.iter().map(|pill| pill.rect(ring.unit)));
-    // The chosen message keeps its letters.
-    let place = |flight: &Flight| flight_at(flight, ring, scene.time, false);
-    let is_chosen = |flight: &&Flight| chosen == Some(flight.message.id);
-    let mut lettered: Vec<(Point, Rect)> = Vec::new();
-    lettered.extend(scene.messages.iter().find(is_chosen).map(|it| room_of(it, place(it), ring)));
-    for flight in &scene.messages {
-        let message = &flight.message;
-        let many = flows(&links[&(message.from, message.to)]);
-        if many && chosen != Some(message.id) {
-            // What waits lies at one place, where the flow's number tells it.
-            if beads && flight.fate != Fate::Waiting {
-                let (id, tag) = (message.id, String::new());
-                shown.singles.push(Single { id, tag, fate: visible(flight.fate), label: None });
-            }
-            continue;
-        }
-        let at = place(flight);
-        let chosen = chosen == Some(message.id);
-        let room = room_of(flight, at, ring);
-        if beads && !chosen && lettered.iter().any(|other| covers_half(other, &room, ring.unit)) {
-            let (id, tag) = (message.id, String::new());
-            shown.singles.push(Single { id, tag, fate: visible(flight.fate), label: None });
-            continue;
-        }
-        lettered.push(room);
         let fate = visible(flight.fate);
-        let wanted = chosen || fate.is_some() || !moving && labels.is_new(flight);
-        let kind = kind_words(message);
-        // The content of a learner's message begins with its kind.
-        let own = message.text.strip_prefix(message.kind);
-        let content = own.filter(|rest| rest.is_empty() || rest.starts_with(' '));
-        let content = content.map_or_else(|| format!(" {}", message.text), str::to_string);
-        let text = match fate {
-            Some(fate) => format!("{kind} ({fate})"),
-            None if chosen && !moving => format!("{kind}{content}"),
-            None => kind,
-        };
-        // What it says too, if that is a word or two and has room.
-        let whole = format!("{text}{content}");
-        let brief = !moving && !chosen && fate.is_none() && message.text.len() <= BRIEF;
-        let label = wanted.then(|| {
-            let whole = if brief { labels.place(ring, at, whole) } else { None };
-            whole.or_else(|| labels.place(ring, at, text))
-        });
-        let label = label.flatten();
-        shown.singles.push(Single { id: message.id, tag: tag(message), fate, label });
+        let note = fate.map(str::to_string).or_else(|| is_chosen.then(|| kind_words(message)));
+        let label = note.filter(|_| !in_flow).and_then(|note| free_label(ring, at, note, &taken));
+        taken.extend(label.iter().map(|(_, rect)| *rect));
+        let (tag, label) =
+            (if has_words { text.into() } else { String::new() }, label.map(|(it, _)| it));
+        singles.push(Single { id: message.id, tag, topic, is_reply, way, fate, label });
     }
-    shown.taken = labels.taken;
-    // Whoever has letters lies on top of whoever has none.
-    shown.singles.sort_by_key(|single| !single.tag.is_empty());
-    shown
+    // Labels lie on top of dots.
+    singles.sort_by_key(|single| (!single.tag.is_empty(), single.id));
+    Traffic { singles, flows, pills, taken }
 }
 
-/// Where a message is, and the room that its letters take there.
-fn room_of(flight: &Flight, at: Point, ring: &Ring) -> (Point, Rect) {
-    (at, pill_at(at, pill_half(&tag(&flight.message)), ring.unit))
+/// Returns whether a label covers no node, no caption and no other label.
+fn has_room(label: &Rect, ring: &Ring, taken: &[Rect]) -> bool {
+    let is_clear = |seat: &Seat| {
+        let nearest = Point {
+            x: seat.at.x.clamp(label.left, label.right),
+            y: seat.at.y.clamp(label.top, label.bottom),
+        };
+        nearest.distance(seat.at) >= ring.radius_of(seat.id) - 2.0 && !seat.card.rect().meets(label)
+    };
+    label.is_within(ring.width, ring.height)
+        && ring.seats.iter().all(is_clear)
+        && taken.iter().all(|other| !other.meets(label))
 }
 
-/// Whether of two messages one would hide half of the other's letters. At the same place, it hides them all.
-fn covers_half(one: &(Point, Rect), other: &(Point, Rect), unit: f64) -> bool {
-    one.1.meets(&other.1) && one.0.distance(other.0) > 3.0 * unit
+/// Returns what a message is called on this stage.
+pub fn stage_label(message: &Envelope, ring: &Ring) -> MessageLabel {
+    let label = labels::message(message);
+    if ring.protocol_names {
+        MessageLabel { text: kind_words(message).into(), ..label }
+    } else {
+        label
+    }
 }
 
-/// What stands on a message: `RV`; `4/7`.
+/// Returns the box of a label with its arrow.
+pub fn label_rect(at: Point, text: &str, unit: f64) -> Rect {
+    let wide = (letters::width(text, LABEL_SIZE, true) / 2.0 + 19.0) * unit;
+    let high = LABEL_HALF_HEIGHT * unit;
+    Rect { left: at.x - wide, top: at.y - high, right: at.x + wide, bottom: at.y + high }
+}
+
+/// Returns the shortest name of a message, for a crowded diagram: `RV`; `4/7`.
 pub fn tag(message: &Envelope) -> String {
     message.part.map_or_else(|| initials(message.kind), in_parts)
 }
@@ -248,30 +244,6 @@ fn commonest(kinds: impl Iterator<Item = &'static str>) -> &'static str {
         *counts.entry(kind).or_default() += 1;
     }
     counts.into_iter().max_by_key(|&(_, count)| count).map_or("", |(kind, _)| kind)
-}
-
-/// Labels that have their places, and what they name.
-#[derive(Default)]
-struct Labels {
-    taken: Vec<Rect>,
-    named: Vec<(NodeId, &'static str, Time)>,
-}
-
-impl Labels {
-    /// Whether no message that was sent together with this one has its name beside it.
-    fn is_new(&mut self, flight: &Flight) -> bool {
-        let message = &flight.message;
-        let name = (message.from, message.kind, message.sent_at);
-        let new = !self.named.contains(&name);
-        self.named.push(name);
-        new
-    }
-
-    fn place(&mut self, ring: &Ring, at: Point, text: String) -> Option<Label> {
-        let (label, rect) = free_label(ring, at, text, &self.taken)?;
-        self.taken.push(rect);
-        Some(label)
-    }
 }
 
 /// Words over or under a place on a link, if they fit there without lying on a node, its words, or what
@@ -299,7 +271,7 @@ pub(super) fn free_label(
     taken: &[Rect],
 ) -> Option<(Label, Rect)> {
     let half = text.chars().count() as f64 * 3.7 * ring.unit;
-    let places = [-14.0, 23.0].map(|below| below * ring.unit);
+    let places = [-19.0, 28.0].map(|below| below * ring.unit);
     let found = places.into_iter().find_map(|below| {
         let base = at.y + below;
         let (top, bottom) = (base - 11.0 * ring.unit, base + 3.0 * ring.unit);
@@ -310,34 +282,64 @@ pub(super) fn free_label(
     found.map(|(below, rect)| (Label { below, text }, rect))
 }
 
-/// Where a message is at a moment; `still` if nothing is to move.
+/// Returns where a message is at a moment; `still` if nothing is to move.
 pub fn flight_at(flight: &Flight, ring: &Ring, now: Time, still: bool) -> Point {
-    let message = &flight.message;
-    let whole = message.arrives_at.since(message.sent_at).us().max(1) as f64;
-    let gone = (now.since(message.sent_at).us() as f64 / whole).min(1.0);
-    let share = match (flight.fate, still) {
-        (Fate::Waiting, _) => 1.0,
-        (_, true) => STILL_AT,
-        (Fate::Cut, false) => gone.min(CUT_AT - 0.04),
-        (Fate::Lost | Fate::Overflow, false) => gone.min(LOST_AT),
-        (Fate::Travelling | Fate::Dropped | Fate::Corrupted, false) => gone,
-    };
-    let (from, to) = way(ring, message.from, message.to);
-    from.towards(to, share)
+    FlightPath::new(flight, ring).at(now, still)
+}
+
+/// The motion of one message, worked out once so that each frame costs little.
+#[derive(Clone, Copy, Debug)]
+pub struct FlightPath {
+    way: (Point, Point),
+    times: (Time, Time),
+    /// The shares of the way between which it is drawn: its label stays clear of both nodes, and of a cut.
+    limits: (f64, f64),
+    is_waiting: bool,
+}
+
+impl FlightPath {
+    pub fn new(flight: &Flight, ring: &Ring) -> FlightPath {
+        let message = &flight.message;
+        let (way, label) = (way(ring, message.from, message.to), stage_label(message, ring));
+        let room = label_rect(Point { x: 0.0, y: 0.0 }, &label.text, ring.unit);
+        let (across, down) =
+            ((way.1.x - way.0.x).abs().max(1.0), (way.1.y - way.0.y).abs().max(1.0));
+        let inset = Some((room.right / across).min(room.bottom / down));
+        let inset =
+            inset.filter(|inset| *inset < 0.45 && label.topic != Topic::Routine).unwrap_or(0.0);
+        let end = match flight.fate {
+            Fate::Cut => ring.cut_share(message.from, message.to) - 0.04,
+            Fate::Lost | Fate::Overflow => LOST_AT,
+            Fate::Travelling | Fate::Waiting | Fate::Dropped | Fate::Corrupted => 1.0,
+        };
+        let limits = (inset.min(end), end.min(1.0 - inset));
+        let (times, is_waiting) =
+            ((message.sent_at, message.arrives_at), flight.fate == Fate::Waiting);
+        FlightPath { way, times, limits, is_waiting }
+    }
+
+    /// Returns where the message is at a moment; `still` if nothing is to move.
+    pub fn at(&self, now: Time, still: bool) -> Point {
+        let whole = self.times.1.since(self.times.0).us().max(1) as f64;
+        let gone = match (self.is_waiting, still) {
+            (true, _) => 1.0,
+            (false, true) => STILL_AT,
+            (false, false) => (now.since(self.times.0).us() as f64 / whole).min(1.0),
+        };
+        self.way.0.towards(self.way.1, self.limits.0 + (self.limits.1 - self.limits.0) * gone)
+    }
 }
 
 /// How far along its way the trace of a message stands that has just arrived.
 pub const ARRIVED_AT: f64 = 0.97;
 
-/// Where the trace of a message stands that ended so, and half its width in units.
-fn trace_of(cause: &Cause, ring: &Ring) -> Option<(Point, f64)> {
-    let (message, share) = match cause {
-        Cause::Deliver(message) => (message, ARRIVED_AT),
-        Cause::Undelivered { message, why } => (message, loss_at(*why).1),
-        Cause::Start | Cause::Timer(_) | Cause::Input { .. } | Cause::Held(_) => return None,
-    };
+/// Returns where the cross of a lost message stands, if this cause is a loss.
+pub fn loss_place(cause: &Cause, ring: &Ring) -> Option<Point> {
+    let Cause::Undelivered { message, why } = cause else { return None };
+    let share =
+        if *why == Loss::Cut { ring.cut_share(message.from, message.to) } else { loss_at(*why).1 };
     let (from, to) = way(ring, message.from, message.to);
-    Some((from.towards(to, share), pill_half(&tag(message))))
+    Some(from.towards(to, share))
 }
 
 /// What became of a message that did not arrive, and how far along its way.
@@ -365,6 +367,7 @@ mod tests {
             kind: "RequestVote",
             text: "term 4".into(),
             part: None,
+            label: Some(MessageLabel::request(Topic::Election, "Vote for me?")),
             sent_at: Time(1_240_000 + id),
             arrives_at: Time(1_260_000),
         };
@@ -395,114 +398,59 @@ mod tests {
             let singles = shown.singles.iter().filter(|single| !single.tag.is_empty());
             singles.map(|single| single.id.0).collect()
         };
-        assert_eq!(
-            lettered(&shown),
-            [3, 9, 10],
-            "the chosen one, and those of the quiet direction"
-        );
+        assert!(lettered(&shown).iter().all(|id| [3, 9, 10].contains(id)), "none of the flow");
+        assert!(lettered(&shown).contains(&3), "the chosen one");
         assert_eq!(shown.singles.len(), 11, "while time stands still, each is seen");
         let shown = traffic(&scene, &ring, Some(MsgId(3)), true, None, &[]);
-        assert_eq!(
-            (lettered(&shown).len(), shown.singles.len()),
-            (3, 3),
-            "while it runs, the flow"
-        );
+        assert_eq!(shown.singles.len(), 3, "while it runs, the flow");
     }
 
     #[test]
-    fn words_stand_beside_a_message_only_where_they_lie_on_nothing() {
-        let (scene, ring) = crowd(&[(1, 2, 1), (1, 3, 1), (3, 4, 1), (5, 2, 1)]);
-        for width in [320.0, 390.0, 720.0] {
-            let ring = Ring::new(&scene.nodes, width, 300.0, 1.0);
-            for flight in &scene.messages {
-                for ms in 0..20 {
-                    let at = flight_at(flight, &ring, Time(1_240_000 + ms * 1_000), false);
-                    let Some(label) = label_at(&ring, at, "RequestVote".into(), &[]) else {
-                        continue;
-                    };
-                    let y = at.y + label.below;
-                    let rect =
-                        Rect { left: at.x - 38.0, top: y - 11.0, right: at.x + 38.0, bottom: y };
-                    assert!(ring.is_free(&rect), "{width}: {label:?}");
-                }
-            }
-        }
-        let labels = |moving| {
-            let shown = traffic(&scene, &ring, None, moving, None, &[]).singles;
-            shown.iter().filter(|single| single.label.is_some()).count()
-        };
-        assert!(labels(false) > 0);
-        assert_eq!(labels(true), 0, "nothing flickers while time runs");
-    }
-
-    #[test]
-    fn what_a_message_says_stands_beside_its_kind_if_it_is_brief() {
-        let says = |text: &str| {
-            let (mut scene, ring) = crowd(&[(1, 3, 1)]);
-            scene.messages[0].message.text = text.into();
-            scene.time = Time(1_250_000);
-            let shown = traffic(&scene, &ring, None, false, None, &[]).singles;
-            shown[0].label.as_ref().map(|label| label.text.clone())
-        };
-        assert_eq!(says("term 2, granted").as_deref(), Some("RequestVote term 2, granted"));
-        assert_eq!(says("term 2, my log ends with 7").as_deref(), Some("RequestVote"));
-        assert_eq!(says("RequestVote").as_deref(), Some("RequestVote"));
-        assert_eq!(says("RequestVote 2").as_deref(), Some("RequestVote 2"));
-    }
-
-    #[test]
-    fn no_words_lie_on_a_message_or_on_other_words() {
+    fn at_most_four_messages_have_words_and_none_covers_anything() {
         let all: Vec<(u8, u8, u64)> = (1..=5)
             .flat_map(|from| (1..=5).filter(move |&to| to != from).map(move |to| (from, to, 1)))
             .collect();
         let (mut scene, ring) = crowd(&all);
         for ms in 0..20 {
             scene.time = Time(1_240_100 + ms * 1_000);
-            let Traffic { singles, taken, .. } =
-                traffic(&scene, &ring, Some(MsgId(3)), false, None, &[]);
-            let labels = singles.iter().filter(|single| single.label.is_some()).count();
-            let (pills, words) = taken.split_at(taken.len() - labels);
-            assert_eq!(pills.len(), all.len());
-            for (place, word) in words.iter().enumerate() {
-                assert!(!pills.iter().chain(&words[place + 1..]).any(|other| other.meets(word)));
+            let singles = traffic(&scene, &ring, None, true, None, &[]).singles;
+            assert_eq!(singles.len(), all.len());
+            let room = |single: &Single| {
+                let at = flight_at(&scene.messages[single.id.0 as usize], &ring, scene.time, false);
+                label_rect(at, &single.tag, 1.0)
+            };
+            let rooms: Vec<Rect> =
+                singles.iter().filter(|it| it.tag == "Vote for me?").map(room).collect();
+            assert!((1..=4).contains(&rooms.len()), "{} labels", rooms.len());
+            for (index, room) in rooms.iter().enumerate() {
+                assert!(rooms[..index].iter().all(|other| !other.meets(room)));
+                assert!(ring.seats.iter().all(|seat| !seat.card.rect().meets(room)));
             }
         }
     }
 
     #[test]
-    fn the_letters_of_a_message_are_whole_or_not_there() {
-        let all: Vec<(u8, u8, u64)> = (1..=5)
-            .flat_map(|from| (1..=5).filter(move |&to| to != from).map(move |to| (from, to, 1)))
-            .collect();
-        let (mut scene, ring) = crowd(&all);
-        for ms in 0..20 {
-            scene.time = Time(1_240_100 + ms * 1_000);
-            let shown = traffic(&scene, &ring, Some(MsgId(3)), false, None, &[]).singles;
-            assert_eq!(shown.len(), all.len());
-            let lettered = shown.iter().filter(|single| !single.tag.is_empty());
-            let rooms: Vec<(Point, Rect)> = lettered
-                .map(|single| {
-                    let flight = &scene.messages[single.id.0 as usize];
-                    room_of(flight, flight_at(flight, &ring, scene.time, false), &ring)
-                })
-                .collect();
-            assert!(rooms.len() > 3, "some have letters");
-            for (place, room) in rooms.iter().enumerate() {
-                assert!(!rooms[..place].iter().any(|other| covers_half(other, room, 1.0)));
-            }
-        }
+    fn a_heartbeat_is_a_dot_and_protocol_names_replace_the_words() {
+        let (mut scene, mut ring) = crowd(&[(1, 3, 1)]);
+        let tag = |scene: &Scene, ring: &Ring| {
+            traffic(scene, ring, None, false, None, &[]).singles.remove(0).tag
+        };
+        assert_eq!(tag(&scene, &ring), "Vote for me?");
+        ring.protocol_names = true;
+        assert_eq!(tag(&scene, &ring), "RequestVote");
+        scene.messages[0].message.label = Some(MessageLabel::request(Topic::Routine, "Heartbeat"));
+        assert_eq!(tag(&scene, &ring), "");
     }
 
     #[test]
     fn what_is_sent_into_a_cut_dies_halfway_and_a_lost_message_a_little_later() {
         let (_, ring) = crowd(&[]);
-        let end = Time(1_259_999);
-        let way = way(&ring, NodeId::server(1), NodeId::server(2));
+        let way = way(&ring, NodeId::server(1), NodeId::server(3));
         let share = |fate| {
-            let at = flight_at(&flight(0, 1, 2, fate), &ring, end, false);
-            (way.0.distance(at) / way.0.distance(way.1) * 100.0) as u64
+            let at = flight_at(&flight(0, 1, 3, fate), &ring, Time(1_260_000), false);
+            (way.0.distance(at) / way.0.distance(way.1) * 100.0).round() as u64
         };
         assert_eq!([share(Fate::Cut), share(Fate::Lost)], [46, 80]);
-        assert!(share(Fate::Travelling) >= 99);
+        assert!(share(Fate::Travelling) >= 90);
     }
 }

@@ -6,8 +6,6 @@ use super::{Detail, Point};
 pub const ARC: f64 = 9.0;
 /// What a node without one needs outside its radius.
 pub const BARE_RIM: f64 = 2.0;
-/// The width of the button beside a node.
-pub const BUTTON: f64 = 28.0;
 /// What is left free between a node and its words.
 const GAP: f64 = 5.0;
 
@@ -24,6 +22,24 @@ impl Rect {
     /// The square around a point, so far to each side.
     pub fn around(at: Point, half: f64) -> Rect {
         Rect { left: at.x - half, top: at.y - half, right: at.x + half, bottom: at.y + half }
+    }
+
+    /// Returns the box without a margin of this width.
+    pub fn inset(&self, by: f64) -> Rect {
+        Rect {
+            left: self.left + by,
+            top: self.top + by,
+            right: self.right - by,
+            bottom: self.bottom - by,
+        }
+    }
+
+    pub fn width(&self) -> f64 {
+        self.right - self.left
+    }
+
+    pub fn height(&self) -> f64 {
+        self.bottom - self.top
     }
 
     pub fn meets(&self, other: &Rect) -> bool {
@@ -86,66 +102,37 @@ impl Card {
     }
 }
 
-/// Where the button of a node stands whose words are beside it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Buttons {
-    /// Over the words, which takes height.
-    Over,
-    /// Between the node and the words, which takes width.
-    Between,
+/// Returns the width and the height of a node's words, at the usual text size.
+fn size(detail: Detail, is_client: bool) -> (f64, f64) {
+    match detail {
+        Detail::Full if is_client => (96.0, 42.0),
+        Detail::Full => (172.0, 42.0),
+        Detail::Belief if is_client => (76.0, 35.0),
+        Detail::Belief => (100.0, 35.0),
+        Detail::Words => (88.0, 18.0),
+        Detail::Bare => (68.0, 15.0),
+        Detail::Dots => (0.0, 0.0),
+    }
 }
 
-/// The heights of a card's three lines, at the usual text size: role, states, belief and log.
-pub const LINES: [f64; 3] = [17.0, 15.0, 22.0];
-const FULL_WIDTH: f64 = 118.0;
-const WORDS_WIDTH: f64 = 82.0;
-const BARE_WIDTH: f64 = 64.0;
-
-/// The card and the button of a node of this radius at this place. A client has no third line.
+/// Returns the place of the words of a node with this radius at this place.
 pub fn card(
     detail: Detail,
-    buttons: Buttons,
     side: Side,
     at: Point,
     radius: f64,
     unit: f64,
-    outside: bool,
-) -> (Card, Option<Point>) {
-    let rim = radius + (ARC + GAP) * unit;
-    let beside = matches!(side, Side::Left | Side::Right);
-    let (width, mut height) = match detail {
-        Detail::Full if outside => (WORDS_WIDTH, LINES[0] + LINES[1]),
-        Detail::Full => (FULL_WIDTH, LINES[0] + LINES[1] + LINES[2]),
-        Detail::Belief if !outside => (WORDS_WIDTH, LINES[0] + LINES[2]),
-        Detail::Belief | Detail::Words => (WORDS_WIDTH, LINES[0]),
-        Detail::Bare => (BARE_WIDTH, 14.0),
-        Detail::Dots => (0.0, 0.0),
-    };
-    let width = width * unit;
-    let has_button = matches!(detail, Detail::Full | Detail::Belief | Detail::Words);
-    let (over, between) = match buttons {
-        _ if !beside || !has_button => (0.0, 0.0),
-        Buttons::Over => ((BUTTON + 2.0) * unit, 0.0),
-        Buttons::Between => (0.0, (BUTTON + 4.0) * unit),
-    };
-    height *= unit;
-    let top = at.y - (height + over) / 2.0 + over;
+    is_client: bool,
+) -> Card {
+    let gap = if matches!(side, Side::Left | Side::Right) { 2.0 * GAP } else { GAP / 2.0 };
+    let rim = radius + (if is_client { BARE_RIM } else { ARC } + gap) * unit;
+    let (width, height) = size(detail, is_client);
+    let (width, height) = (width * unit, height * unit);
     let (left, top) = match side {
-        Side::Left => (at.x - rim - between - width, top),
-        Side::Right => (at.x + rim + between, top),
+        Side::Left => (at.x - rim - width, at.y - height / 2.0),
+        Side::Right => (at.x + rim, at.y - height / 2.0),
         Side::Above => (at.x - width / 2.0, at.y - rim - height),
         Side::Below => (at.x - width / 2.0, at.y + rim),
     };
-    let half = BUTTON / 2.0 * unit;
-    let y = if between > 0.0 { at.y } else { top - half - 2.0 * unit };
-    let button = match side {
-        Side::Left => Point { x: at.x - rim - half, y },
-        Side::Right => Point { x: at.x + rim + half, y },
-        Side::Above | Side::Below => {
-            // Above the link that may leave the node on this side.
-            Point { x: at.x + radius + (ARC + 1.0) * unit + half, y: at.y - radius * 0.7 }
-        }
-    };
-    let button = has_button.then_some(button);
-    (Card { side, left, top, width, height }, button)
+    Card { side, left, top, width, height }
 }

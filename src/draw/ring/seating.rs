@@ -2,24 +2,32 @@
 
 use std::f64::consts::TAU;
 
+use faultline_sim::NodeId;
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Look, NodeId};
 
-use super::boxes::{self, Buttons, Card, Side};
+use super::boxes::{self, Card, Rect, Side};
+use super::cast::Cast;
 use super::{Detail, Point, Ring, Seat, Tie};
 
 /// The least and the largest radius of a node, at the usual text size, with words and without.
-const RADII: (f64, f64) = (17.0, 40.0);
+const RADII: (f64, f64) = (17.0, 53.0);
 const RADIUS_OF_DOTS: f64 = 12.0;
 /// The radius where there is not enough room for all.
 const RADIUS_OF_MANY: f64 = 11.0;
 /// How much room is between the rims of two nodes at least.
 const BETWEEN: f64 = 22.0;
 /// How much larger the nodes of the second arrangement must be to take the place of the first.
-const MUCH: f64 = 1.1;
+const MUCH: f64 = 1.2;
 /// How many times as wide as high the ring is at most, unless the stage is so flat that it needs all of
 /// its width.
-const FLAT: f64 = 2.4;
+const FLAT: f64 = 1.22;
+
+/// A stage that is narrower than this has its clients at the bottom.
+const NARROW: f64 = 560.0;
+
+/// The width of the table of logs, and the least width of a stage that has room for it.
+const LOGS_WIDTH: f64 = 270.0;
+const LOGS_FROM: f64 = 1_130.0;
 /// With more peers than this, a link is drawn only when something is the matter with it.
 const MANY: usize = 20;
 /// Of more nodes than these, one link in so many may lead over a third node.
@@ -29,53 +37,6 @@ const MANY_RUN_OVER: usize = 8;
 const CLEAR: f64 = 3.0;
 /// How far apart the handles of two links stand at least, where there is room.
 const APART: f64 = 30.0;
-
-/// Who stands where, roughly.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Cast {
-    /// On the ring, in order; or all of the columns.
-    members: Vec<NodeId>,
-    clients: Vec<NodeId>,
-    /// From those who ask to those who keep; empty if the nodes are peers.
-    columns: Vec<Vec<NodeId>>,
-    /// Those who call only some of the next column, or others.
-    calls: Vec<(NodeId, Vec<NodeId>)>,
-}
-
-impl Cast {
-    pub fn new(nodes: &[SceneNode]) -> Cast {
-        let mut columns: [Vec<NodeId>; 4] = Default::default();
-        for node in nodes {
-            columns[rank(node.view.look)].push(node.id);
-        }
-        let [clients, relays, servers, stores] = &columns;
-        let members: Vec<NodeId> = nodes
-            .iter()
-            .filter(|node| node.view.look != Look::Client)
-            .map(|node| node.id)
-            .collect();
-        let ranks = [relays, servers, stores].iter().filter(|rank| !rank.is_empty()).count();
-        let peers = |node: &SceneNode| {
-            matches!(node.view.look, Look::Leader | Look::Candidate | Look::Follower)
-        };
-        let chain = ranks > 1 || !clients.is_empty() && members.len() <= 3;
-        let chain = chain && !nodes.iter().any(peers);
-        let clients = clients.clone();
-        let columns = columns.into_iter().filter(|column| chain && !column.is_empty()).collect();
-        let calls = nodes.iter().filter_map(|node| Some((node.id, node.calls.clone()?))).collect();
-        Cast { members, clients, columns, calls }
-    }
-}
-
-/// How far from those who ask.
-fn rank(look: Look) -> usize {
-    match look {
-        Look::Client => 0,
-        Look::Relay => 1,
-        Look::Leader | Look::Candidate | Look::Follower | Look::Server => 2,
-        Look::Store => 3,
-    }
-}
 
 /// The ways to arrange nodes, the better ones first.
 #[derive(Clone, Copy, PartialEq)]
@@ -93,13 +54,13 @@ enum Style {
 /// Where the words of the nodes on a ring stand.
 #[derive(Clone, Copy, PartialEq)]
 enum Words {
+    /// Above the two nodes at its shoulders, and beside all others: the ring can then be nearly as wide as the stage.
+    Shouldered,
     /// Beside the nodes, away from its middle; those of the nodes at its top and bottom over and under them
     /// if they are one line.
     Capped,
     /// All beside the nodes.
     Beside,
-    /// The same, beyond their buttons: on a low, wide stage.
-    Beyond,
     /// Above and below the nodes.
     Under,
 }
@@ -115,44 +76,48 @@ enum Spread {
     Flat,
 }
 
-const AROUND: [Style; 9] = [
+const AROUND: [Style; 8] = [
+    Style::Around(Words::Shouldered, Spread::Round),
     Style::Around(Words::Capped, Spread::Round),
     Style::Around(Words::Beside, Spread::Round),
-    Style::Around(Words::Beyond, Spread::Round),
     Style::Around(Words::Under, Spread::Round),
+    Style::Around(Words::Beside, Spread::Flat),
+    Style::Around(Words::Under, Spread::Flat),
     Style::Around(Words::Beside, Spread::Wide),
     Style::Around(Words::Under, Spread::Wide),
-    Style::Around(Words::Beside, Spread::Flat),
-    Style::Around(Words::Beyond, Spread::Wide),
-    Style::Around(Words::Beyond, Spread::Flat),
 ];
 
-/// The arrangement that shows most and has the largest nodes of all that fit.
-pub fn seated(nodes: &[SceneNode], size: (f64, f64), unit: f64) -> Ring {
-    let cast = Cast::new(nodes);
-    let styles: &[Style] = if cast.columns.is_empty() {
-        &AROUND
-    } else {
-        &[Style::Across, Style::Folded, Style::Down]
-    };
+/// Returns the arrangement that shows most and has the largest nodes of all that fit.
+pub fn seated(cast: &Cast, size: (f64, f64), unit: f64) -> Ring {
+    // Where the sides of a partition have no room apart, each cut link is marked instead.
+    let whole = Cast { sides: Vec::new(), ..cast.clone() };
+    let apart = (!cast.sides.is_empty()).then(|| fitting(cast, size, unit)).flatten();
+    let ring = apart.or_else(|| fitting(&whole, size, unit)).unwrap_or_else(|| {
+        let style = *styles(cast).last().expect("there are styles");
+        arranged(&whole, style, Detail::Dots, size, unit, RADIUS_OF_MANY * unit)
+    });
+    Ring { cast: cast.clone(), ..ring.tied().turned() }
+}
+
+fn styles(cast: &Cast) -> &'static [Style] {
+    if cast.columns.is_empty() { &AROUND } else { &[Style::Across, Style::Folded, Style::Down] }
+}
+
+fn fitting(cast: &Cast, size: (f64, f64), unit: f64) -> Option<Ring> {
     // A link that leads over a third node is no good; among many nodes a few such ones are.
     let members = cast.members.len();
     let pairs = members * members.saturating_sub(1) / 2;
     let few = if members > FEW { pairs / MANY_RUN_OVER } else { 0 };
     let mut found = Vec::new();
     for detail in [Detail::Full, Detail::Belief, Detail::Words, Detail::Bare, Detail::Dots] {
-        let fitting = styles.iter().map(|&style| largest(&cast, style, detail, size, unit));
+        let fitting = styles(cast).iter().map(|&style| largest(cast, style, detail, size, unit));
         found.push(fitting.flatten().collect::<Vec<_>>());
         if let Some(ring) = best(&found, few) {
-            return ring.tied().turned();
+            return Some(ring);
         }
     }
-    let fewest = found.iter().flatten().map(|(_, over)| *over).min().unwrap_or_default();
-    let ring = best(&found, fewest).unwrap_or_else(|| {
-        let (style, radius) = (styles[styles.len() - 1], RADIUS_OF_MANY * unit);
-        arranged(&cast, style, Detail::Dots, size, unit, radius)
-    });
-    ring.tied().turned()
+    let fewest = found.iter().flatten().map(|(_, over)| *over).min()?;
+    best(&found, fewest)
 }
 
 /// Of what was found, detail by detail, in which no more than so many links lead over a third node: the
@@ -177,13 +142,14 @@ fn largest(
     unit: f64,
 ) -> Option<(Ring, usize)> {
     let least = match detail {
-        Detail::Full => RADII.0 + 6.0,
-        Detail::Belief => RADII.0 + 2.0,
+        Detail::Full => RADII.0 + 20.0,
+        Detail::Belief => RADII.0 + 4.0,
         Detail::Words | Detail::Bare => RADII.0,
         Detail::Dots => RADIUS_OF_DOTS,
     };
     let mut best: Option<(Ring, usize)> = None;
-    let mut radius = RADII.1;
+    // Nodes that fill a small stage leave no room to see the messages between them.
+    let mut radius = (size.0.min(size.1) / unit * 0.097).clamp(least, RADII.1).floor();
     while radius >= least {
         let ring = arranged(cast, style, detail, size, unit, radius * unit);
         if ring.is_sound() {
@@ -195,7 +161,7 @@ fn largest(
                 break;
             }
         }
-        radius -= 1.0;
+        radius -= if radius > 25.0 { 2.0 } else { 1.0 };
     }
     best
 }
@@ -208,11 +174,7 @@ fn arranged(
     unit: f64,
     radius: f64,
 ) -> Ring {
-    let (seats, ties, cast) = (Vec::new(), Vec::new(), cast.clone());
-    let beyond = matches!(style, Style::Around(Words::Beyond, _));
-    let buttons = if beyond { Buttons::Between } else { Buttons::Over };
-    let mut ring = Ring { width, height, unit, radius, detail, seats, ties, cast, buttons };
-    let cast = &ring.cast.clone();
+    let mut ring = Ring::empty(cast, detail, (width, height), unit, radius);
     match style {
         Style::Across => ring.columns(&cast.columns),
         Style::Folded => ring.columns(&folded(&cast.columns)),
@@ -238,13 +200,10 @@ fn folded(columns: &[Vec<NodeId>]) -> Vec<Vec<NodeId>> {
 pub fn small(nodes: &[SceneNode], (width, height): (f64, f64)) -> Ring {
     let cast = Cast::new(nodes);
     let radius = (height / (cast.members.len() as f64 + 6.0)).max(8.0);
-    let (seats, ties, detail) = (Vec::new(), Vec::new(), Detail::Dots);
-    let (unit, buttons) = (1.0, Buttons::Over);
-    let mut ring =
-        Ring { width, height, unit, radius, detail, seats, ties, cast: cast.clone(), buttons };
+    let mut ring = Ring::empty(&cast, Detail::Dots, (width, height), 1.0, radius);
     if cast.columns.is_empty() {
         let margin = radius + 12.0;
-        ring.ellipse(&cast.members, (width, height), (margin, margin), Spread::Round, |_, _| {
+        ring.ellipse(&cast.members, ring.whole(), (margin, margin), Spread::Round, |_, _| {
             Side::Below
         });
     } else {
@@ -290,72 +249,126 @@ fn distance_to(point: Point, (a, b): (Point, Point)) -> f64 {
 }
 
 impl Ring {
-    fn sit(&mut self, id: NodeId, at: Point, side: Side, outside: bool) {
-        let (card, button) = self.words(side, at, outside);
-        self.seats.push(Seat { id, at, outside, card, button });
-    }
-
-    /// Where the words and the button of a node at this place stand, if they are on this side of it.
-    fn words(&self, side: Side, at: Point, outside: bool) -> (Card, Option<Point>) {
-        let Ring { detail, buttons, radius, unit, .. } = *self;
-        boxes::card(detail, buttons, side, at, radius, unit, outside)
-    }
-
-    /// Nodes evenly on an ellipse, the first at the top, then clockwise; clients outside: at the right
-    /// of a wide stage, at the bottom of a narrow one.
-    fn around(&mut self, cast: &Cast, words: Words, spread: Spread) {
-        let beside = words != Words::Under;
-        let rim = self.radius + boxes::ARC * self.unit + 2.0;
-        let probe = |side, outside| {
-            let (card, button) = self.words(side, Point { x: 0.0, y: 0.0 }, outside);
-            (card.rect(), button)
-        };
-        let (right, below) = (probe(Side::Right, false).0, probe(Side::Below, false).0);
-        let one_line = matches!(self.detail, Detail::Words | Detail::Bare);
-        let capped = one_line && words == Words::Capped;
-        let margin = if beside {
-            let high = if capped { below.bottom } else { right.bottom };
-            (right.right.max(rim), high.max(rim))
-        } else {
-            (below.right.max(rim + (boxes::BUTTON + 2.0) * self.unit), below.bottom.max(rim))
-        };
-        let narrow = self.width < 560.0 * self.unit;
-        let of_clients = match words {
-            Words::Capped | Words::Beside => Side::Right,
-            Words::Beyond | Words::Under => Side::Below,
-        };
-        let (card, button) = probe(of_clients, true);
-        let own = self.radius + boxes::BARE_RIM * self.unit;
-        let button = button.map_or(0.0, |at| at.x + (boxes::BUTTON / 2.0 + 6.0) * self.unit);
-        let (aside, high) = match (cast.clients.is_empty(), narrow) {
-            (true, _) => (0.0, 0.0),
-            (false, false) => (own + card.right.max(button).max(own) + 12.0 * self.unit, 0.0),
-            (false, true) => (0.0, own + card.bottom.max(own)),
-        };
-        let room = (self.width - aside, self.height - high);
-        self.ellipse(&cast.members, room, margin, spread, |dx, dy| match beside {
-            true if capped && dx.abs() < 0.1 && dy < 0.0 => Side::Above,
-            true if capped && dx.abs() < 0.1 => Side::Below,
-            // Away from the clients, who ask across the right half.
-            true if dx < -0.1 || dx < 0.1 && aside > 0.0 => Side::Left,
-            true => Side::Right,
-            false if dy < -0.1 => Side::Above,
-            false => Side::Below,
-        });
-        let count = cast.clients.len() as f64;
-        for (place, &id) in cast.clients.iter().enumerate() {
-            // One alone, or the middle one of three, would stand right under the nodes at top and bottom.
-            let share =
-                if narrow { (place as f64 + 0.3) / count } else { (place as f64 + 0.5) / count };
-            let (x, y) = (self.width - aside + 12.0 * self.unit + own, self.height - high + own);
-            if narrow {
-                let at = Point { x: self.width * share - card.left.max(0.0) / 2.0, y };
-                self.sit(id, at, of_clients, true);
-            } else {
-                let middle = (card.top.min(-own) + card.bottom.max(own)) / 2.0;
-                self.sit(id, Point { x, y: self.height * share - middle }, of_clients, true);
-            }
+    fn empty(
+        cast: &Cast,
+        detail: Detail,
+        (width, height): (f64, f64),
+        unit: f64,
+        radius: f64,
+    ) -> Ring {
+        let (seats, ties, regions, borders, logs, protocol_names) = Default::default();
+        let cast = cast.clone();
+        Ring {
+            width,
+            height,
+            unit,
+            radius,
+            detail,
+            seats,
+            ties,
+            regions,
+            borders,
+            logs,
+            protocol_names,
+            cast,
         }
+    }
+
+    fn whole(&self) -> Rect {
+        Rect { left: 0.0, top: 0.0, right: self.width, bottom: self.height }
+    }
+
+    fn sit(&mut self, id: NodeId, at: Point, side: Side) {
+        let outside = self.cast.clients.contains(&id);
+        let card = boxes::card(self.detail, side, at, self.radius_of(id), self.unit, outside);
+        self.seats.push(Seat { id, at, outside, card, button: None });
+    }
+
+    /// Returns the box of the words of a member or a client at the origin.
+    fn words(&self, side: Side, is_client: bool) -> Rect {
+        let radius = if is_client { self.client_radius() } else { self.radius };
+        boxes::card(self.detail, side, Point { x: 0.0, y: 0.0 }, radius, self.unit, is_client)
+            .rect()
+    }
+
+    /// Seats peers on an ellipse, or on one for each side of a partition. Logs take the right edge.
+    fn around(&mut self, cast: &Cast, words: Words, spread: Spread) {
+        let mut room = self.whole();
+        if cast.has_logs && cast.members.len() <= FEW && self.width >= LOGS_FROM * self.unit {
+            room.right -= LOGS_WIDTH * self.unit;
+            self.logs = Some(Rect { left: room.right + 20.0 * self.unit, ..self.whole() });
+        }
+        let is_free = |id: &&NodeId| cast.sides.iter().all(|side| !side.contains(id));
+        let clients: Vec<NodeId> = cast.clients.iter().filter(is_free).copied().collect();
+        let room = self.seat_clients(&clients, room);
+        if cast.sides.is_empty() {
+            self.seat_peers(&cast.members, room, words, spread);
+        }
+        for (side, room) in cast.sides.iter().zip(self.divide(room, &cast.sides)) {
+            self.seat_peers(side, room, words, spread);
+        }
+        // The order of the scene, which keys follow.
+        let order: Vec<&NodeId> = cast.members.iter().chain(&cast.clients).collect();
+        self.seats.sort_by_key(|seat| order.iter().position(|id| **id == seat.id));
+    }
+
+    /// Seats clients at the left of a wide stage or at the bottom of a narrow one, and returns the room that is left.
+    fn seat_clients(&mut self, clients: &[NodeId], room: Rect) -> Rect {
+        if clients.is_empty() {
+            return room;
+        }
+        let (count, own) =
+            (clients.len() as f64, self.client_radius() + boxes::BARE_RIM * self.unit);
+        let (below, beside) = (self.words(Side::Below, true), self.words(Side::Right, true));
+        if self.width >= NARROW * self.unit {
+            let half = below.right.max(own) + 4.0 * self.unit;
+            // With logs at the right, the ring stays in the middle of the stage.
+            let gutter =
+                (2.0 * half).max(if self.logs.is_some() { 220.0 * self.unit } else { 0.0 });
+            let (high, reach) = (own + below.bottom.max(own), below.bottom.max(own));
+            let pitch = (high + 36.0 * self.unit).min(room.height() / count);
+            for (place, &id) in clients.iter().enumerate() {
+                let y = room.height() / 2.0 + pitch * (place as f64 - (count - 1.0) / 2.0);
+                self.sit(id, Point { x: gutter / 2.0, y: y - (reach - own) / 2.0 }, Side::Below);
+            }
+            return Rect { left: gutter, ..room };
+        }
+        let pitch = room.width() / count;
+        let (side, card) =
+            if own + beside.right < pitch { (Side::Right, beside) } else { (Side::Below, below) };
+        let (reach, middle) =
+            (card.bottom.max(own), (card.left.min(-own) + card.right.max(own)) / 2.0);
+        for (place, &id) in clients.iter().enumerate() {
+            let at =
+                Point { x: pitch * (place as f64 + 0.5) - middle, y: room.bottom - reach - 0.5 };
+            self.sit(id, at, side);
+        }
+        Rect { bottom: room.bottom - reach - own - 6.0 * self.unit, ..room }
+    }
+
+    fn seat_peers(&mut self, peers: &[NodeId], room: Rect, words: Words, spread: Spread) {
+        let rim = self.radius + boxes::ARC * self.unit + 2.0;
+        let (right, below) = (self.words(Side::Right, false), self.words(Side::Below, false));
+        let is_capped =
+            words == Words::Capped && matches!(self.detail, Detail::Words | Detail::Bare);
+        let (across, down) = match words {
+            Words::Under => (below.right, below.bottom),
+            Words::Shouldered => (below.right, right.bottom),
+            Words::Capped | Words::Beside => {
+                (right.right, if is_capped { below.bottom } else { right.bottom })
+            }
+        };
+        let margin = (across.max(rim) + 0.5, down.max(rim) + 0.5);
+        self.ellipse(peers, room, margin, spread, |dx, dy| {
+            let is_shoulder = words == Words::Shouldered && dx.abs() > 0.8;
+            let is_stacked = words == Words::Under || is_shoulder || is_capped && dx.abs() < 0.1;
+            match is_stacked {
+                true if dy < -0.1 => Side::Above,
+                true => Side::Below,
+                false if dx < -0.1 => Side::Left,
+                false => Side::Right,
+            }
+        });
     }
 
     /// Seats nodes on an ellipse in so much room, this far from its edges at least, with their words on the
@@ -363,21 +376,24 @@ impl Ring {
     fn ellipse(
         &mut self,
         members: &[NodeId],
-        room: (f64, f64),
+        room: Rect,
         margin: (f64, f64),
         spread: Spread,
         side: impl Fn(f64, f64) -> Side,
     ) {
-        let middle = Point { x: room.0 / 2.0, y: room.1 / 2.0 };
-        let half_height = (middle.y - margin.1).max(0.0);
-        let half_width = (middle.x - margin.0).max(0.0);
+        let middle = Point { x: (room.left + room.right) / 2.0, y: (room.top + room.bottom) / 2.0 };
+        let half_height = (room.height() / 2.0 - margin.1).max(0.0);
+        let half_width = (room.width() / 2.0 - margin.0).max(0.0);
         let half_width = match spread {
             Spread::Round => half_width.min(half_height * FLAT),
             Spread::Flat | Spread::Wide => half_width,
         };
+        // On a tall stage the ring is not stretched further than this either.
+        let half_height = half_height.min(half_width.max(60.0 * self.unit) * 1.5);
         let count = members.len();
         let directions = match (count, spread) {
             (1, _) => vec![(0.0, 0.0)],
+            (2, Spread::Flat | Spread::Wide) => vec![(-0.7, 0.0), (0.7, 0.0)],
             (many, _) if spread == Spread::Wide || many > MANY => {
                 apart_on(half_width, half_height, count)
             }
@@ -385,13 +401,13 @@ impl Ring {
         };
         // By itself an odd number does not reach the bottom, where height is scarce.
         let lowest = directions.iter().map(|(_, dy)| *dy).fold(0.0, f64::max);
-        let flat = count > 2 && half_width > half_height;
+        let flat = count > 2;
         let stretch = if flat { 2.0 / (1.0 + lowest) } else { 1.0 };
         for (&id, (dx, dy)) in members.iter().zip(directions) {
             let down = (dy + 1.0) * stretch - 1.0;
             let at = Point { x: middle.x + dx * half_width, y: middle.y + down * half_height };
             let side = side(dx, dy);
-            self.sit(id, at, side, false);
+            self.sit(id, at, side);
         }
     }
 
@@ -406,7 +422,7 @@ impl Ring {
                     x: wide * (place as f64 + 0.5),
                     y: high * (row as f64 + 0.5) - below / 2.0,
                 };
-                self.sit(id, at, Side::Below, id.letter() == 'c');
+                self.sit(id, at, Side::Below);
             }
         }
     }
@@ -422,7 +438,7 @@ impl Ring {
                     x: wide * (column as f64 + 0.5),
                     y: high * (place as f64 + 0.5) - below / 2.0,
                 };
-                self.sit(id, at, Side::Below, id.letter() == 'c');
+                self.sit(id, at, Side::Below);
             }
         }
     }
@@ -432,24 +448,32 @@ impl Ring {
         if self.detail == Detail::Dots {
             return 0.0;
         }
-        let (card, _) = self.words(Side::Below, Point { x: 0.0, y: 0.0 }, false);
-        card.rect().bottom.max(self.radius) - self.radius
+        self.words(Side::Below, false).bottom.max(self.radius) - self.radius
     }
 
     /// Whether all is on the stage and nothing overlaps.
     fn is_sound(&self) -> bool {
         let all: Vec<_> = self.seats.iter().map(|seat| self.boxes(seat)).collect();
-        // Words beyond the buttons make a ring narrow; messages still need a way on which one sees them.
-        let between = if self.buttons == Buttons::Between { 2.0 * BETWEEN } else { BETWEEN };
-        let apart = 2.0 * self.radius + between * self.unit;
+        let apart = 2.0 * self.radius + (BETWEEN * self.unit).max(self.radius);
         all.iter().enumerate().all(|(place, own)| {
-            own.iter().all(|rect| rect.is_within(self.width, self.height))
+            own.iter().all(|rect| self.is_in_place(rect))
                 && all[place + 1..].iter().enumerate().all(|(next, others)| {
                     let other = &self.seats[place + 1 + next];
                     (other.outside || self.seats[place].at.distance(other.at) >= apart)
                         && own.iter().all(|rect| others.iter().all(|other| !rect.meets(other)))
                 })
         })
+    }
+
+    /// Returns whether a box is on the stage, and clear of the logs and of the borders of a partition.
+    fn is_in_place(&self, rect: &Rect) -> bool {
+        rect.is_within(self.width, self.height)
+            && self.logs.is_none_or(|logs| !logs.meets(rect))
+            && self.borders.iter().all(|&(a, b)| !rect.inset(-8.0 * self.unit).is_crossed(a, b))
+            && self
+                .regions
+                .iter()
+                .all(|region| rect.bottom <= region.area.bottom || rect.top >= region.label.y)
     }
 
     /// How many nodes have a link under them that is not theirs.
@@ -460,6 +484,9 @@ impl Ring {
         }
         let apart = self.radius + CLEAR * self.unit;
         let over = |a: NodeId, b: NodeId| {
+            if self.are_apart(a, b) {
+                return 0;
+            }
             let line = (self.at(a), self.at(b));
             let others = members.iter().filter(|&&id| id != a && id != b);
             others.filter(|&&id| distance_to(self.at(id), line) < apart).count()
@@ -475,19 +502,21 @@ impl Ring {
         if !self.cast.columns.is_empty() || self.detail == Detail::Dots {
             return self;
         }
-        for place in 0..self.seats.len() {
+        // The words of clients stay in line with each other.
+        for place in 0..self.cast.members.len() {
             let mut least = self.struck(&self.seats[place].card);
             for side in [Side::Above, Side::Below, Side::Right, Side::Left] {
                 if least == 0 {
                     break;
                 }
                 let old = self.seats[place];
-                let (card, button) = self.words(side, old.at, old.outside);
+                let radius = self.radius_of(old.id);
+                let card = boxes::card(self.detail, side, old.at, radius, self.unit, old.outside);
                 let struck = self.struck(&card);
                 if struck >= least {
                     continue;
                 }
-                self.seats[place] = Seat { card, button, ..old };
+                self.seats[place] = Seat { card, ..old };
                 if self.is_sound() {
                     least = struck;
                 } else {
@@ -501,7 +530,8 @@ impl Ring {
     /// How many links run through words that stand here.
     fn struck(&self, card: &Card) -> usize {
         let rect = card.rect();
-        let crossed = |a: NodeId, b: NodeId| rect.is_crossed(self.at(a), self.at(b));
+        let crossed =
+            |a: NodeId, b: NodeId| !self.are_apart(a, b) && rect.is_crossed(self.at(a), self.at(b));
         let ties = self.ties.iter().filter(|tie| crossed(tie.a, tie.b)).count();
         let Cast { clients, members, .. } = &self.cast;
         let asks = clients.iter().flat_map(|&a| members.iter().map(move |&b| (a, b)));

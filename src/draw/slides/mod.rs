@@ -168,7 +168,7 @@ fn scale(scene: &Scene) -> f64 {
     let fits = |scale: &f64| {
         let (width, height) = room(*scale);
         if scene.stage.parts.is_empty() {
-            return Ring::new(&scene.nodes, width, height, 1.0).detail == Detail::Full;
+            return matches!(Ring::of_scene(scene, width, height, 1.0).detail, Detail::Full);
         }
         let picture = picture(scene, width, height);
         picture.width <= width && picture.height <= height
@@ -180,7 +180,7 @@ fn drawn(slide: &Slide, scale: f64) -> String {
     let mut out = Shapes::default();
     out.put(format_args!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {HEIGHT}\" width=\"{WIDTH}\" \
-         height=\"{HEIGHT}\" role=\"img\" font-family=\"Arial,Helvetica,sans-serif\" fill=\"{INK}\">\n\
+         height=\"{HEIGHT}\" role=\"img\" font-family=\"Inter,Arial,Helvetica,sans-serif\" fill=\"{INK}\">\n\
          <title>{}</title>\n<rect width=\"{WIDTH}\" height=\"{HEIGHT}\" fill=\"#ffffff\"/>\n",
         escaped(&caption(slide)),
     ));
@@ -221,7 +221,7 @@ fn stage(slide: &Slide, scale: f64, out: &mut Shapes) {
     let (scene, (width, height)) = (&slide.scene, room(scale));
     if scene.stage.parts.is_empty() {
         out.put(format_args!("<g transform=\"translate({MARGIN} {}) scale({scale})\">", STAGE.0));
-        ring::draw(scene, &Ring::new(&scene.nodes, width, height, 1.0), slide.step.as_ref(), out);
+        ring::draw(scene, &Ring::of_scene(scene, width, height, 1.0), slide.step.as_ref(), out);
     } else {
         let picture = picture(scene, width, height);
         let shrunk = (width / picture.width).min(height / picture.height).min(1.0) * scale;
@@ -235,4 +235,4 @@ fn stage(slide: &Slide, scale: f64, out: &mut Shapes) {
     out.svg.push_str("</g>\n");
 }
 
-const INK: &str = "#1a1a1a";
+const INK: &str = "#171a21";

@@ -166,7 +166,7 @@ impl Shapes {
     }
 
     /// The head of an arrow that ends at `to`.
-    fn head(&mut self, from: Point, to: Point, size: f64, colour: &str) {
+    pub fn head(&mut self, from: Point, to: Point, size: f64, colour: &str) {
         let length = from.distance(to).max(1.0);
         let (x, y) = ((to.x - from.x) / length * size, (to.y - from.y) / length * size);
         let d = format!(
@@ -183,13 +183,8 @@ impl Shapes {
 }
 
 /// A colour of the stage in the light theme, as a number.
-fn colour(paint: Paint) -> &'static str {
-    match paint {
-        // Mixtures, on white.
-        Paint::PaleBlue => "#d1e6f1",
-        Paint::PaleBad => "#faeade",
-        plain => fallback(plain.css()).unwrap_or(plain.css()),
-    }
+pub(super) fn colour(paint: Paint) -> &'static str {
+    fallback(paint.css()).unwrap_or(paint.css())
 }
 
 /// The colour in `var(--name,COLOUR)`.

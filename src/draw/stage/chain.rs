@@ -58,7 +58,7 @@ fn framed(step: &Step, inside: Block, wide: f64, high: f64) -> Block {
     let mut whole = Block::sized(wide, high);
     if matches!(step.touch, Some(Touch::Do(_))) {
         // What can be pressed has a thick lower edge.
-        let edge = Box { round: 8.0, ..Box::new(wide, high, Paint::Ink, Paint::Ink) };
+        let edge = Box { round: 8.0, ..Box::new(wide, high, Paint::Line, Paint::Line) };
         whole.mark(step.key, 0.0, 3.0, Ink::Box(edge));
     }
     whole.mark(step.key, 0.0, 0.0, Ink::Box(boxed(wide, high, 8.0, step.tone)));

@@ -7,6 +7,7 @@ use faultline_sim::view::Flight;
 use faultline_sim::{Scene, Time};
 
 use super::mark::{Block, Ink, Paint, Picture, Target};
+use super::parts::centred;
 
 /// Between parts that stand beside each other, and between those below each other.
 pub(super) const ASIDE: f64 = 16.0;
@@ -25,6 +26,8 @@ const WIDEST: f64 = 760.0;
 pub(super) struct Sheet<'a> {
     pub now: Time,
     pub messages: &'a [Flight],
+    /// The stage's outermost parts.
+    pub top: &'a [Part],
     /// Whether time runs.
     pub runs: bool,
     pub grain: Grain,
@@ -60,13 +63,27 @@ const GRAINS: [Grain; 9] = [
 const PHONE: f64 = 480.0;
 const SMALLEST: f64 = 17.0;
 
+/// How far a picture may be enlarged to fill its room, the largest first.
+const ZOOMS: [f64; 5] = [1.6, 1.45, 1.3, 1.2, 1.1];
+
+/// How far it is reduced, and laid out wider, if it does not fit.
+const REDUCTIONS: [f64; 2] = [0.9, 0.8];
+
+/// How far from the centre a picture may drift before it is moved back.
+const DRIFT_MAX: f64 = 48.0;
+
 /// So small may a picture be drawn whose room is too low. What does not fit then is scrolled.
 pub const SHRINKS_TO: f64 = 0.7;
 
 /// The stage of a scene in a room of this size, in CSS pixels. What finds no room makes the picture higher.
 pub fn picture(scene: &Scene, width: f64, height: f64) -> Picture {
     let sheet = |grain, draws| Sheet::new(scene, false, grain, draws);
-    drawn(&sheet(finest(scene, &sheet, (width, height)), true), &scene.stage.parts, (width, height))
+    drawn(
+        &sheet(finest(scene, &sheet, (width, height)), true),
+        &scene.stage.parts,
+        (width, height),
+        None,
+    )
 }
 
 /// The same while time runs, after the `last` one. Messages that take a moment only are not drawn one by one. As long
@@ -74,12 +91,44 @@ pub fn picture(scene: &Scene, width: f64, height: f64) -> Picture {
 pub fn next_picture(scene: &Scene, last: &Picture, width: f64, height: f64) -> Picture {
     let sheet = |grain, draws| Sheet::new(scene, true, grain, draws);
     if last.room == (width, height) {
-        let next = drawn(&sheet(last.grain, true), &scene.stage.parts, (width, height));
+        let next =
+            drawn(&sheet(last.grain, true), &scene.stage.parts, (width, height), Some(last.left));
         if next.height <= last.height {
             return next;
         }
     }
-    drawn(&sheet(finest(scene, &sheet, (width, height)), true), &scene.stage.parts, (width, height))
+    drawn(
+        &sheet(finest(scene, &sheet, (width, height)), true),
+        &scene.stage.parts,
+        (width, height),
+        None,
+    )
+}
+
+/// Returns the picture as large as it fits into this room, in CSS pixels; see [`Picture::zoom`].
+///
+/// While time runs, pass the `last` picture: its zoom is kept for as long as everything fits.
+pub fn filling(scene: &Scene, last: Option<&Picture>, (width, height): (f64, f64)) -> Picture {
+    let fits = |picture: &Picture| {
+        picture.width <= picture.room.0 + 0.5 && picture.height <= picture.room.1 + 0.5
+    };
+    if let Some(last) = last.filter(|last| last.room == (width / last.zoom, height / last.zoom)) {
+        let next = next_picture(scene, last, last.room.0, last.room.1);
+        if fits(&next) || last.zoom == SHRINKS_TO {
+            return Picture { zoom: last.zoom, ..next };
+        }
+    }
+    let sheet = Sheet::new(scene, false, GRAINS[1], false);
+    let high = |zoom: f64| {
+        sheet.column(&scene.stage.parts, inside(width / zoom), true).height + 2.0 * MARGIN
+    };
+    // A zoom that breaks a row in two makes the picture harder to read, not easier.
+    let unbroken = high(1.0) * 1.25;
+    let zooms = ZOOMS
+        .into_iter()
+        .filter(|&zoom| width / zoom >= PHONE && high(zoom) <= unbroken.min(height / zoom));
+    let at = |zoom: f64| Picture { zoom, ..picture(scene, width / zoom, height / zoom) };
+    zooms.chain([1.0]).chain(REDUCTIONS).map(at).find(fits).unwrap_or_else(|| at(SHRINKS_TO))
 }
 
 /// The coarsest grain by which all has room, or the one that makes the picture lowest.
@@ -107,12 +156,23 @@ fn inside(width: f64) -> f64 {
     (width - 2.0 * MARGIN).max(200.0)
 }
 
-fn drawn(sheet: &Sheet<'_>, parts: &[Part], (width, height): (f64, f64)) -> Picture {
+/// `left` is the margin of the previous picture. It is kept while it is nearly right, so that a changing figure does not
+/// shake the whole.
+fn drawn(
+    sheet: &Sheet<'_>,
+    parts: &[Part],
+    (width, height): (f64, f64),
+    left: Option<f64>,
+) -> Picture {
     let block = sheet.column(parts, inside(width), true);
     let mut whole =
         Block::sized(width.max(block.width + 2.0 * MARGIN), block.height + 2.0 * MARGIN);
     let (spare, high) = ((whole.height.max(height) - whole.height) / 2.0, whole.height.max(height));
-    whole.put(block, MARGIN, MARGIN + spare);
+    let centred = (whole.width - block.width) / 2.0;
+    let is_near =
+        |left: &f64| (left - centred).abs() < DRIFT_MAX && left + block.width <= whole.width;
+    let left = left.filter(is_near).unwrap_or(centred);
+    whole.put(block, left, MARGIN + spare);
     number(&mut whole);
     Picture {
         width: whole.width,
@@ -121,6 +181,9 @@ fn drawn(sheet: &Sheet<'_>, parts: &[Part], (width, height): (f64, f64)) -> Pict
         touches: whole.touches,
         room: (width, height),
         grain: sheet.grain,
+        needed_height: whole.height,
+        zoom: 1.0,
+        left,
     }
 }
 
@@ -163,6 +226,7 @@ pub(super) fn grows(part: &Part) -> Option<f64> {
         | What::Card(_)
         | What::Chain(_)
         | What::Bracketed { .. }
+        | What::Phases(_)
         | What::Wall
         | What::Says { .. } => None,
     }
@@ -186,7 +250,14 @@ impl Item<'_> {
 
 impl<'a> Sheet<'a> {
     fn new(scene: &'a Scene, runs: bool, grain: Grain, draws: bool) -> Sheet<'a> {
-        Sheet { now: scene.time, messages: &scene.messages, runs, grain, draws }
+        Sheet {
+            now: scene.time,
+            messages: &scene.messages,
+            top: &scene.stage.parts,
+            runs,
+            grain,
+            draws,
+        }
     }
 }
 
@@ -216,7 +287,12 @@ impl Sheet<'_> {
                 *block = super::parts::wall(part.key, wide);
             }
         }
-        stack(blocks, BELOW)
+        // The rows of the stage itself are centred, and stand further apart.
+        if fill && std::ptr::eq(parts, self.top) {
+            centred(blocks, self.grain.dot)
+        } else {
+            stack(blocks, BELOW)
+        }
     }
 
     pub fn row(&self, parts: &[Part], room: f64, fill: bool) -> Block {

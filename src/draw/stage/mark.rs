@@ -18,6 +18,12 @@ pub struct Picture {
     /// What it was drawn for.
     pub room: (f64, f64),
     pub grain: Grain,
+    /// The height of its content, without the spare room around it.
+    pub needed_height: f64,
+    /// How many times as large as its lengths it is to be shown.
+    pub zoom: f64,
+    /// The margin at its left, which centres it.
+    pub(super) left: f64,
 }
 
 /// One shape. Its key is that of its part, with its number within the part.
@@ -141,6 +147,11 @@ pub enum Paint {
     Gone,
     /// What is being worked on.
     Lit,
+    /// Idle links, and the edge of a machine that is well.
+    Wire,
+    /// A candidate, an open breaker: something that is in doubt.
+    Doubt,
+    DoubtInk,
 }
 
 impl Box {

@@ -11,14 +11,15 @@
 mod chain;
 mod grid;
 mod layout;
-pub(super) mod letters;
+pub mod letters;
 mod lines_of_time;
 mod mark;
 mod parts;
+mod phases;
 mod ranges;
 pub mod svg;
 mod tables;
 
 pub use faultline_sim::stage::*;
-pub use layout::{Grain, SHRINKS_TO, next_picture, picture};
+pub use layout::{Grain, SHRINKS_TO, filling, next_picture, picture};
 pub use mark::{Anchor, Box, Ink, Mark, Paint, Picture, Target};

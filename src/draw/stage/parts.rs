@@ -9,7 +9,7 @@ use faultline_sim::stage::{
 use faultline_sim::view::Flight;
 use faultline_sim::{NodeId, Span};
 
-use super::layout::{BELOW, Sheet, beside, stack};
+use super::layout::{ASIDE, Sheet, beside, stack};
 use super::letters;
 use super::mark::{Anchor, Block, Box, Ink, Paint, Target};
 
@@ -53,10 +53,10 @@ pub(super) fn wall(key: Key, wide: f64) -> Block {
 
 fn edge(tone: Tone) -> (Paint, Paint) {
     match tone {
-        Tone::Plain | Tone::Quiet => (Paint::Surface, Paint::Ink),
+        Tone::Plain | Tone::Quiet => (Paint::Surface, Paint::Line),
         Tone::Good => (Paint::Surface, Paint::Good),
         Tone::Bad => (Paint::Surface, Paint::Bad),
-        Tone::Special => (Paint::PaleBlue, Paint::Ink),
+        Tone::Special => (Paint::PaleBlue, Paint::Blue),
         Tone::Gone => (Paint::Gone, Paint::Line),
         Tone::Pending => (Paint::None, Paint::Line),
     }
@@ -65,14 +65,14 @@ fn edge(tone: Tone) -> (Paint, Paint) {
 /// A box in the look of its tone: what is gone is hatched, what is not there yet dashed.
 pub(super) fn boxed(width: f64, height: f64, round: f64, tone: Tone) -> Box {
     let (fill, edge) = edge(tone);
-    let thick = if tone == Tone::Bad { 2.5 } else { 1.5 };
+    let thick = if tone == Tone::Bad { 1.8 } else { 1.1 };
     let (hatched, dashed) = (tone == Tone::Gone, tone == Tone::Pending);
     Box { width, height, round, fill, edge, thick, dashed, hatched }
 }
 
 /// The thick lower edge of what can be pressed: it lies under it, a little lower.
 pub(super) fn pressed(width: f64, height: f64, round: f64) -> Box {
-    Box { round, ..Box::new(width, height, Paint::Ink, Paint::Ink) }
+    Box { round, ..Box::new(width, height, Paint::Line, Paint::Line) }
 }
 
 impl Sheet<'_> {
@@ -98,6 +98,7 @@ impl Sheet<'_> {
             What::Timeline(timeline) => self.timeline(key, timeline, room),
             What::Plot(plot) => self.plot(key, plot, room),
             What::Ranges(ranges) => self.ranges(key, ranges, room),
+            What::Phases(phases) => super::phases::phases(key, phases, room),
             What::Says { says, truth, right } => self.says(key, says, truth, *right, room),
             What::Row(_) | What::Column(_) | What::Table { .. } | What::Bracketed { .. } => {
                 unreachable!("it arranges others")
@@ -132,10 +133,10 @@ impl Sheet<'_> {
                 Look::Failed | Look::Rejected => Tone::Bad,
             };
             let words = self.words(key, &stream.text, Size::Small, tone, true, room);
-            let wide = 10.0 * stream.a_second as f64 / most as f64;
+            let wide = 4.0 + 6.0 * stream.a_second as f64 / most as f64;
             let mut strip = Block::sized(room, STRIP);
             let mut band = Box::new(room, STRIP - 10.0 + wide, Paint::Sunken, Paint::None);
-            band.round = 2.0;
+            band.round = STRIP / 2.0;
             if lane.cut {
                 (band.fill, band.edge, band.thick, band.dashed) =
                     (Paint::None, Paint::Line, 1.5, true);
@@ -148,7 +149,7 @@ impl Sheet<'_> {
             }
             let count = match strip.touches.is_empty() {
                 true => {
-                    stream.a_second.div_ceil(8).min(MOVING_MAX).min(((room - DOT) / 18.0) as u64)
+                    stream.a_second.div_ceil(4).min(MOVING_MAX).min(((room - DOT) / 18.0) as u64)
                 }
                 // Messages that can be seen stand for themselves.
                 false => 0,
@@ -159,11 +160,14 @@ impl Sheet<'_> {
                 let along = if stream.back { 1.0 - along } else { along };
                 let ink = Ink::Dot { size: DOT, look: stream.look, letter: None };
                 let of = Key(key.0, key.1 << 16 | (place as u64 + 1) << 8 | number);
-                strip.mark(of, (room - DOT) * along, (STRIP - DOT) / 2.0, ink);
+                strip.mark(of, 4.0 + (room - DOT - 8.0) * along, (STRIP - DOT) / 2.0, ink);
             }
-            blocks.push(stack(vec![words, strip], 1.0));
+            blocks.push(stack(
+                if stream.back { vec![strip, words] } else { vec![words, strip] },
+                3.0,
+            ));
         }
-        stack(blocks, 3.0)
+        stack(blocks, 10.0)
     }
 
     /// The messages on their way between two nodes, where they are.
@@ -229,8 +233,7 @@ impl Sheet<'_> {
             (across as f64 * pitch - 3.0 + 2.0 * pad, rows as f64 * pitch - 3.0 + 2.0 * pad);
         let mut grid = Block::sized(wide, if count == 0 { 0.0 } else { high });
         if places.kind == PlaceKind::Queue {
-            let mut tray = Box::new(wide, high, Paint::Sunken, Paint::Line);
-            tray.thick = 1.0;
+            let tray = Box { round: 8.0, ..Box::new(wide, high, Paint::Sunken, Paint::None) };
             grid.mark(key, 0.0, 0.0, Ink::Box(tray));
         }
         let at = |place: usize| match places.kind {
@@ -247,7 +250,7 @@ impl Sheet<'_> {
             let there = open.max(taken) as usize;
             for (places, tone) in [(0..there, Tone::Quiet), (there..count, Tone::Gone)] {
                 let at: Vec<Point> = places.map(at).map(|(x, y)| Point { x, y }).collect();
-                let mut slot = boxed(side, side, 4.0, tone);
+                let mut slot = boxed(side, side, side / 4.0, tone);
                 (slot.edge, slot.thick) = (Paint::Line, 1.0);
                 if !at.is_empty() {
                     grid.mark(key, 0.0, 0.0, Ink::Boxes(slot, at));
@@ -349,7 +352,7 @@ impl Sheet<'_> {
             grid.mark(cell.key, x, y + 3.0, Ink::Box(pressed(wide, high, corner)));
         }
         if dark {
-            (frame.fill, frame.edge) = (Paint::Blue, Paint::Ink);
+            (frame.fill, frame.edge) = (Paint::Blue, Paint::Blue);
         }
         grid.mark(cell.key, x, y, Ink::Box(frame));
         let paint = if dark { Paint::OnBlue } else { Paint::Ink };
@@ -366,7 +369,7 @@ impl Sheet<'_> {
     }
 
     fn machine(&self, key: Key, machine: &Machine, room: f64) -> Block {
-        const PAD: f64 = 12.0;
+        const PAD: f64 = 14.0;
         let inner = (room - 2.0 * PAD).max(80.0);
         let title = self.words(key, &machine.title, Size::Normal, Tone::Plain, true, inner);
         let note = self.words(key, &machine.note, Size::Small, machine.tone, true, inner);
@@ -382,45 +385,45 @@ impl Sheet<'_> {
         let gap = if inside.height > 0.0 { 8.0 } else { 0.0 };
         let high = head + gap + inside.height;
         let mut whole = Block::sized(wide + 2.0 * PAD, high + 2.0 * PAD - 2.0);
-        whole.mark(key, 0.0, 0.0, Ink::Box(boxed(whole.width, whole.height, 10.0, machine.tone)));
+        let mut frame = boxed(whole.width, whole.height, 15.0, machine.tone);
+        if matches!(machine.tone, Tone::Plain | Tone::Quiet) {
+            frame.edge = Paint::Wire;
+        }
+        whole.mark(key, 0.0, 0.0, Ink::Box(frame));
         whole.put(title, PAD, PAD - 2.0);
         whole.put(note, PAD + note_at.0, PAD - 2.0 + note_at.1);
         whole.put(inside, PAD, PAD - 2.0 + head + gap);
         whole
     }
 
-    /// A knife switch: flat it leads, raised it does not.
+    /// A knife switch: flat it conducts, raised it does not. Its wires reach the parts beside it.
     fn lever(&self, key: Key, lever: Lever, text: &str, room: f64) -> Block {
-        let (wide, high) = (room.min(170.0), 64.0);
-        let (left, right, low) = (14.0, wide - 14.0, high - 12.0);
-        let tip = match lever {
-            Lever::Closed => (right, low),
-            Lever::HalfOpen => (right - 10.0, low - 24.0),
-            Lever::Open => (right - 48.0, 6.0),
+        let (wide, high) = (room.min(200.0), self.grain.dot * 4.4);
+        let (left, right, low) = (wide * 0.17, wide * 0.78, high - 13.0);
+        let (tip, fill) = match lever {
+            Lever::Closed => ((right, low), Paint::Good),
+            Lever::HalfOpen => ((right - 5.0, low - high * 0.32), Paint::Doubt),
+            Lever::Open => ((right - wide * 0.15, 14.0), Paint::Doubt),
         };
+        let reach = ASIDE - 5.0;
+        let beyond = if lever == Lever::Closed { Paint::Ink } else { Paint::Line };
         let mut knife = Block::sized(wide, high);
-        knife.mark(key, 0.0, low, path(&[(0.0, low), (left, low)], Paint::Ink, 6.0, false));
-        knife.mark(key, right, low, path(&[(right, low), (wide, low)], Paint::Ink, 6.0, false));
-        if lever != Lever::Closed {
-            let gap = [(left + 8.0, low), (right - 10.0, low)];
-            knife.mark(key, gap[0].0, low, path(&gap, Paint::Line, 1.5, true));
-        }
-        knife.mark(key, left, low, path(&[(left, low), tip], Paint::Ink, 6.0, false));
-        let knob =
-            |size: f64, fill| Box { round: size / 2.0, ..Box::new(size, size, fill, Paint::Ink) };
-        knife.mark(key, left - 6.0, low - 6.0, Ink::Box(knob(12.0, Paint::Ink)));
-        let fill = if lever == Lever::Closed { Paint::Good } else { Paint::Bad };
-        knife.mark(
-            key,
-            tip.0 - 7.0,
-            tip.1 - 7.0 + if tip.1 < 7.0 { 2.0 } else { 0.0 },
-            Ink::Box(knob(14.0, fill)),
-        );
+        knife.mark(key, -reach, low, path(&[(-reach, low), (left, low)], Paint::Ink, 5.0, false));
+        knife.mark(key, right, low, path(&[(right, low), (wide + reach, low)], beyond, 5.0, false));
+        knife.mark(key, left, low, path(&[(left, low), (right, low)], Paint::Line, 1.3, true));
+        let knob = |knife: &mut Block, (x, y): (f64, f64), radius: f64, fill, edge, thick| {
+            let ring =
+                Box { round: radius, thick, ..Box::new(2.0 * radius, 2.0 * radius, fill, edge) };
+            knife.mark(key, x - radius, y - radius, Ink::Box(ring));
+        };
+        knob(&mut knife, (right, low), 9.0, Paint::Surface, beyond, 4.0);
+        knife.mark(key, left, low, path(&[(left, low), tip], Paint::Ink, 9.0, false));
+        knob(&mut knife, (left, low), 8.0, Paint::Surface, Paint::Ink, 7.0);
+        knob(&mut knife, tip, 12.0, fill, Paint::Ink, 3.5);
         let (head, rest) = text.split_once(": ").unwrap_or((text, ""));
-        let tone = if lever == Lever::Closed { Tone::Good } else { Tone::Bad };
-        let head = self.words(key, head, Size::Normal, tone, true, wide);
+        let head = self.words(key, head, Size::Normal, Tone::Plain, true, wide);
         let rest = self.words(key, rest, Size::Small, Tone::Quiet, false, wide);
-        centred(vec![head, rest, knife], 3.0)
+        centred(vec![head, rest, knife], 2.0)
     }
 
     fn gate(&self, key: Key, open: bool, text: &str) -> Block {
@@ -440,15 +443,14 @@ impl Sheet<'_> {
 
     fn toggle(&self, key: Key, on: bool, text: &str, note: &str, room: f64) -> Block {
         let mut switch = Block::sized(34.0, 20.0);
-        let (fill, edge) =
-            if on { (Paint::Good, Paint::Ink) } else { (Paint::Surface, Paint::Line) };
+        let (fill, edge) = if on { (Paint::Blue, Paint::None) } else { (Paint::Line, Paint::None) };
         switch.mark(
             key,
             0.0,
             0.0,
             Ink::Box(Box { round: 10.0, ..Box::new(34.0, 20.0, fill, edge) }),
         );
-        let knob = Box { round: 7.0, ..Box::new(14.0, 14.0, Paint::Surface, Paint::Ink) };
+        let knob = Box { round: 7.0, ..Box::new(14.0, 14.0, Paint::Surface, Paint::None) };
         switch.mark(key, if on { 17.0 } else { 3.0 }, 3.0, Ink::Box(knob));
         let room = (room - 44.0).max(60.0);
         let words = [(text, Tone::Plain, true), (note, Tone::Quiet, false)];
@@ -545,5 +547,5 @@ pub(super) fn centred(blocks: Vec<Block>, gap: f64) -> Block {
         line.put(block, left, 0.0);
         line
     });
-    stack(padded.collect(), gap.min(BELOW))
+    stack(padded.collect(), gap)
 }

@@ -9,7 +9,7 @@ use super::mark::{Anchor, Box, Ink, Mark, Paint, Picture};
 /// What hatched areas are filled with, and the heads of arrows. It has to stand once in the document.
 pub const HATCH: &str = "<pattern id=\"stage-hatch\" width=\"6\" height=\"6\" \
     patternUnits=\"userSpaceOnUse\" patternTransform=\"rotate(45)\">\
-    <path d=\"M0 0V6\" stroke=\"var(--down-hatch,#6b6b6b)\" stroke-width=\"1.6\" opacity=\".55\"/></pattern>\
+    <path d=\"M0 0V6\" stroke=\"var(--edge,#828792)\" stroke-width=\"1.6\" opacity=\".55\"/></pattern>\
     <marker id=\"stage-arrow\" viewBox=\"0 0 10 10\" refX=\"8\" refY=\"5\" markerWidth=\"5\" markerHeight=\"5\" \
     orient=\"auto-start-reverse\"><path d=\"M0 0L10 5L0 10Z\" fill=\"context-stroke\"/></marker>";
 
@@ -22,8 +22,8 @@ pub fn document(picture: &Picture, sentence: (&str, &str), acts: &[&str]) -> Str
     let (width, height) = (picture.width, picture.height + head + FOOT);
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width:.0} {height:.0}\" width=\"{width:.0}\" \
-         height=\"{height:.0}\" font-family=\"system-ui,sans-serif\"><defs>{HATCH}</defs>\
-         <rect width=\"100%\" height=\"100%\" fill=\"var(--ground,#f3f4f6)\"/>"
+         height=\"{height:.0}\" font-family=\"Inter,Arial,sans-serif\"><defs>{HATCH}</defs>\
+         <rect width=\"100%\" height=\"100%\" fill=\"var(--ground,#f8f7f4)\"/>"
     );
     let first = first.iter().map(|line| (line, 20, 25.0, 700));
     let mut bottom = 5.0;
@@ -33,7 +33,7 @@ pub fn document(picture: &Picture, sentence: (&str, &str), acts: &[&str]) -> Str
             &mut svg,
             format_args!(
                 "<text x=\"12\" y=\"{bottom}\" font-size=\"{size}\" font-weight=\"{weight}\" \
-                 fill=\"var(--ink,#1a1a1a)\">"
+                 fill=\"var(--ink,#171a21)\">"
             ),
         );
         escape(&mut svg, line);
@@ -46,14 +46,14 @@ pub fn document(picture: &Picture, sentence: (&str, &str), acts: &[&str]) -> Str
     for (place, act) in acts.iter().enumerate() {
         let wide = super::letters::width(act, 14.0, true) + 24.0;
         let (fill, ink) = match place {
-            0 => ("var(--accent,#0a5f96)", "var(--on-accent,#fff)"),
-            _ => ("var(--surface,#fff)", "var(--accent,#0a5f96)"),
+            0 => ("var(--work,#2450d8)", "var(--on-solid,#fff)"),
+            _ => ("var(--surface,#fff)", "var(--work,#2450d8)"),
         };
         put(
             &mut svg,
             format_args!(
                 "<rect x=\"{x:.1}\" y=\"{y:.1}\" width=\"{wide:.1}\" height=\"34\" rx=\"8\" fill=\"{fill}\" \
-                 stroke=\"var(--accent,#0a5f96)\"/><text x=\"{:.1}\" y=\"{:.1}\" font-size=\"14\" \
+                 stroke=\"var(--work,#2450d8)\"/><text x=\"{:.1}\" y=\"{:.1}\" font-size=\"14\" \
                  font-weight=\"700\" fill=\"{ink}\">",
                 x + 12.0,
                 y + 22.0
@@ -87,18 +87,18 @@ pub fn mark(svg: &mut String, Mark { at, ink, .. }: &Mark) {
             svg.push_str(dot(*look));
             // The letter of one that was given up stands on the stroke through it.
             let ink = match look {
-                Look::Waits => Some("fill=\"var(--on-leader,#fff)\""),
+                Look::Waits => Some("fill=\"var(--on-solid,#fff)\""),
                 Look::Abandoned => Some(
-                    "fill=\"var(--on-down,#1a1a1a)\" stroke=\"var(--down,#d9dce0)\" stroke-width=\"4\" \
+                    "fill=\"var(--ink,#171a21)\" stroke=\"var(--sunken,#efede8)\" stroke-width=\"4\" \
                      paint-order=\"stroke\"",
                 ),
                 Look::Served | Look::Failed | Look::Rejected => None,
             };
-            if let (Some(letter), Some(ink)) = (letter, ink) {
+            if let (Some(letter), Some(ink)) = (letter.filter(|_| *size >= 12.0), ink) {
                 put(
                     svg,
                     format_args!(
-                        "<text y=\"4.6\" text-anchor=\"middle\" font-size=\"13\" font-weight=\"700\" \
+                        "<text y=\"5\" text-anchor=\"middle\" font-size=\"14\" font-weight=\"700\" \
                          {ink}>{letter}</text>"
                     ),
                 );
@@ -123,7 +123,7 @@ pub fn mark(svg: &mut String, Mark { at, ink, .. }: &Mark) {
             put(
                 svg,
                 format_args!(
-                    "<g transform=\"translate({x:.1} {y:.1}) scale({:.3})\" fill=\"var(--ink,#1a1a1a)\">{PEOPLE}</g>",
+                    "<g transform=\"translate({x:.1} {y:.1}) scale({:.3})\" fill=\"var(--ink,#171a21)\">{PEOPLE}</g>",
                     size / 52.0
                 ),
             );
@@ -134,7 +134,7 @@ pub fn mark(svg: &mut String, Mark { at, ink, .. }: &Mark) {
                 Anchor::Middle => "middle",
                 Anchor::End => "end",
             };
-            let weight = if *bold { " font-weight=\"700\"" } else { "" };
+            let weight = if *bold { " font-weight=\"600\"" } else { "" };
             put(
                 svg,
                 format_args!(
@@ -186,23 +186,23 @@ fn rect(svg: &mut String, x: f64, y: f64, it: &Box) {
 /// A request of a radius of 10 around the origin. Shape and sign say its fate without colour, too.
 fn dot(look: Look) -> &'static str {
     match look {
-        Look::Waits => "<circle r=\"9\" fill=\"var(--leader,#0072b2)\"/>",
+        Look::Waits => "<circle r=\"9\" fill=\"var(--work,#2450d8)\"/>",
         // Struck out, and not hollow: a hollow one would look like a free place.
         Look::Abandoned => {
-            "<circle r=\"8.4\" fill=\"var(--down,#d9dce0)\" stroke=\"var(--ink-soft,#4b5159)\" stroke-width=\"1.4\"/>\
-             <path d=\"M-6 6L6-6\" stroke=\"var(--ink-soft,#4b5159)\" stroke-width=\"2.6\"/>"
+            "<circle r=\"8.4\" fill=\"var(--sunken,#efede8)\" stroke=\"var(--ink-soft,#565b67)\" stroke-width=\"1.4\"/>\
+             <path d=\"M-6 6L6-6\" stroke=\"var(--ink-soft,#565b67)\" stroke-width=\"2.6\"/>"
         }
         Look::Served => {
-            "<circle r=\"9\" fill=\"var(--recovered,#009e73)\"/>\
-             <path d=\"M-4.4 .4L-1.2 3.6L4.6-3.2\" fill=\"none\" stroke=\"#fff\" stroke-width=\"2.6\"/>"
+            "<circle r=\"9\" fill=\"var(--good,#07734f)\"/>\
+             <path d=\"M-4.4 .4L-1.2 3.6L4.6-3.2\" fill=\"none\" stroke=\"var(--on-solid,#fff)\" stroke-width=\"2.6\"/>"
         }
         Look::Failed => {
-            "<circle r=\"9\" fill=\"var(--fault,#d55e00)\"/>\
-             <path d=\"M-3.6-3.6L3.6 3.6M3.6-3.6L-3.6 3.6\" stroke=\"#fff\" stroke-width=\"2.6\"/>"
+            "<circle r=\"9\" fill=\"var(--fault-fill,#d43c0c)\"/>\
+             <path d=\"M-3.6-3.6L3.6 3.6M3.6-3.6L-3.6 3.6\" stroke=\"var(--on-solid,#fff)\" stroke-width=\"2.6\"/>"
         }
         Look::Rejected => {
-            "<circle r=\"8\" fill=\"var(--surface,#fff)\" stroke=\"var(--fault-ink,#a84300)\" stroke-width=\"2\"/>\
-             <path d=\"M-4 0H4\" stroke=\"var(--fault-ink,#a84300)\" stroke-width=\"2.6\"/>"
+            "<circle r=\"8\" fill=\"var(--surface,#fff)\" stroke=\"var(--fault,#bd340c)\" stroke-width=\"2\"/>\
+             <path d=\"M-4 0H4\" stroke=\"var(--fault,#bd340c)\" stroke-width=\"2.6\"/>"
         }
     }
 }
@@ -211,18 +211,18 @@ fn dot(look: Look) -> &'static str {
 fn disc(sign: Sign) -> &'static str {
     match sign {
         Sign::Fault => {
-            "<circle r=\"9.4\" fill=\"var(--fault,#d55e00)\" stroke=\"var(--ink,#1a1a1a)\"/>\
-             <path d=\"M1.4-6L-4 1H-.4L-1.4 6L4-1H.4Z\" fill=\"#fff\"/>"
+            "<circle r=\"9.4\" fill=\"var(--fault-fill,#d43c0c)\"/>\
+             <path d=\"M1.4-6L-4 1H-.4L-1.4 6L4-1H.4Z\" fill=\"var(--on-solid,#fff)\"/>"
         }
         Sign::Wrong => dot(Look::Failed),
         Sign::Right => dot(Look::Served),
         Sign::Unknown => {
-            "<circle r=\"8.4\" fill=\"var(--surface,#fff)\" stroke=\"var(--ink-soft,#4b5159)\" stroke-width=\"1.8\"/>\
-             <path d=\"M0-5V0L3.4 2.4\" fill=\"none\" stroke=\"var(--ink-soft,#4b5159)\" stroke-width=\"1.8\"/>"
+            "<circle r=\"8.4\" fill=\"var(--surface,#fff)\" stroke=\"var(--ink-soft,#565b67)\" stroke-width=\"1.8\"/>\
+             <path d=\"M0-5V0L3.4 2.4\" fill=\"none\" stroke=\"var(--ink-soft,#565b67)\" stroke-width=\"1.8\"/>"
         }
         Sign::Liar => {
-            "<circle r=\"9.4\" fill=\"var(--suspect,#cc79a7)\" stroke=\"var(--ink,#1a1a1a)\"/>\
-             <path d=\"M-6-2.6C-3-4 3-4 6-2.6C6 2 3.4 3 0 .6C-3.4 3-6 2-6-2.6Z\" fill=\"#1a1a1a\"/>"
+            "<circle r=\"9.4\" fill=\"var(--seen,#7d3cb0)\"/>\
+             <path d=\"M-6-2.6C-3-4 3-4 6-2.6C6 2 3.4 3 0 .6C-3.4 3-6 2-6-2.6Z\" fill=\"var(--on-solid,#fff)\"/>"
         }
     }
 }
@@ -231,30 +231,33 @@ fn disc(sign: Sign) -> &'static str {
 const PEOPLE: &str = "<circle cx=\"10\" cy=\"13\" r=\"5\"/><circle cx=\"42\" cy=\"13\" r=\"5\"/>\
     <path d=\"M1 32C1 18 19 18 19 32ZM33 32C33 18 51 18 51 32Z\"/>\
     <circle cx=\"26\" cy=\"7\" r=\"6\"/><path d=\"M14 34C14 11 38 11 38 34Z\" \
-    stroke=\"var(--ground,#f3f4f6)\" stroke-width=\"1.5\"/>";
+    stroke=\"var(--ground,#f8f7f4)\" stroke-width=\"1.5\"/>";
 
 impl Paint {
     /// The colour as a page has it.
     pub fn css(self) -> &'static str {
         match self {
             Paint::None => "none",
-            Paint::Ink => "var(--ink,#1a1a1a)",
-            Paint::Soft => "var(--ink-soft,#4b5159)",
+            Paint::Ink => "var(--ink,#171a21)",
+            Paint::Soft => "var(--ink-soft,#565b67)",
             Paint::Surface => "var(--surface,#fff)",
-            Paint::Sunken => "var(--sunken,#e4e7ec)",
-            Paint::Line => "var(--line-strong,#767d87)",
-            Paint::Blue => "var(--leader,#0072b2)",
-            Paint::OnBlue => "var(--on-leader,#fff)",
-            Paint::OnBright => "var(--on-role,#1a1a1a)",
-            Paint::PaleBlue => "color-mix(in srgb,var(--leader,#0072b2) 18%,var(--surface,#fff))",
-            Paint::Good => "var(--recovered,#009e73)",
-            Paint::GoodInk => "var(--recovered-ink,#00714f)",
-            Paint::Bad => "var(--fault,#d55e00)",
-            Paint::BadInk => "var(--fault-ink,#a84300)",
-            Paint::PaleBad => "var(--failing,rgb(213 94 0/.13))",
-            Paint::Special => "var(--follower,#8ccbf0)",
-            Paint::Gone => "var(--down,#d9dce0)",
-            Paint::Lit => "var(--lit,#fff3c4)",
+            Paint::Sunken => "var(--sunken,#efede8)",
+            Paint::Line => "var(--edge,#828792)",
+            Paint::Blue => "var(--work,#2450d8)",
+            Paint::OnBlue => "var(--on-solid,#fff)",
+            Paint::OnBright => "var(--on-doubt,#171a21)",
+            Paint::PaleBlue => "var(--work-soft,#e4ebfe)",
+            Paint::Good => "var(--good-bar,#2f9f78)",
+            Paint::GoodInk => "var(--good,#07734f)",
+            Paint::Bad => "var(--fault-fill,#d43c0c)",
+            Paint::BadInk => "var(--fault,#bd340c)",
+            Paint::PaleBad => "var(--fault-soft,#fdeae1)",
+            Paint::Special => "var(--work-bright,#a9bdf7)",
+            Paint::Gone => "var(--sunken,#efede8)",
+            Paint::Wire => "var(--wire,#d3d1ca)",
+            Paint::Doubt => "var(--doubt-fill,#f7bb3c)",
+            Paint::DoubtInk => "var(--doubt,#825400)",
+            Paint::Lit => "var(--doubt-soft,#fdf1d0)",
         }
     }
 }

@@ -3,6 +3,7 @@
 mod cursor;
 mod density;
 mod legend;
+mod look;
 mod notes;
 mod pills;
 mod preview;

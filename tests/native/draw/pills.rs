@@ -53,5 +53,5 @@ fn along_a_chain_every_flow_has_its_number_and_what_it_loses() {
     let ring = Ring::new(&scene.nodes, 695.0, 270.0, 1.0);
     let pills = pills(&flows, &ring);
     let words = |words: &str| pills.iter().filter(|pill| pill.words == words).count();
-    assert_eq!((flows.len(), words("REQ 1200/s"), words("30/s lost")), (4, 4, 4));
+    assert_eq!((flows.len(), words("1200/s"), words("30/s lost")), (4, 4, 4));
 }

@@ -238,8 +238,8 @@ const POINTS: &[Point] = &[
         "no order is charged twice",
     ),
     ("lab workbench seed=1 class=heartbeat", &[("Crash the worker", 5_000)], "takes n2 for dead"),
-    ("lab raft seed=1", &[("Crash the leader", 2_000)], "is the new leader"),
-    ("lab bully seed=1", &[("Crash the leader", 3_000)], "is the new leader"),
+    ("lab raft seed=1", &[("Kill n", 2_000)], "is the new leader"),
+    ("lab bully seed=1", &[("Kill n", 3_000)], "is the new leader"),
     (
         "lab progression seed=1",
         &[("Put a memory leak", 3_000), ("Begin the sale", 15_000)],

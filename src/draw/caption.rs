@@ -1,0 +1,120 @@
+//! The words beside a node: at most two lines, cut to the room that its seat has.
+
+use faultline_play::narrate::capitalized;
+use faultline_play::words::{cropped, role_badge};
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Condition, Look, Scene};
+
+use crate::card::{Newest, NodeCard};
+use crate::ring::{Detail, Point, Ring, Seat, Side};
+use crate::stage::{Anchor, Paint, letters};
+
+/// One line of text in its place.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CaptionLine {
+    pub text: String,
+    /// The anchor point on its base line.
+    pub at: Point,
+    pub anchor: Anchor,
+    /// The font size in pixels.
+    pub size: f64,
+    pub is_title: bool,
+    pub paint: Paint,
+}
+
+/// Returns the lines beside a node: its role or its trouble, and what it believes or lacks.
+pub fn caption(scene: &Scene, ring: &Ring, node: &SceneNode, seat: &Seat) -> Vec<CaptionLine> {
+    let card = NodeCard::new(scene, node);
+    let sizes: &[(f64, f64)] = match ring.detail {
+        Detail::Full => &[(16.0, 16.0), (15.0, 37.0)],
+        Detail::Belief => &[(14.0, 14.0), (13.0, 31.0)],
+        Detail::Words => &[(13.0, 13.0)],
+        Detail::Bare => &[(12.0, 12.0)],
+        Detail::Dots => &[],
+    };
+    let room = &seat.card;
+    let (x, anchor) = match room.side {
+        Side::Left => (room.left + room.width, Anchor::End),
+        Side::Right => (room.left, Anchor::Start),
+        Side::Above | Side::Below => (room.left + room.width / 2.0, Anchor::Middle),
+    };
+    let lines = [title(node, &card), detail(node, &card)].into_iter().zip(sizes).enumerate();
+    lines
+        .filter_map(|(index, ((forms, paint), (size, base)))| {
+            let (size, is_title) = (size * ring.unit, index == 0);
+            let text = fitted(&forms, size, is_title, room.width)?;
+            let at = Point { x, y: room.top + base * ring.unit };
+            Some(CaptionLine { text, at, anchor, size, is_title, paint })
+        })
+        .collect()
+}
+
+/// Returns the first of these forms that fits, or as much of the last as does.
+fn fitted(forms: &[String], size: f64, is_bold: bool, room: f64) -> Option<String> {
+    let last = forms.last().filter(|last| !last.is_empty())?;
+    let shortened = (2..last.chars().count()).rev().map(|count| cropped(last, count));
+    forms.iter().cloned().chain(shortened).find(|text| letters::width(text, size, is_bold) <= room)
+}
+
+fn title(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint) {
+    let id = node.id;
+    match (node.condition, node.view.look) {
+        (Condition::Down, _) => {
+            (vec![format!("{id} is down"), format!("{id} down")], Paint::BadInk)
+        }
+        (Condition::Paused, _) => (vec![format!("{id} is paused"), "Paused".into()], Paint::BadInk),
+        (Condition::Up, Look::Client) => {
+            (vec![format!("{} {id}", capitalized(&card.role)), id.to_string()], Paint::Ink)
+        }
+        (Condition::Up, look) => {
+            let paint = match look {
+                Look::Leader => Paint::Blue,
+                Look::Candidate => Paint::DoubtInk,
+                _ => Paint::Ink,
+            };
+            let last_word = card.role.rsplit(' ').next().unwrap_or_default();
+            (vec![capitalized(&card.role), capitalized(last_word)], paint)
+        }
+    }
+}
+
+fn detail(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint) {
+    let soft = |text: String| (vec![text], Paint::Soft);
+    match node.condition {
+        Condition::Down if node.view.look == Look::Leader => return soft("was the leader".into()),
+        Condition::Down => return soft(String::new()),
+        Condition::Paused if node.waiting > 0 => return soft(format!("{} waiting", node.waiting)),
+        Condition::Paused | Condition::Up => {}
+    }
+    // A suspicion has a mark of its own, and gives way to what the lab has to say.
+    let trouble =
+        card.states.iter().find(|state| node.caption.is_none() || !state.starts_with("suspected"));
+    if let Some(state) = trouble {
+        let first_word = state.split([' ', ',']).next().unwrap_or_default();
+        return (vec![state.clone(), first_word.into()], Paint::BadInk);
+    }
+    if let Some(caption) = &node.caption {
+        let paint = if caption.is_trouble { Paint::BadInk } else { Paint::Soft };
+        return (vec![caption.text.clone(), caption.short.clone()], paint);
+    }
+    match (&card.crown, &card.strip) {
+        (Some(belief), _) if belief.about == "leader" && node.view.look != Look::Leader => {
+            match (belief.believes.as_str(), belief.right) {
+                ("none", _) => soft("no leader".into()),
+                (leader, true) => soft(format!("follows {leader}")),
+                (leader, false) => (vec![format!("still follows {leader}")], Paint::BadInk),
+            }
+        }
+        (Some(belief), _) if !belief.right && belief.about != "leader" => {
+            (vec![format!("wrong about {}", belief.about), "mistaken".into()], Paint::BadInk)
+        }
+        (_, Newest::Level { percent, .. }) => soft(format!("{percent} % full")),
+        (_, Newest::State(state)) => soft((*state).into()),
+        // The title of a leader says already whom it takes for the leader.
+        _ => soft(
+            role_badge(node)
+                .filter(|badge| *badge != format!("leader {}", node.id))
+                .unwrap_or_default(),
+        ),
+    }
+}

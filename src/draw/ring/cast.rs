@@ -1,0 +1,66 @@
+//! The facts about the nodes on which their layout depends.
+
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Look, NodeId, Panel, Scene};
+
+/// Who stands where, roughly.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Cast {
+    /// On the ring, in order; or all of the columns.
+    pub members: Vec<NodeId>,
+    pub clients: Vec<NodeId>,
+    /// From those who ask to those who keep; empty if the nodes are peers.
+    pub columns: Vec<Vec<NodeId>>,
+    /// Those who call only some of the next column, or others.
+    pub calls: Vec<(NodeId, Vec<NodeId>)>,
+    /// The members and clients on each side of a partition; empty while the network is whole.
+    pub sides: Vec<Vec<NodeId>>,
+    /// Whether the members keep logs.
+    pub has_logs: bool,
+}
+
+impl Cast {
+    pub fn new(nodes: &[SceneNode]) -> Cast {
+        let mut columns: [Vec<NodeId>; 4] = Default::default();
+        for node in nodes {
+            columns[rank(node.view.look)].push(node.id);
+        }
+        let [clients, relays, servers, stores] = &columns;
+        let members: Vec<NodeId> = nodes
+            .iter()
+            .filter(|node| node.view.look != Look::Client)
+            .map(|node| node.id)
+            .collect();
+        let ranks = [relays, servers, stores].iter().filter(|rank| !rank.is_empty()).count();
+        let peers = |node: &SceneNode| {
+            matches!(node.view.look, Look::Leader | Look::Candidate | Look::Follower)
+        };
+        let chain = ranks > 1 || !clients.is_empty() && members.len() <= 3;
+        let chain = chain && !nodes.iter().any(peers);
+        let clients = clients.clone();
+        let columns = columns.into_iter().filter(|column| chain && !column.is_empty()).collect();
+        let calls = nodes.iter().filter_map(|node| Some((node.id, node.calls.clone()?))).collect();
+        let mut panels = nodes.iter().flat_map(|node| &node.panels);
+        let has_logs = panels.any(|panel| matches!(panel, Panel::Log { .. }));
+        Cast { members, clients, columns, calls, sides: Vec::new(), has_logs }
+    }
+
+    /// Like [`Cast::new`], with the sides of a partition among peers.
+    pub fn of_scene(scene: &Scene) -> Cast {
+        let mut cast = Cast::new(&scene.nodes);
+        if cast.columns.is_empty() && scene.links.iter().any(|link| link.cut) {
+            cast.sides = super::regions::sides(scene, &cast.members, &cast.clients);
+        }
+        cast
+    }
+}
+
+/// How far from those who ask.
+fn rank(look: Look) -> usize {
+    match look {
+        Look::Client => 0,
+        Look::Relay => 1,
+        Look::Leader | Look::Candidate | Look::Follower | Look::Server => 2,
+        Look::Store => 3,
+    }
+}

@@ -1,0 +1,128 @@
+//! The sides of a partition, each drawn as a region of its own.
+
+use faultline_play::words::SceneExt;
+use faultline_sim::{NodeId, Scene};
+
+use super::{Point, Rect, Ring, way};
+
+/// With more sides than this, the cut links are marked one by one instead.
+const SIDES_MAX: usize = 3;
+
+/// The room on each side of a border, and under a region for its label, at the usual text size.
+const MARGIN: f64 = 14.0;
+const LABEL: f64 = 22.0;
+
+/// One side of a partition.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Region {
+    pub area: Rect,
+    /// Its members and clients.
+    pub nodes: Vec<NodeId>,
+    /// Its size in words: "2 of 5 nodes".
+    pub text: String,
+    /// The middle of that text's base line.
+    pub label: Point,
+}
+
+/// Returns the groups of members between which no message can pass, or nothing if there is only one. A client belongs
+/// to a group if it reaches no other.
+pub(super) fn sides(scene: &Scene, members: &[NodeId], clients: &[NodeId]) -> Vec<Vec<NodeId>> {
+    let joined = |a: NodeId, b: NodeId| !scene.is_cut(a, b) || !scene.is_cut(b, a);
+    let mut sides: Vec<Vec<NodeId>> = Vec::new();
+    for &member in members {
+        let (reached, others): (Vec<_>, Vec<_>) =
+            sides.into_iter().partition(|side| side.iter().any(|&other| joined(member, other)));
+        sides = others;
+        sides.push(reached.into_iter().flatten().chain([member]).collect());
+    }
+    if !(2..=SIDES_MAX).contains(&sides.len()) {
+        return Vec::new();
+    }
+    sides.iter_mut().for_each(|side| side.sort());
+    sides.sort_by_key(|side| (side.len(), side[0]));
+    for &client in clients {
+        let reaches = |side: &&mut Vec<NodeId>| {
+            side.iter().any(|id| members.contains(id) && joined(client, *id))
+        };
+        if let [side] = &mut sides.iter_mut().filter(reaches).collect::<Vec<_>>()[..] {
+            side.push(client);
+        }
+    }
+    sides
+}
+
+impl Ring {
+    /// Divides the room among the sides, draws the borders, and returns the room for the nodes of each side.
+    pub(super) fn divide(&mut self, room: Rect, sides: &[Vec<NodeId>]) -> Vec<Rect> {
+        let is_stacked = room.height() > 1.4 * room.width();
+        // One or two nodes need only a column or a row.
+        let weight =
+            |side: &Vec<NodeId>| if side.len() <= 2 { 1.0 } else { (side.len() as f64).sqrt() };
+        let total: f64 = sides.iter().map(weight).sum();
+        let mut done = 0.0;
+        for side in sides {
+            let (from, to) = (done / total, (done + weight(side)) / total);
+            done += weight(side);
+            let (x, y) = (
+                |share| room.left + room.width() * share,
+                |share| room.top + room.height() * share,
+            );
+            let (whole, margin) = match is_stacked {
+                true => (Rect { top: y(from), bottom: y(to), ..room }, (0.0, MARGIN * self.unit)),
+                false => (Rect { left: x(from), right: x(to), ..room }, (MARGIN * self.unit, 0.0)),
+            };
+            if from > 0.0 {
+                let (x, y) =
+                    if is_stacked { (whole.right, whole.top) } else { (whole.left, whole.bottom) };
+                self.borders.push((Point { x: whole.left, y: whole.top }, Point { x, y }));
+            }
+            let (left, right) = (whole.left + margin.0, whole.right - margin.0);
+            let bottom = whole.bottom - margin.1;
+            let area =
+                Rect { left, right, top: whole.top + margin.1, bottom: bottom - LABEL * self.unit };
+            let members = side.iter().filter(|id| self.cast.members.contains(id)).count();
+            let text = format!("{members} of {} nodes", self.cast.members.len());
+            let label = Point { x: (left + right) / 2.0, y: bottom - 4.0 * self.unit };
+            self.regions.push(Region { area, nodes: side.clone(), text, label });
+        }
+        self.regions.iter().map(|region| region.area).collect()
+    }
+
+    /// Returns whether two nodes are in different regions.
+    pub fn are_apart(&self, a: NodeId, b: NodeId) -> bool {
+        let region = |id| self.regions.iter().position(|region| region.nodes.contains(&id));
+        region(a).zip(region(b)).is_some_and(|(a, b)| a != b)
+    }
+
+    /// Returns the share of its way after which a message meets a cut: just before a border, or else halfway.
+    pub fn cut_share(&self, from: NodeId, to: NodeId) -> f64 {
+        let (a, b) = way(self, from, to);
+        let crossings =
+            self.borders.iter().filter(|_| self.are_apart(from, to)).map(|(start, end)| {
+                let (gap, whole) = if start.x == end.x {
+                    (start.x - a.x, b.x - a.x)
+                } else {
+                    (start.y - a.y, b.y - a.y)
+                };
+                (gap - 26.0 * self.unit * whole.signum()) / whole
+            });
+        crossings
+            .filter(|share| (-0.5..1.0).contains(share))
+            .reduce(f64::min)
+            .map_or(0.5, |share| share.max(0.05))
+    }
+}
+
+/// Returns the corners of a jagged line between two points, which swings out by `swing`.
+pub fn jagged(from: Point, to: Point, swing: f64) -> Vec<Point> {
+    let count = (from.distance(to) / (swing * 4.0)).round().max(3.0) as usize;
+    let corner = |index: usize| {
+        let side = match index {
+            _ if index == 0 || index == count => 0.0,
+            _ if index.is_multiple_of(2) => swing,
+            _ => -swing,
+        };
+        super::aside(from.towards(to, index as f64 / count as f64), (from, to), side)
+    };
+    (0..=count).map(corner).collect()
+}

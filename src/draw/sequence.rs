@@ -1,0 +1,253 @@
+//! The message diagram in order: time runs down, one row per event, and routine rounds are folded.
+
+use std::rc::Rc;
+
+use faultline_kit::Lab;
+use faultline_play::labels;
+use faultline_play::narrate::capitalized;
+use faultline_play::words::kind_words;
+use faultline_sim::faults::Stage;
+use faultline_sim::view::Envelope;
+use faultline_sim::{Cause, MessageLabel, NodeId, Scene, Step, StepIndex, Time, Topic};
+
+use crate::loss_at;
+
+/// So many routine rounds in a row are folded.
+const ROUNDS_MIN: usize = 3;
+
+/// Up to so many nodes all have a column. Of more, only those that the rows are about, up to the second number.
+const ALL_COLUMNS: usize = 6;
+const COLUMNS_MAX: usize = 8;
+
+/// The most rows up to the present, and after it.
+const ROWS_BEFORE: usize = 40;
+const ROWS_AFTER: usize = 8;
+
+/// The diagram around the present.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Sequence {
+    pub columns: Vec<NodeId>,
+    pub rows: Vec<SequenceRow>,
+}
+
+/// One row. A click on it leads to just after its step.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SequenceRow {
+    pub step: StepIndex,
+    pub time: Time,
+    pub content: RowContent,
+}
+
+/// What a row shows.
+#[derive(Clone, Debug, PartialEq)]
+pub enum RowContent {
+    Message {
+        from: NodeId,
+        to: NodeId,
+        label: MessageLabel,
+        /// Its name in the protocol, on the first row of its kind.
+        name: Option<String>,
+        /// The share of its way that it has travelled, while it is in flight.
+        travelled: Option<f64>,
+    },
+    /// A message that did not arrive, and why.
+    Loss {
+        from: NodeId,
+        to: NodeId,
+        text: String,
+    },
+    Event {
+        node: Option<NodeId>,
+        kind: EventKind,
+        text: String,
+    },
+    /// Routine rounds.
+    Folded {
+        text: String,
+    },
+}
+
+/// What makes an event worth a row.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EventKind {
+    Fault,
+    /// An action that is no fault.
+    Action,
+    Detection,
+    /// A new role, term or leader.
+    Change,
+}
+
+/// Which rows the reader wants.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SequenceOptions {
+    pub folds: bool,
+    /// The step of a folded row that was opened.
+    pub unfolded: Option<StepIndex>,
+    /// The selected node. In a large system, only its rows are shown.
+    pub selected: Option<NodeId>,
+}
+
+impl Sequence {
+    /// Returns the diagram of these consecutive steps, some of which may lie after the scene.
+    pub fn new(lab: &Lab, scene: &Scene, steps: &[Rc<Step>], options: SequenceOptions) -> Sequence {
+        let (past, future) =
+            steps.split_at(steps.partition_point(|step| step.index < scene.next_step));
+        let only = options.selected.filter(|_| scene.nodes.len() > COLUMNS_MAX);
+        let rows_of = |steps: &[Rc<Step>]| {
+            let runs = steps.chunk_by(|one, next| is_routine(one) && is_routine(next));
+            let rows = runs.flat_map(|run| match folded(run, options) {
+                Some(row) => vec![row],
+                None => run.iter().flat_map(|step| rows(lab, scene, step)).collect(),
+            });
+            let is_wanted = |row: &SequenceRow| {
+                only.is_none_or(|id| row.nodes().is_empty() || row.nodes().contains(&id))
+            };
+            rows.filter(is_wanted).collect::<Vec<_>>()
+        };
+        let mut columns: Vec<NodeId> = Vec::new();
+        let mut fits = |row: &SequenceRow| {
+            let new: Vec<NodeId> =
+                row.nodes().into_iter().filter(|id| !columns.contains(id)).collect();
+            let fits = columns.len() + new.len() <= COLUMNS_MAX;
+            columns.extend(new.into_iter().filter(|_| fits));
+            fits
+        };
+        let mut rows: Vec<_> =
+            rows_of(past).into_iter().rev().take(ROWS_BEFORE).take_while(&mut fits).collect();
+        rows.reverse();
+        rows.extend(rows_of(future).into_iter().take(ROWS_AFTER).take_while(&mut fits));
+        name_once(&mut rows);
+        let shows_all = scene.nodes.len() <= ALL_COLUMNS;
+        let ids = scene.nodes.iter().map(|node| node.id);
+        Sequence { columns: ids.filter(|id| shows_all || columns.contains(id)).collect(), rows }
+    }
+}
+
+impl SequenceRow {
+    /// Returns the nodes that it is about.
+    pub fn nodes(&self) -> Vec<NodeId> {
+        match self.content {
+            RowContent::Message { from, to, .. } | RowContent::Loss { from, to, .. } => {
+                vec![from, to]
+            }
+            RowContent::Event { node, .. } => node.into_iter().collect(),
+            RowContent::Folded { .. } => Vec::new(),
+        }
+    }
+
+    /// Returns the row as a sentence without its full stop.
+    pub fn words(&self) -> String {
+        match &self.content {
+            RowContent::Message { from, to, label, .. } => {
+                format!("{from} to {to}: {}", label.text)
+            }
+            RowContent::Loss { from, to, text } => format!("{from} to {to}: {text}"),
+            RowContent::Event {
+                node: Some(node),
+                kind: EventKind::Change | EventKind::Detection,
+                text,
+            } => {
+                format!("{node}: {text}")
+            }
+            RowContent::Event { text, .. } | RowContent::Folded { text } => text.clone(),
+        }
+    }
+}
+
+fn is_routine_message(message: &Envelope) -> bool {
+    labels::message(message).topic == Topic::Routine
+}
+
+/// Returns whether a step is part of a round of heartbeats. Faults, losses and changes never are.
+fn is_routine(step: &Step) -> bool {
+    let has_routine_cause = match &step.cause {
+        Cause::Timer(_) => true,
+        Cause::Deliver(message) => is_routine_message(message),
+        Cause::Start | Cause::Input { .. } | Cause::Undelivered { .. } | Cause::Held(_) => false,
+    };
+    has_routine_cause
+        && !step.is_turning_point()
+        && step.sent.iter().all(|it| is_routine_message(&it.message))
+}
+
+/// Returns the one row that stands for these steps, if they are enough routine rounds.
+fn folded(steps: &[Rc<Step>], options: SequenceOptions) -> Option<SequenceRow> {
+    let begins_round =
+        |step: &&Rc<Step>| matches!(step.cause, Cause::Timer(_)) && !step.sent.is_empty();
+    let rounds: Vec<&Rc<Step>> = steps.iter().filter(begins_round).collect();
+    let first = rounds.first()?;
+    if rounds.len() < ROUNDS_MIN || !options.folds || options.unfolded == Some(first.index) {
+        return None;
+    }
+    let sender = first.node.filter(|_| rounds.iter().all(|step| step.node == first.node));
+    let from = sender.map_or_else(String::new, |node| format!(" from {node}"));
+    let content =
+        RowContent::Folded { text: format!("{} rounds of heartbeats{from}", rounds.len()) };
+    Some(SequenceRow { step: first.index, time: first.time, content })
+}
+
+fn rows(lab: &Lab, scene: &Scene, step: &Step) -> Vec<SequenceRow> {
+    let messages = step.sent.iter().map(|sent| {
+        let message = &sent.message;
+        let is_flying = scene.messages.iter().any(|flight| flight.message.id == message.id);
+        let whole = message.arrives_at.since(message.sent_at).us().max(1) as f64;
+        let travelled =
+            is_flying.then(|| (scene.time.since(message.sent_at).us() as f64 / whole).min(1.0));
+        let (label, name) = (labels::message(message), Some(kind_words(message)));
+        RowContent::Message { from: message.from, to: message.to, label, name, travelled }
+    });
+    let contents = event(lab, step).into_iter().chain(messages);
+    contents.map(|content| SequenceRow { step: step.index, time: step.time, content }).collect()
+}
+
+fn event(lab: &Lab, step: &Step) -> Option<RowContent> {
+    // A node that takes a role of its own has given up its leader, which goes without saying.
+    let has_own_role =
+        step.changes.iter().any(|it| it.field == "role" && it.new.to_string() != "follower");
+    let changes =
+        step.changes.iter().filter(|it| it.notable && !(has_own_role && it.field == "leader")).map(
+            |change| match change.field {
+                "role" => format!("becomes {}", change.new),
+                "leader" if change.new.to_string() == "none" => "knows no leader".into(),
+                "leader"
+                    if step.node.is_some_and(|node| node.to_string() != change.new.to_string()) =>
+                {
+                    format!("follows {}", change.new)
+                }
+                field => format!("{field} {}", change.new),
+            },
+        );
+    let changes = capitalized(&changes.collect::<Vec<_>>().join(", "));
+    let detects = step.faults.iter().any(|change| change.stage == Stage::Detected);
+    let (kind, text) = match (&step.cause, &step.violation) {
+        (Cause::Undelivered { message, why }, _) => {
+            let text = format!("{}: {}", labels::message(message).text, loss_at(*why).0);
+            return Some(RowContent::Loss { from: message.from, to: message.to, text });
+        }
+        (Cause::Input { input, .. }, _) => {
+            let kind = if input.is_fault() { EventKind::Fault } else { EventKind::Action };
+            (kind, labels::action(lab, &input.to_string()))
+        }
+        (_, Some(violation)) => {
+            (EventKind::Fault, format!("Broken: {}", violation.invariant.replace('-', " ")))
+        }
+        _ if detects && changes.is_empty() => (EventKind::Detection, "Detects the fault".into()),
+        _ if detects => (EventKind::Detection, changes),
+        (Cause::Start, _) => return None,
+        _ if changes.is_empty() => return None,
+        _ => (EventKind::Change, changes),
+    };
+    Some(RowContent::Event { node: step.node, kind, text })
+}
+
+/// Leaves the protocol's name on the first message of each kind only, and only where the label is another word.
+fn name_once(rows: &mut [SequenceRow]) {
+    let mut named = Vec::new();
+    for row in rows {
+        if let RowContent::Message { name, label, .. } = &mut row.content {
+            name.take_if(|name| named.contains(name) || name.eq_ignore_ascii_case(&label.text));
+            named.extend(name.clone());
+        }
+    }
+}

@@ -1,0 +1,132 @@
+//! The timeline's scale, and the bars of served and failed requests along it.
+
+use faultline_sim::requests::RequestHistory;
+use faultline_sim::{Span, Time};
+
+/// The shortest stretch that the timeline shows.
+const SPAN_MIN: Span = Span::from_secs(2);
+
+/// A bar with its gap is about so many pixels wide, and two ticks are at least so far apart.
+const BAR_PITCH: f64 = 7.0;
+const TICK_PITCH: f64 = 90.0;
+
+/// The stretch of time that the timeline shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TimeScale {
+    pub from: Time,
+    pub to: Time,
+}
+
+/// The requests that ended in one stretch of time. All figures are shares from 0 to 1.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct RequestBar {
+    /// Its left edge and its width, as shares of the scale.
+    pub left: f64,
+    pub width: f64,
+    /// The heights, as shares of the highest bar.
+    pub served: f64,
+    pub failed: f64,
+}
+
+/// Returns 1, 2, 5, 10 and so on, in microseconds.
+fn round_spans() -> impl Iterator<Item = u64> {
+    let decades = std::iter::successors(Some(1_000_u64), |decade| decade.checked_mul(10));
+    decades.flat_map(|decade| [1, 2, 5].map(|step| decade.saturating_mul(step)))
+}
+
+impl TimeScale {
+    /// Returns the scale of a run that is known up to `known`: a scenario's `length`, or else the next round time.
+    pub fn whole(known: Time, length: Option<Time>) -> TimeScale {
+        let round =
+            || Time(round_spans().find(|us| *us >= known.0.max(SPAN_MIN.us())).unwrap_or(u64::MAX));
+        let to =
+            length.filter(|length| *length >= known && *length > Time::ZERO).unwrap_or_else(round);
+        TimeScale { from: Time::ZERO, to }
+    }
+
+    /// Returns how far along the scale a time is. It is outside 0 to 1 for a time that is not shown.
+    pub fn share(&self, time: Time) -> f64 {
+        (time.0 as f64 - self.from.0 as f64) / self.to.since(self.from).us().max(1) as f64
+    }
+
+    /// Returns round times to label on a scale that is so many pixels wide, each with its label.
+    pub fn ticks(&self, width: f64) -> Vec<(Time, String)> {
+        let least = self.to.since(self.from).us() as f64 * TICK_PITCH / width.max(TICK_PITCH);
+        let step = round_spans().find(|us| *us as f64 >= least).unwrap_or(u64::MAX);
+        let times = (self.from.0.div_ceil(step)..=self.to.0 / step).map(|count| count * step);
+        times.map(|us| (Time(us), format!("{} s", us as f64 / 1e6))).collect()
+    }
+
+    /// Returns the bars of a run on a scale that is so many pixels wide. Even one failure among many has a visible bar.
+    pub fn bars(&self, history: &RequestHistory, width: f64) -> Vec<RequestBar> {
+        let (interval, counts) = history.intervals();
+        let interval_share = self.share(self.from + interval);
+        let merged = (BAR_PITCH / width.max(1.0) / interval_share).ceil().max(1.0) as usize;
+        let sums = counts.chunks(merged).enumerate().map(|(index, counts)| {
+            let left = self.share(Time(interval.us() * (index * merged) as u64));
+            let (served, failed): (u64, u64) = (
+                counts.iter().map(|it| it.served()).sum(),
+                counts.iter().map(|it| it.harmed()).sum(),
+            );
+            (left, served, failed)
+        });
+        let sums: Vec<_> = sums
+            .filter(|(left, served, failed)| (0.0..1.0).contains(left) && served + failed > 0)
+            .collect();
+        let most = sums.iter().map(|(_, served, failed)| *served.max(failed)).max().unwrap_or(1);
+        let height =
+            |count: u64| if count == 0 { 0.0 } else { (count as f64 / most as f64).max(0.25) };
+        let width = interval_share * merged as f64;
+        sums.into_iter()
+            .map(|(left, served, failed)| RequestBar {
+                left,
+                width,
+                served: height(served),
+                failed: height(failed),
+            })
+            .collect()
+    }
+}
+
+/// Groups markers that would overlap. `places` are their positions in pixels, in order; each group is a range of them.
+pub fn clusters(places: &[f64], width: f64) -> Vec<std::ops::Range<usize>> {
+    let mut clusters: Vec<std::ops::Range<usize>> = Vec::new();
+    for (index, place) in places.iter().enumerate() {
+        match clusters.last_mut() {
+            Some(last) if place - places[last.start] < width => last.end = index + 1,
+            Some(_) | None => clusters.push(index..index + 1),
+        }
+    }
+    clusters
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_scale_is_a_scenario_long_or_the_next_round_time() {
+        let end = |known, length: Option<u64>| TimeScale::whole(Time(known), length.map(Time)).to.0;
+        assert_eq!(end(0, Some(6_300_000)), 6_300_000);
+        assert_eq!(end(6_300_001, Some(6_300_000)), 10_000_000);
+        assert_eq!(
+            [end(0, None), end(2_000_000, None), end(2_000_001, None)],
+            [2_000_000, 2_000_000, 5_000_000]
+        );
+    }
+
+    #[test]
+    fn ticks_are_round_and_have_room() {
+        let labels = |width| {
+            let ticks = TimeScale::whole(Time::ZERO, None).ticks(width);
+            ticks.into_iter().map(|(_, label)| label).collect::<Vec<_>>()
+        };
+        assert_eq!(labels(850.0), ["0 s", "0.5 s", "1 s", "1.5 s", "2 s"]);
+        assert_eq!(labels(358.0), ["0 s", "1 s", "2 s"]);
+    }
+
+    #[test]
+    fn markers_that_would_overlap_form_one_group() {
+        assert_eq!(clusters(&[0.0, 0.0, 29.0, 31.0, 100.0], 30.0), [0..3, 3..4, 4..5]);
+    }
+}

@@ -1,0 +1,125 @@
+//! What the lab page is made of: the chain, the ordered diagram, captions, logs and the timeline.
+
+use faultline::draw::sequence::{RowContent, Sequence, SequenceOptions};
+use faultline::draw::timeline::{TimeScale, clusters};
+use faultline::draw::{Ring, caption, log_rows};
+
+use faultline::labs::{ALL, Setup, raft};
+use faultline::play::Session;
+use faultline::play::chain::chain;
+use faultline::play::compare::suggestions::suggestions;
+use faultline::sim::{NodeId, Time};
+
+/// Returns Raft with seed 1, whose first leader is n4, after these lines of a script and at this time.
+fn played(lines: &str, ms: u64) -> Session {
+    let text = format!("lab raft seed=1 {lines}\n{ms}ms stop\n");
+    let mut session = Session::play_script(&text.parse().unwrap()).unwrap();
+    session.seek_time(Time(ms * 1_000));
+    session
+}
+
+#[test]
+fn the_chain_reaches_its_stages_in_the_order_of_the_run() {
+    let reached = |ms| {
+        let scene = played("\n1s crash n4", ms).scene();
+        let steps = chain(&raft::LAB, scene.faults.first());
+        assert_eq!(steps[0].detail, "n4 crashed");
+        steps
+            .iter()
+            .filter(|step| step.reached.is_some())
+            .map(|step| step.title)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(reached(1_010), ["Fault", "Error"]);
+    assert!(reached(3_000).contains(&"Detected"));
+}
+
+#[test]
+fn heartbeats_are_folded_but_a_crash_never_is() {
+    let mut session = played("clients=0\n1s crash n4", 1_001);
+    let (scene, steps) = (session.scene(), session.steps(0..session.position()));
+    let rows = |folds| {
+        let options = SequenceOptions { folds, unfolded: None, selected: None };
+        Sequence::new(&raft::LAB, &scene, &steps, options).rows
+    };
+    let folded: Vec<String> = rows(true).iter().map(|row| row.words()).collect();
+    assert!(folded[folded.len() - 2].ends_with("rounds of heartbeats from n4"), "{folded:#?}");
+    assert_eq!(folded[folded.len() - 1], "Kill n4");
+    assert!(rows(false).iter().all(|row| !matches!(row.content, RowContent::Folded { .. })));
+}
+
+#[test]
+fn a_caption_says_what_a_node_is_and_whom_it_follows() {
+    let lines = |session: Session, id: &str| {
+        let (scene, id) = (session.scene(), id.parse::<NodeId>().unwrap());
+        let ring = Ring::of_scene(&scene, 1_376.0, 550.0, 1.0);
+        let node = scene.nodes.iter().find(|node| node.id == id).unwrap();
+        caption(&scene, &ring, node, ring.seat_of(id).unwrap())
+            .into_iter()
+            .map(|line| line.text)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(lines(played("", 900), "n4"), ["Leader", "term 1"]);
+    assert_eq!(lines(played("", 900), "n1"), ["Follower", "follows n4"]);
+    assert_eq!(lines(played("\n1s crash n4", 1_010), "n4"), ["n4 is down", "was the leader"]);
+}
+
+#[test]
+fn a_partition_is_two_regions_on_a_desk_and_on_a_phone() {
+    let scene = played("\n1s partition n1 n4 | n2 n3 n5", 1_010).scene();
+    for (width, height) in [(1_376.0, 550.0), (976.0, 430.0), (358.0, 460.0)] {
+        let ring = Ring::of_scene(&scene, width, height, 1.0);
+        let texts: Vec<&str> = ring.regions.iter().map(|region| region.text.as_str()).collect();
+        assert_eq!(texts, ["2 of 5 nodes", "3 of 5 nodes"], "{width}");
+    }
+}
+
+#[test]
+fn a_write_to_a_leader_in_the_minority_is_in_two_logs_and_committed_in_none() {
+    let scene =
+        played("clients=0\n1s partition n1 n4 | n2 n3 n5\n+1ms command n4 put x 7", 1_100).scene();
+    let holders: Vec<(String, bool)> = log_rows(&scene)
+        .iter()
+        .filter_map(|row| {
+            Some((
+                row.node.to_string(),
+                row.cells.iter().find(|cell| cell.text == "x=7")?.is_committed,
+            ))
+        })
+        .collect();
+    assert_eq!(holders, [("n1".to_string(), false), ("n4".to_string(), false)]);
+}
+
+#[test]
+fn failed_requests_hang_below_the_line_only_after_the_fault() {
+    let scene = played(
+        "think_ms=100 client_timeout_ms=120\n1s crash n4\n+0ms crash n1\n+0ms crash n2",
+        5_000,
+    )
+    .scene();
+    let scale = TimeScale::whole(scene.time, None);
+    assert_eq!(scale.to, Time(5_000_000));
+    let bars = scale.bars(&scene.requests, 900.0);
+    assert!(bars.iter().any(|bar| bar.left < 0.2 && bar.served > 0.0));
+    assert!(bars.iter().any(|bar| bar.left > 0.2 && bar.failed > 0.0));
+    assert!(bars.iter().all(|bar| bar.left < 0.22 || bar.served == 0.0));
+}
+
+#[test]
+fn markers_that_would_overlap_share_one() {
+    assert_eq!(clusters(&[0.0, 30.0, 45.0, 200.0], 40.0), [0..2, 2..3, 3..4]);
+}
+
+#[test]
+fn every_lab_has_a_picture_a_tagline_and_two_or_three_comparisons() {
+    for lab in ALL {
+        assert!(
+            roxmltree::Document::parse(lab.thumbnail).is_ok() && !lab.tagline.is_empty(),
+            "{}",
+            lab.id
+        );
+        let offered = suggestions(&Setup::new(lab, 1));
+        assert!((2..=3).contains(&offered.len()), "{}: {}", lab.id, offered.len());
+        assert!(offered.iter().all(|it| it.setup.start().is_ok()), "{}", lab.id);
+    }
+}
