@@ -207,18 +207,80 @@ pub fn now_ms() -> f64 {
 /// From now on, all that this pointer does goes to the button or the diagram that it is on, until it is let
 /// go.
 pub fn hold_pointer(event: &web_sys::PointerEvent) {
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let held = target.and_then(|target| target.closest("button, [data-plot]").ok().flatten());
-    if let Some(element) = held {
+    if let Some(element) = closest(event, "button, [data-plot]") {
         // Refused only if the pointer is gone already.
         let _ = element.set_pointer_capture(event.pointer_id());
     }
 }
 
+/// Returns the nearest element around an event's target that matches a selector.
+pub fn closest(event: &Event, selector: &str) -> Option<Element> {
+    event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
+}
+
+/// Returns whether an event's target is inside an element.
+pub fn is_within(event: &Event, element: &Element) -> bool {
+    element.contains(event.target().as_ref().and_then(|target| target.dyn_ref()))
+}
+
+/// Moves the focus to the next or the previous match of a selector inside an element, going round at the ends.
+pub fn focus_next(root: &Element, selector: &str, forward: bool) {
+    let mut all = all(root, selector);
+    if !forward {
+        all.reverse();
+    }
+    let after = all.iter().position(|it| Some(it) == focused().as_ref()).map_or(0, |here| here + 1);
+    // What a style sheet hides cannot take the focus.
+    all.iter().cycle().skip(after).take(all.len()).any(focus_again);
+}
+
+/// Shifts the match of a selector inside an element sideways, so that it lies within the window.
+pub fn fit_into_window(root: &Element, selector: &str) {
+    const MARGIN: f64 = 8.0;
+    let (Some(element), Some(page)) = (all(root, selector).pop(), document().document_element())
+    else {
+        return;
+    };
+    let (rect, width) = (element.get_bounding_client_rect(), f64::from(page.client_width()));
+    let shift = (width - MARGIN - rect.right()).min(0.0).max(MARGIN - rect.left());
+    if let Some(element) =
+        element.dyn_ref::<HtmlElement>().filter(|_| rect.width() < width - 2.0 * MARGIN)
+    {
+        let _ = element.style().set_property("translate", &format!("{shift}px"));
+    }
+}
+
+/// Calls back when an element comes into sight or leaves it. Ends when dropped.
+pub struct SightWatch {
+    observer: web_sys::IntersectionObserver,
+    _heard: Closure<dyn FnMut(js_sys::Array)>,
+}
+
+impl SightWatch {
+    pub fn new(element: &Element, heard: impl Fn(bool) + 'static) -> Option<SightWatch> {
+        let heard = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
+            heard(
+                entries
+                    .pop()
+                    .unchecked_into::<web_sys::IntersectionObserverEntry>()
+                    .is_intersecting(),
+            );
+        });
+        let observer = web_sys::IntersectionObserver::new(heard.as_ref().unchecked_ref()).ok()?;
+        observer.observe(element);
+        Some(SightWatch { observer, _heard: heard })
+    }
+}
+
+impl Drop for SightWatch {
+    fn drop(&mut self) {
+        self.observer.disconnect();
+    }
+}
+
 /// Whether an event comes from a button, or from what is in one.
 pub fn is_on_button(event: &Event) -> bool {
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    target.is_some_and(|target| target.closest("button").ok().flatten().is_some())
+    closest(event, "button").is_some()
 }
 
 /// The element that has the focus.
@@ -291,10 +353,15 @@ pub fn open_dialog(element: &Element) {
     }
 }
 
-pub fn scroll_into_view(element: &Element) {
-    let options = web_sys::ScrollIntoViewOptions::new();
-    options.set_block(web_sys::ScrollLogicalPosition::Nearest);
-    element.scroll_into_view_with_scroll_into_view_options(&options);
+/// Scrolls the nearest list or panel around an element until that is in sight. The page itself stays where it is.
+pub fn scroll_within(element: &Element) {
+    /// Room for what sticks to the edges of a panel, in pixels.
+    const MARGIN: f64 = 72.0;
+    let Some(scroller) = element.closest(".sequence, .panel").ok().flatten() else { return };
+    let (own, outer) = (element.get_bounding_client_rect(), scroller.get_bounding_client_rect());
+    let by =
+        (own.bottom() + MARGIN - outer.bottom()).max(0.0).min(own.top() - MARGIN - outer.top());
+    scroller.scroll_by_with_x_and_y(0.0, by);
 }
 
 // ---- preferences ----

@@ -9,7 +9,7 @@ use faultline_sim::view::SceneLink;
 use faultline_sim::{Cause, Condition, Input, MsgId, NodeId, Scene, Step};
 
 use super::browser;
-use super::stage::{cut_both, drop_request, isolation};
+use super::dock::{cut_both, drop_request, isolation};
 use super::state::{Choose, Msg, Selection};
 
 /// What a key does to the world, or why there is nothing to do it to.
@@ -177,19 +177,19 @@ pub const NO_NODE_FOR_GROUP: &str = "select the node to put into a group first";
 pub const NO_LINK: &str = "there are no links here";
 pub const NO_MESSAGE: &str = "no message is on its way";
 
-/// Finds the first act of the tray.
-pub const FIRST_ACT: &str = "[data-tray] button:not(:disabled, .done)";
+/// Finds the first act of the dock.
+pub const FIRST_ACT: &str = "[data-dock] button:not(:disabled, .done)";
 
-/// Whether the focus is in the tray. What has it there may be gone after the next rendering.
-pub fn is_in_tray() -> bool {
-    browser::focus_is_in("[data-tray]")
+/// Whether the focus is in the dock. What has it there may be gone after the next rendering.
+pub fn is_in_dock() -> bool {
+    browser::focus_is_in("[data-dock]")
 }
 
-/// Whether keys have put down what was selected, in the tray: they go on with the acts that are there then. On their
+/// Whether keys have put down what was selected, in the dock: they go on with the acts that are there then. On their
 /// way through the stage they would select again.
-pub fn is_done_in_tray(msg: &Msg) -> bool {
+pub fn is_done_in_dock(msg: &Msg) -> bool {
     matches!(msg, Msg::Choose(Choose::Pick(Selection::Nothing)))
-        && browser::focus_is_in("[data-tray] :focus-visible")
+        && browser::focus_is_in("[data-dock] :focus-visible")
 }
 
 /// If the button that had the focus is gone, what is selected still has acts, of which the first gets it; else
@@ -202,7 +202,7 @@ pub fn regain_focus(selection: Selection) {
 
 /// Focuses the next of these regions, or the last one before.
 pub fn region(regions: &[&str], by: isize) {
-    let here = regions.iter().position(|region| browser::focus_is_in(region));
+    let here = regions.iter().rposition(|region| browser::focus_is_in(region));
     let count = regions.len() as isize;
     let first = if by > 0 { -1 } else { count };
     let mut at = here.map_or(first, |here| here as isize);

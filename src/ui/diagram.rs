@@ -1,10 +1,11 @@
-//! The space–time diagram. Time runs to the right; on a narrow screen it runs down.
+//! The message diagram to scale. Time runs to the right; where there is more height than that needs, it runs down.
 
 mod axes;
 mod density;
 mod events;
 mod hold;
 mod marks;
+mod sequence;
 
 use yew::prelude::{Callback, Html, MouseEvent, NodeRef, PointerEvent, html};
 
@@ -24,6 +25,7 @@ use crate::number::px;
 use axes::Axes;
 pub use axes::runs_down;
 use marks::picture;
+pub use sequence::SequenceView;
 
 #[derive(PartialEq)]
 pub struct DiagramView {
@@ -151,7 +153,6 @@ fn head(props: &DiagramView) -> Html {
     };
     html! {
         <div class="diagram-head">
-            <h2>{ "Space–time" }</h2>
             <p class="small soft diagram-hint" title="Drag to move through time.">
                 { props.diagram.density.as_ref().map(density::legend) }
                 <>{ for props.diagram.kinds().into_iter().map(|(letters, kind)| html! {

@@ -8,7 +8,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_events::{EventListener, EventListenerOptions};
-use wasm_bindgen::{JsCast, closure::Closure};
+use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlAnchorElement};
 use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, html};
 
@@ -20,7 +20,7 @@ use faultline_play::link::Link;
 use faultline_play::{Forbids, Recorded, Session, Tried};
 use faultline_sim::{Input, StepIndex, Time};
 
-use super::browser;
+use super::browser::{self, SightWatch};
 use super::chunk::{Part as _, chunk};
 use super::host::{Host, HostRef, stay_in_frame};
 use super::parts::Icon;
@@ -28,7 +28,7 @@ use super::player::{self, At, COMPARE};
 use super::route::{Query, compare_hash, query_hash};
 use super::settings::{Settings, Theme};
 use super::share::SHARE;
-use super::state::{FURTHER_ON, Heard, Layout, Msg, Play, SPEEDS, Say, Screen, Show, Tab};
+use super::state::{FURTHER_ON, Heard, Msg, Play, SPEEDS, Say, Screen, Show, Stride, Tab};
 
 use height::Height;
 use talk::Talk;
@@ -49,7 +49,7 @@ pub struct Frames {
 }
 
 /// Where Escape leads to another part of the page first.
-const TAKES_ESCAPE: &str = "[data-stage], [data-plot], [data-chip], [data-tray]";
+const TAKES_ESCAPE: &str = "[data-stage], [data-plot], [data-chip], [data-dock]";
 
 /// A link in the frame that would leave it.
 const LEADS_ON: &str = ".frame a[href^='#/']:not([target])";
@@ -95,19 +95,14 @@ fn has_any(embed: &Embed, parts: &[Part]) -> bool {
     parts.iter().any(|part| embed.panels.contains(part))
 }
 
-/// The parts that stand beside the stage, or lie over it, each with its tab.
-const SIDE: [Part; 4] = [Part::Rules, Part::State, Part::Log, Part::Metrics];
-
-/// The parts whose place the panels take where they are alone.
-const MAIN: [Part; 2] = [Part::Stage, Part::Space];
+/// The parts that are tabs of Look inside.
+const SIDE: [Part; 5] = [Part::Space, Part::Rules, Part::State, Part::Log, Part::Metrics];
 
 /// What the style sheet needs to know: how much of the page is there, and what is not.
 fn classes(embed: &Embed) -> String {
     let mut classes = format!("frame frame-{}", embed.ui.word());
-    match (has_any(embed, &SIDE), has_any(embed, &MAIN)) {
-        (false, _) => classes.push_str(" no-side"),
-        (true, false) => classes.push_str(" side-alone"),
-        (true, true) => {}
+    if !has_any(embed, &SIDE) {
+        classes.push_str(" no-side");
     }
     let parts = Part::ALL.iter().filter(|(part, _)| !embed.panels.contains(part));
     let controls = Control::ALL.iter().filter(|(control, _)| !embed.controls.contains(control));
@@ -159,7 +154,9 @@ struct Frame {
     /// What the host did last, which is not the learner's.
     injected: RefCell<Option<Input>>,
     listeners: RefCell<Vec<EventListener>>,
-    sight: RefCell<Option<Sight>>,
+    /// Out of sight a frame rests, as a hidden tab does.
+    sight: RefCell<Option<SightWatch>>,
+    is_in_sight: Cell<bool>,
     height: RefCell<Option<Height>>,
 }
 
@@ -214,6 +211,7 @@ impl Frame {
             injected: RefCell::new(None),
             listeners: RefCell::new(Vec::new()),
             sight: RefCell::new(None),
+            is_in_sight: Cell::new(true),
             height: RefCell::new(None),
         });
         *frame.listeners.borrow_mut() = frame.clone().listens();
@@ -225,7 +223,7 @@ impl Frame {
     /// A page in its frame. `place` shows the same by itself.
     fn around(self: &Rc<Frame>, place: &str, page: Html) -> Html {
         let open = browser::address(place);
-        let drawer = self.embed.ui != Ui::Full && !self.shown.several;
+        let drawer = self.embed.ui != Ui::Full;
         let frame = self.clone();
         let open_drawer =
             Callback::from(move |_: MouseEvent| frame.say(Msg::Show(Show::ToggleSide)));
@@ -240,8 +238,8 @@ impl Frame {
                     <strong>{ self.shown.title.clone() }</strong>
                     <span class="spread" />
                     if drawer {
-                        <button type="button" class="button quiet frame-panels" aria-controls="region-side" onclick={open_drawer}>
-                            { "Panels" }
+                        <button type="button" class="button quiet look-inside" onclick={open_drawer}>
+                            { Icon::Panel.html() }{ "Look inside" }
                         </button>
                     }
                     <a class="button quiet" href={open} target="_blank" rel="noopener" {onpointerdown} {onfocus}>
@@ -370,14 +368,10 @@ impl Frame {
                 (0..SPEEDS.len()).min_by_key(off).map(|place| Msg::Play(Play::Speed(place))),
             );
         }
-        if !self.has_tab(Tab::Inspector) {
-            let first = [Tab::Rules, Tab::Log].into_iter().find(|tab| self.has_tab(*tab));
-            // To show a panel opens the drawer that it may be in, too.
-            msgs.extend(
-                first
-                    .into_iter()
-                    .flat_map(|tab| [Msg::Show(Show::Tab(tab)), Msg::Show(Show::ToggleSide)]),
-            );
+        if !self.embed.controls.contains(&Control::Step)
+            && self.embed.controls.contains(&Control::Message)
+        {
+            msgs.push(Msg::Play(Play::Stride(Stride::Message)));
         }
         let is_there = match self.embed.open {
             Open::Beginning => true,
@@ -424,7 +418,15 @@ impl Host for Frame {
         self.ended.set(None);
         self.acts.set(acts(session).count());
         *self.page.borrow_mut() = Some(page.clone());
-        *self.sight.borrow_mut() = Sight::new();
+        *self.sight.borrow_mut() = browser::document().document_element().and_then(|root| {
+            SightWatch::new(&root, |is_in_sight| {
+                let Some(frame) = current() else { return };
+                frame.is_in_sight.set(is_in_sight);
+                if !is_in_sight {
+                    frame.say(Msg::Screen(Screen::Hidden(true)));
+                }
+            })
+        });
         for msg in self.opening(session) {
             page.emit(msg);
         }
@@ -449,33 +451,33 @@ impl Host for Frame {
         if playing && over {
             self.say(Msg::Play(Play::Run(false)));
         }
-        if playing && self.sight.borrow().as_ref().is_some_and(|sight| !sight.here.get()) {
+        if playing && !self.is_in_sight.get() {
             self.say(Msg::Screen(Screen::Hidden(true)));
         }
     }
 
-    fn has_drawer(&self, layout: Layout) -> bool {
-        let narrow = match layout {
-            Layout::Wide | Layout::Medium => false,
-            Layout::Frame => true,
-            Layout::Phone => self.embed.ui != Ui::Full,
-        };
-        narrow && has_any(&self.embed, &MAIN)
+    /// Look inside is open if there is no picture, or if the address picks some of its parts.
+    fn opens_inside(&self) -> bool {
+        let is_picked = self.embed.panels != Embed::of(self.embed.ui).panels;
+        is_picked
+            && has_any(&self.embed, &SIDE)
+            && (browser::room().0 >= 45.0 || !has_any(&self.embed, &[Part::Stage]))
+    }
+
+    fn offers_setup(&self) -> bool {
+        self.embed.ui == Ui::Full && !self.embed.lock
     }
 
     fn has_tab(&self, tab: Tab) -> bool {
         match tab {
             Tab::Diagram => has_any(&self.embed, &[Part::Space]),
-            Tab::Inspector => has_any(&self.embed, &[Part::State, Part::Metrics]),
+            Tab::Inspector => has_any(&self.embed, &[Part::State]),
+            Tab::Charts => has_any(&self.embed, &[Part::Metrics]),
             Tab::Rules => has_any(&self.embed, &[Part::Rules]),
             Tab::Log => has_any(&self.embed, &[Part::Log]),
             // They tell of what the others show.
-            Tab::Why | Tab::Script => has_any(&self.embed, &SIDE),
+            Tab::Why | Tab::Script => has_any(&self.embed, &SIDE[1..]),
         }
-    }
-
-    fn inspects(&self) -> bool {
-        has_any(&self.embed, &[Part::State])
     }
 
     fn forbids(&self) -> Forbids {
@@ -487,35 +489,4 @@ impl Host for Frame {
 /// The acts in the run that are not the script's.
 fn acts(session: &Session) -> impl Iterator<Item = &Recorded> {
     session.inputs().filter(|made| !made.is_scripted())
-}
-
-/// Whether the frame can be seen: out of sight it rests, as in a hidden tab.
-struct Sight {
-    observer: web_sys::IntersectionObserver,
-    _seen: Closure<dyn FnMut(js_sys::Array)>,
-    /// Whether it was in sight when that was last heard.
-    here: Rc<Cell<bool>>,
-}
-
-impl Sight {
-    fn new() -> Option<Sight> {
-        let here = Rc::new(Cell::new(true));
-        let told = here.clone();
-        let seen = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
-            let last: web_sys::IntersectionObserverEntry = entries.pop().unchecked_into();
-            told.set(last.is_intersecting());
-            if let (false, Some(frame)) = (last.is_intersecting(), current()) {
-                frame.say(Msg::Screen(Screen::Hidden(true)));
-            }
-        });
-        let observer = web_sys::IntersectionObserver::new(seen.as_ref().unchecked_ref()).ok()?;
-        observer.observe(&browser::document().document_element()?);
-        Some(Sight { observer, _seen: seen, here })
-    }
-}
-
-impl Drop for Sight {
-    fn drop(&mut self) {
-        self.observer.disconnect();
-    }
 }

@@ -4,12 +4,13 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use yew::prelude::Callback;
+use yew::prelude::{Callback, Html};
 
+use faultline_kit::catalogue::Listed;
 use faultline_play::{Forbids, Session};
 
 use super::browser;
-use super::state::{Heard, Layout, Msg, Tab};
+use super::state::{Heard, Msg, Tab};
 
 /// Whoever has the page in a frame, or leads a learner through the run. Nobody, in a lab of its own.
 pub trait Host {
@@ -23,14 +24,8 @@ pub trait Host {
     /// Something was done, or time has passed: the host is told what it wants to know.
     fn after(&self, session: &mut Session, playing: bool);
 
-    /// Whether the panels lie over the stage when they are asked for, in a frame of this kind.
-    fn has_drawer(&self, layout: Layout) -> bool;
-
     /// Whether the frame has this panel.
     fn has_tab(&self, tab: Tab) -> bool;
-
-    /// Whether its inspector tells of what is selected.
-    fn inspects(&self) -> bool;
 
     /// What may not be done to the runs in the frame.
     fn forbids(&self) -> Forbids;
@@ -45,9 +40,19 @@ pub trait Host {
         false
     }
 
-    /// The layout where there is room for this one.
-    fn layout(&self, fitting: Layout) -> Layout {
-        fitting
+    /// Returns whether Look inside is open at first.
+    fn opens_inside(&self) -> bool {
+        false
+    }
+
+    /// Returns whether the learner may restart the run with other settings.
+    fn offers_setup(&self) -> bool {
+        false
+    }
+
+    /// Returns the lesson that this host is, and its items for the menu.
+    fn lesson(&self) -> Option<(&'static Listed, Html)> {
+        None
     }
 }
 

@@ -89,8 +89,8 @@ impl Scope {
             Scope::Lab => "Everywhere in a lab",
             Scope::Views => "On the stage and in the diagram",
             Scope::Stage => "On the stage",
-            Scope::Diagram => "In the diagram",
-            Scope::Script => "In the script bar",
+            Scope::Diagram => "In the diagram to scale",
+            Scope::Script => "On a marker of the timeline",
         }
     }
 
@@ -211,7 +211,7 @@ pub static MAP: &[Binding] = &[
         "Slower or faster",
     ),
     views(&[key("y", Command::Why)], "Y", "Why did this happen?"),
-    views(&[key("i", Command::Inspector)], "I", "Inspector"),
+    views(&[key("i", Command::Inspector)], "I", "State of the selected node"),
     views(&[key("w", Command::WhereAmI)], "W", "Say where I am"),
     views(&[key("t", Command::Table)], "T", "Everything as tables"),
     views(&[key("v", Command::Compare)], "V", "Compare the runs, or other settings"),
@@ -249,7 +249,7 @@ pub static MAP: &[Binding] = &[
     stage(&[key("d", Command::DropMessage)], "D", "Drop the message"),
     stage(&[key("p", Command::FlipGroup)], "P", "Put the node into the next group of a partition"),
     stage(&[shift("p", Command::ApplyPartition)], "Shift+P", "Apply the partition"),
-    stage(&[key("h", Command::HealAll)], "H", "Heal all links"),
+    stage(&[key("h", Command::HealAll)], "H", "Heal the network"),
     stage(&[key("r", Command::Ask)], "R", "Request something of the node"),
     diagram(
         &[

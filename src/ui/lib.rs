@@ -3,14 +3,16 @@
 //! | file | what it is |
 //! |---|---|
 //! | `app.rs` | places, theme, what is shown when the program fails |
-//! | `home.rs` | the course and its labs, and how far one has come |
+//! | `home/` | the front page: a live cluster, the course and the progress in it |
 //! | `progress.rs` | what this browser remembers of that |
 //! | `glossary.rs` | what the words mean |
 //! | `player/` | one to four runs being played: a lab, or a comparison |
 //! | `stage/` | nodes, links and messages, and the acts on them |
 //! | `pictures/` | a lab's own stage, and charts |
-//! | `diagram.rs` | the space–time diagram |
-//! | `script_bar.rs` | every act as a chip |
+//! | `diagram.rs` | the message diagram, in order and to scale |
+//! | `bar/` | the bar at the top, and its menus |
+//! | `dock/` | the actions and settings under the picture |
+//! | `timeline/` | the chain from fault to recovery, the transport, and the track with its markers |
 //! | `panels/` | inspector, rules, log, why, script |
 //! | `parts/` | what several views use: icons, dialogs, tables |
 //! | `machine.rs` | benchmarks and self-test, in this browser |
@@ -42,6 +44,7 @@
 //! attribute of SVG or a property (`~style`), never the attribute `style`.
 
 mod app;
+mod bar;
 mod breaking;
 mod bring;
 mod browser;
@@ -49,6 +52,7 @@ mod by_key;
 #[doc(hidden)]
 pub mod chunk;
 mod diagram;
+mod dock;
 mod embed;
 mod failed;
 mod files;
@@ -62,7 +66,6 @@ mod keys;
 pub mod labs;
 mod lesson;
 mod light;
-mod live;
 mod machine;
 mod number;
 mod panels;
@@ -73,16 +76,14 @@ mod player;
 mod program;
 mod progress;
 mod route;
-mod script_bar;
 mod seeds;
 mod settings;
 mod share;
 mod shared;
 mod stage;
 mod state;
-mod strip;
 mod teach;
-mod transport;
+mod timeline;
 
 #[doc(hidden)]
 pub use faultline_kit as kit;

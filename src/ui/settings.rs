@@ -13,6 +13,8 @@ pub struct Settings {
     pub motion: Motion,
     /// Whether single letters are keys while the stage has the focus.
     pub letters: bool,
+    /// Whether messages on the stage carry their names in the protocol instead of plain words.
+    pub protocol_names: bool,
     /// How much is said aloud.
     pub announce: Level,
 }
@@ -68,7 +70,7 @@ impl Theme {
 impl Settings {
     pub fn usual() -> Settings {
         let (theme, motion) = (Theme::Auto, Motion::Auto);
-        Settings { theme, motion, letters: true, announce: Level::KeyEvents }
+        Settings { theme, motion, letters: true, protocol_names: false, announce: Level::KeyEvents }
     }
 
     pub fn kept() -> Settings {
@@ -76,6 +78,7 @@ impl Settings {
             theme: browser::kept("theme").and_then(|id| Theme::read(&id)).unwrap_or(Theme::Auto),
             motion: browser::kept("motion").map_or(Motion::Auto, |word| read_motion(&word)),
             letters: browser::kept("letters").is_none_or(|kept| kept != "off"),
+            protocol_names: browser::kept("protocol-names").is_some_and(|kept| kept == "on"),
             announce: browser::kept("announce")
                 .and_then(|id| Level::read(&id))
                 .unwrap_or(Level::KeyEvents),
@@ -86,6 +89,7 @@ impl Settings {
         browser::keep("theme", self.theme.id());
         browser::keep("motion", self.motion.word());
         browser::keep("letters", if self.letters { "on" } else { "off" });
+        browser::keep("protocol-names", if self.protocol_names { "on" } else { "off" });
         browser::keep("announce", self.announce.id());
     }
 

@@ -18,7 +18,7 @@ use faultline_sim::{StepIndex, Time};
 
 use super::browser;
 use super::chunk::chunk;
-use super::state::{Msg, Say};
+use super::state::{self, Msg, Say};
 
 /// An address up to so long passes everywhere.
 const SHORT: usize = 500;
@@ -27,7 +27,7 @@ const SHORT: usize = 500;
 const HEIGHT: u32 = 600;
 
 chunk! {
-    pub SHARE: Sharing = Sharing { draw, take: file::take, place: Link::place, paper, code: code_or_text }, in share
+    pub SHARE: Sharing = Sharing { draw, take: file::take, place: Link::place, address, paper, code: code_or_text }, in share
 }
 
 /// What gives a run away and takes one.
@@ -39,6 +39,8 @@ pub struct Sharing {
     pub take: fn(Brought, Callback<String>),
     /// The place in the page that a link leads to, as short as it can be.
     pub place: fn(&Link) -> String,
+    /// The URL to pass on for a link.
+    pub address: fn(&Link) -> String,
     /// A link on paper, as a QR code.
     pub paper: fn(&Link) -> Html,
     /// An address as a QR code; as it is, if it is too long for one.
@@ -210,12 +212,15 @@ impl Component for Sheet {
                         }
                     }) }
                 </div>
+                if self.tab == Tab::Link {
+                    { self.link(share) }
+                }
                 if self.tab != Tab::File {
                     { self.whats(ctx) }
                 }
                 if !matches!(self.tab, Tab::File | Tab::Present) { { self.looks(ctx, &share.look) } }
                 { match self.tab {
-                    Tab::Link => self.link(share),
+                    Tab::Link => html! {},
                     Tab::Embed => self.frame(ctx, share),
                     Tab::Qr => self.qr(share),
                     Tab::Present => self.present(share),
@@ -297,9 +302,8 @@ impl Sheet {
         let url = address(&self.chosen(share));
         html! {
             <>
+                <div class="row">{ copier(share, url.clone(), "The link") }{ length(url.len()) }</div>
                 { text("Link", &url) }
-                { length(url.len()) }
-                <div class="row">{ copier(share, url, "The link") }</div>
             </>
         }
     }
@@ -429,7 +433,10 @@ fn looks(look: &Look) -> [Option<String>; 3] {
             .and_then(named)
             .map(|(theme, _)| format!("Colours: {}", colours(*theme))),
         look.speed.map(|speed| format!("Speed: {speed} in a second")),
-        look.view.as_ref().map(|view| format!("Panel: {view}")),
+        state::Tab::ALL
+            .into_iter()
+            .find(|tab| look.view.as_deref() == Some(tab.id()))
+            .map(|tab| format!("Panel: {}", tab.word())),
     ]
 }
 
@@ -460,12 +467,12 @@ fn colours(theme: Theme) -> &'static str {
 fn part(part: Part) -> &'static str {
     match part {
         Part::Stage => "Stage",
-        Part::Space => "Space–time diagram",
-        Part::Strip => "Fault strip",
+        Part::Space => "Message diagram",
+        Part::Strip => "Fault chain",
         Part::Rules => "Rules",
-        Part::State => "Inspector",
+        Part::State => "State",
         Part::Log => "Events",
-        Part::Metrics => "Metrics",
+        Part::Metrics => "Charts",
     }
 }
 
@@ -531,11 +538,11 @@ fn text(name: &'static str, text: &str) -> Html {
 /// How long an address is, and what that means, in words and by colour.
 fn length(length: usize) -> Html {
     let (words, style) = match length {
-        0..SHORT => ("short enough for everywhere", "color:var(--recovered-ink)"),
-        SHORT..HASH_MAX => ("some programs cut links that are so long", "color:var(--fault-ink)"),
+        0..SHORT => ("short enough for everywhere", "color:var(--good)"),
+        SHORT..HASH_MAX => ("some programs cut links that are so long", "color:var(--fault)"),
         _ => (
             "too long for most programs: share a file instead",
-            "color:var(--fault-ink);font-weight:700",
+            "color:var(--fault);font-weight:700",
         ),
     };
     html! {

@@ -54,6 +54,16 @@ pub fn geckodriver() -> Option<PathBuf> {
     find("GECKODRIVER", &["geckodriver", "firefox.geckodriver", &own.to_string_lossy()])
 }
 
+/// WebKitGTK's driver: `WEBKITDRIVER` when set.
+pub fn webkit_driver() -> Option<PathBuf> {
+    find("WEBKITDRIVER", &["WebKitWebDriver"])
+}
+
+/// The display server for WebKit, which has no headless mode: `XVFB` when set.
+pub fn xvfb() -> Option<PathBuf> {
+    find("XVFB", &["Xvfb"])
+}
+
 /// The folder, in the target folder, for tools that no package manager has.
 pub const TOOLS: &str = "tools";
 

@@ -114,6 +114,7 @@ pub fn assemble(
     // Without a list of files the worker caches nothing, but it replaces a worker that an optimized site has left.
     fs::write(folder.join(WORKER), asset(WORKER)?)?;
     sources::write(labs, &unnamed)?;
+    crate::font::write(&unnamed)?;
     program(&unnamed)?;
     let program = format!("{PROGRAM}/{}", version(&unnamed)?);
     fs::rename(&unnamed, folder.join(&program))?;

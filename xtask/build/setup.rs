@@ -54,33 +54,39 @@ pub fn chromium() -> Result<()> {
     Ok(())
 }
 
-/// Makes sure that the fonts are there with which the layout is tested, where `fc-list` can tell.
+/// Makes sure that the font of the link previews is there, where `fc-list` can tell.
 pub fn fonts() -> Result<()> {
     let missing = || {
         let known = output(Command::new("fc-list").args([":", "family"]));
-        known
-            .is_some_and(|known| FONTS.iter().any(|(font, _)| !known.lines().any(|it| it == *font)))
+        known.is_some_and(|known| !known.lines().any(|it| it == "DejaVu Sans"))
     };
-    let packages = FONTS.map(|(_, package)| package);
     if missing() {
-        apt(&packages)?;
+        apt(&["fonts-dejavu-core"])?;
     }
     if missing() {
         bail!(
-            "the browser tests need the fonts {}.\n  Debian, Ubuntu:   sudo apt-get install -y {}",
-            FONTS.map(|(font, _)| font).join(", "),
-            packages.join(" ")
+            "the tests need the font DejaVu Sans.\n  Debian, Ubuntu:   sudo apt-get install -y fonts-dejavu-core"
         );
     }
     Ok(())
 }
 
-/// Each with its Debian package.
-const FONTS: [(&str, &str); 3] = [
-    ("DejaVu Sans", "fonts-dejavu-core"),
-    ("Liberation Sans", "fonts-liberation"),
-    ("Noto Sans", "fonts-noto-core"),
-];
+/// Makes sure that WebKit's driver is there, and a display server for it.
+pub fn webkit() -> Result<()> {
+    let missing = || browsers::webkit_driver().is_none() || browsers::xvfb().is_none();
+    if missing() {
+        apt(&["webkit2gtk-driver", "xvfb"]).context(WEBKIT)?;
+    }
+    if missing() {
+        bail!(WEBKIT);
+    }
+    Ok(())
+}
+
+const WEBKIT: &str = "\
+`--full` also tests in WebKit, which needs Linux with WebKitWebDriver and Xvfb.
+  Debian, Ubuntu:   sudo apt-get install -y webkit2gtk-driver xvfb
+If they are elsewhere, set the environment variables WEBKITDRIVER and XVFB.";
 
 /// Makes sure that Firefox and its driver are there.
 pub fn firefox() -> Result<()> {

@@ -7,11 +7,10 @@
 //! | `lab/NAME/index.html` | title, description, the lab in words |
 //! | `stub.js` | goes on from there to `#/lab/NAME` |
 //! | `lab/NAME/poster.svg` | the still picture that an embedded lab shows before it is started |
-//! | `lab/NAME/card.svg` | the small picture of the stage in the catalogue |
 //! | `lab/NAME/preview.png` | the picture of a link's preview |
 
 use anyhow::{Context, Result, anyhow, bail};
-use faultline::draw::preview;
+use faultline::draw::stage::letters;
 use faultline::draw::svg::{self, Sheet};
 use faultline::labs::{self, Lab};
 use faultline::play::{Script, Session};
@@ -22,8 +21,8 @@ use resvg::{tiny_skia, usvg};
 use std::fs;
 use std::path::Path;
 
-use faultline_build::page;
 use faultline_build::site_url::Site;
+use faultline_build::{page, shell};
 
 /// Where they lie in the built page.
 pub const FOLDER: &str = "lab";
@@ -44,9 +43,6 @@ const NODES_MAX: usize = 12;
 /// Width and height of a preview, in pixels: what sites show whole.
 const PREVIEW: (u32, u32) = (1200, 630);
 
-/// The name of the small picture.
-pub const CARD: &str = "card.svg";
-
 /// The script of these pages.
 pub const SCRIPT: &str = "stub.js";
 
@@ -58,11 +54,10 @@ pub fn write(dist: &Path, site: Option<&Site>) -> Result<()> {
         let folder = dist.join(FOLDER).join(lab.id);
         fs::create_dir_all(&folder)?;
         let poster = poster(lab).with_context(|| format!("no poster of {}", lab.title))?;
-        fs::write(folder.join("preview.png"), png(&preview(lab, &poster), &fonts)?)?;
+        fs::write(folder.join("preview.png"), png(&preview(lab)?, &fonts)?)?;
         fs::write(folder.join("poster.svg"), poster)?;
         let place = format!("{FOLDER}/{}/", lab.id);
         fs::write(folder.join("index.html"), named(&html(lab), &place, site)?)?;
-        fs::write(folder.join(CARD), preview::file(lab))?;
     }
     Ok(())
 }
@@ -108,19 +103,55 @@ fn fonts() -> usvg::Options<'static> {
     options
 }
 
-/// What the lab is called and about, above as much of its poster as there is room for.
-fn preview(lab: &Lab, poster: &str) -> String {
-    let (title, summary, (width, height)) = (escaped(lab.title), escaped(lab.summary), PREVIEW);
-    // So many letters of the usual size fit into the line.
-    let size = 22 * 95 / lab.summary.chars().count().max(95);
-    format!(
-        r##"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" font-family="sans-serif">
-<rect width="{width}" height="{height}" fill="#fff"/>
-<text x="16" y="72" font-size="52" font-weight="600">{title}</text>
-<text x="16" y="116" font-size="{size}">{summary}</text>
-<g transform="translate(0 140)">{poster}</g>
-</svg>"##
-    )
+/// Returns a lab's name and tagline beside its picture from the front page.
+fn preview(lab: &Lab) -> Result<String> {
+    let (width, height) = PREVIEW;
+    let text = |text: &str, size: f64, weight: u32, top: f64| {
+        // DejaVu Sans is about a fifth wider than the font that the widths are of.
+        let lines = letters::lines(text, size * 1.2, weight > 400, 480.0);
+        let line = |(index, line): (usize, &String)| {
+            let y = top + size * 1.25 * index as f64;
+            format!(
+                r#"<text x="64" y="{y}" font-size="{size}" font-weight="{weight}">{}</text>"#,
+                escaped(line)
+            )
+        };
+        (
+            lines.iter().enumerate().map(line).collect::<String>(),
+            top + size * 1.25 * lines.len() as f64,
+        )
+    };
+    let (title, below) = text(lab.title, 54.0, 700, 250.0);
+    let (tagline, _) = text(lab.tagline, 28.0, 400, below);
+    let picture =
+        lab.thumbnail.replacen("<svg ", r#"<svg x="590" y="120" width="560" height="392" "#, 1);
+    Ok(format!(
+        r##"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" font-family="sans-serif" fill="#171a21">
+<style>{}</style>
+<rect width="{width}" height="{height}" fill="#f8f7f4"/>
+<rect x="590" y="64" width="560" height="502" rx="36" fill="#e4ebfa"/>
+<text x="64" y="110" font-size="32" font-weight="700" fill="#bd340c">Faultline</text>
+{title}{tagline}{picture}
+</svg>"##,
+        light_styles()?
+    ))
+}
+
+/// Returns the classes of the drawings with the light theme's colours, since the renderer knows no CSS variables.
+fn light_styles() -> Result<String> {
+    let read = |file| fs::read_to_string(shell::root().join("styles").join(file));
+    let mut styles = read("drawing.css")?;
+    for declaration in read("tokens.css")?.split(';') {
+        let Some((name, value)) =
+            declaration.rsplit_once("--").and_then(|(_, it)| it.split_once(": "))
+        else {
+            continue;
+        };
+        let light =
+            value.strip_prefix("light-dark(").and_then(|it| it.split(',').next()).unwrap_or(value);
+        styles = styles.replace(&format!("var(--{name})"), light);
+    }
+    Ok(styles)
 }
 
 fn png(preview: &str, fonts: &usvg::Options) -> Result<Vec<u8>> {
@@ -167,7 +198,7 @@ fn html(lab: &Lab) -> String {
       <p>{summary}</p>
       <p><a href="../../#/lab/{id}">Open the lab</a></p>
       <p><img src="poster.svg" alt="Space–time diagram of a run" width="1200"></p>
-      <h2>Stories that it tells</h2>
+      <h2>Scenarios</h2>
       <ul>
 {stories}      </ul>
       <h2>What always holds</h2>
@@ -257,8 +288,10 @@ mod tests {
             let params = brotli::enc::BrotliEncoderParams::default();
             brotli::BrotliCompress(&mut poster.as_bytes(), &mut packed, &params).unwrap();
             assert!(packed.len() < 4_000, "{}: {} bytes", lab.id, packed.len());
-            let preview = usvg::Tree::from_str(&preview(lab, &poster), &fonts).unwrap();
-            let (words, width) = (&preview.root().children()[1..3], PREVIEW.0 as f32);
+            let preview = usvg::Tree::from_str(&preview(lab).unwrap(), &fonts).unwrap();
+            // The words come after two backgrounds and before the picture, and end to its left.
+            let children = preview.root().children();
+            let (words, width) = (&children[2..children.len() - 1], 590.0);
             let fits = |line: &usvg::Node| (1.0..width).contains(&line.bounding_box().right());
             assert!(words.iter().all(fits), "{}: {words:?}", lab.id);
         }

@@ -97,6 +97,7 @@ fn complete_trunk() -> Result<()> {
     for script in [BOOT, WORKER] {
         fs::write(folder.join(script), page::asset(script)?)?;
     }
+    faultline_build::font::write(&folder)?;
     offline::write_manifest(&folder)?;
     landing_pages::write(&folder, None)?;
     sources::write(&sources::labs()?, &folder)

@@ -54,8 +54,7 @@ fn kept(dist: &Path, program: &str) -> Result<(Files, Files)> {
         vec!["index.html".to_owned(), "favicon.svg".to_owned(), landing_pages::SCRIPT.to_owned()];
     files.extend(page::files(&dist.join(program))?.iter().map(|file| format!("{program}/{file}")));
     for lab in page::files(&dist.join(landing_pages::FOLDER))? {
-        let own = ["index.html", landing_pages::CARD];
-        files.extend(own.map(|file| format!("{}/{lab}/{file}", landing_pages::FOLDER)));
+        files.push(format!("{}/{lab}/index.html", landing_pages::FOLDER));
     }
     let hashed = files.into_iter().map(|file| {
         let content =

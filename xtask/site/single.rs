@@ -10,7 +10,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use faultline_build::index::{self, Link};
 use faultline_build::page::{self, BINARY, Bindgen, Profile};
-use faultline_build::{npm, shell, sources};
+use faultline_build::{font, npm, shell, sources};
 use lzma_rust2::{CheckType, XzOptions, XzWriter};
 use std::collections::BTreeMap;
 use std::fs;
@@ -72,7 +72,10 @@ fn inlined(link: &Link, root: &Path) -> Result<String> {
             .with_context(|| format!("{} cannot be read", file.display()))
     };
     Ok(match link {
-        Link::Css(file) => format!("<style>{}</style>", read(file)?),
+        Link::Css(file) => {
+            let font = format!("data:font/woff2;base64,{}", STANDARD.encode(font::bytes()?));
+            format!("<style>{}</style>", read(file)?.replace(font::FILE, &font))
+        }
         Link::Icon(file, mime) => {
             let icon = STANDARD.encode(read(file)?);
             format!("<link rel=\"icon\" href=\"data:{mime};base64,{icon}\">")
@@ -111,7 +114,7 @@ fn program() -> Result<String> {
     ))
 }
 
-/// What the page fetches, by its address. Pictures are not among it: with all labs at hand it draws them.
+/// What the page fetches, by its address.
 fn files() -> Result<BTreeMap<String, String>> {
     sources::labs()?.iter().map(|lab| Ok((sources::file(lab), sources::text(lab)?))).collect()
 }

@@ -49,7 +49,8 @@ fn run_stages(scope: Scope, stages: &Stages) -> Result<()> {
     thread::scope(|threads| {
         let page = threads.spawn(|| {
             stages.run("install the browsers", || {
-                setup::chromium().and_then(|()| setup::fonts()).and_then(|()| setup::firefox())
+                setup::chromium().and_then(|()| setup::fonts()).and_then(|()| setup::firefox())?;
+                if scope == Scope::Full { setup::webkit() } else { Ok(()) }
             })?;
             stages.run("compile the page", || {
                 page::compile(Profile::Split)?;

@@ -42,7 +42,7 @@ pub struct Axes {
 
 /// Whether time runs down on a surface of this size: it is narrow, and high enough.
 pub fn runs_down((width, height): (f64, f64)) -> bool {
-    width < 520.0 && height > 0.6 * width
+    width < 640.0 && height > 0.6 * width
 }
 
 /// How the names of lanes stand beside them: in several columns by turns where the lanes are close.

@@ -1,7 +1,7 @@
 //! How high a frame would like to be. A host that listens makes it so.
 //!
-//! It must not depend on how high the frame is, or the two would chase each other: stage and diagram,
-//! which take what room there is, count as what suits their width, and all else as it is.
+//! It must not depend on how high the frame is, or the two would chase each other: the picture,
+//! which takes what room there is, counts as what suits its width, and all else as it is.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -11,26 +11,15 @@ use web_sys::{Element, HtmlElement};
 
 use crate::browser::{self, SizeWatch};
 
-/// What stands above and below stage and diagram. What is not shown has no height.
-const BARS: [&str; 8] = [
-    ".frame-bar",
-    "header.bar",
-    ".strip",
-    ".caption",
-    ".tray",
-    ".script-bar",
-    ".transport",
-    ".frame-full > [data-layout=phone] > .side",
-];
+/// What stands above and below the picture. What is not shown has no height.
+const BARS: [&str; 6] =
+    [".frame-bar", "header.bar", ".headline", ".subtitle", ".dock", ".timeline"];
 
 /// The parts of a comparison, which is as long as it is.
-const COMPARISON: [&str; 4] = [".frame-bar", "header.bar", ".compare-main", ".transport"];
+const COMPARISON: [&str; 4] = [".frame-bar", "header.bar", ".compare-main", ".timeline"];
 
 /// A stage is so high for its width, within these limits in pixels.
-const STAGE: (f64, i32, i32) = (0.4, 200, 360);
-/// The diagram likewise.
-const DIAGRAM: (f64, i32, i32) = (0.2, 120, 220);
-
+const STAGE: (f64, i32, i32) = (0.45, 340, 480);
 /// A difference of so many pixels, a line of words, is not worth moving the host's page for.
 const SLACK: u32 = 24;
 
@@ -63,10 +52,7 @@ fn wanted() -> u32 {
     let all = |parts: &[&str]| parts.iter().map(|part| height(part)).sum::<i32>();
     let px = match browser::find(".compare") {
         Some(_) => all(&COMPARISON),
-        None => {
-            let panels = roomy(".side-alone .side", STAGE);
-            all(&BARS) + roomy(".stage", STAGE) + roomy(".diagram-region", DIAGRAM) + panels
-        }
+        None => all(&BARS) + roomy(".work", STAGE),
     };
     px.unsigned_abs()
 }
@@ -82,5 +68,10 @@ fn height(part: &str) -> i32 {
 /// The height that suits the width of what takes the room there is; nothing if it is not shown.
 fn roomy(part: &str, (share, least, most): (f64, i32, i32)) -> i32 {
     let width = element(part).map_or(0, |element| element.offset_width());
-    if width == 0 { 0 } else { ((f64::from(width) * share) as i32).clamp(least, most) }
+    match width {
+        0 => 0,
+        // A narrow picture stacks its parts.
+        1..560 => most,
+        _ => ((f64::from(width) * share) as i32).clamp(least, most),
+    }
 }

@@ -11,7 +11,7 @@ use faultline_play::lesson::{
 use faultline_sim::StepIndex;
 
 use crate::browser::value_of;
-use crate::parts::{Icon, logo};
+use crate::parts::Icon;
 use crate::route::{course_hash, lab_hash};
 
 use super::class::{self, Class};
@@ -21,7 +21,7 @@ type Link = Scope<Lesson>;
 
 /// What the style sheet needs to know of the player: which acts this card is about.
 pub fn frame_class(shown: &Shown) -> String {
-    let mut classes = "frame frame-min no-part-strip".to_string();
+    let mut classes = "lesson-player".to_string();
     // In an assignment the script brings the faults, and the learner has none to choose.
     let Some(task) = shown.task.as_ref().filter(|task| !task.is_assignment) else {
         return classes + " locked";
@@ -45,14 +45,18 @@ pub fn card(
     let Shown { step, steps, heading, texts, .. } = shown;
     html! {
         <section class="lesson-card" aria-label="Lesson">
-            <header class="lesson-head">
-                <a class="home" href="#/" aria-label="Faultline: all labs and lessons">{ logo() }</a>
-                <h1>{ listed.title }</h1>
-                { class.map_or_else(class::door, |_| class::doors(link)) }
-            </header>
-            <progress max={steps.to_string()} value={(step - usize::from(!shown.is_done || !shown.is_last)).to_string()} aria-hidden="true" />
-            if *steps > 1 { <p class="soft small">{ format!("Step {step} of {steps}") }</p> }
-            <h2 id="lesson-heading" tabindex="-1">{ if *steps > 1 { heading.as_str() } else { "Challenge" } }</h2>
+            if class.is_some() {
+                <header class="lesson-head"><b>{ listed.title }</b>{ class::doors(link) }</header>
+            }
+            if *steps > 1 {
+                <p class="steps">
+                    for number in 1..=*steps {
+                        <i class={classes!((number < *step).then_some("done"), (number == *step).then_some("now"))} />
+                    }
+                    <span class="eyebrow">{ format!("Step {step} of {steps}") }</span>
+                </p>
+            }
+            <h2 id="lesson-heading" tabindex="-1">{ if *steps > 1 { heading.as_str() } else { listed.title } }</h2>
             <>{ for texts.iter().map(|text| html! { <p>{ text }</p> }) }</>
             if let Some(question) = &shown.question {
                 { match class {
@@ -219,7 +223,7 @@ fn setting(param: &'static Param, value: u64, link: &Link) -> Html {
     let onchange = link.callback(move |event: Event| LessonMsg::Set(param.name, value_of(&event)));
     let now = param.text(value);
     html! {
-        <label class="setting">
+        <label class="task-setting">
             <span>{ param.label }</span>
             if param.choices.is_empty() {
                 <span><input type="number" class="number" value={now} {onchange} />{ format!(" {}", param.unit) }</span>
@@ -236,18 +240,14 @@ fn setting(param: &'static Param, value: u64, link: &Link) -> Html {
 
 fn ways(listed: &'static Listed, shown: &Shown, link: &Link) -> Html {
     let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Go(to));
-    let panels = link.callback(|_: MouseEvent| LessonMsg::Panels);
-    let hand_in = link.callback(|_: MouseEvent| LessonMsg::HandIn(true));
     html! {
         <nav class="lesson-ways" aria-label="Through the lesson">
             if !shown.is_first {
-                <button type="button" class="button quiet" onclick={go(Move::Back)}>{ Icon::Back.html() }{ "Back" }</button>
+                <button type="button" class="button quiet" onclick={go(Move::Back)}>{ "Previous" }</button>
             }
-            <button type="button" class="button quiet" onclick={panels} aria-controls="region-side">{ "Look inside" }</button>
-            <button type="button" class="button quiet" onclick={hand_in}>{ "Hand in" }</button>
             <span class="spread" />
             if shown.is_done && !shown.is_last {
-                <button type="button" class="button main" onclick={go(Move::Next)}>{ "Next" }{ Icon::Step.html() }</button>
+                <button type="button" class="button main" onclick={go(Move::Next)}>{ "Next" }{ Icon::Arrow.html() }</button>
             }
             if shown.is_done && shown.is_last {
                 <a class="button" href={format!("#{}", lab_hash(listed.lab))}>{ "Play on in the lab" }</a>

@@ -250,9 +250,8 @@ pub fn ways(shown: &Shown, class: &Class, link: &Link) -> Html {
 
 /// The way from a learner's card to the same lesson for a class.
 pub fn door() -> Html {
-    html! {
-        <a class="button quiet small" href={format!("#{}", address(true))} title="Large letters, a clicker, and hands that are counted">{ "In class" }</a>
-    }
+    let item = crate::parts::menu::Item::new(Icon::Board, "In class");
+    item.about("Large letters, a clicker, and a count of hands").link(&address(true))
 }
 
 /// The way back, and the way for those who sit there.

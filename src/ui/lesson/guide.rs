@@ -4,24 +4,25 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use yew::prelude::Callback;
+use yew::prelude::{Callback, Html};
 
 use faultline_play::lesson::hand_in::Work;
-use faultline_play::lesson::{Move, Playing, Shown};
+use faultline_play::lesson::{Listed, Move, Playing, Shown};
 use faultline_play::{Forbids, REPLAY_MAX, Session};
 use faultline_sim::Span;
 
 use crate::browser;
 use crate::host::Host;
 use crate::settings::lesson_place;
-use crate::state::{Heard, Layout, Lead, Msg, Play, SPEEDS, Say, Show, Tab};
+use crate::state::{Heard, Lead, Msg, Play, SPEEDS, Say, Show, Tab};
 
 /// The way to an answer takes about so many seconds on screen, and so does what a goal has to last.
 const SECONDS: u64 = 6;
 
 pub struct Guide {
-    /// The id of the lesson.
-    lesson: &'static str,
+    lesson: &'static Listed,
+    /// The lesson's own items for the menu.
+    items: Html,
     playing: Rc<RefCell<Playing>>,
     /// The run with which the player begins, until there is one.
     first: RefCell<Option<Session>>,
@@ -33,13 +34,15 @@ pub struct Guide {
 
 impl Guide {
     pub fn new(
-        lesson: &'static str,
+        lesson: &'static Listed,
+        items: Html,
         playing: Playing,
         session: Session,
         says: Callback<Shown>,
     ) -> Guide {
         Guide {
             lesson,
+            items,
             playing: Rc::new(RefCell::new(playing)),
             first: RefCell::new(Some(session)),
             player: RefCell::new(None),
@@ -102,7 +105,7 @@ impl Guide {
 
     pub fn forget_programs(&self) {
         for card in self.playing.borrow().programs().keys() {
-            browser::forget(&program_place(self.lesson, *card));
+            browser::forget(&program_place(self.lesson.id, *card));
         }
     }
 
@@ -185,15 +188,7 @@ impl Host for Guide {
         }
     }
 
-    fn has_drawer(&self, _layout: Layout) -> bool {
-        true
-    }
-
     fn has_tab(&self, _tab: Tab) -> bool {
-        true
-    }
-
-    fn inspects(&self) -> bool {
         true
     }
 
@@ -206,7 +201,7 @@ impl Host for Guide {
         match run {
             Ok(session) => {
                 for (card, text) in self.playing.borrow().programs() {
-                    browser::keep(&program_place(self.lesson, *card), text);
+                    browser::keep(&program_place(self.lesson.id, *card), text);
                 }
                 self.tell(Msg::Show(Show::Open(None)));
                 self.put(session);
@@ -217,15 +212,11 @@ impl Host for Guide {
         true
     }
 
-    fn tells_story(&self) -> bool {
-        true
+    fn lesson(&self) -> Option<(&'static Listed, Html)> {
+        Some((self.lesson, self.items.clone()))
     }
 
-    /// The card has the place of the panels, which lie over the stage when they are asked for.
-    fn layout(&self, fitting: Layout) -> Layout {
-        match fitting {
-            Layout::Wide | Layout::Medium | Layout::Frame => Layout::Frame,
-            Layout::Phone => Layout::Phone,
-        }
+    fn tells_story(&self) -> bool {
+        true
     }
 }

@@ -30,6 +30,8 @@ use faultline_sim::{Input, StepIndex};
 use super::browser;
 use super::chunk::chunk;
 use super::host::HostRef;
+use super::parts::Icon;
+use super::parts::menu::Item;
 use super::player::{self, At};
 use super::progress;
 use super::settings::{DONE, Settings, lesson_place};
@@ -127,7 +129,6 @@ pub enum LessonMsg {
     Set(&'static str, String),
     /// To the moment that decides.
     See(StepIndex),
-    Panels,
     /// Opens the editor.
     Program,
     /// Opens or closes the dialog in which work is handed in.
@@ -162,7 +163,10 @@ impl Component for Lesson {
         let shown = playing.shown(&session);
         let link = ctx.link().clone();
         let says = Callback::from(move |shown| link.send_message(LessonMsg::Says(Box::new(shown))));
-        let guide = Rc::new(Guide::new(listed.id, playing, session, says));
+        let hand_in = Item::new(Icon::Send, "Hand in")
+            .button(ctx.link().callback(|_| LessonMsg::HandIn(true)));
+        let items = html! { <>{ hand_in }{ class::door() }</> };
+        let guide = Rc::new(Guide::new(listed, items, playing, session, says));
         let class = class::is_asked_for().then(Class::default);
         let clicks = class.is_some().then(|| {
             let asks = guide.clone();
@@ -243,7 +247,6 @@ impl Component for Lesson {
             LessonMsg::HandIn(open) => self.hands_in = open,
             LessonMsg::Class(msg) => self.teach(msg),
             LessonMsg::Program => self.guide.tell(Msg::Show(Show::Open(Some(Sheet::Program)))),
-            LessonMsg::Panels => self.guide.tell(Msg::Show(Show::ToggleSide)),
         }
         true
     }

@@ -96,7 +96,7 @@ fn beliefs(beliefs: &[Belief]) -> Html {
                             <th scope="row">{ belief.about }</th>
                             <td>{ belief.believes.to_string() }</td>
                             <td>
-                                { if belief.right { Icon::Check.html() } else { Icon::Failure.html() } }
+                                { if belief.right { Icon::Check.html() } else { Icon::Cross.html() } }
                                 <span class="unseen">{ if belief.right { "right: " } else { "wrong: " } }</span>
                                 { belief.truth.to_string() }
                                 if !belief.note.is_empty() { <span class="small soft belief-note">{ &belief.note }</span> }

@@ -1,13 +1,17 @@
 //! The panels beside the stage.
 
+mod charts;
 mod inspector;
+mod last_rule;
 mod log;
 mod overview;
 mod rules;
 mod script;
 mod why;
 
+pub use charts::Charts;
 pub use inspector::Selected;
+pub use last_rule::LastRule;
 pub use log::{Log, Told};
 pub use overview::Overview;
 pub use rules::{Fired, Rules};

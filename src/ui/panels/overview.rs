@@ -2,25 +2,22 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
-use faultline_draw::spark_line;
 use faultline_kit::Lab;
-use faultline_play::words::metric_words;
-use faultline_play::{About, METRICS_MAX};
+use faultline_play::About;
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Condition, Panel, Scene};
+use faultline_sim::{Condition, Scene};
 
-use crate::number::path;
 use crate::parts::{Icon, prose};
 use crate::pictures::node_panels;
-use crate::piece::{Piece, folded};
+use crate::piece::Piece;
 use crate::shared::Shared;
 use crate::state::{Choose, Msg, Selection, Show};
 
 #[derive(PartialEq)]
 pub struct Overview {
     pub scene: Shared<Scene>,
-    /// How the metrics went so far, each a series.
-    pub metrics: Shared<Vec<Panel>>,
+    /// The reason or the figures behind the sentence above the picture.
+    pub more: String,
     pub lab: &'static Lab,
     pub dispatch: Callback<Msg>,
 }
@@ -38,35 +35,17 @@ fn overview(props: &Overview) -> Html {
     html! {
         <>
             <p class="lead">{ prose(props.lab.summary) }</p>
+            if !props.more.is_empty() {
+                <p>{ props.more.clone() }</p>
+            }
             { violations(props) }
             { node_panels(picture) }
-            <section class="facts">
-                <h2>{ "The run so far" }</h2>
-                <dl class="metrics">
-                    { for scene.metrics.iter().take(METRICS_MAX).zip(0..).map(|(metric, place)| html! {
-                        <div>
-                            <dt>{ metric.name }</dt>
-                            <dd class="number">{ metric_words(metric) }{ props.metrics.get(place).map(spark) }</dd>
-                        </div>
-                    }) }
-                </dl>
-                { folded("Larger, and as tables", "", Metrics(props.metrics.clone())) }
-            </section>
             { node_panels(others) }
             <section class="facts">
                 <h2>{ "Nodes" }</h2>
                 <ul class="node-list">{ for scene.nodes.iter().map(|node| node_line(props, node)) }</ul>
             </section>
         </>
-    }
-}
-
-#[derive(PartialEq)]
-struct Metrics(Shared<Vec<Panel>>);
-
-impl Piece for Metrics {
-    fn html(&self) -> Html {
-        node_panels(&self.0)
     }
 }
 
@@ -111,14 +90,5 @@ fn node_line(props: &Overview, node: &SceneNode) -> Html {
                 <span class="soft">{ faultline_play::words::role_badge(node) }</span>
             </button>
         </li>
-    }
-}
-
-/// Only the line of a series, as small as a word.
-fn spark(panel: &Panel) -> Html {
-    html! {
-        <svg class="spark" viewBox="0 0 100 30" preserveAspectRatio="none" aria-hidden="true">
-            <g class="curve first"><path d={path(&spark_line(panel))} /></g>
-        </svg>
     }
 }

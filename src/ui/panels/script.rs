@@ -4,13 +4,19 @@ use yew::prelude::{Callback, Html, MouseEvent, html};
 
 use crate::piece::Piece;
 
+use faultline_kit::Lab;
+use faultline_play::words::clock_words;
+use faultline_play::{Chip, labels};
+
 use crate::parts::Icon;
 use crate::shared::Shared;
-use crate::state::{Msg, Say, Sheet, Show};
+use crate::state::{ChipMsg, Edit, Msg, Say, Sheet, Show};
 
 #[derive(Clone, PartialEq)]
 pub struct Script {
+    pub lab: &'static Lab,
     pub script: Shared<String>,
+    pub chips: Shared<Vec<Chip>>,
     pub dispatch: Callback<Msg>,
 }
 
@@ -39,6 +45,25 @@ fn view(props: &Script) -> Html {
                     { Icon::Link.html() }{ "Share a link" }
                 </button>
             </div>
+            if !props.chips.is_empty() {
+                <section class="facts">
+                    <h2>{ "Actions" }</h2>
+                    <ul>{ for props.chips.iter().enumerate().map(|(index, chip)| action(props, index, chip)) }</ul>
+                </section>
+            }
         </>
+    }
+}
+
+/// Returns a line that opens the form of an action. Markers that lie close together can be told apart only here.
+fn action(props: &Script, index: usize, chip: &Chip) -> Html {
+    let onclick =
+        props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Chip(ChipMsg::Click(index))));
+    html! {
+        <li><button type="button" class="node-line" {onclick}>
+            <span class="unseen">{ "Edit: " }</span>{ labels::action(props.lab, &chip.words) }
+            if let Some(why) = &chip.refused { <span class="is-fault">{ format!("not done: {why}") }</span> }
+            <span class="soft number">{ clock_words(chip.time) }</span>
+        </button></li>
     }
 }

@@ -4,6 +4,7 @@ use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 
 use faultline_kit::{Lab, Setup, Variant, VariantKind};
 use faultline_play::compare::pairs::available_pairs;
+use faultline_play::compare::suggestions::{Suggestion, suggestions};
 use faultline_play::script::change_setup;
 
 use crate::browser;
@@ -38,7 +39,9 @@ fn view(props: &CompareSheet) -> Html {
     let seed = props.setup.seed + 1;
     html! {
         <>
-            <p>{ "The same actions at the same times and the same random seed, with different settings." }</p>
+            <ul class="suggestions">{ for suggestions(&props.setup).into_iter().map(|it| suggestion(props, it)) }</ul>
+            { pairs(lab) }
+            <h3>{ "What you did here, with other code" }</h3>
             { printed(props) }
             <form class="stack" {onsubmit}>
                 <h3>{ "Other settings, or another seed" }</h3>
@@ -59,10 +62,19 @@ fn view(props: &CompareSheet) -> Html {
                 </div>
                 <div class="row"><button type="submit" class="button main">{ "Compare settings" }</button></div>
             </form>
-            { pairs(lab) }
             { mutations(props) }
         </>
     }
+}
+
+fn suggestion(
+    props: &CompareSheet,
+    Suggestion { title, shows, setup, witness }: Suggestion,
+) -> Html {
+    let onclick = props
+        .dispatch
+        .reform(move |_: MouseEvent| Msg::Versus(Versus::With(setup.clone(), witness)));
+    html! { <li><button type="button" {onclick}><b>{ title }</b>{ " " }<small>{ prose(&shows) }</small></button></li> }
 }
 
 /// The variants other than the present one that are, or are not, mutations.

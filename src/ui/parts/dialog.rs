@@ -207,7 +207,7 @@ fn row(dispatch: &Callback<Msg>, place: usize, fault: &FaultRecord) -> Html {
             </td>
             <td>
                 <button type="button" class="button small" onclick={show}>
-                    { "Show" }<span class="unseen">{ format!(" {} in the strip", fault.id) }</span>
+                    { "Show" }<span class="unseen">{ format!(" {} on the timeline", fault.id) }</span>
                 </button>
             </td>
         </tr>

@@ -19,8 +19,6 @@ pub struct PartsStage {
     /// As in [`Stage`](crate::stage::Stage).
     pub who: AttrValue,
     pub picture: Shared<Picture>,
-    /// The height that there is. A picture that is higher is drawn smaller, as long as it can be read.
-    pub room: f64,
     pub selection: Selection,
     /// Where its element is, so that its size is known.
     pub place: NodeRef,
@@ -29,17 +27,18 @@ pub struct PartsStage {
 
 impl Piece for PartsStage {
     fn html(&self) -> Html {
-        let Picture { width, height, marks, touches, .. } = &*self.picture;
+        let Picture { width, height, marks, touches, zoom, needed_height, .. } = &*self.picture;
         let unit = browser::drawing_unit();
-        let scale = (self.room / (unit * height.max(1.0))).clamp(SHRINKS_TO, 1.0) * unit;
+        let scale = unit * zoom;
         let sheet = format!(
-            "width:{}px;height:{}px;transform:scale({})",
+            "width:{}px;height:{}px;--scale:{}",
             decimal(*width, 0),
             decimal(*height, 0),
             decimal(scale, 3)
         );
-        // On a phone the page scrolls, and the stage is as high as its picture.
-        let high = format!("--high:{}px", decimal(height * unit, 0));
+        // On a phone the stage is at least as high as its picture at the smallest zoom, and the page scrolls.
+        let high =
+            format!("--high:{}px", decimal((needed_height * unit * SHRINKS_TO).ceil() + 2.0, 0));
         let size = (decimal(*width, 0), decimal(*height, 0));
         let dispatch = self.dispatch.clone();
         let onclick = Callback::from(move |event: MouseEvent| {

@@ -91,6 +91,13 @@ impl Player {
                 .iter()
                 .zip(&self.address.told)
                 .any(|(new, old)| (new.run, new.acts) != (old.run, old.acts));
+        // A lab that merely plays keeps its address, so that a copy of it plays, too.
+        if self.playback.is_playing()
+            && self.address.opened.is_some()
+            && self.session(0).is_untouched()
+        {
+            return;
+        }
         let wait = match (acted, self.playback.is_playing()) {
             (true, false) => ACTED_MS,
             (true, true) | (false, false) => MOVED_MS,

@@ -3,14 +3,15 @@
 
 use gloo_timers::callback::Timeout;
 
+use faultline_draw::sequence::SequenceOptions;
 use faultline_sim::Time;
 
 use crate::by_key::begin_of;
 use crate::diagram::window_at;
 use crate::failed;
 use crate::route::script_hash;
-use crate::state::{Msg, Sheet, Show};
-use crate::transport::Clock;
+use crate::state::{Msg, Sheet, Show, Tab};
+use crate::timeline::Clock;
 
 use super::reading::Wanted;
 use super::view::Moment;
@@ -81,6 +82,9 @@ impl Player {
         let first = (0..self.views.len()).find_map(differs);
         let moments: Vec<Option<Time>> =
             (0..self.views.len()).map(|side| differs(side).or(first)).collect();
+        let is_to_scale = self.panels.tab == Tab::Diagram && self.panels.is_to_scale;
+        let is_on_paper = self.printed.is_some() || self.panels.sheet == Some(Sheet::Table);
+        let shows_diagram = is_on_paper || self.panels.side_open && (is_to_scale || !alone);
         let reached_from = begin_of(self.choice.selection);
         for ((side, view), differs) in self.views.iter_mut().enumerate().zip(moments) {
             let from = self.playback.played_from.get(side).copied().unwrap_or_default();
@@ -88,7 +92,8 @@ impl Player {
                 playing: playing.map(|speed| (speed, from)),
                 lit: self.choice.lit_in(side),
                 alone,
-                window: (self.playback.window, span),
+                window: shows_diagram.then_some((self.playback.window, span)),
+                protocol_names: self.protocol_names,
                 moments: differs
                     .map(|time| (time, "first difference".to_string()))
                     .into_iter()
@@ -110,6 +115,11 @@ impl Player {
                 tab,
                 tables: sheet == Some(Sheet::Table),
                 filter: &self.panels.filter,
+                sequence: (!self.panels.is_to_scale).then_some(SequenceOptions {
+                    folds: self.panels.folds,
+                    unfolded: self.panels.unfolded,
+                    selected: begin_of(self.choice.selection),
+                }),
                 why_of: self.panels.why_of.filter(|_| side == self.choice.side),
                 lit: self.choice.lit_in(side),
                 playing: self.playback.is_playing(),
@@ -139,17 +149,6 @@ impl Player {
             let step = session.step_at(position.checked_sub(1)?)?;
             Some(session.sentence(&step))
         });
-        let (mut changes, mut faults) = (Vec::new(), Vec::new());
-        for side in self.runs.sides() {
-            let session = side.session();
-            let marks = session.marks().range(0..session.end().0);
-            changes.extend(marks.filter(|(_, mark)| mark.turning).map(|(_, mark)| mark.time));
-            let made = session.inputs().filter(|made| made.input.is_fault());
-            faults.extend(made.map(|made| made.time));
-        }
-        let mut shared = (self.clock.changes.clone(), self.clock.faults.clone());
-        shared.0.update(changes);
-        shared.1.update(faults);
         Clock {
             time: self.runs.clock(),
             until: match self.runs.alone() {
@@ -158,8 +157,6 @@ impl Player {
             },
             events,
             last: last.unwrap_or_default().into(),
-            changes: shared.0,
-            faults: shared.1,
             can_undo,
             can_redo,
             has_own_faults: events.is_some() && self.runs.session(0).has_own_faults(),

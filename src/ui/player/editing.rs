@@ -1,4 +1,4 @@
-//! What the learner does to the runs: acts, groups of a partition, undo, and the chips of the script bar.
+//! What the learner does to the runs: acts, groups of a partition, undo, and the markers of the timeline.
 
 use faultline_play::link::Link;
 use faultline_play::script::Act;
@@ -22,8 +22,6 @@ const DRAG_MIN_PX: i64 = 5;
 pub struct Editing {
     /// A partition that is being put together.
     pub groups: Option<Shared<Groups>>,
-    /// Whether nobody has done anything yet.
-    pub untouched: bool,
     /// The chip that the script bar's keys are about.
     pub chip: usize,
     /// A chip that is being dragged, and where it is now.
@@ -37,7 +35,7 @@ pub struct Editing {
 impl Editing {
     pub fn new() -> Editing {
         let (groups, drag, held) = (None, None, None);
-        Editing { groups, untouched: true, chip: 0, drag, held, dragged: false }
+        Editing { groups, chip: 0, drag, held, dragged: false }
     }
 
     pub fn is_dragging(&self) -> bool {
@@ -97,7 +95,6 @@ impl Player {
         let clock = clock_words(self.runs.clock());
         let run = self.session(0).run_id();
         let acted = self.runs.make(side, inputs);
-        self.editing.untouched = false;
         self.voice.toast = None;
         let what: Vec<String> = inputs.iter().map(Input::to_string).collect();
         let what = what.join(", ");
@@ -149,6 +146,7 @@ impl Player {
         self.panels.why_of = None;
         for view in &mut self.views {
             view.reading.forget_why();
+            view.release_headline();
         }
     }
 
@@ -235,7 +233,7 @@ impl Player {
         }
     }
 
-    // ---- the script bar ----
+    // ---- markers ----
 
     pub fn edit_chips(&mut self, side: usize, msg: ChipMsg) {
         match msg {
@@ -245,7 +243,7 @@ impl Player {
                 let chip = self.views[side].reading.chips.get(place);
                 self.editing.held = chip.map(|chip| (place, x, chip.time));
             }
-            ChipMsg::Drag(x) => self.drag_chip(side, x),
+            ChipMsg::Drag(x, per_pixel) => self.drag_chip(x, per_pixel),
             ChipMsg::Drop => {
                 self.editing.held = None;
                 if let Some((place, time)) = self.editing.drag.take() {
@@ -334,7 +332,6 @@ impl Player {
 
     /// Tells what became of a change of the script, and stays with its chip.
     fn played_anew(&mut self, text: String, changed: Changed) {
-        self.editing.untouched = false;
         let text = format!("{text} The run was replayed. {} is unchanged.", changed.kept.name());
         self.editing.chip = changed.chip.unwrap_or(self.editing.chip.saturating_sub(1));
         self.tell_change(text, &changed.refused, changed.kept);
@@ -399,8 +396,8 @@ impl Player {
         self.edit_chip(side, place, ChipEdit::Change { time, words });
     }
 
-    /// A chip of the bar goes with the pointer, as far in time as the pointer would go in the diagram.
-    fn drag_chip(&mut self, side: usize, x: i32) {
+    /// Moves a marker along the timeline with the pointer.
+    fn drag_chip(&mut self, x: i32, per_pixel: f64) {
         let Some((place, from, time)) = self.editing.held else { return };
         let far = i64::from(x) - i64::from(from);
         if !self.editing.dragged && far.abs() < DRAG_MIN_PX {
@@ -408,8 +405,7 @@ impl Player {
         }
         self.editing.dragged = true;
         self.playback.pause();
-        let per_px = self.playback.span().us() as f64 / self.views[side].diagram_size.0.max(200.0);
-        let by = Span((far.unsigned_abs() as f64 * per_px) as u64);
+        let by = Span((far.unsigned_abs() as f64 * per_pixel) as u64);
         self.editing.drag = Some((place, if far < 0 { time - by } else { time + by }));
     }
 

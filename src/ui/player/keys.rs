@@ -15,12 +15,12 @@ use super::Player;
 
 /// The regions that F6 goes through, in order: of a lab, and of several runs.
 const REGIONS: [&str; 6] = [
-    "#region-strip",
     "#region-stage",
-    "#region-diagram",
-    "#region-script",
-    "#region-transport",
     "#region-side",
+    "#region-diagram",
+    "#region-strip",
+    "#region-transport",
+    "#region-script",
 ];
 const REGIONS_OF_RUNS: [&str; 8] = [
     "#region-head",
@@ -53,12 +53,12 @@ pub fn command(event: &KeyboardEvent, letters: bool) -> Option<Command> {
     };
     let native = matches!(press.key, " " | "Enter") || press.key.starts_with("Arrow");
     let scrolls = press.key.starts_with("Page") && browser::focus_is_in(SCROLLS);
-    if scrolls || native && browser::focus_is_in("[data-tray]") {
+    if scrolls || native && browser::focus_is_in("[data-dock]") {
         return None;
     }
     let command = keys::command(&press)?;
-    // A dialog keeps its keys, and closes by its own Escape.
-    (!browser::dialog_is_open()).then_some(command)
+    // A dialog or a menu keeps its keys, and closes by its own Escape.
+    (!browser::dialog_is_open() && !browser::focus_is_in(".menu")).then_some(command)
 }
 
 fn place() -> Place {
@@ -183,7 +183,7 @@ impl Player {
     fn show_and_focus(&mut self, tab: Tab) {
         self.show_tab(tab);
         if self.runs.is_alone() {
-            browser::focus(&format!("#tab-{}", tab.id()));
+            self.focus_next = Some(format!("#tab-{}", tab.id()));
         }
     }
 
@@ -195,7 +195,7 @@ impl Player {
         {
             return;
         }
-        if browser::focus_is_in("[data-tray]")
+        if browser::focus_is_in("[data-dock]")
             && let Some(spot) = self.spot()
         {
             browser::focus(&spot);
@@ -206,7 +206,10 @@ impl Player {
             browser::focus("#region-transport");
             return;
         }
-        self.panels.side_open = false;
+        if browser::focus_is_in("#region-side") && self.host.is_none() {
+            self.open_side(false);
+            browser::focus(".look-inside");
+        }
         self.take_versus(Versus::Close);
     }
 }

@@ -10,7 +10,7 @@
 //! |---|---|---|---|
 //! | `playback.rs` | `Playback` | `Play` | moves all runs through time |
 //! | `choosing.rs` | `Choice` | `Choose` | what is selected and pointed at |
-//! | `editing.rs` | `Editing` | `Edit` | acts, undo, the script bar |
+//! | `editing.rs` | `Editing` | `Edit` | acts, undo, markers |
 //! | `panels.rs` | `Panels` | `Show` | panels and dialogs |
 //! | `versus.rs` | `Comparing` | `Versus` | runs beside each other, and the way back to the lab |
 //! | `voice.rs` | `Voice` | `Say` | what is said, aloud and over the page |
@@ -18,7 +18,7 @@
 //!
 //! `view.rs` and `reading.rs` make what is drawn from a session, `drawing.rs` says when, and `address.rs` writes the
 //! address bar. The rest draws it: `page.rs` a lab, `runs.rs` several runs, `paper.rs` what is printed, and
-//! `bar.rs`, `side.rs`, `sheets.rs`, `tables.rs` their parts. `dialogs.rs` says which of these are fetched later.
+//! `bar.rs`, `side.rs`, `timeline.rs`, `sheets.rs` and `tables.rs` their parts.
 
 mod address;
 mod bar;
@@ -38,6 +38,7 @@ mod sheets;
 mod side;
 mod tables;
 mod tabs;
+mod timeline;
 mod versus;
 mod view;
 mod voice;
@@ -50,8 +51,8 @@ use faultline_sim::StepIndex;
 
 use super::host::HostRef;
 use super::settings::Settings;
-use super::state::{Choose, Edit, Heard, Layout, Lead, Msg};
-use super::transport::Clock;
+use super::state::{Choose, Edit, Heard, Lead, Msg};
+use super::timeline::Clock;
 use super::{browser, by_key, failed};
 
 use address::Address;
@@ -62,10 +63,10 @@ use panels::Panels;
 use playback::Playback;
 use screen::Page;
 use versus::{Below, Comparing};
-use view::View;
+pub use view::{Moment, View};
 use voice::Voice;
 
-pub use open::{Asked, At, COMPARE, card, lab};
+pub use open::{Asked, At, COMPARE, lab};
 
 pub struct Player {
     runs: Comparison,
@@ -88,6 +89,8 @@ pub struct Player {
     clock: Clock,
     pace: Pace,
     host: Option<HostRef>,
+    /// See [`Settings::protocol_names`].
+    protocol_names: bool,
     /// The scenario of the address.
     scenario: Option<&'static str>,
     /// The comments of its script, which are its captions.
@@ -96,8 +99,8 @@ pub struct Player {
     fail: Option<StepIndex>,
     /// What gets the focus after the next rendering.
     focus_next: Option<String>,
-    /// Whether what was done last was done in the tray: its button may be gone.
-    from_tray: bool,
+    /// Whether what was done last was done in the dock: its button may be gone.
+    from_dock: bool,
     /// For each of the four places a run may have, what speaks for it.
     dispatch: [Callback<Msg>; 4],
 }
@@ -123,8 +126,8 @@ impl Component for Player {
     fn update(&mut self, _ctx: &Context<Player>, (side, msg): (usize, Msg)) -> bool {
         let acts =
             matches!(msg, Msg::Edit(Edit::Act(_) | Edit::Groups(_)) | Msg::Choose(Choose::Pick(_)));
-        self.from_tray |= acts && by_key::is_in_tray();
-        if by_key::is_done_in_tray(&msg) {
+        self.from_dock |= acts && by_key::is_in_dock();
+        if by_key::is_done_in_dock(&msg) {
             self.focus_next = Some(by_key::FIRST_ACT.to_string());
         }
         let draw = self.take(side, msg);
@@ -138,6 +141,7 @@ impl Component for Player {
             self.host = ctx.props().host.clone();
             self.greet_host();
         }
+        self.protocol_names = ctx.props().settings.protocol_names;
         self.voice.level = ctx.props().settings.announce;
         self.address.choose(ctx.props().settings.theme);
         self.screen.choose(&ctx.props().settings, self.dispatch(0));
@@ -191,12 +195,6 @@ impl Player {
         }
     }
 
-    /// How the regions are laid out in the room that there is.
-    fn layout(host: Option<&HostRef>) -> Layout {
-        let fitting = Layout::fitting(browser::room());
-        host.map_or(fitting, |host| host.0.layout(fitting))
-    }
-
     fn session(&self, side: usize) -> &Session {
         self.runs.sides()[side].session()
     }
@@ -216,8 +214,6 @@ impl Player {
             self.playback.begin = (session.position(), session.clock());
             self.views = vec![View::new(session)];
             self.editing = Editing::new();
-            // What to do first is said elsewhere.
-            self.editing.untouched = false;
             self.choice = Choice::default();
             self.panels.rules_as = Panels::new(session).rules_as;
             self.voice.toast = None;
@@ -269,7 +265,7 @@ impl Player {
     /// Takes hold of the elements that were just rendered, and gives the focus to where it belongs.
     fn after_rendering(&mut self) {
         self.focus_back();
-        if std::mem::take(&mut self.from_tray) {
+        if std::mem::take(&mut self.from_dock) {
             by_key::regain_focus(self.choice.selection);
         }
         if let Some(next) = self.focus_next.take() {
@@ -282,6 +278,9 @@ impl Player {
         }
         for (view, dispatch) in self.views.iter_mut().zip(&self.dispatch) {
             view.attach(self.playback.zoom, dispatch.clone());
+        }
+        if let Some(view) = self.views.first() {
+            view.attach_clocks();
         }
         self.paint();
         self.screen.follow(self.panels.tab, self.choice.lit.is_some());

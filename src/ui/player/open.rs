@@ -1,4 +1,4 @@
-//! The ways into the player: a lab, or several runs, as an address asks for them; and a lab's card in the catalogue.
+//! The ways into the player: a lab, or several runs, as an address asks for them.
 
 use yew::prelude::*;
 
@@ -10,17 +10,15 @@ use faultline_play::narrate::capital;
 use faultline_play::script::comments;
 use faultline_play::words::SceneExt;
 use faultline_play::{Script, Session};
-use faultline_sim::{Look, Span, Time};
+use faultline_sim::{Latency, Look, Span, Time};
 
 use crate::browser;
 use crate::chunk::chunk;
 use crate::host::HostRef;
-use crate::live::{Live, typical};
-use crate::route::{Query, Request, scenario_hash};
+use crate::route::{Query, Request};
 use crate::settings::{Settings, Theme};
-use crate::shared::Shared;
 use crate::state::{FURTHER_ON, Msg, Tab, Toast, Versus};
-use crate::transport::Clock;
+use crate::timeline::Clock;
 
 use super::address::Address;
 use super::choosing::Choice;
@@ -157,21 +155,6 @@ fn with_query(mut settings: Settings, mut request: Request, query: &Query) -> (S
     (settings, request)
 }
 
-/// A small picture of a lab, which moves or not, and the list of its stories.
-pub fn card(lab: &'static Lab, moving: bool) -> (Html, Html) {
-    let stories = html! {
-        <ul>
-            { for lab.scenarios.iter().map(|scenario| html! {
-                <li>
-                    <a href={format!("#{}", scenario_hash(lab, scenario))}>{ scenario.title }</a>
-                    <p class="small soft">{ scenario.shows }</p>
-                </li>
-            }) }
-        </ul>
-    };
-    (html! { <Live key={lab.id} {lab} {moving} /> }, stories)
-}
-
 impl Player {
     pub fn open(ctx: &Context<Player>) -> Player {
         let mut player = match &ctx.props().asked {
@@ -182,6 +165,15 @@ impl Player {
         if player.runs.is_alone() {
             player.invite();
         }
+        // A link to a moment shows that moment, and a notice is to be read first.
+        let is_arrival = matches!(&ctx.props().asked, Asked::Lab(request) if request.at.is_none());
+        if is_arrival
+            && player.host.is_none()
+            && player.voice.toast.is_none()
+            && !browser::prefers_less_motion()
+        {
+            player.toggle_play();
+        }
         player
     }
 
@@ -191,10 +183,10 @@ impl Player {
         // A lab that has acts of its own knows better than to kill whoever is in charge.
         let leader = view.leader().filter(|_| view.scene.stage.acts.is_empty());
         let invitation = match (self.session(0).waits_for(), leader) {
-            (Some(_), _) => "A story is ready. Press Play, or step through it.".to_string(),
+            (Some(_), _) => "A scenario is ready. Press Play, or step through it.".to_string(),
             (None, Some(node)) => {
                 let role = view.scene.node(node).map_or("", |node| node.view.role);
-                format!("{node} is the {role}. Kill it and see what happens.")
+                format!("Kill the {role}, {node}, and see what happens.")
             }
             (None, None) => match acts(self.session(0).lab(), &view.scene).first() {
                 Some(act) => format!("Press Play. Then try this: \u{201c}{}\u{201d}.", act.label),
@@ -235,10 +227,7 @@ fn open_lab(ctx: &Context<Player>, request: &Request) -> Player {
     player.fail = request.fail;
     player.address.opened = request.notices.is_empty().then(browser::hash);
     player.address.look = request.look.clone();
-    let view = Tab::ALL.into_iter().find(|tab| request.look.view.as_deref() == Some(tab.id()));
-    if let Some(tab) = view.filter(|tab| player.has_tab(*tab)) {
-        (player.panels.tab, player.panels.side_open) = (tab, true);
-    }
+    player.restore_side(request.look.view.as_deref());
     player
 }
 
@@ -275,27 +264,18 @@ fn new(ctx: &Context<Player>, runs: Comparison, playback: Playback, told: Vec<St
         comparing: None,
         below: None,
         voice,
-        screen: Page::new(settings, Player::layout(host.as_ref()), &dispatch[0]),
+        screen: Page::new(settings, &dispatch[0]),
         address,
         printed: None,
-        clock: Clock {
-            time: Time::ZERO,
-            until: Time::ZERO,
-            events: None,
-            last: AttrValue::default(),
-            changes: Shared::new(Vec::new()),
-            faults: Shared::new(Vec::new()),
-            can_undo: false,
-            can_redo: false,
-            has_own_faults: false,
-        },
+        clock: Clock::default(),
         pace: Pace::default(),
         host: host.clone(),
+        protocol_names: settings.protocol_names,
         scenario: None,
         captions: Vec::new(),
         fail: None,
         focus_next: None,
-        from_tray: false,
+        from_dock: false,
         dispatch,
     }
 }
@@ -368,5 +348,15 @@ fn settle(session: &mut Session) {
     }
     if session.clock() == Time::ZERO {
         session.play_for(Span::from_secs(1), 10_000);
+    }
+}
+
+/// Returns how long a message usually takes.
+fn typical(latency: Latency) -> Span {
+    match latency {
+        Latency::Constant(span) => span,
+        Latency::Uniform { min, max } => Span((min.us() + max.us()) / 2),
+        Latency::LogNormal { median, .. } => median,
+        Latency::Pareto { min, .. } => min,
     }
 }

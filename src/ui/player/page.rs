@@ -2,51 +2,48 @@
 
 use yew::prelude::{AttrValue, Context, Html, MouseEvent, NodeRef, classes, html};
 
-use faultline_draw::legend;
+use faultline_draw::stage::{Act, Weight};
 use faultline_kit::Lab;
-use faultline_play::MarkKind;
 use faultline_play::announce::Level;
-use faultline_play::headline::{acts, leader};
+use faultline_play::headline::{acts, key_phrase, leader};
 use faultline_play::words::{clock_words, summary};
 use faultline_sim::{Input, Scene, Span};
 
 use crate::diagram::DiagramView;
-use crate::light;
+use crate::dock::{Dock, DockSettings};
 use crate::parts::Toasts;
 use crate::pictures::PartsStage;
 use crate::piece::{Piece, piece};
-use crate::script_bar::ScriptBar;
 use crate::shared::Shared;
-use crate::stage::{Legend, Stage, Tray};
-use crate::state::{Msg, SPEEDS, Selection, Show};
-use crate::strip::Strip;
-use crate::transport::Transport;
+use crate::stage::Stage;
+use crate::state::{Layout, Msg, SPEEDS, Selection, Show};
+use crate::{browser, light};
 
 use super::Player;
 
 impl Player {
     pub fn lab_page(&self, ctx: &Context<Player>) -> Html {
         let (onpointerover, onfocusin) = light::listeners(&self.dispatch(0));
-        let side = if self.panels.side_open { "open" } else { "closed" };
-        let playing = self.playback.is_playing().to_string();
+        let is_printed = self.printed.is_some();
         html! {
             <div key="lab" class="lab" {onpointerover} {onfocusin} data-layout={self.screen.layout.id()}
-                data-tab={self.panels.tab.id()} data-side={side} data-playing={playing}>
-                { self.lab_bar(ctx) }
-                <main>
+                data-playing={self.playback.is_playing().to_string()}>
+                { self.bar(ctx, self.lab_subject()) }
+                <main class="work">
                     <h1 class="unseen">{ self.session(0).lab().title }</h1>
                     { self.paper_head() }
-                    { piece(Strip::new(&self.views[0].scene, self.choice.fault, self.dispatch(0))) }
                     { self.stage_region() }
-                    <section class="diagram-region" id="region-diagram" tabindex="-1" aria-label="Space–time diagram">
-                        { self.diagram(0, self.views[0].measured.1, self.views[0].places.1.clone()) }
-                    </section>
-                    { self.script_bar() }
+                    if is_printed {
+                        { self.diagram_region() }
+                    } else if self.sees_side() {
+                        { self.side() }
+                    }
                     { self.paper_foot() }
-                    { self.transport() }
-                    if self.panels.sheet.is_none() { { self.toasts() } }
+                    if self.panels.sheet.is_none() {
+                        { self.toasts() }
+                    }
                 </main>
-                { self.side() }
+                { self.timeline() }
                 { self.sheet(ctx) }
             </div>
         }
@@ -58,74 +55,68 @@ impl Player {
     }
 
     fn stage_region(&self) -> Html {
-        let turnable = (!Tray::turned(self.session(0)).is_empty()).then_some("turnable");
         let about =
             About { lab: self.session(0).lab(), scene: self.views[0].reading.scene.clone() };
         html! {
-            <section class={classes!("stage-region", turnable)} id="region-stage" tabindex="-1" aria-label="Stage and acts"
-                aria-describedby="stage-about">
+            <section class="stage-region" id="region-stage" tabindex="-1" aria-label="Stage and actions" aria-describedby="stage-about">
                 { piece(about) }
-                { self.headline(0) }
-                <div class="beneath">
-                    <span class="soft">{ self.views[0].headline.more.clone() }</span>
-                    if let Some(next) = self.next_step() { <strong>{ next }</strong> }
-                    { self.caption() }
-                </div>
-                { self.story_caption() }
+                { self.headline() }
+                { self.subtitle() }
                 { self.stage(0) }
-                if self.panels.legend && self.shows_nodes(0) { { piece(Legend(legend(&self.views[0].scene))) } }
-                { self.tray() }
+                { self.dock() }
             </section>
         }
     }
 
-    /// What matters most now, and the way between the lab's own stage and its nodes.
-    pub fn headline(&self, side: usize) -> Html {
-        let view = &self.views[side];
-        let nodes = self.panels.nodes;
-        let show = self.dispatch(side).reform(move |_: MouseEvent| Msg::Show(Show::Nodes(!nodes)));
-        let explain = self.dispatch(side).reform(|_: MouseEvent| Msg::Show(Show::Legend));
+    pub fn diagram_region(&self) -> Html {
+        let view = &self.views[0];
+        html! {
+            <section class="diagram-region" id="region-diagram" tabindex="-1" aria-label="Messages to scale">
+                { self.diagram(0, view.measured.1, view.places.1.clone()) }
+            </section>
+        }
+    }
+
+    /// Returns the sentence, and the way between the lab's own picture and its nodes.
+    fn headline(&self) -> Html {
+        let (view, nodes) = (&self.views[0], self.panels.nodes);
+        let show = self.dispatch(0).reform(move |_: MouseEvent| Msg::Show(Show::Nodes(!nodes)));
+        let (text, mut phrase) = (&view.headline.text, key_phrase(&view.headline.text));
+        phrase.end += usize::from(text[phrase.end..].starts_with(['.', ',', ':']));
+        let tone = match view.headline.weight {
+            Weight::Calm => "is-work",
+            Weight::Failing if view.scene.service.failed => "is-fault",
+            Weight::Notable | Weight::Wrong | Weight::Failing | Weight::Point => "is-doubt",
+        };
         html! {
             <div class="headline">
-                <p><strong>{ view.headline.text.clone() }</strong></p>
+                <p class="say" title={text.clone()}>
+                    { &text[..phrase.start] }<span class={tone}>{ &text[phrase.clone()] }</span>{ &text[phrase.end..] }
+                </p>
                 if view.picture.is_some() {
                     <button type="button" class="button small quiet" onclick={show} aria-pressed={nodes.to_string()}
                         title="Show each node, link and message">{ "Nodes" }</button>
-                }
-                if self.shows_nodes(side) && self.runs.is_alone() {
-                    <button type="button" class="button small quiet" onclick={explain} aria-pressed={self.panels.legend.to_string()}
-                        title="What the marks on the stage mean">{ "Legend" }</button>
                 }
             </div>
         }
     }
 
-    /// What the story says here, unless somebody else says it.
-    fn story_caption(&self) -> Html {
+    /// Returns the line under the sentence: the scenario's caption, or else the last event while time stands still.
+    fn subtitle(&self) -> Html {
         let is_told = self.host.as_ref().is_some_and(|host| host.0.tells_story());
         let session = self.session(0);
         let scenario = self.scenario.and_then(|id| session.lab().scenario(id));
-        let about = || Some(format!("{}. {}", scenario?.title, scenario?.shows));
-        let text = session.caption(&self.captions).map(str::to_string).or_else(about);
+        let told =
+            session.caption(&self.captions).or(scenario.map(|it| it.shows)).filter(|_| !is_told);
+        let is_heard_only = told.is_some() || self.playback.is_playing();
         html! {
-            if let Some(text) = text.filter(|_| !is_told) {
-                <p class="told" role="status">{ text }</p>
-            }
+            <div class={classes!("subtitle", told.map(|_| "told"))}>
+                if let Some(text) = told {
+                    <p role="status" title={text.to_string()}>{ text.to_string() }</p>
+                }
+                <div class={is_heard_only.then_some("unseen")}>{ self.caption() }</div>
+            </div>
         }
-    }
-
-    /// After an act, nothing moves until somebody lets it.
-    fn next_step(&self) -> Option<&'static str> {
-        let session = self.session(0);
-        let last = session.marks().get(session.position().checked_sub(1)?)?;
-        let stands = !self.playback.is_playing() && session.is_at_end() && !self.is_nobody_up();
-        if last.kind != MarkKind::Input || !stands {
-            return None;
-        }
-        Some(match session.inputs().last()?.input {
-            Input::Crash(_) | Input::Pause(_) => "Press Play to see who notices.",
-            _ => "Press Play to see what happens.",
-        })
     }
 
     /// What happened last; the same words go to a screen reader.
@@ -139,7 +130,7 @@ impl Player {
 
     /// Whether the stage shows nodes and links rather than the lab's own picture. Links and groups are cut where they
     /// can be seen, and runs beside each other are compared node by node.
-    fn shows_nodes(&self, side: usize) -> bool {
+    pub fn shows_nodes(&self, side: usize) -> bool {
         self.views[side].picture.is_none()
             || self.panels.nodes
             || !self.runs.is_alone()
@@ -153,7 +144,6 @@ impl Player {
             return piece(PartsStage {
                 who: AttrValue::from(self.runs.sides()[side].name.clone()),
                 picture: picture.clone(),
-                room: view.stage_size.1,
                 selection: self.choice.selection_in(side),
                 place: view.places.0.clone(),
                 dispatch: self.dispatch(side),
@@ -171,37 +161,53 @@ impl Player {
             lit: view.lit_node(self.session(side), lit),
             pointed: lit.is_some(),
             moving: self.playback.is_playing(),
+            is_toy: false,
             measured: view.measured.0,
             place: view.places.0.clone(),
             dispatch: self.dispatch(side),
         })
     }
 
-    /// What can be done with what is selected. Of several runs, it is about the one in which that is.
-    pub fn tray(&self) -> Html {
+    /// Returns the dock. Of several runs, it is about the one in which something was selected last.
+    pub fn dock(&self) -> Html {
         let side = self.choice.side;
         let (view, session) = (&self.views[side], self.session(side));
-        let alone = self.runs.is_alone();
-        let untouched = self.editing.untouched && alone;
-        let leader = view.leader().filter(|_| alone);
-        let quiet = self.quiet();
-        // In a ring there may be one thing that says more than all acts.
-        let has_button = quiet.is_some() || self.is_nobody_up() || untouched && leader.is_some();
-        let mut acts = match view.picture.is_none() && has_button {
-            true => Vec::new(),
-            false => acts(session.lab(), &view.scene),
-        };
+        let mut acts = acts(session.lab(), &view.scene);
+        if let Some(node) =
+            view.scene.nodes.first().filter(|_| acts.is_empty() && self.is_nobody_up())
+        {
+            acts.push(Act::new(format!("Restart {}", node.id), vec![Input::Restart(node.id)]));
+        }
         acts.retain(|act| act.inputs.iter().all(|input| session.permits(input)));
-        piece(Tray {
+        let (host, is_compared) = (self.host.as_ref(), self.comparing.is_some());
+        // A lesson has the settings that its task allows on its card.
+        let is_lesson = host.is_some_and(|host| host.0.lesson().is_some());
+        let live = session
+            .lab()
+            .turned()
+            .filter(|_| !is_lesson)
+            .map(|param| (param, session.param(param.name)));
+        let offers_setup = !is_compared && host.is_none_or(|host| host.0.offers_setup());
+        let room = match view.stage_size.0 / browser::text_unit() {
+            _ if is_compared => self.screen.layout.min(Layout::Medium),
+            ..600.0 => Layout::Phone,
+            ..1_130.0 => Layout::Medium,
+            _ => Layout::Wide,
+        };
+        piece(Dock {
             scene: view.scene.clone(),
             selection: self.choice.selection,
             groups: self.editing.groups.clone(),
             commands: !session.lab().commands.is_empty(),
-            leader,
-            untouched,
-            turned: Tray::turned(session),
+            has_program: session.lab().program.is_some() && offers_setup,
             acts,
-            quiet,
+            settings: DockSettings {
+                live: live.collect(),
+                setup: offers_setup.then(|| session.setup_now()),
+                dispatch: self.dispatch(side),
+            },
+            quiet: self.quiet(),
+            room,
             dispatch: self.dispatch(side),
         })
     }
@@ -239,37 +245,10 @@ impl Player {
             }),
             about: match run.name.as_str() {
                 "" => self.cursor_words(side),
-                name => format!("Space–time diagram of {name}"),
+                name => format!("Messages of {name}, to scale"),
             },
             place,
             dispatch: self.dispatch(side),
-        })
-    }
-
-    fn script_bar(&self) -> Html {
-        piece(ScriptBar {
-            chips: self.views[0].reading.chips.clone(),
-            chosen: self.editing.chip,
-            drag: self.editing.drag,
-            can_undo: self.clock.can_undo,
-            can_redo: self.clock.can_redo,
-            can_clear: self.clock.has_own_faults,
-            dispatch: self.dispatch(0),
-        })
-    }
-
-    pub fn transport(&self) -> Html {
-        let position = self.clock.events.map(|(position, _)| position);
-        let moved = position.is_some_and(|position| position != self.playback.begin.0);
-        piece(Transport {
-            playing: self.playback.is_playing(),
-            preparing: self.is_preparing(),
-            begun: moved || self.clock.can_undo || self.clock.has_own_faults,
-            clock: self.clock.clone(),
-            speed: self.playback.speed,
-            rhythm: self.playback.rhythm.is_some().then(|| self.keeps_rhythm()),
-            zoom: self.playback.zoom,
-            dispatch: self.dispatch(0),
         })
     }
 }

@@ -14,19 +14,27 @@ use crate::browser;
 use crate::by_key::spot;
 use crate::chunk::MISSING;
 use crate::shared::Shared;
-use crate::state::{Layout, Msg, RulesAs, Say, Selection, Sheet, Show, Tab};
+use crate::state::{Msg, Play, RulesAs, Say, Selection, Sheet, Show, Tab};
 
 use super::{Draw, Player};
 
+/// The names under which the browser keeps whether Look inside is open, and its tab.
+const INSIDE: &str = "inside";
+const INSIDE_TAB: &str = "inside-tab";
+
 pub struct Panels {
     pub tab: Tab,
-    /// Whether the panels are open, where they lie over the stage.
+    /// Whether Look inside is open.
     pub side_open: bool,
     pub sheet: Option<Sheet>,
     /// Whether the stage shows nodes and links where the lab has a stage of its own.
     pub nodes: bool,
-    /// Whether the marks on the stage are explained.
-    pub legend: bool,
+    /// How the message diagram is drawn, and which folded row was opened.
+    pub is_to_scale: bool,
+    pub folds: bool,
+    pub unfolded: Option<StepIndex>,
+    /// Whether time ran when the dialog was opened, and is to run on when it is closed.
+    resumes: bool,
     /// What had the focus before a dialog was opened.
     opener: Option<Element>,
     /// Whether a dialog was closed, and the focus has yet to go back.
@@ -46,11 +54,14 @@ pub struct Panels {
 impl Panels {
     pub fn new(session: &Session) -> Panels {
         Panels {
-            tab: Tab::Inspector,
+            tab: Tab::Diagram,
             side_open: false,
             sheet: None,
             nodes: false,
-            legend: false,
+            is_to_scale: false,
+            folds: true,
+            unfolded: None,
+            resumes: false,
             opener: None,
             closed: false,
             printing: false,
@@ -70,7 +81,7 @@ impl Player {
     pub fn take_show(&mut self, side: usize, msg: Show) -> Draw {
         match msg {
             Show::Tab(tab) => self.show_tab(tab),
-            Show::ToggleSide => self.panels.side_open = !self.panels.side_open,
+            Show::ToggleSide => self.open_side(!self.panels.side_open),
             Show::Why(about) => self.ask_why(side, about),
             Show::Along(first, step) => {
                 self.panels.why_of = Some(first);
@@ -83,9 +94,17 @@ impl Player {
                 }
                 self.open_sheet(sheet);
             }
-            Show::Open(None) => self.close_sheet(),
+            Show::Open(None) => {
+                let resumes = self.panels.resumes && self.panels.sheet.is_some();
+                self.close_sheet();
+                if resumes {
+                    self.take_play(side, Play::Run(true));
+                }
+            }
             Show::Nodes(nodes) => self.panels.nodes = nodes,
-            Show::Legend => self.panels.legend = !self.panels.legend,
+            Show::Fold(folds) => (self.panels.folds, self.panels.unfolded) = (folds, None),
+            Show::Unfold(step) => self.panels.unfolded = Some(step),
+            Show::ToScale(is_to_scale) => self.panels.is_to_scale = is_to_scale,
             Show::Zoom(by) => self.playback.zoom_by(by),
             Show::Log(filter) => self.panels.filter = filter,
             Show::LookOn => self.panels.looking_on = None,
@@ -107,19 +126,39 @@ impl Player {
         }
         self.panels.tab = tab;
         match self.runs.is_alone() {
-            true => self.panels.side_open = true,
+            true => self.open_side(true),
             false => self.open_sheet(Sheet::Panels),
         }
     }
 
-    /// Whether the panels are in sight: in small frames they are only when they are asked for.
-    pub fn sees_side(&self) -> bool {
-        let layout = self.screen.layout;
-        let drawer = match &self.host {
-            Some(host) => host.0.has_drawer(layout),
-            None => layout == Layout::Frame,
+    /// Opens or closes Look inside. A lab in a page of its own remembers that, and the tab.
+    pub fn open_side(&mut self, is_open: bool) {
+        self.panels.side_open = is_open;
+        if self.host.is_none() && self.comparing.is_none() {
+            browser::keep(INSIDE, if is_open { "open" } else { "closed" });
+            browser::keep(INSIDE_TAB, self.panels.tab.id());
+        }
+    }
+
+    /// Opens Look inside as the link, the host or the last visit has it. `view` is the tab that the link asks for.
+    pub fn restore_side(&mut self, view: Option<&str>) {
+        let kept = |name| browser::kept(name).filter(|_| self.host.is_none());
+        let tab = |id: &str| Tab::ALL.into_iter().find(|tab| tab.id() == id && self.has_tab(*tab));
+        let asked = view.and_then(tab);
+        // No option of a frame names Why, so it is never the first.
+        let first = Tab::ALL.into_iter().find(|tab| *tab != Tab::Why && self.has_tab(*tab));
+        let is_open = match &self.host {
+            Some(host) => host.0.opens_inside(),
+            None => kept(INSIDE).is_some_and(|it| it == "open"),
         };
-        (self.panels.side_open || !drawer) && self.has_tab(self.panels.tab)
+        self.panels.tab =
+            asked.or_else(|| tab(&kept(INSIDE_TAB)?)).or(first).unwrap_or(Tab::Diagram);
+        self.panels.side_open = is_open || asked.is_some();
+    }
+
+    /// Returns whether Look inside is in sight.
+    pub fn sees_side(&self) -> bool {
+        self.panels.side_open && self.has_tab(self.panels.tab)
     }
 
     /// Shows what led to this; without anything, to the event that all views speak of.
@@ -158,8 +197,10 @@ impl Player {
     // ---- dialogs ----
 
     pub fn open_sheet(&mut self, sheet: Sheet) {
+        let was_playing = self.playback.is_playing();
         self.playback.pause();
         if self.panels.sheet.replace(sheet).is_none() {
+            self.panels.resumes = was_playing;
             self.panels.opener = browser::focused();
         }
     }

@@ -17,7 +17,7 @@ use super::{Draw, Player};
 
 /// Width and height of stage and diagram on the sheet, in CSS pixels. A4 and Letter have room for 700 by 960, all
 /// parts together; the style sheet says the same.
-const STAGE: (f64, f64) = (700.0, 330.0);
+const STAGE: (f64, f64) = (700.0, 350.0);
 const DIAGRAM: (f64, f64) = (700.0, 210.0);
 
 /// So many acts have room on the sheet. The link has them all.

@@ -9,10 +9,9 @@ use faultline_play::words::clock_words;
 use faultline_play::{Halt, Rhythm};
 use faultline_sim::{Condition, Span, StepIndex, Time};
 
-use crate::browser;
 use crate::by_key::node_of;
 use crate::diagram::zoom_span;
-use crate::state::{Msg, Play, SPEEDS, ZOOMS};
+use crate::state::{Msg, Play, SPEEDS, Stride, ZOOMS};
 
 use super::{Draw, Player};
 
@@ -26,10 +25,10 @@ const SECONDS_SHOWN: u64 = 5;
 /// Said where time would run for nothing, and where it stopped because nobody looked.
 const QUIET: &str = "Nothing will happen by itself.";
 /// Said where "Next change" has found none; the second if the story goes on later.
-const UNCHANGED: &str = "Nothing changed for 10 s, and it may stay like this. Do something: choose an act below the \
-                         stage, or select a node or a link.";
+const UNCHANGED: &str = "Nothing changed for 10 s, and it may stay like this. Choose an action under the picture, or \
+                         select a node or a link.";
 const UNCHANGED_YET: &str =
-    "Nothing changed for 10 s. The story goes on later: press Play, or Next change again.";
+    "Nothing changed for 10 s. The scenario goes on later: press Play, or step again.";
 const HIDDEN: &str = "Paused because the page was hidden.";
 /// Said of a link whose acts give another run than the one that was recorded.
 pub const OTHER_RULES: &str = "This link was made by another version of Faultline: the same acts now give \
@@ -53,6 +52,9 @@ pub struct Playback {
     pub now: usize,
     /// A place in [`ZOOMS`].
     pub zoom: usize,
+    pub stride: Stride,
+    /// Whether the timeline shows only the time around the playhead.
+    pub is_around: bool,
     /// Where the diagram's window begins.
     pub window: Time,
     /// Where the runs opened, and "Reset" leads back to: a position if there is one run alone, else a time.
@@ -74,6 +76,8 @@ impl Playback {
             is_steady: false,
             now: speed,
             zoom: zoom_for(speed),
+            stride: Stride::Event,
+            is_around: false,
             window: Time::ZERO,
             begin,
             told_other_run: false,
@@ -135,6 +139,9 @@ impl Player {
             Play::ToStep(position) => self.go_to_step(side, position),
             Play::ToTime(time) if self.editing.is_dragging() => self.editing.drag_to(time),
             Play::ToTime(time) => self.go_to(time),
+            Play::Seek(time) => self.seek(time),
+            Play::Stride(stride) => self.playback.stride = stride,
+            Play::Around(is_around) => self.playback.is_around = is_around,
             Play::Speed(speed) => self.set_speed(speed),
             Play::Rhythm => self.playback.is_steady = false,
         }
@@ -145,7 +152,6 @@ impl Player {
         if self.is_preparing() {
             return;
         }
-        self.editing.untouched = false;
         if self.playback.is_playing() {
             self.playback.pause();
             return self.voice.say("Paused.");
@@ -203,6 +209,14 @@ impl Player {
         self.move_by(|player| player.runs.go_to(time));
     }
 
+    /// Goes to a time, and plays a single run on if it has not come so far.
+    fn seek(&mut self, time: Time) {
+        self.move_by(|player| match player.runs.alone() {
+            Some(session) => session.seek_time(time).halt,
+            None => player.runs.go_to(time),
+        });
+    }
+
     pub fn go_to_step(&mut self, side: usize, position: StepIndex) {
         // What lies over several runs is in the way of seeing them.
         if !self.runs.is_alone() {
@@ -224,10 +238,6 @@ impl Player {
         self.playback.pause();
         let kept = self.runs.begin_again(self.playback.begin);
         self.edited();
-        if kept.is_none() && browser::focus_is_in(".reset-scenario") {
-            // Its button goes until there is something to reset again, or to undo.
-            self.focus_next = Some(".play".to_string());
-        }
         let mut text = format!("Reset. {}.", clock_words(self.runs.clock()));
         self.voice.toast = None;
         if let Some(run) = kept {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use faultline_draw::sequence::{Sequence, SequenceOptions};
 use faultline_play::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink};
 use faultline_sim::{Panel, Scene, Step, StepIndex};
 
@@ -12,7 +13,11 @@ use crate::state::{LogRow, Tab};
 /// When the rules are opened, their last firings are looked for in so many events.
 const FIRINGS_READ: u64 = 5_000;
 
+/// The message diagram is made of at most so many events before the present, and after it.
+const SEQUENCE_STEPS: (u64, u64) = (600, 60);
+
 pub struct Reading {
+    pub sequence: Shared<Sequence>,
     /// The scene of which the panels tell. While time runs it may be a little older than that on the stage.
     pub scene: Shared<Scene>,
     pub metrics: Shared<Vec<Panel>>,
@@ -43,6 +48,8 @@ pub struct Wanted<'a> {
     /// Whether the tables are open.
     pub tables: bool,
     pub filter: &'a LogFilter,
+    /// The rows of the message diagram, unless it is drawn to scale.
+    pub sequence: Option<SequenceOptions>,
     /// What "why?" was asked of, if it was asked of something.
     pub why_of: Option<StepIndex>,
     /// The step that is pointed at.
@@ -53,6 +60,7 @@ pub struct Wanted<'a> {
 impl Reading {
     pub fn new(scene: &Shared<Scene>) -> Reading {
         Reading {
+            sequence: Shared::new(Sequence::default()),
             scene: scene.clone(),
             metrics: Shared::new(Vec::new()),
             samples: Samples::default(),
@@ -96,6 +104,13 @@ impl Reading {
         self.is_searching = false;
         let focus = wanted.lit.or_else(|| session.position().checked_sub(1));
         match wanted.tab {
+            Some(Tab::Diagram) if let Some(options) = wanted.sequence => {
+                let position = session.position();
+                self.read_told(session, position.checked_sub(1));
+                let end = session.end().0.min(position + SEQUENCE_STEPS.1);
+                let steps = session.steps(position.saturating_sub(SEQUENCE_STEPS.0)..end);
+                self.sequence.update(Sequence::new(session.lab(), &self.scene, &steps, options));
+            }
             Some(Tab::Log) => {
                 self.read_told(session, focus);
                 self.read_log(session, wanted.filter);

@@ -1,6 +1,6 @@
 //! Several runs as a whole: where they part, the stages and diagrams beside each other, the tables.
 
-use yew::prelude::{Context, Html, MouseEvent, classes, html};
+use yew::prelude::{Context, Html, MouseEvent, html};
 
 use faultline_play::compare::{Kind, NOT_APPLICABLE, story_for};
 use faultline_play::words::{clock_words, summary};
@@ -8,7 +8,7 @@ use faultline_sim::Time;
 
 use crate::light;
 use crate::parts::{Icon, prose};
-use crate::state::{Edit, Msg, Play, Selection, Versus};
+use crate::state::{Msg, Play, Versus};
 
 use super::Player;
 use super::versus::Comparing;
@@ -18,9 +18,9 @@ impl Player {
         let Some(comparing) = &self.comparing else { return html! {} };
         let count = self.views.len();
         html! {
-            <div key="runs" class="compare lab" data-layout={self.screen.layout.id()} data-count={count.to_string()}
+            <div key="runs" class="compare lab" data-layout={self.screen.layout.id()} data-count={count.to_string()} data-inside={self.panels.side_open.to_string()}
                 data-playing={self.playback.is_playing().to_string()}>
-                { self.runs_bar(ctx, comparing) }
+                { self.bar(ctx, self.comparison_subject(comparing)) }
                 <main class="compare-main">
                     <h1 class="unseen">{ self.title() }</h1>
                     <div class="compare-screen">
@@ -28,11 +28,11 @@ impl Player {
                         <div class="compare-sides">
                             { for (0..count).map(|side| self.run(comparing, side)) }
                         </div>
-                        { self.acts_region() }
+                        <section class="compare-dock" id="region-acts" tabindex="-1" aria-label="Actions in all runs">{ self.dock() }</section>
                     </div>
                     { self.tables(comparing) }
                 </main>
-                { self.transport() }
+                { self.timeline() }
                 if self.panels.sheet.is_none() { { self.toasts() } }
                 { self.sheet(ctx) }
             </div>
@@ -100,34 +100,14 @@ impl Player {
                         { Icon::Flag.html() }<span class="number">{ clock_words(time) }</span><span>{ words }</span>
                     }
                 </p>
-                { counters(comparing, side) }
                 <p class="unseen">{ summary(&view.reading.scene) }</p>
                 <div class="compare-stage">{ self.stage(side) }</div>
-                <div class="diagram-region compare-diagram" role="group" aria-label={format!("{}, space–time diagram", run.name)}>
-                    { self.diagram(side, view.measured.1, view.places.1.clone()) }
-                </div>
-            </section>
-        }
-    }
-
-    /// What can be done in all runs. It lies over the page only while something is to be done.
-    fn acts_region(&self) -> Html {
-        let idle = self.choice.selection == Selection::Nothing && self.editing.groups.is_none();
-        let way = |icon: Icon, name: &'static str, can: bool, msg: fn() -> Edit| {
-            let onclick = self.dispatch(0).reform(move |_: MouseEvent| Msg::Edit(msg()));
-            html! {
-                <button type="button" class="button small square quiet" aria-label={name} title={name} {onclick} disabled={!can}>
-                    { icon.html() }
-                </button>
-            }
-        };
-        html! {
-            <section class={classes!("compare-tray", idle.then_some("idle"))} id="region-acts" tabindex="-1" aria-label="Acts in all runs">
-                { self.tray() }
-                <div class="ways-back" role="group" aria-label="Ways back">
-                    { way(Icon::Undo, "Undo", self.clock.can_undo, || Edit::Undo) }
-                    { way(Icon::Redo, "Redo", self.clock.can_redo, || Edit::Redo) }
-                </div>
+                if self.panels.side_open {
+                    { counters(comparing, side) }
+                    <div class="diagram-region compare-diagram" role="group" aria-label={format!("{}, messages to scale", run.name)}>
+                        { self.diagram(side, view.measured.1, view.places.1.clone()) }
+                    </div>
+                }
             </section>
         }
     }

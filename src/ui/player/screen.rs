@@ -32,11 +32,11 @@ pub struct Page {
 }
 
 impl Page {
-    pub fn new(settings: &Settings, layout: Layout, dispatch: &Callback<Msg>) -> Page {
+    pub fn new(settings: &Settings, dispatch: &Callback<Msg>) -> Page {
         let letters = Rc::new(Cell::new(settings.letters));
         fetch_ahead();
         Page {
-            layout,
+            layout: Layout::fitting(browser::room().0),
             _listeners: listeners(dispatch, &letters),
             letters,
             later: None,
@@ -63,7 +63,7 @@ impl Page {
         let back = self.scrolled.1 && !lit;
         self.scrolled = (scrolled, lit);
         if let Some(here) = here.filter(|_| !back && browser::find("#panel:hover").is_none()) {
-            browser::scroll_into_view(&here);
+            browser::scroll_within(&here);
         }
     }
 }
@@ -77,7 +77,7 @@ impl Player {
             Screen::Stage(width, height) => self.views[side].resize_stage((width, height)),
             Screen::Diagram(width, height) => self.views[side].resize_diagram((width, height)),
             Screen::Resized => {
-                self.screen.layout = Player::layout(self.host.as_ref());
+                self.screen.layout = Layout::fitting(browser::room().0);
                 true
             }
             Screen::Hidden(true) => return self.hide(),

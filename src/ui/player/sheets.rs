@@ -2,6 +2,7 @@
 
 use yew::prelude::{Context, Html, NodeRef, html};
 
+use faultline_draw::legend;
 use faultline_kit::Scenario;
 use faultline_play::Chip;
 use faultline_play::link::{Link, Look};
@@ -12,13 +13,14 @@ use crate::breaking::BREAKING;
 use crate::chunk::{drawn, later};
 use crate::number::decimal;
 use crate::parts::{
-    Ask, ChipForm, CompareSheet, FaultList, Help, More, SetupSheet, TableSheet, dialog,
+    Ask, ChipForm, CompareSheet, FaultList, Help, More, SetupSheet, TableSheet, dialog, terms,
 };
 use crate::piece::piece;
 use crate::program::PROGRAM;
 use crate::seeds::SEEDS;
 use crate::settings::Theme;
 use crate::share::{SHARE, Share};
+use crate::stage::Legend;
 use crate::state::{SPEEDS, Sheet, Tab};
 
 use super::Player;
@@ -34,7 +36,7 @@ impl Player {
     fn sheet_title(&self, sheet: Sheet) -> &'static str {
         let alone = self.runs.is_alone();
         match sheet {
-            Sheet::Help => "Keys",
+            Sheet::Help => "Keyboard, motion and screen reader",
             Sheet::Share => "Share",
             Sheet::Setup => "Settings",
             Sheet::Table => "Everything as tables",
@@ -47,10 +49,11 @@ impl Player {
             Sheet::Break => "Break it for me",
             Sheet::Program => "Program",
             Sheet::Faults => "Faults of this run",
-            Sheet::More if alone => "More acts",
-            Sheet::More => "More acts, in all runs",
-            Sheet::Chip(place) if self.chip_at(place).is_some() => "Change an act",
-            Sheet::Chip(_) => "Add an act",
+            Sheet::Legend => "What the marks mean",
+            Sheet::More if alone => "More actions",
+            Sheet::More => "More actions, in all runs",
+            Sheet::Chip(place) if self.chip_at(place).is_some() => "Change an action",
+            Sheet::Chip(_) => "Add an action",
         }
     }
 
@@ -73,7 +76,7 @@ impl Player {
             Sheet::Setup => piece(SetupSheet { setup, dispatch }),
             Sheet::Table => self.of_each(Player::tables_of),
             Sheet::Panels => html! { <>
-                { piece(Tabs { chosen: self.panels.tab, beside: false, dispatch }) }
+                { piece(Tabs { tabs: self.tabs_of_runs(), chosen: self.panels.tab, dispatch }) }
                 <div role="tabpanel" id="panel" aria-labelledby={format!("tab-{}", self.panels.tab.id())}>
                     { self.of_each(Player::panel) }
                 </div>
@@ -94,6 +97,16 @@ impl Player {
                 let draw = move || PROGRAM.get()(setup.clone(), places.clone(), dispatch.clone());
                 later(vec![&PROGRAM], draw)
             }
+            Sheet::Legend => html! {
+                <>
+                    if self.shows_nodes(side) {
+                        <h3>{ "In the picture" }</h3>
+                        { piece(Legend(legend(&scene))) }
+                    }
+                    <h3>{ "From fault to recovery" }</h3>
+                    { terms() }
+                </>
+            },
             Sheet::Faults => piece(FaultList { scene, dispatch }),
             Sheet::More => piece(More { scene, selection: self.choice.selection, lab, dispatch }),
             Sheet::Chip(place) => {
@@ -102,6 +115,11 @@ impl Player {
                 piece(ChipForm { chip, nodes, now: self.runs.clock(), lab, dispatch })
             }
         }
+    }
+
+    /// Returns the tabs of several runs. Each has its diagram on the page.
+    fn tabs_of_runs(&self) -> Vec<Tab> {
+        Tab::ALL.into_iter().filter(|tab| *tab != Tab::Diagram && self.has_tab(*tab)).collect()
     }
 
     /// The same of each run, beside each other where there is room.

@@ -1,12 +1,14 @@
-//! The panels beside the stage, and what each is given.
+//! Look inside: the tabs beside the picture, and what each is given.
 
 use yew::prelude::{Html, html};
 
 use faultline_kit::VariantKind;
 
-use crate::panels::{Log, Overview, Rules, Script, Selected, Why};
+use crate::diagram::SequenceView;
+use crate::panels::{Charts, LastRule, Log, Overview, Rules, Script, Selected, Why};
+use crate::parts::menu::{segments, switch};
 use crate::piece::piece;
-use crate::state::Tab;
+use crate::state::{Msg, Show, Tab};
 
 use super::Player;
 use super::tabs::Tabs;
@@ -14,49 +16,69 @@ use super::tabs::Tabs;
 impl Player {
     pub fn side(&self) -> Html {
         let tab = self.panels.tab;
+        let tabs = Tab::ALL.into_iter().filter(|tab| self.has_tab(*tab)).collect();
         html! {
-            <aside class="side" id="region-side" tabindex="-1" aria-label="Panels">
-                { piece(Tabs { chosen: tab, beside: true, dispatch: self.dispatch(0) }) }
+            <aside class="side" id="region-side" tabindex="-1" aria-label="Look inside">
+                { piece(Tabs { tabs, chosen: tab, dispatch: self.dispatch(0) }) }
                 // Each panel begins at its top: with another key it is another element.
-                <div key={tab.id()} class="panel" role="tabpanel" id="panel" tabindex="0" aria-labelledby={format!("tab-{}", tab.id())}>
-                    if self.sees_side() { { self.panel(0) } }
+                <div key={tab.id()} class="panel" role="tabpanel" id="panel" tabindex="0" data-tab={tab.id()}
+                    aria-labelledby={format!("tab-{}", tab.id())}>
+                    { self.panel(0) }
                 </div>
             </aside>
         }
     }
 
-    /// The panel that is open, as it is for one of the runs.
-    pub fn panel(&self, side: usize) -> Html {
-        let reading = &self.views[side].reading;
-        let inspects = self.host.as_ref().is_none_or(|host| host.0.inspects())
-            && Selected::has(&reading.scene, self.choice.selection_in(side));
-        match self.panels.tab {
-            Tab::Diagram | Tab::Inspector if !inspects => piece(Overview {
-                scene: reading.scene.clone(),
-                metrics: reading.metrics.clone(),
-                lab: self.session(side).lab(),
-                dispatch: self.dispatch(side),
-            }),
-            _ => self.asked_panel(side),
+    fn messages(&self) -> Html {
+        let (view, show) = (&self.views[0], self.dispatch(0).reform(Msg::Show));
+        let (reading, dispatch) = (&view.reading, self.dispatch(0));
+        html! {
+            <>
+                <div class="panel-tools">
+                    if !self.panels.is_to_scale {
+                        { switch("Fold heartbeats", self.panels.folds, &show.reform(Show::Fold)) }
+                    }
+                    { segments("Diagram", [(false, "In order"), (true, "To scale")], &self.panels.is_to_scale, &show.reform(Show::ToScale)) }
+                </div>
+                if self.panels.is_to_scale {
+                    { self.diagram_region() }
+                } else {
+                    { piece(SequenceView {
+                        sequence: reading.sequence.clone(),
+                        scene: reading.scene.clone(),
+                        event: reading.told.clone(),
+                        dispatch: dispatch.clone(),
+                    }) }
+                    if self.has_tab(Tab::Rules) {
+                        { piece(LastRule { lab: self.session(0).lab(), event: reading.told.clone(), dispatch }) }
+                    }
+                }
+            </>
         }
     }
 
-    /// Any panel but the overview.
-    pub fn asked_panel(&self, side: usize) -> Html {
-        let dispatch = self.dispatch(side);
-        let session = self.session(side);
-        let reading = &self.views[side].reading;
+    /// Returns the open panel for one of the runs.
+    pub fn panel(&self, side: usize) -> Html {
+        let (dispatch, session) = (self.dispatch(side), self.session(side));
+        let (reading, selection, lab) =
+            (&self.views[side].reading, self.choice.selection_in(side), session.lab());
+        let scene = reading.scene.clone();
         match self.panels.tab {
-            Tab::Diagram | Tab::Inspector => piece(Selected {
-                scene: reading.scene.clone(),
-                selection: self.choice.selection_in(side),
-                lab: session.lab(),
+            Tab::Diagram => self.messages(),
+            Tab::Inspector if Selected::has(&scene, selection) => {
+                piece(Selected { scene, selection, lab, dispatch })
+            }
+            Tab::Inspector => piece(Overview {
+                scene,
+                more: self.views[side].headline.more.clone(),
+                lab,
                 dispatch,
             }),
+            Tab::Charts => piece(Charts { scene, metrics: reading.metrics.clone() }),
             Tab::Rules => piece(Rules {
-                lab: session.lab(),
+                lab,
                 fired: reading.fired.clone(),
-                clock: reading.scene.time,
+                clock: scene.time,
                 event: reading.told.clone(),
                 form: self.panels.rules_as,
                 printed: session.setup().variant().kind == VariantKind::AsPrinted,
@@ -67,7 +89,7 @@ impl Player {
                 rows: reading.log.clone(),
                 filter: self.panels.filter.clone(),
                 searching: reading.is_searching,
-                nodes: reading.scene.nodes.iter().map(|node| node.id).collect(),
+                nodes: scene.nodes.iter().map(|node| node.id).collect(),
                 lit: self.choice.lit_in(side),
                 event: reading.told.clone(),
                 dispatch,
@@ -78,7 +100,12 @@ impl Player {
                 chosen: self.panels.why_of.is_some(),
                 dispatch,
             }),
-            Tab::Script => piece(Script { script: reading.script.clone(), dispatch }),
+            Tab::Script => piece(Script {
+                lab,
+                script: reading.script.clone(),
+                chips: reading.chips.clone(),
+                dispatch,
+            }),
         }
     }
 }

@@ -6,8 +6,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::{Callback, NodeRef};
 
-use faultline_draw::stage::{Picture, Saying};
-use faultline_draw::stage::{next_picture, picture};
+use faultline_draw::stage::{Picture, Saying, filling};
 use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
 use faultline_play::Session;
 use faultline_play::headline::{headline, leader};
@@ -30,6 +29,9 @@ const FLOW_STEPS_MAX: u64 = 2_000;
 const TRACES_MAX: u64 = 40;
 /// How long an event leaves a trace while time runs, in milliseconds on screen.
 const AFTERGLOW_MS: u64 = 450;
+/// While time runs, a sentence stays at least so many milliseconds, so that it can be read.
+const SENTENCE_MS: f64 = 1_500.0;
+
 /// Beside other runs, a step shows all that happened in so much time.
 const MOMENT: Span = Span::from_ms(1);
 
@@ -40,6 +42,8 @@ pub struct View {
     pub picture: Option<Shared<Picture>>,
     /// What matters most now.
     pub headline: Shared<Saying>,
+    /// When that sentence appeared, in the browser's time.
+    headline_at: f64,
     /// The steps whose traces are still to be seen.
     pub recent: Shared<Vec<Rc<Step>>>,
     /// What each link carries, if that is shown rather than messages.
@@ -55,7 +59,8 @@ pub struct View {
     /// Whether the sizes of stage and diagram are known. Until then nothing is drawn in them.
     pub measured: (bool, bool),
     painter: Painter,
-    watches: Option<[SizeWatch; 2]>,
+    /// The elements of stage and diagram, each with what watches its size.
+    watches: [Option<(Element, SizeWatch)>; 2],
 }
 
 /// The moment that a view shows.
@@ -66,8 +71,10 @@ pub struct Moment {
     pub lit: Option<StepIndex>,
     /// Whether the run has no others beside it.
     pub alone: bool,
-    /// The beginning and length of the time that the diagram shows.
-    pub window: (Time, Span),
+    /// The beginning and length of the time that the diagram to scale shows, if it is in sight.
+    pub window: Option<(Time, Span)>,
+    /// Whether messages carry their names in the protocol.
+    pub protocol_names: bool,
     /// Times that are marked in the diagram, each with its name.
     pub moments: Vec<(Time, String)>,
 }
@@ -93,28 +100,50 @@ impl View {
             diagram_size: (720.0, 240.0),
             measured: (false, false),
             painter: Painter::default(),
-            watches: None,
+            watches: [None, None],
+            headline_at: f64::NEG_INFINITY,
         }
     }
 
     /// Makes stage and diagram anew. What is the same as before keeps its place in memory: nobody draws it again.
     pub fn read(&mut self, session: &mut Session, moment: Moment) {
         self.scene.update(session.scene());
-        self.read_ring();
-        self.headline.update(headline(session.lab(), &self.scene));
+        self.read_ring(moment.protocol_names);
+        self.read_headline(session, moment.playing.is_some());
         self.read_picture(moment.playing.is_some());
         let recent = self.read_recent(session, &moment);
         self.recent.update(recent);
-        let (from, span) = moment.window;
+        let Some((from, span)) = moment.window else { return };
         let mut diagram = self.reader.read(session, &self.scene, from, from + span);
         diagram.moments = moment.moments;
         self.diagram.update(diagram);
     }
 
-    fn read_ring(&mut self) {
+    fn read_headline(&mut self, session: &Session, is_playing: bool) {
+        let (saying, now) = (headline(session.lab(), &self.scene), browser::now_ms());
+        // A figure that changes within a sentence does not make it a new one.
+        let words =
+            |saying: &Saying| saying.text.replace(|letter: char| letter.is_ascii_digit(), "");
+        if words(&saying) != words(&self.headline) {
+            if is_playing && now - self.headline_at < SENTENCE_MS {
+                return;
+            }
+            self.headline_at = if is_playing { now } else { f64::NEG_INFINITY };
+        }
+        self.headline.update(saying);
+    }
+
+    /// Lets the next sentence appear at once, as the answer to an action.
+    pub fn release_headline(&mut self) {
+        self.headline_at = f64::NEG_INFINITY;
+    }
+
+    fn read_ring(&mut self, protocol_names: bool) {
         let (width, height) = self.stage_size;
-        let unit = browser::drawing_unit();
-        if let Some(ring) = self.ring.renewed(&self.scene.nodes, width, height, unit) {
+        let renewed = self.ring.renewed_for(&self.scene, width, height, browser::drawing_unit());
+        if renewed.is_some() || self.ring.protocol_names != protocol_names {
+            let mut ring = renewed.unwrap_or_else(|| (*self.ring).clone());
+            ring.protocol_names = protocol_names;
             self.ring.update(ring);
         }
     }
@@ -125,14 +154,14 @@ impl View {
             return;
         }
         let ((width, height), unit) = (self.stage_size, browser::drawing_unit());
-        let (width, height) = (width / unit, height / unit);
+        let next = filling(
+            &self.scene,
+            self.picture.as_deref().filter(|_| playing),
+            (width / unit, height / unit),
+        );
         match &mut self.picture {
-            Some(last) if playing => {
-                let next = next_picture(&self.scene, last, width, height);
-                last.update(next);
-            }
-            Some(last) => last.update(picture(&self.scene, width, height)),
-            None => self.picture = Some(Shared::new(picture(&self.scene, width, height))),
+            Some(last) => last.update(next),
+            None => self.picture = Some(Shared::new(next)),
         }
     }
 
@@ -173,27 +202,35 @@ impl View {
 
     /// Takes hold of the elements that were just rendered, and hears from now on when their size changes.
     pub fn attach(&mut self, zoom: usize, dispatch: Callback<Msg>) {
-        let elements = (self.places.0.cast::<Element>(), self.places.1.cast::<Element>());
-        let (Some(stage), Some(surface)) = elements else {
-            self.watches = None;
-            return;
-        };
-        if self.watches.is_none() {
-            let watch = |element: &Element, msg: fn(f64, f64) -> Screen| {
-                let (width, height) = browser::size(element);
+        let elements = [&self.places.0, &self.places.1].map(|place| place.cast::<Element>());
+        let messages: [fn(f64, f64) -> Screen; 2] = [Screen::Stage, Screen::Diagram];
+        for ((watch, element), msg) in self.watches.iter_mut().zip(&elements).zip(messages) {
+            if watch.as_ref().map(|(watched, _)| watched) == element.as_ref() {
+                continue;
+            }
+            *watch = element.clone().map(|element| {
+                let resized =
+                    dispatch.reform(move |(width, height)| Msg::Screen(msg(width, height)));
                 // Known at once, so that nothing is seen in a wrong size first.
-                dispatch.emit(Msg::Screen(msg(width, height)));
-                let dispatch = dispatch.clone();
-                SizeWatch::new(element, move |width, height| {
-                    dispatch.emit(Msg::Screen(msg(width, height)));
-                })
-            };
-            self.watches = Some([watch(&stage, Screen::Stage), watch(&surface, Screen::Diagram)]);
+                resized.emit(browser::size(&element));
+                let watch =
+                    SizeWatch::new(&element, move |width, height| resized.emit((width, height)));
+                (element, watch)
+            });
         }
+        let [stage, surface] = elements;
+        if let Some(stage) = stage {
+            self.painter.attach_nodes(&stage, &self.scene);
+            self.painter.attach_messages(&stage, &self.scene, &self.ring);
+        }
+        self.painter.attach_sweep(
+            surface.map(|it| sweep(&it, self.diagram.clone(), self.diagram_size, zoom)),
+        );
+    }
+
+    /// Takes hold of the clock and the playhead, which one view moves for all.
+    pub fn attach_clocks(&self) {
         self.painter.attach_clocks();
-        self.painter.attach_nodes(&stage, &self.scene);
-        self.painter.attach_messages(&stage, &self.scene, &self.ring);
-        self.painter.attach_sweep(sweep(&surface, self.diagram.clone(), self.diagram_size, zoom));
     }
 
     /// Moves what moves between two events.

@@ -1,13 +1,17 @@
 //! What the player says, aloud and over the page: one voice, by the rules of
 //! [`Announcer`](faultline_play::announce).
 
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::AttrValue;
 
 use faultline_play::RunId;
 use faultline_play::announce::{Announcer, Level};
+use faultline_play::link::{Link, Look};
 use faultline_play::narrate::capital;
 
 use crate::browser;
+use crate::chunk::{MISSING, Part};
+use crate::share::SHARE;
 use crate::state::{Msg, Say, Toast};
 
 use super::{Draw, Player};
@@ -78,8 +82,25 @@ impl Player {
             Say::Complain(why) => self.voice.refuse(&why),
             Say::Dismiss => self.voice.toast = None,
             Say::Copy(text, what) => self.copy(&text, what),
+            Say::CopyLink => self.copy_link(),
         }
         Draw::All
+    }
+
+    /// Copies a link to this moment, once the code that writes links is here.
+    fn copy_link(&self) {
+        if SHARE.is_here() {
+            let link = Link { look: Look::default(), ..self.link_here(self.session(0)) };
+            return self.copy(&(SHARE.get().address)(&link), "link");
+        }
+        let dispatch = self.dispatch(0);
+        spawn_local(async move {
+            dispatch.emit(Msg::Say(if SHARE.fetch().await {
+                Say::CopyLink
+            } else {
+                Say::Complain(MISSING.into())
+            }));
+        });
     }
 
     pub fn copy(&self, text: &str, what: &'static str) {

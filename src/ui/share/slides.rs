@@ -34,7 +34,7 @@ struct SlidesProps {
 const CHOICES: [(Option<Moments>, &str); 3] = [
     (None, "This moment"),
     (Some(Moments::Sentences), "Each new sentence above the stage"),
-    (Some(Moments::Changes), "Each change, as “Next change” goes"),
+    (Some(Moments::Changes), "Each change"),
 ];
 
 const FORMATS: [&str; 2] = ["png", "svg"];

@@ -13,7 +13,6 @@ use faultline_sim::{Condition, Input, NodeId, Scene};
 
 use crate::keys::Command;
 use crate::number::decimal;
-use crate::parts::{Icon, plain};
 use crate::piece::{Piece, keyed};
 use crate::shared::Shared;
 use crate::state::{Choose, Edit, GroupEdit, Msg, Selection};
@@ -73,62 +72,78 @@ pub struct OverMessages {
 
 impl Piece for OverMessages {
     fn html(&self) -> Html {
-        let singles = self.traffic.singles.iter().filter_map(|single| {
-            self.scene.messages.iter().find(|flight| flight.message.id == single.id)
-        });
+        // In the order of sending: a button that is moved in the document loses the focus.
+        let is_drawn = |flight: &&Flight| {
+            self.traffic.singles.iter().any(|single| single.id == flight.message.id)
+        };
+        let mut singles: Vec<&Flight> = self.scene.messages.iter().filter(is_drawn).collect();
+        singles.sort_by_key(|flight| flight.message.id);
         let spot = |flight: &Flight| {
             let message = &flight.message;
             let own = self.owner.spot(Selection::Message(message.id), None, &flight_name(flight));
             keyed(message.id, Spot { title: Some(message.text.to_string()), ..own })
         };
-        html! { <>{ for singles.map(spot) }</> }
+        html! { <>{ for singles.into_iter().map(spot) }</> }
     }
 }
 
-/// The buttons over the nodes, and those beside them.
+/// The buttons over the nodes.
 #[derive(PartialEq)]
 pub struct OverNodes {
     pub owner: Owner,
     pub faces: Vec<Face>,
-    /// That of a node's picture.
-    pub radius: f64,
+    /// As in [`Stage`](super::Stage).
+    pub is_toy: bool,
     /// Whether a partition is being put together, so that a click flips a node's group.
     pub grouping: bool,
 }
 
 impl Piece for OverNodes {
     fn html(&self) -> Html {
-        let OverNodes { owner, faces, radius, grouping } = self;
+        let OverNodes { owner, faces, grouping, is_toy } = self;
         // A finger needs so much, if the next node leaves it.
-        let seats = faces.iter().map(|face| face.seat.at).collect::<Vec<_>>();
+        let seats = faces.iter().map(|face| face.at).collect::<Vec<_>>();
         let pairs = seats.iter().enumerate();
         let nearest =
             pairs.flat_map(|(place, a)| seats[place + 1..].iter().map(|b| a.distance(*b)));
         let room = nearest.fold(FINGER, f64::min);
         let nodes = faces.iter().enumerate().map(|(place, face)| {
+            if *is_toy {
+                return switch(owner, face);
+            }
             // What is cut is in a node's name already.
             let name = match face.group.filter(|_| *grouping) {
                 Some('–') => format!("{}, no group: reaches both sides", face.name),
                 Some(group) => format!("{}, group {group}", face.name),
                 None => face.name.clone(),
             };
-            let own = owner.spot(Selection::Node(face.id), Some(face.seat.at), &name);
+            let own = owner.spot(Selection::Node(face.id), Some(face.at), &name);
             // Only one of all is reached by Tab: the selected one, or else the first node.
             let stop = own.stop || owner.selection == Selection::Nothing && place == 0;
             let flips = grouping.then_some(face.id);
-            let size = Some((radius * 2.0 + 8.0).max(room));
+            let size = Some((face.radius * 2.0 + 8.0).max(room));
             keyed(face.id, Spot { size, stop, flips, ..own })
         });
-        let quick = faces.iter().filter_map(|face| {
-            let at = face.seat.button?;
-            let id = face.id;
-            let down = face.condition == Condition::Down;
-            let selected = owner.selection == Selection::Node(id);
-            let dispatch = owner.dispatch.clone();
-            let who = owner.who.clone();
-            Some(keyed(id, Quick { who, id, down, selected, at, dispatch }))
-        });
-        html! { <><>{ for nodes }</><>{ for quick }</></> }
+        html! { <>{ for nodes }</> }
+    }
+}
+
+/// Returns a button over a node that kills it, or restarts it if it is down.
+fn switch(owner: &Owner, face: &Face) -> Html {
+    let (verb, input) = match face.condition {
+        Condition::Down => ("Restart", Input::Restart(face.id)),
+        Condition::Up | Condition::Paused => ("Kill", Input::Crash(face.id)),
+    };
+    let onclick =
+        owner.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Act(vec![input.clone()])));
+    let style = format!(
+        "{};--size:{}px",
+        place(face.at),
+        decimal((face.radius * 2.0 + 8.0).max(FINGER), 0)
+    );
+    html! {
+        <button key={face.id.to_string()} type="button" class="spot node-spot" ~style={style} {onclick}
+            aria-label={format!("{verb} {}. {}", face.id, face.name)} title={format!("{verb} {}", face.id)} />
     }
 }
 
@@ -196,35 +211,4 @@ impl Spot {
 
 fn place(point: Point) -> String {
     format!("transform:translate({}px,{}px)", decimal(point.x, 1), decimal(point.y, 1))
-}
-
-/// The button beside a node that kills or restarts it. While the node is selected the tray has the
-/// same button, and this one is only for the pointer.
-#[derive(PartialEq)]
-struct Quick {
-    who: AttrValue,
-    id: NodeId,
-    down: bool,
-    selected: bool,
-    at: Point,
-    dispatch: Callback<Msg>,
-}
-
-impl Piece for Quick {
-    fn html(&self) -> Html {
-        let (verb, class, icon, input) = match self.down {
-            false => ("Kill", "kill", Icon::Power, Input::Crash(self.id)),
-            true => ("Restart", "restart", Icon::Restart, Input::Restart(self.id)),
-        };
-        let name = named(&self.who, &format!("{verb} {}", plain(self.id)));
-        let onclick =
-            self.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Act(vec![input.clone()])));
-        html! {
-            <button type="button" class={classes!("spot", "quick", class)} ~style={place(self.at)}
-                tabindex="-1" aria-hidden={self.selected.then_some("true")}
-                aria-label={name.clone()} title={name} {onclick}>
-                { icon.html() }
-            </button>
-        }
-    }
 }

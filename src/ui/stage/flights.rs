@@ -2,53 +2,35 @@
 
 use std::rc::Rc;
 
-use crate::number::px;
 use yew::prelude::{Html, classes, html};
 
-use crate::piece::{Piece, keyed};
-
 use faultline_draw::{
-    ARRIVED_AT, Amount, Flow, Label, Pill, Point, Ring, Single, Traffic, label_at, loss_at,
-    pill_half, tag, way,
+    Amount, Flow, LABEL_SIZE, Label, Pill, Point, Ring, Single, Traffic, label_at, label_rect,
+    loss_at, loss_place, stage_label, way,
 };
-use faultline_play::words::kind_words;
-use faultline_sim::trace::{Cause, Loss};
+use faultline_sim::trace::Cause;
 use faultline_sim::view::Envelope;
-use faultline_sim::{MsgId, Step};
+use faultline_sim::{MsgId, Step, Topic};
 
+use crate::number::px;
 use crate::parts::Icon;
+use crate::piece::{Piece, keyed};
 use crate::shared::Shared;
 
-/// One stroke for all messages in one direction where they are too many to draw each.
+use super::nodes::mark;
+
+/// Returns the class that colours a message.
+pub fn topic_class(topic: Topic) -> &'static str {
+    match topic {
+        Topic::Routine => "routine",
+        Topic::Work => "work",
+        Topic::Election => "election",
+    }
+}
+
+/// Returns one stroke for all messages in a direction where they are too many to draw each.
 pub fn flows(flows: &[Flow], ring: &Ring) -> Html {
     html! { <g>{ for flows.iter().map(|flow| self::flow(flow, ring)) }</g> }
-}
-
-#[derive(PartialEq)]
-pub struct Flights {
-    pub traffic: Rc<Traffic>,
-    pub ring: Shared<Ring>,
-    pub chosen: Option<MsgId>,
-}
-
-impl Piece for Flights {
-    fn html(&self) -> Html {
-        flights(self)
-    }
-}
-
-/// Every message on its way. Where it is, the painter says.
-fn flights(props: &Flights) -> Html {
-    let ring = &props.ring;
-    html! {
-        <g class="flights">
-            <>{ for props.traffic.pills.iter().map(|pill| number(pill, ring.unit)) }</>
-            <>{ for props.traffic.singles.iter().map(|single| {
-                let selected = props.chosen == Some(single.id);
-                keyed(single.id, FlightPicture { single: single.clone(), unit: ring.unit, selected })
-            }) }</>
-        </g>
-    }
 }
 
 /// Many messages in one direction: a stroke that is the wider the more they are.
@@ -77,127 +59,151 @@ fn number(pill: &Pill, unit: f64) -> Html {
     }
 }
 
+/// Returns a line for each message on its way, which the painter draws from the sender to the message.
+pub fn trails(singles: &[Single]) -> Html {
+    let trail = |single: &Single| {
+        let (start, class) = (single.way.0, classes!("trail", topic_class(single.topic)));
+        let (x, y) = (px(start.x), px(start.y));
+        html! { <line key={single.id.0} {class} data-trail={single.id.0.to_string()} x1={x} y1={y} x2={x} y2={y} /> }
+    };
+    html! { <g>{ for singles.iter().map(trail) }</g> }
+}
+
+/// Every message on its way. The painter moves them.
+#[derive(PartialEq)]
+pub struct Flights {
+    pub traffic: Rc<Traffic>,
+    pub ring: Shared<Ring>,
+    pub chosen: Option<MsgId>,
+}
+
+impl Piece for Flights {
+    fn html(&self) -> Html {
+        let (singles, unit) = (&self.traffic.singles, self.ring.unit);
+        let picture = |single: &Single| {
+            keyed(
+                single.id,
+                FlightPicture {
+                    single: single.clone(),
+                    unit,
+                    is_selected: self.chosen == Some(single.id),
+                },
+            )
+        };
+        html! {
+            <g class="flights">
+                <g>{ for self.traffic.pills.iter().map(|pill| number(pill, unit)) }</g>
+                <g>{ for singles.iter().map(picture) }</g>
+            </g>
+        }
+    }
+}
+
 #[derive(PartialEq)]
 struct FlightPicture {
     single: Single,
     unit: f64,
-    selected: bool,
+    is_selected: bool,
 }
 
 impl Piece for FlightPicture {
     fn html(&self) -> Html {
-        flight_picture(self)
+        let (Single { id, tag, topic, is_reply, way, fate, label }, u) = (&self.single, self.unit);
+        let room = label_rect(Point { x: 0.0, y: 0.0 }, tag, u);
+        // The arrow stands at the end of the label towards which the message travels.
+        let side = if way.1.x < way.0.x { -1.0 } else { 1.0 };
+        let arrow = format!(
+            "translate({} 0) rotate({}) scale({u})",
+            px(side * (room.right - 15.0 * u)),
+            px(angle(*way))
+        );
+        let rect = |class: &'static str, grow: f64| {
+            let it = room.inset(-grow);
+            html! { <rect {class} x={px(it.left)} y={px(it.top)} width={px(it.width())} height={px(it.height())} rx={px(it.bottom)} /> }
+        };
+        html! {
+            <g class={classes!("flight", topic_class(*topic), is_reply.then_some("reply"), *fate)} data-mover={id.0.to_string()}>
+                if self.is_selected {
+                    { rect("glow", 5.0 * u) }
+                }
+                if tag.is_empty() {
+                    <circle class="bead" r={px(if *is_reply { 4.5 } else { 6.0 } * u)} />
+                } else {
+                    { rect("pill", 0.0) }
+                    <text x={px(-side * 7.0 * u)} y={px(5.0 * u)} font-size={px(LABEL_SIZE * u)}>{ tag }</text>
+                    <path class="way" transform={arrow} d="M-5 0H5M1 -4L5 0L1 4" />
+                }
+                { note(label.as_ref()) }
+            </g>
+        }
     }
 }
 
-fn flight_picture(props: &FlightPicture) -> Html {
-    let FlightPicture { single, unit, selected } = props;
-    let Single { id, tag, fate, label } = single;
-    let class = classes!("flight", *fate, selected.then_some("selected"));
-    html! {
-        <g {class} data-mover={id.0.to_string()}>
-            if *selected { <circle class="glow" r={px(20.0 * unit)} /> }
-            if tag.is_empty() { <circle class="bead" r={px(5.0 * unit)} /> } else { { pill(tag, *unit) } }
-            if *fate == Some("dropped") { { Icon::Cross.at(0.0, 0.0, 24.0 * unit) } }
-            { words(label.as_ref()) }
-        </g>
-    }
+/// Returns the direction of a way, in degrees.
+fn angle((from, to): (Point, Point)) -> f64 {
+    (to.y - from.y).atan2(to.x - from.x).to_degrees()
 }
 
-fn words(label: Option<&Label>) -> Option<Html> {
-    let Label { below, text } = label?;
-    Some(html! { <text class="flight-words" y={px(*below)}>{ text }</text> })
+fn note(label: Option<&Label>) -> Option<Html> {
+    label.map(|Label { below, text }| html! { <text class="note" y={px(*below)}>{ text }</text> })
 }
 
-fn pill(letters: &str, unit: f64) -> Html {
-    let half = pill_half(letters) * unit;
-    let high = 19.0 * unit;
-    html! {
-        <>
-            <rect class="pill" x={px(-half)} y={px(-high / 2.0)} width={px(half * 2.0)} height={px(high)} rx={px(high / 2.0)} />
-            <text class="pill-words" y={px(4.0 * unit)}>{ letters }</text>
-        </>
-    }
-}
-
+/// What became of the messages that ended a moment ago.
 #[derive(PartialEq)]
 pub struct Traces {
     pub recent: Shared<Vec<Rc<Step>>>,
     pub ring: Shared<Ring>,
-    /// What is on its way, which no words may lie on.
+    /// What is on its way, which no words may cover.
     pub traffic: Rc<Traffic>,
-    /// Whether it is one step that is pointed at: then the ways of what it sent are shown, too.
+    /// Whether one step is pointed at: then the ways of what it sent are shown, too.
     pub pointed: bool,
+    pub moving: bool,
 }
 
 impl Piece for Traces {
     fn html(&self) -> Html {
-        traces(self)
+        let sent = self.recent.iter().filter(|_| self.pointed).flat_map(|step| &step.sent);
+        html! {
+            <g class="traces">
+                <>{ for self.recent.iter().filter_map(|step| self.trace(step)) }</>
+                <>{ for sent.map(|sent| self.arrow("sending", &sent.message)) }</>
+            </g>
+        }
     }
 }
 
-/// What became of the messages that ended a moment ago: arrived, or died and of what.
-fn traces(props: &Traces) -> Html {
-    // While time runs, words that come and go would only flicker.
-    let wordy = props.recent.len() == 1;
-    html! {
-        <g class="traces">
-            <>{ for props.recent.iter().filter_map(|step| trace(step, props, wordy)) }</>
-            <>{ for props.recent.iter().filter(|_| props.pointed).flat_map(|step| {
-                step.sent.iter().map(|sent| sending(&sent.message, &props.ring))
-            }) }</>
-        </g>
+impl Traces {
+    fn trace(&self, step: &Step) -> Option<Html> {
+        let ring = &*self.ring;
+        let (Cause::Deliver(message) | Cause::Undelivered { message, .. }) = &step.cause else {
+            return None;
+        };
+        let ((from, to), label) = (way(ring, message.from, message.to), stage_label(message, ring));
+        // While time runs, words that come and go would only flicker.
+        let words = |at: Point, text: String| {
+            let label = label_at(ring, at, text, &self.traffic.taken)
+                .filter(|_| !self.moving && self.recent.len() == 1);
+            html! { <g transform={place(at)}>{ note(label.as_ref()) }</g> }
+        };
+        let Cause::Undelivered { why, .. } = step.cause else {
+            let is_shown = !self.moving || label.topic != Topic::Routine;
+            return is_shown.then(|| html! { <g>{ self.arrow("arrival", message) }{ words(from.towards(to, 0.5), label.text.into()) }</g> });
+        };
+        let end = loss_place(&step.cause, ring)?;
+        Some(html! {
+            <g class="death">
+                <path class={classes!("trail", topic_class(label.topic))} d={format!("M{} {}L{} {}", px(from.x), px(from.y), px(end.x), px(end.y))} />
+                { mark("is-fault", Icon::Cross, (end.x, end.y), 10.0 * ring.unit) }
+                { words(end, loss_at(why).0.into()) }
+            </g>
+        })
     }
-}
 
-fn trace(step: &Step, props: &Traces, wordy: bool) -> Option<Html> {
-    match &step.cause {
-        Cause::Deliver(message) => Some(arrival(step.index, message, props, wordy)),
-        Cause::Undelivered { message, why } => Some(death(step.index, message, *why, props)),
-        Cause::Start | Cause::Timer(_) | Cause::Input { .. } | Cause::Held(_) => None,
-    }
-}
-
-fn arrival(key: u64, message: &Envelope, props: &Traces, wordy: bool) -> Html {
-    let ring = &*props.ring;
-    let (from, to) = way(ring, message.from, message.to);
-    let at = from.towards(to, ARRIVED_AT);
-    let taken = &props.traffic.taken;
-    let label = wordy.then(|| label_at(ring, at, kind_words(message), taken)).flatten();
-    html! {
-        <g {key} class="arrival" transform={place(at)}>
-            <line class="tail" x1={px(from.x - at.x)} y1={px(from.y - at.y)} x2="0" y2="0" />
-            { pill(&tag(message), ring.unit) }
-            { words(label.as_ref()) }
-        </g>
-    }
-}
-
-/// The way of a message that the step sent.
-fn sending(message: &Envelope, ring: &Ring) -> Html {
-    let (from, to) = way(ring, message.from, message.to);
-    let at = from.towards(to, 0.2);
-    html! {
-        <g class="arrival sending" transform={place(at)}>
-            <line class="tail" x1="0" y1="0" x2={px(to.x - at.x)} y2={px(to.y - at.y)} />
-            { pill(&tag(message), ring.unit) }
-        </g>
-    }
-}
-
-fn death(key: u64, message: &Envelope, why: Loss, props: &Traces) -> Html {
-    let (ring, taken) = (&*props.ring, &props.traffic.taken);
-    let (word, share) = loss_at(why);
-    let (from, to) = way(ring, message.from, message.to);
-    let at = from.towards(to, share);
-    let full = label_at(ring, at, format!("{} {word}", message.kind), taken);
-    let label = full.or_else(|| label_at(ring, at, word.to_string(), taken));
-    html! {
-        <g {key} class="death" transform={place(at)}>
-            <circle r={px(12.0 * ring.unit)} />
-            { Icon::Cross.at(0.0, 0.0, 16.0 * ring.unit) }
-            { words(label.as_ref()) }
-        </g>
+    fn arrow(&self, class: &'static str, message: &Envelope) -> Html {
+        let way = way(&self.ring, message.from, message.to);
+        let class = classes!("trail", class, topic_class(stage_label(message, &self.ring).topic));
+        let d = format!("M{} 0H0M-6 -5L0 0L-6 5", px(-way.0.distance(way.1)));
+        html! { <path {class} {d} transform={format!("{} rotate({})", place(way.1), px(angle(way)))} /> }
     }
 }
 

@@ -1,8 +1,9 @@
-//! The legend below the stage.
+//! What the marks on the stage mean.
 
 use yew::prelude::{Html, html};
 
 use faultline_draw::Sign;
+use faultline_sim::Look;
 
 use crate::parts::Icon;
 use crate::piece::Piece;
@@ -23,20 +24,20 @@ impl Piece for Legend {
 
 fn mark(sign: &Sign) -> Html {
     let icon = match sign {
+        Sign::Look(Look::Candidate | Look::Follower) => return drawn("M12 3a9 9 0 1 0 .01 0"),
         Sign::Look(look) => Icon::of_look(*look),
-        Sign::Crashed | Sign::Belief { right: false } => Icon::Cross,
+        Sign::Crashed => {
+            return drawn("M14 3a9 9 0 0 0-5 18l4-7-4-4zM18 5a9 9 0 0 1-5 16l4-7-4-4z");
+        }
         Sign::Paused => Icon::Pause,
-        Sign::Belief { right: true } => Icon::Check,
-        Sign::Suspected => Icon::Question,
+        Sign::Suspected => Icon::Eye,
         Sign::Fault => Icon::Bolt,
         Sign::Slow => Icon::Snail,
         Sign::Clock => Icon::Clock,
         Sign::Timer => return drawn("M12 3A9 9 0 1 1 3 12"),
-        Sign::Log => return drawn("M2 6H12V18H2zM12 6H22V18H12"),
-        Sign::Level => return drawn("M2 7H22V17H2zM2 12H13"),
-        Sign::Cut => return drawn("M1 12H6M10 12H14M18 12H23"),
+        Sign::Cut => return drawn("M14 2l-5 7 6 6-5 7"),
         Sign::Message => return drawn("M12 8A4 4 0 1 0 12 16A4 4 0 1 0 12 8"),
-        Sign::Text(text) => return html! { <b>{ text }</b> },
+        Sign::Belief { .. } | Sign::Log | Sign::Level | Sign::Text(_) => return html! {},
     };
     icon.html()
 }

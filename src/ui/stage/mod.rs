@@ -3,14 +3,13 @@
 //! The picture is SVG and says nothing to a screen reader. Over it lie real buttons, made from the same
 //! data, which have names, take the focus and are clicked; so the two cannot drift apart.
 
-mod chosen;
 mod controls;
 mod flights;
 mod legend;
+mod logs;
 mod nodes;
 mod painter;
 mod ties;
-mod tray;
 
 use std::rc::Rc;
 
@@ -19,23 +18,22 @@ use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef, html};
 use crate::browser;
 use crate::piece::{Piece, keyed, piece};
 
-use faultline_draw::{Detail, Flow, NodeCard, Ring, label_of_node, traffic};
-use faultline_play::words::{SceneExt, groups_apart, node_name, node_states, role_badge};
+use faultline_draw::{Detail, Flow, NodeCard, Ring, caption, label_of_node, log_rows, traffic};
+use faultline_play::words::{groups_apart, node_name};
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Condition, NodeId, Scene, Step};
+use faultline_sim::{Condition, Look, NodeId, Scene, Step};
 
 use super::number::{decimal, px};
 use super::shared::Shared;
 use super::state::{Choose, Groups, Msg, Selection, named};
 
-pub use chosen::{cut_both, drop_request, isolation};
 use controls::{OverLinks, OverMessages, OverNodes, Owner};
-use flights::{Flights, Traces, flows};
+pub use flights::topic_class;
+use flights::{Flights, Traces, flows, trails};
 pub use legend::Legend;
 use nodes::{Face, NodePicture};
 pub use painter::{Painter, Sweep};
 use ties::Ties;
-pub use tray::Tray;
 
 #[derive(PartialEq)]
 pub struct Stage {
@@ -53,8 +51,10 @@ pub struct Stage {
     pub lit: Option<NodeId>,
     /// Whether the only trace is of a step that is pointed at.
     pub pointed: bool,
-    /// Whether time runs: then no words stand beside messages.
+    /// Whether time runs.
     pub moving: bool,
+    /// Whether a click on a node kills or restarts it, and nothing can be selected: as on the front page.
+    pub is_toy: bool,
     /// Whether the size of its element is known: until then it is empty.
     pub measured: bool,
     /// Where its element is, for the painter.
@@ -86,9 +86,9 @@ fn view(props: &Stage) -> Html {
         groups: groups.clone(),
         dispatch: dispatch.clone(),
     };
-    let (radius, unit, detail) = (ring.radius, ring.unit, ring.detail);
-    let picture = |face: &Face| NodePicture { face: face.clone(), radius, unit, detail };
-    let nodes: Vec<NodePicture> = faces.iter().map(picture).collect();
+    let nodes: Vec<NodePicture> = faces.iter().cloned().map(NodePicture).collect();
+    let logs =
+        ring.logs.map(|area| piece(logs::Logs { rows: log_rows(scene), area, unit: ring.unit }));
     let chosen = match *selection {
         Selection::Message(id) => Some(id),
         Selection::Nothing | Selection::Node(_) | Selection::Link(..) | Selection::Request(_) => {
@@ -98,18 +98,24 @@ fn view(props: &Stage) -> Html {
     let streams = streams.as_ref().map(|streams| streams.as_slice());
     let traffic = Rc::new(traffic(scene, ring, chosen, props.moving, streams, recent));
     let (recent, pointed) = (recent.clone(), props.pointed);
-    let traces = Traces { recent, ring: ring.clone(), traffic: traffic.clone(), pointed };
+    let traces = Traces {
+        recent,
+        ring: ring.clone(),
+        traffic: traffic.clone(),
+        pointed,
+        moving: props.moving,
+    };
     let flows = flows(&traffic.flows, ring);
+    let trails = trails(&traffic.singles);
     let flights = piece(Flights { traffic: traffic.clone(), ring: ring.clone(), chosen });
-    // On its way a message passes over the words and the rims of others. Where links lead over a third node,
-    // it passes behind that one.
-    let behind = detail == Detail::Dots;
+    // Where links lead over a third node, a message passes behind it.
+    let behind = ring.detail == Detail::Dots;
     let (behind, before) = if behind { (Some(flights), None) } else { (None, Some(flights)) };
     let owner = Owner { who: props.who.clone(), selection: *selection, dispatch: dispatch.clone() };
     let over_links = OverLinks { owner: owner.clone(), scene: scene.clone(), ring: ring.clone() };
     let over_messages = OverMessages { owner: owner.clone(), scene: scene.clone(), traffic };
-    let over_nodes = OverNodes { owner, faces, radius, grouping: groups.is_some() };
-    // A click beside everything selects nothing; the tray has a button for it.
+    let over_nodes = OverNodes { owner, faces, grouping: groups.is_some(), is_toy: props.is_toy };
+    // A click beside everything selects nothing; the dock has a button for it.
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         if !browser::is_on_button(&event) {
@@ -121,33 +127,24 @@ fn view(props: &Stage) -> Html {
             aria-label={named(&props.who, "Stage")} {onclick}>
             <svg class="stage-picture" {width} {height} viewBox={view} aria-hidden="true"
                 ~style={format!("--u:{}px", decimal(ring.unit, 2))}>
-                { hatch() }
                 { piece(ties) }
+                { logs }
                 { flows }
-                { behind }
-                <>{ for nodes.into_iter().map(|node| keyed(node.face.id, node)) }</>
-                { before }
+                { trails }
                 { piece(traces) }
+                { behind }
+                <>{ for nodes.into_iter().map(|node| keyed(node.0.id, node)) }</>
+                { before }
             </svg>
             <div class="controls">
-                { piece(over_links) }
-                { piece(over_messages) }
+                if !props.is_toy {
+                    { piece(over_links) }
+                    { piece(over_messages) }
+                }
                 { piece(over_nodes) }
             </div>
             { nobody_left(props) }
         </div>
-    }
-}
-
-/// Crossed lines for what is down.
-fn hatch() -> Html {
-    html! {
-        <defs>
-            <pattern id="hatch" width="7" height="7" patternUnits="userSpaceOnUse"
-                patternTransform="rotate(45)">
-                <line x1="0" y1="0" x2="0" y2="7" class="hatch-line" />
-            </pattern>
-        </defs>
     }
 }
 
@@ -158,45 +155,47 @@ fn nobody_left(props: &Stage) -> Html {
         return html! {};
     }
     html! {
-        <p class="stage-empty">{ "All nodes are down. Nothing can happen. Restart one (K)." }</p>
+        <p class="stage-empty">{ "All nodes are down. Nothing can happen. Restart one." }</p>
     }
 }
 
 fn faces(props: &Stage) -> Vec<Face> {
-    let apart = groups_apart(&props.scene);
+    let Stage { scene, ring, .. } = props;
+    // Regions show the sides of a partition. Letters do so where there is no room for regions.
+    let apart = if ring.regions.is_empty() { groups_apart(scene) } else { Vec::new() };
     let mut taken = Vec::new();
     let face = |node: &SceneNode| {
-        let seat = *props.ring.seat_of(node.id)?;
-        let card = NodeCard::new(&props.scene, node);
-        // Where nodes have no words beside them, one that is not as usual has a word all the same.
-        let matter = match node.condition {
-            Condition::Up => card.states.first(),
-            Condition::Paused | Condition::Down => Some(&card.role),
-        };
-        let matter = matter.filter(|_| props.ring.detail == Detail::Dots);
-        let label = matter.and_then(|words| label_of_node(&props.ring, &seat, words, &mut taken));
+        let seat = ring.seat_of(node.id)?;
+        let card = NodeCard::new(scene, node);
+        // Where nodes have no captions, one that is not as usual gets a word all the same.
+        let trouble =
+            if node.condition == Condition::Up { card.states.first() } else { Some(&card.role) };
+        let trouble = trouble.filter(|_| ring.detail == Detail::Dots);
+        let own = node.caption.as_ref();
         Some(Face {
             id: node.id,
-            seat,
+            at: seat.at,
+            radius: ring.radius_of(node.id),
+            unit: ring.unit,
             look: node.view.look,
-            role: node.view.role,
-            badge: role_badge(node),
             condition: node.condition,
             standing: node.standing,
-            states: node_states(node),
-            suspected: !props.scene.suspected_by(node.id).is_empty(),
-            word: card.word(node),
-            label,
-            card,
-            timer: !node.timers.is_empty() && node.condition != Condition::Down,
-            selected: props.selection == Selection::Node(node.id),
-            lit: props.lit == Some(node.id),
+            half: card.half,
+            lines: caption(scene, ring, node, seat),
+            label: trouble.and_then(|words| label_of_node(ring, seat, words, &mut taken)),
+            progress: own.and_then(|it| it.progress),
+            marks: nodes::marks(scene, node),
+            has_timer: !node.timers.is_empty()
+                && node.condition == Condition::Up
+                && node.view.look != Look::Client,
+            is_selected: props.selection == Selection::Node(node.id),
+            is_lit: props.lit == Some(node.id) && props.pointed,
             group: match &props.groups {
                 Some(groups) => groups.letter(node.id),
                 None => apart.iter().find(|(id, _)| *id == node.id).map(|(_, letter)| *letter),
             },
-            name: node_name(&props.scene, node),
+            name: node_name(scene, node),
         })
     };
-    props.scene.nodes.iter().filter_map(face).collect()
+    scene.nodes.iter().filter_map(face).collect()
 }

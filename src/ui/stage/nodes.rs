@@ -1,494 +1,214 @@
-//! A node on the stage: its shape, its icon, its words.
+//! A node on the stage: its shape, its name, its timer and its caption.
+
+use yew::prelude::{Html, classes, html};
+
+use faultline_draw::stage::Anchor;
+use faultline_draw::{CaptionLine, Label, Point};
+use faultline_play::words::SceneExt;
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Condition, Look, NodeId, Scene, Span, Standing};
 
 use crate::number::px;
-use yew::prelude::{Classes, Html, classes, html};
-
+use crate::parts::{CRACKED_DISC, Icon};
 use crate::piece::Piece;
 
-use faultline_draw::{
-    BeliefCrown, Detail, Label, Newest, NodeCard, Seat, Side, StripEntry, in_brief,
-};
-use faultline_play::words::cropped;
-use faultline_sim::{Condition, Look, NodeId, Standing};
+/// The two halves of a cracked square, in the scale of [`CRACKED_DISC`].
+const CRACKED_SQUARE: [&str; 2] = [
+    "M2.9 -10.6L-1.9 -2.2L2.1 1.8L-2.9 10.6H-5a5.6 5.6 0 0 1-5.6-5.6V-5a5.6 5.6 0 0 1 5.6-5.6z",
+    "M2.9 -10.6L-1.9 -2.2L2.1 1.8L-2.9 10.6H5a5.6 5.6 0 0 0 5.6-5.6V-5a5.6 5.6 0 0 0-5.6-5.6z",
+];
 
-use crate::parts::Icon;
+/// From this radius on, a crown or votes fit inside a node beside its name. At the usual text size.
+const ROOMY: f64 = 21.0;
 
-/// All that is drawn of a node. One renders again only when its own face changed.
+/// Everything that is drawn of a node. It renders again only when this changes.
 #[derive(Clone, PartialEq)]
 pub struct Face {
     pub id: NodeId,
-    pub seat: Seat,
+    pub at: Point,
+    pub radius: f64,
+    pub unit: f64,
     pub look: Look,
-    pub role: &'static str,
-    pub badge: Option<String>,
     pub condition: Condition,
     pub standing: Option<Standing>,
-    /// What is out of the ordinary, in words.
-    pub states: Vec<String>,
-    /// Whether others take it for failed.
-    pub suspected: bool,
-    /// What stands beside it, and the one word where there is no room for more.
-    pub card: NodeCard,
-    pub word: String,
-    /// That word where there is no room beside the nodes, and this one is not as usual.
+    /// The set of voters that it is in, while there are two.
+    pub half: Option<&'static str>,
+    pub lines: Vec<CaptionLine>,
+    /// A word about its trouble, where nodes have no captions.
     pub label: Option<Label>,
-    /// Whether it has a timer to draw.
-    pub timer: bool,
-    pub selected: bool,
-    pub lit: bool,
-    /// Its group, while a partition is put together or keeps it apart.
+    /// The votes that it has, and those that it needs.
+    pub progress: Option<(u32, u32)>,
+    /// The small signs on its rim, each with its class.
+    pub marks: Vec<(&'static str, Icon)>,
+    pub has_timer: bool,
+    pub is_selected: bool,
+    pub is_lit: bool,
+    /// Its side, while a partition is being chosen.
     pub group: Option<char>,
-    /// What a screen reader says.
+    /// Its accessible name.
     pub name: String,
 }
 
-impl Face {
-    fn class(&self) -> Classes {
-        let look = match self.look {
+/// Returns the signs for the rim of a node, the most important first.
+pub fn marks(scene: &Scene, node: &SceneNode) -> Vec<(&'static str, Icon)> {
+    let is_up = node.condition != Condition::Down;
+    let all = [
+        (node.condition == Condition::Paused, "is-fault", Icon::Pause),
+        (node.caption.as_ref().is_some_and(|it| it.is_trouble), "is-fault", Icon::Cross),
+        (node.ails, "is-fault", Icon::Bolt),
+        (is_up && !scene.suspected_by(node.id).is_empty(), "is-seen", Icon::Eye),
+        (node.slow > Span::ZERO || node.slow_disk > Span::ZERO, "is-doubt", Icon::Snail),
+        (node.skew_ppm != 0, "is-doubt", Icon::Clock),
+    ];
+    all.into_iter()
+        .filter(|(is_so, ..)| *is_so)
+        .map(|(_, class, icon)| (class, icon))
+        .take(3)
+        .collect()
+}
+
+#[derive(PartialEq)]
+pub struct NodePicture(pub Face);
+
+impl Piece for NodePicture {
+    fn html(&self) -> Html {
+        let face = &self.0;
+        let (r, u) = (face.radius, face.unit);
+        let look = match face.look {
             Look::Leader => "leader",
             Look::Candidate => "candidate",
             Look::Follower => "follower",
             Look::Client => "client",
-            Look::Server => "server",
-            Look::Store => "store",
-            Look::Relay => "relay",
+            Look::Server | Look::Store | Look::Relay => "machine",
         };
-        let condition = match self.condition {
-            Condition::Up => "up",
-            Condition::Paused => "paused",
-            Condition::Down => "down",
-        };
-        let standing = match self.standing {
-            Some(Standing::Learns) => "learns",
-            Some(Standing::Outside) => "outside",
-            Some(Standing::VotesInOld) => "leaving",
-            Some(Standing::Votes | Standing::VotesInBoth | Standing::VotesInNew) | None => "",
-        };
-        classes!(
+        let is_voteless = matches!(face.standing, Some(Standing::Learns | Standing::Outside));
+        let class = classes!(
             "node",
             look,
-            condition,
-            standing,
-            self.selected.then_some("selected"),
-            self.lit.then_some("lit")
-        )
-    }
-
-    fn icon(&self) -> Icon {
-        match self.condition {
-            Condition::Down => Icon::Cross,
-            Condition::Paused => Icon::Pause,
-            Condition::Up => match (self.standing, self.look) {
-                (Some(Standing::Learns), Look::Follower) => Icon::Learner,
-                (Some(Standing::Outside), Look::Follower) => Icon::Outside,
-                _ => Icon::of_look(self.look),
-            },
-        }
-    }
-}
-
-#[derive(PartialEq)]
-pub struct NodePicture {
-    pub face: Face,
-    /// As in [`Ring`](faultline_draw::Ring).
-    pub radius: f64,
-    pub unit: f64,
-    pub detail: Detail,
-}
-
-impl Piece for NodePicture {
-    fn html(&self) -> Html {
-        view(self)
-    }
-}
-
-fn view(props: &NodePicture) -> Html {
-    let NodePicture { face, radius, unit, .. } = props;
-    let (r, u) = (*radius, *unit);
-    let at = face.seat.at;
-    let transform = format!("translate({} {})", px(at.x), px(at.y));
-    html! {
-        <g class={face.class()} {transform}>
-            if face.selected || face.lit { <circle class="glow" r={px(r + 11.0 * u)} /> }
-            if !is_small(r, u) { { arc(face, r + 6.0 * u) } }
-            { shape(face, r) }
-            { inside(props) }
-            { card(props) }
-            { marks(face, r, u) }
-        </g>
-    }
-}
-
-/// Where there is not enough room for all, nodes have room for one thing, and that is the name.
-fn is_small(r: f64, u: f64) -> bool {
-    r < 11.5 * u
-}
-
-fn arc(face: &Face, r: f64) -> Html {
-    if !face.timer || face.look == Look::Client {
-        return html! {};
-    }
-    let ring = px(r);
-    html! {
-        <>
-            <circle class="arc-track" r={ring} />
-            <circle class="arc" r={ring} pathLength="1" transform="rotate(-90)"
-                data-arc={face.id.to_string()} />
-        </>
-    }
-}
-
-/// Round for those who decide together, six corners for who only learns, square for those who ask or serve, flat on top for stores.
-fn shape(face: &Face, r: f64) -> Html {
-    let down = face.condition == Condition::Down;
-    if face.standing == Some(Standing::Learns) {
-        let (x, y) = (px(r * 0.9), px(r * 0.52));
-        let six = |class: &'static str, fill: Option<&'static str>| {
-            let d = format!("M0 -{r}L{x} -{y}V{y}L0 {r}L-{x} {y}V-{y}z", r = px(r));
-            html! { <path {class} {fill} {d} /> }
-        };
-        return html! {
-            <>{ six("body", None) } if down { { six("hatched", Some("url(#hatch)")) } }</>
-        };
-    }
-    let round = match face.look {
-        Look::Leader | Look::Candidate | Look::Follower => None,
-        Look::Client => Some(0.28),
-        Look::Server => Some(0.12),
-        Look::Relay => Some(0.7),
-        Look::Store => Some(0.0),
-    };
-    if let Some(corner) = round {
-        let (start, side) = (px(-r * 0.88), px(r * 1.76));
-        let square = |class: &'static str, fill: Option<&'static str>| {
-            html! {
-                <rect {class} {fill} x={start} y={start} width={side}
-                    height={side} rx={px(r * corner)} />
-            }
-        };
-        return html! {
-            <>{ square("body", None) } if down { { square("hatched", Some("url(#hatch)")) } }</>
-        };
-    }
-    html! {
-        <>
-            <circle class="body" r={px(r)} />
-            if down { <circle class="hatched" r={px(r)} fill="url(#hatch)" /> }
-            if face.look == Look::Leader && !down { <circle class="inner" r={px(r - 4.5)} /> }
-        </>
-    }
-}
-
-fn inside(props: &NodePicture) -> Html {
-    let NodePicture { face, radius, unit, .. } = props;
-    let (r, u) = (*radius, *unit);
-    let brief = face.badge.as_deref().and_then(in_brief).filter(|_| !is_small(r, u));
-    if r < roomy(u) {
-        let id_y = if brief.is_some() { 0.4 } else { 4.8 };
-        return html! {
-            <>
-                <text class="node-id" y={px(id_y * u)} font-size={px(NAME * u)}>{ face.id.to_string() }</text>
-                if let Some(badge) = brief {
-                    <text class="node-badge" y={px(11.8 * u)} font-size={px(badge_size(r, u))}>{ badge }</text>
+            face.condition.word(),
+            is_voteless.then_some("voteless"),
+            face.is_lit.then_some("lit")
+        );
+        let ring = r + (5.0 * u).min(r * 0.2);
+        html! {
+            <g {class} data-id={face.id.to_string()} transform={format!("translate({} {})", px(face.at.x), px(face.at.y))}>
+                if face.is_selected || face.is_lit {
+                    { outline(face, "glow", ring + 7.0 * u) }
                 }
-                { small_sign(face, r, u) }
-            </>
-        };
-    }
-    let whole = face.badge.clone().filter(|badge| fits(badge, r, u));
-    // The letter of its group has the place of some letters.
-    let badge = if face.group.is_some() { brief.or(whole) } else { whole.or(brief) };
-    let (icon_y, id_y) = if badge.is_some() { (-r * 0.5, r * 0.16) } else { (-r * 0.42, r * 0.38) };
-    html! {
-        <>
-            { face.icon().at(0.0, icon_y, (r * 0.52).max(12.0 * u)) }
-            <text class="node-id" y={px(id_y)} font-size={px((r * 0.5).max(NAME * u))}>
-                { face.id.to_string() }
-            </text>
-            if let Some(badge) = badge {
-                <text class="node-badge" y={px(r * 0.56)} font-size={px(badge_size(r, u))}>
-                    { badge }
-                </text>
-            }
-        </>
-    }
-}
-
-/// The least size of a node's name.
-const NAME: f64 = 13.0;
-
-/// From this radius on there is room inside for an icon, the name and a badge.
-fn roomy(u: f64) -> f64 {
-    if u >= ON_A_WALL { 28.0 * u } else { 22.0 * u }
-}
-
-/// On the rim of a small node the icon of what is out of the ordinary: a follower that is up has none.
-fn small_sign(face: &Face, r: f64, u: f64) -> Option<Html> {
-    let plain = face.condition == Condition::Up
-        && matches!(face.look, Look::Follower | Look::Client | Look::Server)
-        && !matches!(face.standing, Some(Standing::Learns | Standing::Outside));
-    (!plain).then(|| sign("small", face.icon(), 0.0, -r - 2.0 * u, 0.7 * u))
-}
-
-/// Whether a badge can stand inside the node; else it stands among the words.
-fn fits(badge: &str, r: f64, u: f64) -> bool {
-    r >= roomy(u) && badge.len() as f64 * badge_size(r, u) * 0.58 <= 1.6 * r
-}
-
-/// Whether a badge, `leader n5`, is about this.
-fn is_about(badge: &str, about: &str) -> bool {
-    badge.split(' ').next() == Some(about)
-}
-
-fn badge_size(r: f64, u: f64) -> f64 {
-    // On a wall nothing is smaller than 20 pixels.
-    let least = if u >= ON_A_WALL { 12.5 } else { 9.5 };
-    (r * 0.31).max(least * u).min(13.0 * u)
-}
-
-/// From this unit on, things are drawn for a projector.
-const ON_A_WALL: f64 = 1.5;
-
-/// How many letters of a line fit into a pixel of a card, at the usual text size.
-const LETTERS: f64 = 1.0 / 7.5;
-
-/// What stands beside the node, in as many lines as there is room for.
-fn card(props: &NodePicture) -> Html {
-    let NodePicture { face, radius, unit, detail } = props;
-    let (seat, u) = (face.seat, *unit);
-    let letters = (seat.card.width / u * LETTERS) as usize;
-    let (left, mut top) = (seat.card.left - seat.at.x, seat.card.top - seat.at.y);
-    // Whether there is room for the third line, and something to stand in it.
-    let third = match detail {
-        Detail::Full => seat.card.height > 40.0 * u,
-        Detail::Belief => seat.card.height > 30.0 * u,
-        Detail::Words | Detail::Bare | Detail::Dots => false,
-    };
-    let told = face.card.crown.is_some() || face.card.strip != Newest::Nothing;
-    if third && !told && seat.card.side == Side::Above {
-        // The others stand close to the node.
-        top += 20.0 * u;
-    }
-    let x = match seat.card.side {
-        Side::Left => left + seat.card.width,
-        Side::Right => left,
-        Side::Above | Side::Below => left + seat.card.width / 2.0,
-    };
-    let side = match seat.card.side {
-        Side::Left => "left",
-        Side::Right => "right",
-        Side::Above | Side::Below => "middle",
-    };
-    let line = |class: &'static str, y: f64, words: &str| {
-        html! { <text {class} x={px(x)} y={px(top + y * u)}>{ cropped(words, letters) }</text> }
-    };
-    let body = match detail {
-        Detail::Dots => {
-            let label = face.label.as_ref();
-            return label.map_or_else(Html::default, |Label { below, text }| {
-                html! { <text class="node-words bare" y={px(*below)}>{ text }</text> }
-            });
-        }
-        // Its letters are smaller.
-        Detail::Bare => {
-            let letters = letters + 2;
-            html! { <text class="node-words bare" x={px(x)} y={px(top + 11.0 * u)}>{ cropped(&face.word, letters) }</text> }
-        }
-        Detail::Words => line("node-words", 13.0, &face.word),
-        Detail::Belief => html! { <>
-            { line("node-words", 13.0, &face.word) }
-            if third { { third_line(props, x, top + 18.0 * u) } }
-        </> },
-        Detail::Full => {
-            // What the crown says already need not be said twice.
-            let told = face.card.crown.as_ref().map_or("", |crown| crown.about);
-            let badge = face.badge.iter();
-            let badge = badge.filter(|badge| !fits(badge, *radius, u) && !is_about(badge, told));
-            let states: Vec<String> = badge.chain(&face.card.states).cloned().collect();
-            html! {
-                <>
-                    { line("node-words role", 13.0, &face.card.role) }
-                    if !states.is_empty() { { line("node-words", 28.0, &states.join(", ")) } }
-                    if third { { third_line(props, x, top + 34.0 * u) } }
-                </>
-            }
-        }
-    };
-    html! { <g class={classes!("card-words", side)}>{ body }</g> }
-}
-
-/// The belief crown, then the newest of what the node keeps.
-fn third_line(props: &NodePicture, x: f64, y: f64) -> Html {
-    let NodeCard { crown, strip, .. } = &props.face.card;
-    let u = props.unit;
-    let first = crown.as_ref().map_or(0.0, |crown| crown_width(crown, u) + 4.0 * u);
-    let strip = &fitting(strip, props.face.seat.card.width - first, u);
-    let whole = first + strip_width(strip, u);
-    let left = match props.face.seat.card.side {
-        Side::Left => x - whole,
-        Side::Right => x,
-        Side::Above | Side::Below => x - whole / 2.0,
-    };
-    html! {
-        <>
-            if let Some(crown) = crown { { belief(crown, left, y, u) } }
-            { newest(strip, left + first, y, u) }
-        </>
-    }
-}
-
-fn crown_width(crown: &BeliefCrown, u: f64) -> f64 {
-    let letters = cropped(&crown.believes, 6).chars().count() as f64;
-    (32.0 + letters * 8.4) * u
-}
-
-/// Whom the node believes in, with a tick if that is so and a cross if it is not.
-fn belief(crown: &BeliefCrown, x: f64, y: f64, u: f64) -> Html {
-    let (icon, verdict, class) = match (crown.about == "leader", crown.right) {
-        (true, true) => (Icon::Crown, Icon::Check, "belief right"),
-        (true, false) => (Icon::Crown, Icon::Cross, "belief wrong"),
-        (false, true) => (Icon::Eye, Icon::Check, "belief right"),
-        (false, false) => (Icon::Eye, Icon::Cross, "belief wrong"),
-    };
-    let (width, middle) = (crown_width(crown, u), y + 9.0 * u);
-    html! {
-        <g {class}>
-            <rect x={px(x)} y={px(y)} width={px(width)} height={px(18.0 * u)} rx={px(9.0 * u)} />
-            { icon.at(x + 10.0 * u, middle, 11.0 * u) }
-            <text x={px(x + 17.0 * u)} y={px(y + 13.0 * u)}>{ cropped(&crown.believes, 6) }</text>
-            { verdict.at(x + width - 9.0 * u, middle, 10.0 * u) }
-        </g>
-    }
-}
-
-const CELL: f64 = 14.0;
-const LEVEL: f64 = 40.0;
-const TANK: f64 = 17.0;
-
-fn strip_width(strip: &Newest, u: f64) -> f64 {
-    match strip {
-        Newest::Nothing => 0.0,
-        Newest::Log(entries) => entries.len() as f64 * CELL * u,
-        Newest::Level { .. } => LEVEL * u,
-        Newest::Levels(levels) => levels.len() as f64 * TANK * u,
-        Newest::State(state) => state.chars().count() as f64 * 7.5 * u,
-    }
-}
-
-/// As much of a log as there is room for, its newest entries.
-fn fitting(strip: &Newest, width: f64, u: f64) -> Newest {
-    match strip {
-        Newest::Log(entries) => {
-            let room = (width / (CELL * u)).max(1.0) as usize;
-            Newest::Log(entries[entries.len().saturating_sub(room)..].to_vec())
-        }
-        Newest::Nothing | Newest::Level { .. } | Newest::Levels(_) | Newest::State(_) => {
-            strip.clone()
-        }
-    }
-}
-
-fn newest(strip: &Newest, x: f64, y: f64, u: f64) -> Html {
-    match strip {
-        Newest::Nothing => html! {},
-        Newest::Log(entries) => log_strip(entries, x, y, u),
-        Newest::Level { percent, text } => html! {
-            <g class="level">
-                <rect class="level-track" x={px(x)} y={px(y + 3.0 * u)} width={px(LEVEL * u)} height={px(12.0 * u)} rx={px(3.0 * u)} />
-                <rect class={classes!("level-bar", (*percent >= 90).then_some("full"))} x={px(x)} y={px(y + 3.0 * u)}
-                    width={px(LEVEL * u * *percent as f64 / 100.0)} height={px(12.0 * u)} rx={px(3.0 * u)} />
-                <text class="strip-words" x={px(x + LEVEL * u / 2.0)} y={px(y + 13.0 * u)}>{ cropped(text, 8) }</text>
+                if face.condition == Condition::Down {
+                    { cracked(face) }
+                } else {
+                    if face.look == Look::Leader {
+                        <circle class="halo" r={px(ring + 3.0 * u)} />
+                    }
+                    { outline(face, "body", r) }
+                    if face.has_timer && face.is_peer() && face.look != Look::Leader {
+                        <circle class="arc-track" r={px(ring)} />
+                        <circle class="arc" r={px(ring)} pathLength="1" transform="rotate(-90)" data-arc={face.id.to_string()} />
+                    }
+                }
+                { inside(face) }
+                <>{ for face.lines.iter().map(|line| caption_line(face, line)) }</>
+                if let Some(Label { below, text }) = &face.label {
+                    <text class="note" y={px(*below)}>{ text }</text>
+                }
+                { rim(face) }
             </g>
-        },
-        Newest::Levels(levels) => html! {
-            <g class="level">{ for levels.iter().enumerate().map(|(place, level)| tank(*level, x + place as f64 * TANK * u, y, u)) }</g>
-        },
-        Newest::State(state) => html! {
-            <text class="node-words state" x={px(x)} y={px(y + 13.0 * u)}>{ *state }</text>
-        },
+        }
     }
 }
 
-/// One of several pools: how high it is filled, and its letter.
-fn tank((name, percent): (&'static str, u64), x: f64, y: f64, u: f64) -> Html {
-    let (wide, high) = ((TANK - 2.0) * u, 18.0 * u);
-    let filled = high * percent as f64 / 100.0;
-    html! {
-        <>
-            <rect class="level-track" x={px(x)} y={px(y)} width={px(wide)} height={px(high)} />
-            <rect class={classes!("level-bar", (percent >= 90).then_some("full"))} x={px(x)} y={px(y + high - filled)}
-                width={px(wide)} height={px(filled)} />
-            <text class="strip-words" x={px(x + wide / 2.0)} y={px(y + 13.0 * u)}>{ cropped(name, 1) }</text>
-        </>
+impl Face {
+    fn is_peer(&self) -> bool {
+        matches!(self.look, Look::Leader | Look::Candidate | Look::Follower)
     }
 }
 
-/// The last entries by their terms: full if they are committed, and a bar where that ends.
-fn log_strip(entries: &[StripEntry], x: f64, y: f64, u: f64) -> Html {
-    let committed = entries.iter().filter(|entry| entry.committed).count();
-    let cell = CELL * u;
-    let end = x + committed as f64 * cell;
+/// Returns a circle for the nodes that decide together, and a rounded square for all others.
+fn outline(face: &Face, class: &'static str, r: f64) -> Html {
+    let corner = if face.is_peer() { r } else { r * 0.52 };
+    html! { <rect {class} x={px(-r)} y={px(-r)} width={px(2.0 * r)} height={px(2.0 * r)} rx={px(corner)} /> }
+}
+
+fn cracked(face: &Face) -> Html {
+    let [left, right] = if face.is_peer() { CRACKED_DISC } else { CRACKED_SQUARE };
     html! {
-        <g class="log-strip">
-            <>{ for entries.iter().enumerate().map(|(place, entry)| {
-                let left = x + place as f64 * cell;
-                let class = if entry.committed { "cell committed" } else { "cell" };
-                html! {
-                    <>
-                        <rect {class} x={px(left + 0.5)} y={px(y + u)} width={px(cell - 1.0)} height={px(16.0 * u)} />
-                        <text class="strip-words" x={px(left + cell / 2.0)} y={px(y + 13.0 * u)}>{ entry.term }</text>
-                    </>
-                }
-            }) }</>
-            if committed > 0 { <line class="commit" x1={px(end)} y1={px(y - u)} x2={px(end)} y2={px(y + 19.0 * u)} /> }
+        <g class="body cracked" transform={format!("scale({:.3})", face.radius / 11.4)}>
+            <path d={left} transform="translate(-0.8 -0.2)" /><path d={right} transform="translate(0.8 0.2)" />
         </g>
     }
 }
 
-/// Small signs on the rim: suspected, slow, in a group. They stand towards the middle of the stage or
-/// away from the words.
-fn marks(face: &Face, r: f64, u: f64) -> Html {
-    let rim = r * 0.76;
-    let side = if face.seat.card.side == Side::Left { 1.0 } else { -1.0 };
-    let slow = face.states.iter().any(|state| state.starts_with("slow"));
-    let skewed = face.states.iter().any(|state| state.starts_with("clock"));
-    let ails = face.states.iter().any(|state| state == "has a fault");
-    // Where the letter of its group has the place of the clock.
-    let clock = if face.group.is_some() { (side * r, 0.0) } else { (-side * rim, rim) };
+fn inside(face: &Face) -> Html {
+    let (r, u) = (face.radius, face.unit);
+    let name = |y: f64| {
+        let size = (r * 0.52).max(12.0 * u).min(r * 1.1);
+        html! { <text class="node-id" y={px(y + size * 0.36)} font-size={px(size)}>{ face.id.to_string() }</text> }
+    };
+    let has_caption = !face.lines.is_empty();
+    match (face.condition, face.look, face.progress) {
+        (Condition::Down, ..) if has_caption => html! {},
+        (Condition::Down, ..) => name(0.0),
+        (_, Look::Client, _) if has_caption => Icon::Person.at(0.0, 0.0, r * 1.05),
+        (_, Look::Leader, _) if r >= ROOMY * u => {
+            html! { <>{ Icon::Crown.at(0.0, -r * 0.34, r * 0.56) }{ name(r * 0.28) }</> }
+        }
+        (_, Look::Leader, _) => {
+            html! { <>{ name(0.0) }{ mark("is-work", Icon::Crown, (0.0, -r - u), 7.0 * u) }</> }
+        }
+        (_, _, Some((has, needs))) if r >= ROOMY * u && needs <= 5 => {
+            let pitch = r * (1.4 / f64::from(needs)).min(0.32);
+            let vote = |index: u32| {
+                let x = pitch * (f64::from(index) - f64::from(needs - 1) / 2.0);
+                html! { <circle class={classes!("vote-dot", (index < has).then_some("has"))} cx={px(x)} cy={px(r * 0.42)} r={px(pitch * 0.34)} /> }
+            };
+            html! { <>{ name(-r * 0.14) }<g>{ for (0..needs).map(vote) }</g></> }
+        }
+        _ => name(0.0),
+    }
+}
+
+fn caption_line(face: &Face, line: &CaptionLine) -> Html {
+    let anchor = match line.anchor {
+        Anchor::Start => "start",
+        Anchor::Middle => "middle",
+        Anchor::End => "end",
+    };
+    html! {
+        <text class={classes!("node-words", line.is_title.then_some("title"))} text-anchor={anchor} fill={line.paint.css()}
+            x={px(line.at.x - face.at.x)} y={px(line.at.y - face.at.y)} font-size={px(line.size)}>{ &line.text }</text>
+    }
+}
+
+/// Returns the signs on three corners, the side of a partition on the fourth, and the set of voters at the bottom.
+fn rim(face: &Face) -> Html {
+    let (corner, u) = (face.radius * 0.8, face.unit);
+    let size = (face.radius * 0.36).clamp(7.0 * u, 12.0 * u);
+    let corners = [(corner, -corner), (-corner, -corner), (corner, corner)];
+    let plate = |class, (x, y): (f64, f64), half_width: f64, text: String| {
+        html! {
+            <g {class} transform={format!("translate({} {})", px(x), px(y))}>
+                <rect x={px(-half_width * u)} y={px(-10.0 * u)} width={px(2.0 * half_width * u)} height={px(20.0 * u)} rx={px(6.0 * u)} />
+                <text y={px(4.5 * u)}>{ text }</text>
+            </g>
+        }
+    };
     html! {
         <>
-            if let Some(half) = face.card.half { { half_word(half, r, u) } }
-            if face.suspected { { sign("suspect", Icon::Question, side * rim, -rim, u) } }
-            if ails { { sign("ails", Icon::Bolt, -side * rim, -rim, u) } }
-            if slow { { sign("slow", Icon::Snail, side * rim, rim, u) } }
-            if skewed { { sign("skewed", Icon::Clock, clock.0, clock.1, u) } }
-            if let Some(letter) = face.group {
-                // So far outside that it leaves room for what stands in the node.
-                <g class={classes!("group", format!("group-{}", letter.to_ascii_lowercase()))}
-                    transform={format!("translate({} {})", px(-side * rim.max(21.0 * u)), px(rim))}>
-                    <rect x={px(-12.0 * u)} y={px(-12.0 * u)} width={px(24.0 * u)} height={px(24.0 * u)} rx="5" />
-                    <text y={px(5.5 * u)}>{ letter.to_string() }</text>
-                </g>
-            }
+            <>{ for face.marks.iter().zip(corners).map(|(&(class, icon), at)| mark(class, icon, at, size)) }</>
+            { face.half.map(|half| plate(classes!("plate"), (0.0, face.radius - 4.0 * u), 19.0, half.into())) }
+            { face.group.map(|letter| {
+                plate(classes!("plate", "group", format!("group-{letter}")), (-corner, corner), 10.0, letter.into())
+            }) }
         </>
     }
 }
 
-/// In which set of voters a node is, on its lower rim.
-fn half_word(half: &'static str, r: f64, u: f64) -> Html {
+/// Returns an icon on a disc.
+pub fn mark(class: &'static str, icon: Icon, (x, y): (f64, f64), radius: f64) -> Html {
     html! {
-        <g class={classes!("half", half)} transform={format!("translate(0 {})", px(r + 2.5 * u))}>
-            <rect x={px(-15.0 * u)} y={px(-6.5 * u)} width={px(30.0 * u)} height={px(13.0 * u)} rx={px(3.0 * u)} />
-            <text y={px(3.5 * u)}>{ half }</text>
-        </g>
-    }
-}
-
-fn sign(class: &'static str, icon: Icon, x: f64, y: f64, u: f64) -> Html {
-    html! {
-        <g class={classes!("sign", class)} transform={format!("translate({} {})", px(x), px(y))}>
-            <circle r={px(10.0 * u)} />
-            { icon.at(0.0, 0.0, 13.0 * u) }
+        <g class={classes!("node-mark", class)} transform={format!("translate({} {})", px(x), px(y))}>
+            <circle r={px(radius)} />{ icon.at(0.0, 0.0, radius * 1.25) }
         </g>
     }
 }

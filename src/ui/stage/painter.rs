@@ -5,14 +5,13 @@ use std::cell::{Cell, RefCell};
 use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Element, HtmlElement};
 
-use faultline_draw::{Ring, flight_at};
+use faultline_draw::timeline::TimeScale;
+use faultline_draw::{FlightPath, Ring};
 use faultline_play::words::clock_words;
-use faultline_sim::view::Flight;
 use faultline_sim::{MsgId, Scene, Time};
 
 use crate::browser;
 use crate::number::decimal;
-use crate::shared::Shared;
 
 /// While time runs, clocks get new words after so many milliseconds.
 const CLOCK_MS: f64 = 90.0;
@@ -23,6 +22,8 @@ pub struct Painter {
     flights: RefCell<Vec<Mover>>,
     arcs: RefCell<Vec<Arc>>,
     clocks: RefCell<Vec<Element>>,
+    /// The style of the playhead, and the scale that it moves along.
+    playhead: RefCell<Option<(CssStyleDeclaration, TimeScale)>>,
     /// When their words last changed, in the browser's time.
     clocks_set_at: Cell<f64>,
     /// Whether messages are to stand still while time runs.
@@ -36,10 +37,10 @@ pub type Sweep = Box<dyn Fn(Time)>;
 /// A message and the elements that show it.
 struct Mover {
     picture: Element,
-    /// The style of the button over it.
-    hit: CssStyleDeclaration,
-    flight: Flight,
-    ring: Shared<Ring>,
+    /// The line behind it, and the style of the button over it.
+    trail: Option<Element>,
+    hit: Option<CssStyleDeclaration>,
+    path: FlightPath,
 }
 
 /// The arc of a node's next timer.
@@ -53,18 +54,18 @@ struct Arc {
 
 impl Painter {
     /// Takes hold of the messages that the stage has just rendered.
-    pub fn attach_messages(&self, root: &Element, scene: &Scene, ring: &Shared<Ring>) {
-        let pictures = browser::all(root, "[data-mover]");
-        let hits = browser::all(root, "[data-hit]");
-        // Both lists are in the order of the messages, of which those in a flow are left out.
-        let mut flights = scene.messages.iter();
-        let shown = pictures.into_iter().zip(hits).filter_map(|(picture, hit)| {
+    pub fn attach_messages(&self, root: &Element, scene: &Scene, ring: &Ring) {
+        let find = |selector: String| root.query_selector(&selector).ok().flatten();
+        let shown = browser::all(root, "[data-mover]").into_iter().filter_map(|picture| {
             let id = MsgId(picture.get_attribute("data-mover")?.parse().ok()?);
-            let flight = flights.find(|flight| flight.message.id == id)?.clone();
-            let hit = hit.dyn_into::<HtmlElement>().ok()?.style();
-            Some(Mover { picture, hit, flight, ring: ring.clone() })
+            let flight = scene.messages.iter().find(|flight| flight.message.id == id)?;
+            let hit = find(format!("[data-hit='{id}']"))
+                .and_then(|hit| Some(hit.dyn_ref::<HtmlElement>()?.style()));
+            let trail = find(format!("[data-trail='{}']", id.0));
+            Some(Mover { picture, trail, hit, path: FlightPath::new(flight, ring) })
         });
         *self.flights.borrow_mut() = shown.collect();
+        self.still.set(browser::prefers_less_motion());
     }
 
     /// Takes hold of the nodes that the stage has just rendered.
@@ -83,12 +84,17 @@ impl Painter {
     /// Takes hold of all that tells the time.
     pub fn attach_clocks(&self) {
         *self.clocks.borrow_mut() = browser::all(&browser::body(), "[data-clock]");
-        self.still.set(browser::prefers_less_motion());
+        *self.playhead.borrow_mut() = browser::find("[data-playhead]").and_then(|element| {
+            let ends = element.get_attribute("data-playhead")?;
+            let (from, to) = ends.split_once(' ')?;
+            let scale = TimeScale { from: Time(from.parse().ok()?), to: Time(to.parse().ok()?) };
+            Some((element.dyn_ref::<HtmlElement>()?.style(), scale))
+        });
     }
 
     /// The diagram gives what it has to do when time passes.
-    pub fn attach_sweep(&self, sweep: Sweep) {
-        *self.sweep.borrow_mut() = Some(sweep);
+    pub fn attach_sweep(&self, sweep: Option<Sweep>) {
+        *self.sweep.borrow_mut() = sweep;
     }
 
     /// Shows the moment `now`. If little is to move, messages have their true places only while time stands
@@ -101,6 +107,9 @@ impl Painter {
         }
         for arc in self.arcs.borrow().iter() {
             arc.paint(now);
+        }
+        if let Some((style, scale)) = &*self.playhead.borrow() {
+            let _ = style.set_property("--at", &decimal(scale.share(now).clamp(0.0, 1.0), 4));
         }
         let wall = browser::now_ms();
         if !running || wall - self.clocks_set_at.get() >= CLOCK_MS {
@@ -117,12 +126,16 @@ impl Painter {
 
 impl Mover {
     fn paint(&self, now: Time, still: bool) {
-        let at = flight_at(&self.flight, &self.ring, now, still);
+        let at = self.path.at(now, still);
         let (x, y) = (decimal(at.x, 1), decimal(at.y, 1));
         let place = format!("translate({x} {y})");
         let _ = self.picture.set_attribute("transform", &place);
-        let place = format!("translate({x}px,{y}px)");
-        let _ = self.hit.set_property("transform", &place);
+        if let Some(trail) = &self.trail {
+            let _ = (trail.set_attribute("x2", &x), trail.set_attribute("y2", &y));
+        }
+        if let Some(hit) = &self.hit {
+            let _ = hit.set_property("transform", &format!("translate({x}px,{y}px)"));
+        }
     }
 }
 

@@ -1,14 +1,14 @@
-//! The links on the stage: faint while they work, with a bar where they are cut.
+//! The links on the stage: faint while they work, with a jagged line where they are cut.
 
-use crate::number::px;
+use crate::number::{path, px};
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
 use crate::piece::{Piece, keyed};
 
-use faultline_draw::{LinkNote, Point, Ring, line as rim_to_rim, link_notes};
+use faultline_draw::{LinkNote, Point, Ring, jagged, line as rim_to_rim, link_notes};
 use faultline_play::words::SceneExt;
-use faultline_sim::view::SceneLink;
-use faultline_sim::{NodeId, Scene};
+use faultline_sim::view::{SceneLink, SceneNode};
+use faultline_sim::{Condition, NodeId, Scene};
 
 use crate::parts::Icon;
 use crate::shared::Shared;
@@ -30,13 +30,33 @@ impl Piece for Ties {
 }
 
 fn ties(props: &Ties) -> Html {
-    let pairs = pairs(&props.scene, &props.ring);
+    // A border stands for all the links that it cuts, but for one that is selected.
+    let mut pairs = pairs(&props.scene, &props.ring);
+    pairs.retain(|&(a, b)| !props.ring.are_apart(a, b) || props.selection == Selection::Link(a, b));
     let notes = link_notes(&props.scene, &props.ring);
     html! {
         <g class="ties">
-            { for pairs.into_iter().map(|(a, b)| keyed(format!("{a}-{b}"), tie(props, a, b, &notes))) }
+            <g>{ for props.ring.borders.iter().map(|&(from, to)| crack(from, to, 11.0 * props.ring.unit)) }</g>
+            <g>{ for props.ring.regions.iter().map(|region| html! {
+                <text class="region-words" x={px(region.label.x)} y={px(region.label.y)}>{ &region.text }</text>
+            }) }</g>
+            <g>{ for props.scene.nodes.iter().filter_map(|node| client_wire(props, node)) }</g>
+            <g>{ for pairs.into_iter().map(|(a, b)| keyed(format!("{a}-{b}"), tie(props, a, b, &notes))) }</g>
         </g>
     }
+}
+
+/// Returns the line from a client to the node that it is talking to.
+fn client_wire(props: &Ties, node: &SceneNode) -> Option<Html> {
+    let peer = node.caption.as_ref()?.peer.filter(|peer| !props.ring.are_apart(node.id, *peer))?;
+    let (from, to) = rim_to_rim(&props.ring, node.id, peer);
+    Some(line("client-wire", from, to))
+}
+
+fn crack(from: Point, to: Point, swing: f64) -> Html {
+    let corners: Vec<(f64, f64)> =
+        jagged(from, to, swing).into_iter().map(|at| (at.x, at.y)).collect();
+    html! { <path class="fault-line" d={path(&corners)} /> }
 }
 
 /// Every pair of the ring, and whichever other link is not as it should be.
@@ -67,6 +87,9 @@ fn tie(props: &Ties, a: NodeId, b: NodeId, notes: &[LinkNote]) -> TiePicture {
         cut: (scene.is_cut(a, b), scene.is_cut(b, a)),
         selected: *selection == Selection::Link(a, b) || *selection == Selection::Link(b, a),
         apart,
+        is_dead: [a, b]
+            .iter()
+            .any(|id| scene.node(*id).is_some_and(|node| node.condition == Condition::Down)),
         altered: scene.links.iter().filter(own).any(|link| link.settings.is_some()),
         notes: notes.iter().filter(|note| is_own(note.between)).cloned().collect(),
     }
@@ -83,6 +106,8 @@ struct TiePicture {
     selected: bool,
     /// Whether the partition that is being put together would cut it.
     apart: bool,
+    /// Whether a node at one of its ends is down.
+    is_dead: bool,
     /// Whether it has settings of its own; and what is written on it of them.
     altered: bool,
     notes: Vec<LinkNote>,
@@ -101,14 +126,15 @@ fn tie_picture(props: &TiePicture) -> Html {
         "tie",
         selected.then_some("selected"),
         apart.then_some("apart"),
-        (*cut != (false, false)).then_some("half"),
+        (*cut != (false, false) || props.is_dead).then_some("dead"),
         altered.then_some("altered")
     );
     html! {
         <g {class}>
-            if *cut != (true, true) { { line("open", *a, *b) } }
-            if cut.0 { { stump(*a, *b) } }
-            if cut.1 { { stump(*b, *a) } }
+            { line("open", *a, *b) }
+            if *cut != (false, false) {
+                { cut_mark(*a, *b) }
+            }
             if *cut == (true, false) { { arrow(*b, *a) } }
             if *cut == (false, true) { { arrow(*a, *b) } }
             <>{ for notes.iter().map(|note| html! {
@@ -138,14 +164,14 @@ fn line(class: &'static str, a: Point, b: Point) -> Html {
     html! { <line {class} x1={px(a.x)} y1={px(a.y)} x2={px(b.x)} y2={px(b.y)} /> }
 }
 
-/// What is left of a direction that is cut: it ends at a bar, halfway.
-fn stump(from: Point, to: Point) -> Html {
-    let length = from.distance(to).max(1.0);
-    let end = from.towards(to, 0.5 - (5.0 / length).min(0.1));
-    let (dx, dy) = ((to.y - from.y) / length * 9.0, (from.x - to.x) / length * 9.0);
-    let left = Point { x: end.x + dx, y: end.y + dy };
-    let right = Point { x: end.x - dx, y: end.y - dy };
-    html! { <>{ line("stump", from, end) }{ line("bar", left, right) }</> }
+/// Returns a short jagged line across the middle of a link.
+fn cut_mark(from: Point, to: Point) -> Html {
+    let (length, middle) = (from.distance(to).max(1.0), from.towards(to, 0.5));
+    let end = |by: f64| Point {
+        x: middle.x + (to.y - from.y) / length * by,
+        y: middle.y + (from.x - to.x) / length * by,
+    };
+    crack(end(-13.0), end(13.0), 3.5)
 }
 
 /// An arrow head in the direction that still works.

@@ -9,7 +9,7 @@ use faultline_sim::{Input, MsgId, NodeId, StepIndex, Time};
 
 use crate::keys::Command;
 
-use super::{GroupEdit, RulesAs, Selection, Sheet, Tab};
+use super::{GroupEdit, RulesAs, Selection, Sheet, Stride, Tab};
 
 /// A message to the player. Views and keys make them; whatever names a step or a message means it as it is in
 /// the run that the view shows.
@@ -42,7 +42,13 @@ pub enum Play {
     Reset,
     /// To a position in the run.
     ToStep(StepIndex),
+    /// To a time, as far as the runs are known.
     ToTime(Time),
+    /// To a time on the timeline. A run is played on if it has not come so far.
+    Seek(Time),
+    Stride(Stride),
+    /// Lets the timeline show the time around the playhead (`true`), or the whole run.
+    Around(bool),
     /// A place in [`SPEEDS`](super::SPEEDS).
     Speed(usize),
     /// The speed that the story itself sets.
@@ -90,7 +96,7 @@ pub enum Edit {
 /// Opens and closes what stands beside the stage or over it.
 pub enum Show {
     Tab(Tab),
-    /// Opens or closes the panels where they lie over the stage.
+    /// Opens or closes Look inside.
     ToggleSide,
     /// Shows what led to this; without anything, to the event that all views speak of.
     Why(Option<About>),
@@ -100,8 +106,12 @@ pub enum Show {
     Open(Option<Sheet>),
     /// Shows the nodes and their links in place of the lab's own stage, or that again.
     Nodes(bool),
-    /// Shows or hides what the marks on the stage mean.
-    Legend,
+    /// Folds routine rounds in the message diagram, or shows them all.
+    Fold(bool),
+    /// Opens the folded row that begins at this step.
+    Unfold(StepIndex),
+    /// Draws the message diagram to scale (`true`), or in order.
+    ToScale(bool),
     /// Shows more time in the diagram (1), or less (-1).
     Zoom(i32),
     Log(LogFilter),
@@ -138,6 +148,8 @@ pub enum Say {
     Dismiss,
     /// Puts a text on the clipboard; the second is what it is.
     Copy(String, &'static str),
+    /// Puts a link to this moment on the clipboard.
+    CopyLink,
 }
 
 /// What the browser tells.
@@ -154,15 +166,15 @@ pub enum Screen {
     Address,
 }
 
-/// What is done to the chips of the script bar. Chips are named by their place.
+/// What is done to the markers of the timeline. They are named by their place.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ChipMsg {
     /// The focus has come to it.
     Focus(usize),
     /// A pointer takes hold of it, this far from the left edge of the window.
     Hold(usize, i32),
-    /// The pointer that holds a chip is now here.
-    Drag(i32),
+    /// The pointer that holds a chip is now here; one pixel of the timeline is so many microseconds.
+    Drag(i32, f64),
     /// The pointer lets it go.
     Drop,
     /// A click on it, which opens its form unless it ends a drag.

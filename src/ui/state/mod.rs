@@ -36,29 +36,31 @@ pub enum Selection {
     Request(Request),
 }
 
-/// The panels beside the stage.
+/// The tabs of Look inside.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
-    /// The space–time diagram, where it has no place of its own.
+    /// The message diagram.
     Diagram,
     Inspector,
     Rules,
     Log,
     Why,
+    Charts,
     Script,
 }
 
 impl Tab {
-    pub const ALL: [Tab; 6] =
-        [Tab::Diagram, Tab::Inspector, Tab::Rules, Tab::Log, Tab::Why, Tab::Script];
+    pub const ALL: [Tab; 7] =
+        [Tab::Diagram, Tab::Inspector, Tab::Rules, Tab::Log, Tab::Why, Tab::Charts, Tab::Script];
 
     pub fn word(self) -> &'static str {
         match self {
-            Tab::Diagram => "Space–time",
-            Tab::Inspector => "Inspector",
+            Tab::Diagram => "Messages",
+            Tab::Inspector => "State",
             Tab::Rules => "Rules",
             Tab::Log => "Events",
-            Tab::Why => "Why?",
+            Tab::Why => "Why",
+            Tab::Charts => "Charts",
             Tab::Script => "Script",
         }
     }
@@ -71,6 +73,7 @@ impl Tab {
             Tab::Rules => "rules",
             Tab::Log => "log",
             Tab::Why => "why",
+            Tab::Charts => "charts",
             Tab::Script => "script",
         }
     }
@@ -97,6 +100,8 @@ pub enum Sheet {
     Table,
     Ask(NodeId),
     Faults,
+    /// What the marks on the stage and in the chain mean.
+    Legend,
     /// What needs a number, done to the node, link or message that is selected.
     More,
     /// A chip of the script bar, by its place; or a new one.
@@ -111,42 +116,43 @@ pub enum Sheet {
     Program,
 }
 
-/// How the regions are laid out, by the room there is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// How much room there is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Layout {
-    /// Everything beside each other, with words on all buttons.
-    Wide,
-    /// The same, closer together.
-    Medium,
-    /// As in a frame of 800 by 600: the panels lie over the stage when asked for.
-    Frame,
-    /// One column that scrolls.
+    /// One column: panels below the picture, and menus as sheets.
     Phone,
+    /// Without the details of the chain, and with Share in the menu.
+    Medium,
+    /// Everything.
+    Wide,
 }
 
 impl Layout {
-    /// The layout for so much room, in multiples of the text size.
-    pub fn fitting((width, height): (f64, f64)) -> Layout {
-        if width < 37.5 {
-            Layout::Phone
-        } else if width < 60.0 || height <= 40.0 {
-            Layout::Frame
-        } else if width < 84.0 {
-            Layout::Medium
-        } else {
-            Layout::Wide
+    /// Returns the layout for a width, in multiples of the text size.
+    pub fn fitting(width: f64) -> Layout {
+        match width {
+            ..45.0 => Layout::Phone,
+            ..75.0 => Layout::Medium,
+            _ => Layout::Wide,
         }
     }
 
-    /// For the style sheet.
+    /// Returns its name for the style sheet.
     pub fn id(self) -> &'static str {
         match self {
             Layout::Wide => "wide",
             Layout::Medium => "medium",
-            Layout::Frame => "frame",
             Layout::Phone => "phone",
         }
     }
+}
+
+/// How far Back and Step move.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stride {
+    Event,
+    Message,
+    Change,
 }
 
 /// How fast it can go: simulated time for each second on screen.

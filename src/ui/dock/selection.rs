@@ -1,6 +1,6 @@
 //! What can be done with what is selected, and how a partition is put together.
 
-use yew::prelude::{Html, MouseEvent, html};
+use yew::prelude::{Html, MouseEvent, classes, html};
 
 use faultline_draw::stage::Request;
 use faultline_play::About;
@@ -8,36 +8,54 @@ use faultline_play::embed::options::Action;
 use faultline_play::words::SceneExt;
 use faultline_sim::{Condition, Input, LinkSettings, MsgId, NodeId, Ppm, Scene, Span};
 
-use crate::parts::{Icon, icon_button, plain, short};
+use crate::parts::{Icon, plain, short};
 use crate::state::{Choose, Edit, GroupEdit, Groups, Msg, Preset, Selection, Sheet, Show};
 
-use super::tray::{Tray, act, button, heal_all};
+use super::Dock;
 
-pub fn chosen(props: &Tray) -> Html {
-    match (&props.groups, props.selection) {
-        (Some(groups), _) => partition(props, groups),
+pub fn actions(props: &Dock) -> Html {
+    let actions = match (&props.groups, props.selection) {
+        (Some(groups), _) => return partition(props, groups),
         (None, Selection::Nothing) => html! {},
         (None, Selection::Node(id)) => node(props, id),
         (None, Selection::Link(a, b)) => link(props, a, b),
         (None, Selection::Message(id)) => message(props, id),
         (None, Selection::Request(it)) => request(props, it),
+    };
+    let deselect = props.on(|| Msg::Choose(Choose::Pick(Selection::Nothing)));
+    html! { <>{ actions }<button type="button" class="button quiet done" onclick={deselect}>{ "Deselect" }</button></> }
+}
+
+/// Returns a button that shows its verb; screen readers also get its object. `kind` lets a frame hide it.
+fn button(
+    props: &Dock,
+    icon: Icon,
+    (verb, object): (&str, &str),
+    kind: &'static str,
+    msg: impl Fn() -> Msg + 'static,
+) -> Html {
+    let name = (!object.is_empty()).then(|| format!("{verb} {object}"));
+    html! {
+        <button type="button" class={classes!("button", kind, (icon == Icon::Bolt).then_some("break"))}
+            aria-label={name} onclick={props.on(msg)}>{ icon.html() }{ verb.to_string() }</button>
     }
 }
 
-fn acts(props: &Tray, icon: Icon, words: (&str, &str), inputs: Vec<Input>) -> Html {
-    let harm = inputs.iter().any(Input::is_fault);
+fn act(props: &Dock, icon: Icon, words: (&str, &str), input: Input) -> Html {
+    acts(props, icon, words, vec![input])
+}
+
+fn acts(props: &Dock, icon: Icon, words: (&str, &str), inputs: Vec<Input>) -> Html {
     let kind = inputs.first().map_or("", |input| Action::of(input).class());
-    button(props, icon, words, (harm, kind), move || Msg::Edit(Edit::Act(inputs.clone())))
+    button(props, icon, words, kind, move || Msg::Edit(Edit::Act(inputs.clone())))
 }
 
 /// Opens all that needs a number.
-fn more(props: &Tray) -> Html {
-    button(props, Icon::Sliders, ("More…", ""), (false, ""), || {
-        Msg::Show(Show::Open(Some(Sheet::More)))
-    })
+fn more(props: &Dock) -> Html {
+    button(props, Icon::Sliders, ("More…", ""), "", || Msg::Show(Show::Open(Some(Sheet::More))))
 }
 
-fn node(props: &Tray, id: NodeId) -> Html {
+fn node(props: &Dock, id: NodeId) -> Html {
     let Some(node) = props.scene.node(id) else { return html! {} };
     let name = plain(id);
     let ask = props.commands.then(|| {
@@ -45,7 +63,7 @@ fn node(props: &Tray, id: NodeId) -> Html {
             props,
             Icon::Speech,
             ("Request", &format!("of {name}…")),
-            (false, Action::Load.class()),
+            Action::Load.class(),
             move || Msg::Show(Show::Open(Some(Sheet::Ask(id)))),
         )
     });
@@ -58,7 +76,7 @@ fn node(props: &Tray, id: NodeId) -> Html {
     let isolated = cut.is_empty();
     html! {
         <>
-            { title(props, format!("{name}, {now}")) }
+            { title(format!("{name}, {now}")) }
             { match node.condition {
                 Condition::Down => html! { <>
                     { act(props, Icon::Restart, ("Restart", &name), Input::Restart(id)) }
@@ -66,16 +84,16 @@ fn node(props: &Tray, id: NodeId) -> Html {
                 </> },
                 // The same act at the same place as before: nobody kills who only wanted to go on.
                 Condition::Paused => html! { <>
-                    { act(props, Icon::Power, ("Kill", &name), Input::Crash(id)) }
+                    { act(props, Icon::Bolt, ("Kill", &name), Input::Crash(id)) }
                     { act(props, Icon::Play, ("Resume", &name), Input::Resume(id)) }
                 </> },
                 Condition::Up => html! { <>
-                    { act(props, Icon::Power, ("Kill", &name), Input::Crash(id)) }
+                    { act(props, Icon::Bolt, ("Kill", &name), Input::Crash(id)) }
                     { act(props, Icon::Pause, ("Pause", &name), Input::Pause(id)) }
                 </> },
             } }
             if !isolated { { acts(props, Icon::Cut, ("Cut off", &name), cut) } }
-            if isolated || props.scene.links.iter().any(|link| link.cut) { { heal_all(props) } }
+            if isolated || props.scene.links.iter().any(|link| link.cut) { { act(props, Icon::Check, ("Heal the network", ""), Input::HealAll) } }
             { ask }
             { more(props) }
         </>
@@ -99,16 +117,11 @@ pub fn isolation(scene: &Scene, id: NodeId) -> Vec<Input> {
     }
 }
 
-/// What is selected, and the way back to nothing.
-fn title(props: &Tray, words: String) -> Html {
-    let done = props.dispatch.reform(|_: MouseEvent| Msg::Choose(Choose::Pick(Selection::Nothing)));
-    html! { <>
-        { icon_button("button square quiet done", Icon::Cross, "Done with it", done) }
-        <p class="tray-title">{ words }</p>
-    </> }
+fn title(words: String) -> Html {
+    html! { <p class="dock-title">{ words }</p> }
 }
 
-fn link(props: &Tray, a: NodeId, b: NodeId) -> Html {
+fn link(props: &Dock, a: NodeId, b: NodeId) -> Html {
     let (there, back) = (props.scene.is_cut(a, b), props.scene.is_cut(b, a));
     let (first, second) = (short(a), short(b));
     let own = |link: &&faultline_sim::view::SceneLink| {
@@ -131,16 +144,16 @@ fn link(props: &Tray, a: NodeId, b: NodeId) -> Html {
         .collect();
     html! {
         <>
-            { title(props, format!("link {first} to {second}")) }
+            { title(format!("link {first} to {second}")) }
             if let Some(cut) = cut {
-                { act(props, Icon::Cut, ("Cut", &format!("link {first} to {second}")), cut) }
+                { act(props, Icon::Bolt, ("Cut", &format!("link {first} to {second}")), cut) }
             }
             if !there && !back {
                 { act(props, Icon::Cut, (&format!("Cut only {first} → {second}"), ""), Input::Cut(a, b)) }
                 { act(props, Icon::Cut, (&format!("Cut only {second} → {first}"), ""), Input::Cut(b, a)) }
             }
             if !mend.is_empty() {
-                { acts(props, Icon::Link, ("Mend", &format!("link {first} to {second}")), mend) }
+                { acts(props, Icon::Link, ("Repair", &format!("link {first} to {second}")), mend) }
             }
             if altered {
                 { acts(props, Icon::Link, ("Usual settings", ""), usual) }
@@ -167,14 +180,14 @@ pub fn cut_both(scene: &Scene, a: NodeId, b: NodeId) -> Option<Input> {
     }
 }
 
-fn message(props: &Tray, id: MsgId) -> Html {
+fn message(props: &Dock, id: MsgId) -> Html {
     let number = id.0;
     let kind = props.scene.messages.iter().find(|flight| flight.message.id == id);
     let kind = kind.map_or("", |flight| flight.message.kind);
     html! {
         <>
-            { title(props, format!("message {number}, {kind}")) }
-            { act(props, Icon::Cross, ("Drop", &format!("message {number}")), Input::Drop(id)) }
+            { title(format!("message {number}, {kind}")) }
+            { act(props, Icon::Bolt, ("Drop", &format!("message {number}")), Input::Drop(id)) }
             { act(props, Icon::Snail, ("Delay by 50 ms", ""), Input::Delay(id, Span::from_ms(50))) }
             { act(props, Icon::Twice, ("Duplicate", &format!("message {number}")), Input::Duplicate(id)) }
             { act(props, Icon::Broken, ("Damage", &format!("message {number}")), Input::Corrupt(id)) }
@@ -185,7 +198,7 @@ fn message(props: &Tray, id: MsgId) -> Html {
 }
 
 /// One that waits at a server, or that a thread works on.
-fn request(props: &Tray, it: Request) -> Html {
+fn request(props: &Dock, it: Request) -> Html {
     let Request { node, number, came } = it;
     let requests = props.scene.stage.requests();
     let fate = requests.iter().find(|(other, _)| *other == it).map_or("", |(_, look)| look.word());
@@ -193,35 +206,39 @@ fn request(props: &Tray, it: Request) -> Html {
     let later = Input::Fault(node, format!("delay {number} 500ms"));
     html! {
         <>
-            { title(props, format!("request {number} at {node}, {fate}")) }
-            { act(props, Icon::Cross, ("Drop", &format!("request {number}")), drop_request(it)) }
+            { title(format!("request {number} at {node}, {fate}")) }
+            { act(props, Icon::Bolt, ("Drop", &format!("request {number}")), drop_request(it)) }
             { act(props, Icon::Snail, ("Work on it 0.5 s longer", ""), later) }
-            { button(props, Icon::Question, ("Why is it here?", ""), (false, ""), why) }
+            { button(props, Icon::Question, ("Why is it here?", ""), "", why) }
         </>
     }
 }
 
-fn partition(props: &Tray, groups: &Groups) -> Html {
-    let ready = !groups.inputs().is_empty();
-    let preset = |words: &str, preset| {
-        button(props, Icon::Split, (words, ""), (false, ""), move || {
-            Msg::Edit(Edit::Groups(GroupEdit::Preset(preset)))
-        })
-    };
-    let one_way = props.dispatch.reform(|_: MouseEvent| Msg::Edit(Edit::Groups(GroupEdit::OneWay)));
-    let apply = props.dispatch.reform(|_: MouseEvent| Msg::Edit(Edit::Groups(GroupEdit::Apply)));
-    let cancel = props.dispatch.reform(|_: MouseEvent| Msg::Edit(Edit::Groups(GroupEdit::Toggle)));
+fn partition(props: &Dock, groups: &Groups) -> Html {
+    let edit =
+        |edit: GroupEdit| props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Groups(edit)));
+    let presets = [
+        ("Leader alone", Preset::Leader),
+        ("Leader in a minority", Preset::Minority),
+        ("Halves", Preset::Halves),
+        ("Bridge", Preset::Bridge),
+        ("Leader hears nobody", Preset::Deaf),
+    ];
     html! {
         <>
-            <button type="button" class="button main" disabled={!ready} onclick={apply}>{ "Apply partition" }</button>
-            <button type="button" class="button" onclick={cancel}>{ "Cancel" }</button>
-            <p class="tray-hint">{ "Click a node or client to change its side (– reaches both sides)." }</p>
-            { preset("Leader alone", Preset::Leader) }
-            { preset("Leader in a minority", Preset::Minority) }
-            { preset("Halves", Preset::Halves) }
-            { preset("Bridge", Preset::Bridge) }
-            { preset("Leader hears nobody", Preset::Deaf) }
-            <button type="button" class="button" aria-pressed={groups.one_way.to_string()} onclick={one_way}>{ "One way: A is heard" }</button>
+            <p class="hint">{ "Select nodes to move them to the next side, or choose a split." }</p>
+            <button type="button" class="button break" disabled={groups.inputs().is_empty()} onclick={edit(GroupEdit::Apply)}>
+                { Icon::Bolt.html() }{ "Apply partition" }
+            </button>
+            <button type="button" class="button quiet" onclick={edit(GroupEdit::Toggle)}>{ "Cancel" }</button>
+            <div class="presets">
+                for (word, preset) in presets {
+                    <button type="button" class="button small" onclick={edit(GroupEdit::Preset(preset))}>{ word }</button>
+                }
+                <button type="button" class="button small" aria-pressed={groups.one_way.to_string()} onclick={edit(GroupEdit::OneWay)}>
+                    { "One way: A is heard" }
+                </button>
+            </div>
         </>
     }
 }

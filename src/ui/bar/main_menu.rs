@@ -1,0 +1,40 @@
+//! The menu that every page has: the theme, and the ways to the reference.
+
+use yew::prelude::{Callback, Html, html};
+
+use crate::parts::menu::{segments, switch};
+use crate::parts::{Icon, Menu};
+use crate::settings::{Settings, Theme};
+
+const THEMES: [(Theme, &str); 4] = [
+    (Theme::Auto, "Auto"),
+    (Theme::Light, "Light"),
+    (Theme::Dark, "Dark"),
+    (Theme::Projector, "Projector"),
+];
+
+/// Returns the menu, with a page's own items before and after the preferences.
+pub fn main_menu(
+    settings: &Settings,
+    set_settings: &Callback<Settings>,
+    first: Html,
+    last: Html,
+) -> Html {
+    let now = settings.clone();
+    let set_theme = set_settings.reform(move |theme| Settings { theme, ..now.clone() });
+    let set_contrast = set_theme.reform(|is_on| if is_on { Theme::Contrast } else { Theme::Auto });
+    let now = settings.clone();
+    let set_names =
+        set_settings.reform(move |protocol_names| Settings { protocol_names, ..now.clone() });
+    html! {
+        <Menu class="end" label={html! { <>{ Icon::Menu.html() }{ "Menu" }</> }}>
+            { first }
+            <p class="eyebrow">{ "Theme" }</p>
+            { segments("Theme", THEMES, &settings.theme, &set_theme) }
+            { switch("High contrast", settings.theme == Theme::Contrast, &set_contrast) }
+            { switch("Protocol names on messages", settings.protocol_names, &set_names) }
+            <hr />
+            { last }
+        </Menu>
+    }
+}

@@ -1,0 +1,238 @@
+//! The bar at the top: what is played, and the menus. What a small window has no room for moves into the last menu.
+
+mod main_menu;
+mod picker;
+
+use yew::prelude::{Callback, Html, MouseEvent, html};
+
+use faultline_kit::catalogue::Listed;
+use faultline_kit::{Lab, Setup};
+use faultline_play::RunTab;
+use faultline_play::course::lessons_of;
+
+use crate::parts::menu::Item;
+use crate::parts::{Icon, Menu, brand};
+use crate::piece::Piece;
+use crate::route::{course_hash, lab_hash, learn_hash, teach_hash};
+use crate::settings::Settings;
+use crate::shared::Shared;
+use crate::state::{Edit, Layout, Msg, Play, Say, Sheet, Show, Tab, Versus};
+
+pub use main_menu::main_menu;
+use picker::Picker;
+pub use picker::exercise_item;
+
+/// What the page is about.
+#[derive(PartialEq)]
+pub enum Subject {
+    Lab {
+        setup: Setup,
+        scenario: Option<&'static str>,
+        /// The runs that are kept.
+        runs: Shared<Vec<RunTab>>,
+        /// Whether Break it for me is offered: not where somebody else sets the tasks.
+        searches: bool,
+    },
+    /// A lesson, with its own items for the menu.
+    Lesson(&'static Listed, Html),
+    Comparison {
+        title: String,
+        /// The prepared scripts, each with its address and whether it is being played.
+        scenarios: Vec<(&'static str, String, bool)>,
+        /// Whether the comparison lies over a lab.
+        is_over_lab: bool,
+    },
+}
+
+#[derive(PartialEq)]
+pub struct Bar {
+    pub lab: &'static Lab,
+    pub subject: Subject,
+    pub layout: Layout,
+    pub is_inside_open: bool,
+    pub settings: Settings,
+    pub set_settings: Callback<Settings>,
+    pub dispatch: Callback<Msg>,
+}
+
+impl Piece for Bar {
+    fn html(&self) -> Html {
+        let menu = |icon: Icon, word: &'static str, items: Html| {
+            html! { <Menu class="end" label={html! { <>{ icon.html() }{ word }</> }}>{ items }</Menu> }
+        };
+        let (has_room, is_wide) = (self.layout > Layout::Phone, self.layout == Layout::Wide);
+        let lesson =
+            lessons_of(self.lab.id).next().filter(|_| matches!(self.subject, Subject::Lab { .. }));
+        let (experiments, share) = (self.experiments(), self.share());
+        let moved = [
+            lesson
+                .filter(|_| !has_room)
+                .map(|it| Item::new(Icon::Book, "Lesson").link(&learn_hash(it.id))),
+            experiments.clone().filter(|_| !has_room),
+            share.clone().filter(|_| !is_wide),
+            self.own_items(),
+        ];
+        let first = html! { for items in moved.into_iter().flatten() { { items }<hr /> } };
+        html! {
+            <header class="bar">
+                { brand(format!("#{}", course_hash(self.lab.id))) }
+                { self.title() }
+                <span class="spread" />
+                if let Some(lesson) = lesson.filter(|_| has_room) {
+                    <a class="button quiet" href={format!("#{}", learn_hash(lesson.id))} title={lesson.title}>
+                        { Icon::Book.html() }{ "Lesson" }
+                    </a>
+                }
+                { self.way_back().filter(|_| has_room) }
+                { experiments.filter(|_| has_room).map(|items| menu(Icon::Flask, "Experiments", items)) }
+                { share.filter(|_| is_wide).map(|items| menu(Icon::Share, "Share", items)) }
+                { main_menu(&self.settings, &self.set_settings, first, self.reference()) }
+                <button type="button" class="button raised look-inside" aria-pressed={self.is_inside_open.to_string()}
+                    onclick={self.on(|| Msg::Show(Show::ToggleSide))}>
+                    { Icon::Panel.html() }{ "Look inside" }
+                </button>
+            </header>
+        }
+    }
+}
+
+impl Bar {
+    fn on(&self, msg: impl Fn() -> Msg + 'static) -> Callback<MouseEvent> {
+        self.dispatch.reform(move |_| msg())
+    }
+
+    fn opens(&self, sheet: Sheet) -> Callback<MouseEvent> {
+        self.on(move || Msg::Show(Show::Open(Some(sheet))))
+    }
+
+    fn title(&self) -> Html {
+        let label = |title: &str, detail: &str| {
+            html! { <><b>{ title.to_string() }</b>{ " " }<span>{ detail.to_string() }</span>{ Icon::Down.html() }</> }
+        };
+        let (label, items) = match &self.subject {
+            Subject::Lab { setup, scenario, .. } => {
+                let chosen = scenario.and_then(|id| self.lab.scenario(id));
+                let mut detail = chosen.map_or("Free play", |it| it.title).to_string();
+                if setup.variant().name != self.lab.variants[0].name {
+                    detail = format!("{detail}, {}", setup.variant().name.replace('-', " "));
+                }
+                let restart = self.on(|| Msg::Play(Play::Reset));
+                let here = Some(scenario.unwrap_or_default());
+                (
+                    label(self.lab.title, &detail),
+                    html! { <Picker lab={self.lab} {here} {restart} /> },
+                )
+            }
+            Subject::Lesson(listed, _) => {
+                let detail = format!("{}, {} min", self.lab.title, listed.minutes);
+                (label(listed.title, &detail), html! { <Picker lab={self.lab} /> })
+            }
+            Subject::Comparison { title, scenarios, .. } => {
+                let chosen = scenarios.iter().find(|(.., is_chosen)| *is_chosen);
+                let detail = chosen.map_or(title.clone(), |(name, ..)| format!("{title}: {name}"));
+                let items = html! {
+                    <>
+                        for (name, hash, is_chosen) in scenarios {
+                            { Item::new(Icon::Play, *name).current(*is_chosen).link(hash) }
+                        }
+                        { Item::new(Icon::Reset, "To the start").button(self.on(|| Msg::Play(Play::ToTime(Default::default())))) }
+                    </>
+                };
+                (label("Side by side", &detail), items)
+            }
+        };
+        html! { <Menu class="picker" button="button" {label}>{ items }</Menu> }
+    }
+
+    fn way_back(&self) -> Option<Html> {
+        let Subject::Comparison { is_over_lab, .. } = self.subject else { return None };
+        Some(match is_over_lab {
+            true => html! {
+                <button type="button" class="button quiet" onclick={self.on(|| Msg::Versus(Versus::Close))}>
+                    { Icon::Back.html() }{ "Back to the lab" }
+                </button>
+            },
+            false => {
+                html! { <a class="button quiet" href={format!("#{}", lab_hash(self.lab.id))}>{ format!("To {}", self.lab.title) }</a> }
+            }
+        })
+    }
+
+    fn experiments(&self) -> Option<Html> {
+        let Subject::Lab { runs, searches, .. } = &self.subject else { return None };
+        let run = |run: &RunTab| {
+            let id = run.id;
+            let origin = run
+                .origin
+                .as_ref()
+                .map(|origin| format!("from {} at {}", origin.from.name(), origin.time));
+            let item = Item::new(Icon::Play, run.name.clone()).aside(origin.unwrap_or_default());
+            item.current(run.current).button(self.on(move || Msg::Edit(Edit::Switch(id))))
+        };
+        Some(html! {
+            <>
+                if *searches {
+                    { Item::new(Icon::Bolt, "Break it for me").about("Find the smallest fault that does harm").button(self.opens(Sheet::Break)) }
+                }
+                { Item::new(Icon::Twice, "Compare").about("The same faults, other code or settings").button(self.opens(Sheet::Compare)) }
+                { Item::new(Icon::Spread, "Run many seeds").about("See what is usual and what is rare").button(self.opens(Sheet::Seeds)) }
+                if runs.len() > 1 {
+                    <p class="eyebrow">{ "Your runs" }</p>
+                    <div class="runs">{ for runs.iter().map(run) }</div>
+                    { Item::new(Icon::Twice, "Show my runs side by side").button(self.on(|| Msg::Versus(Versus::Runs))) }
+                }
+            </>
+        })
+    }
+
+    fn share(&self) -> Option<Html> {
+        let (link, more) = match self.subject {
+            Subject::Lab { .. } => (
+                self.on(|| Msg::Say(Say::CopyLink)),
+                Item::new(Icon::Code, "Embed, QR code, present, file")
+                    .button(self.opens(Sheet::Share)),
+            ),
+            Subject::Comparison { .. } => (
+                self.on(|| Msg::Versus(Versus::CopyLink)),
+                Item::new(Icon::Code, "Copy a frame for another page")
+                    .button(self.on(|| Msg::Versus(Versus::CopyFrame))),
+            ),
+            Subject::Lesson(..) => return None,
+        };
+        Some(
+            html! { <>{ Item::new(Icon::Share, "Copy a link to this moment").button(link) }{ more }</> },
+        )
+    }
+
+    /// Returns the items that only this kind of page has.
+    fn own_items(&self) -> Option<Html> {
+        let panel = |icon, word, tab| {
+            Item::new(icon, word).button(self.on(move || Msg::Show(Show::Tab(tab))))
+        };
+        match &self.subject {
+            Subject::Lab { .. } => None,
+            Subject::Lesson(_, items) => Some(items.clone()),
+            Subject::Comparison { is_over_lab, .. } => Some(html! {
+                <>
+                    if *is_over_lab && self.layout == Layout::Phone {
+                        { Item::new(Icon::Back, "Back to the lab").button(self.on(|| Msg::Versus(Versus::Close))) }
+                    }
+                    { panel(Icon::Eye, "State of each run", Tab::Inspector) }
+                    { panel(Icon::Question, "Why did this happen?", Tab::Why) }
+                </>
+            }),
+        }
+    }
+
+    fn reference(&self) -> Html {
+        html! {
+            <>
+                { Item::new(Icon::Bulb, "What the marks mean").button(self.opens(Sheet::Legend)) }
+                { Item::new(Icon::Book, "Glossary").link("/glossary") }
+                { Item::new(Icon::Table, "Everything as tables").button(self.opens(Sheet::Table)) }
+                { Item::new(Icon::Board, "Notes for teachers").link(&teach_hash(self.lab.id)) }
+                { Item::new(Icon::Keyboard, "Keyboard, motion and screen reader").button(self.opens(Sheet::Help)) }
+            </>
+        }
+    }
+}

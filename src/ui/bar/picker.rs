@@ -1,0 +1,96 @@
+//! The menu under a lab's name: its lesson, challenges and scenarios, and a search across the labs.
+
+use yew::prelude::*;
+
+use faultline_kit::catalogue::{self, Listed};
+use faultline_kit::{Lab, Scenario};
+use faultline_play::course::{Progress, challenges_of, lessons_of};
+
+use crate::parts::Icon;
+use crate::parts::menu::Item;
+use crate::route::{lab_hash, learn_hash, scenario_hash};
+use crate::{browser, progress};
+
+/// So many scenarios are listed until the reader asks for all.
+const SCENARIOS_SHOWN: usize = 4;
+
+#[derive(Properties, PartialEq)]
+pub struct PickerProps {
+    pub lab: &'static Lab,
+    /// The id of the scenario that is being played; empty in free play.
+    #[prop_or_default]
+    pub here: Option<&'static str>,
+    #[prop_or_default]
+    pub restart: Option<Callback<MouseEvent>>,
+}
+
+#[component]
+pub fn Picker(&PickerProps { lab, here, ref restart }: &PickerProps) -> Html {
+    let (query, shows_all) = (use_state(String::new), use_state(|| false));
+    let oninput = {
+        let query = query.clone();
+        move |event: InputEvent| query.set(browser::value_of(&event))
+    };
+    let show_all = {
+        let shows_all = shows_all.clone();
+        move |_| shows_all.set(!*shows_all)
+    };
+    let scenario = |it: &Scenario| {
+        Item::new(Icon::Play, it.title).current(here == Some(it.id)).link(&scenario_hash(lab, it))
+    };
+    let progress = progress::kept();
+    let wanted = query.trim().to_lowercase();
+    let matches = |texts: &[&str]| texts.iter().any(|text| text.to_lowercase().contains(&wanted));
+    let found = || {
+        let labs = catalogue::listing().iter().filter(|it| matches(&[it.title, it.section, it.id]));
+        let labs = labs.map(|it| Item::new(Icon::Flask, it.title).link(&lab_hash(it.id)));
+        let scenarios =
+            lab.scenarios.iter().filter(|it| matches(&[it.title, it.shows])).map(scenario);
+        labs.chain(scenarios).collect::<Vec<_>>()
+    };
+    let exercises =
+        lessons_of(lab.id).chain(challenges_of(lab.id)).map(|it| exercise_item(it, &progress));
+    let count = if *shows_all { usize::MAX } else { SCENARIOS_SHOWN };
+    html! {
+        <>
+            <label class="search">
+                { Icon::Search.html() }
+                <input type="search" maxlength="100" placeholder="Find a lab or a scenario" aria-label="Find a lab or a scenario" {oninput} />
+            </label>
+            <hr />
+            if wanted.is_empty() {
+                { Item::new(Icon::Play, "Free play").current(here == Some("")).link(&lab_hash(lab.id)) }
+                <p class="eyebrow">{ "Lesson and challenges" }</p>
+                <div>{ for exercises }</div>
+                <p class="eyebrow">{ "Scenarios" }</p>
+                <div>{ for lab.scenarios.iter().take(count).map(scenario) }</div>
+                if lab.scenarios.len() > SCENARIOS_SHOWN {
+                    <button type="button" class="item stays" aria-expanded={shows_all.to_string()} onclick={show_all}>
+                        { Icon::Down.html() }{ format!("All {} scenarios", lab.scenarios.len()) }
+                    </button>
+                }
+                if let Some(restart) = restart {
+                    <hr />
+                    { Item::new(Icon::Reset, "Start this run again").button(restart.clone()) }
+                }
+            } else {
+                { match found() {
+                    found if found.is_empty() => html! { <p class="eyebrow" role="status">{ "No lab, and no scenario of this lab, has these words." }</p> },
+                    found => html! { <div>{ for found }</div> },
+                } }
+            }
+        </>
+    }
+}
+
+/// Returns the item of a lesson or a challenge, with its duration or that it is done.
+pub fn exercise_item(exercise: &Listed, progress: &Progress) -> Html {
+    let (icon, aside) = match progress.is_done(exercise.id) {
+        true => (Icon::Check, "done".into()),
+        false if catalogue::lessons().contains(exercise) => {
+            (Icon::Book, format!("{} min", exercise.minutes))
+        }
+        false => (Icon::Flag, format!("{} min", exercise.minutes)),
+    };
+    Item::new(icon, exercise.title).aside(aside).link(&learn_hash(exercise.id))
+}

@@ -1,0 +1,162 @@
+//! The message diagram in order: one row per event, with the present marked.
+
+use yew::prelude::{Callback, Html, KeyboardEvent, MouseEvent, classes, html};
+
+use faultline_draw::sequence::{EventKind, RowContent, Sequence, SequenceRow};
+use faultline_play::words::{SceneExt, clock_words};
+use faultline_sim::{Condition, Look, NodeId, Scene};
+
+use crate::browser;
+use crate::number::decimal;
+use crate::panels::Told;
+use crate::parts::Icon;
+use crate::piece::Piece;
+use crate::shared::Shared;
+use crate::stage::topic_class;
+use crate::state::{Msg, Play, Show};
+
+#[derive(PartialEq)]
+pub struct SequenceView {
+    pub sequence: Shared<Sequence>,
+    pub scene: Shared<Scene>,
+    /// The last event.
+    pub event: Shared<Told>,
+    pub dispatch: Callback<Msg>,
+}
+
+impl Piece for SequenceView {
+    fn html(&self) -> Html {
+        let Sequence { columns, rows } = &*self.sequence;
+        let (past, future) =
+            rows.split_at(rows.partition_point(|row| row.step < self.scene.next_step));
+        let times = |rows: &[SequenceRow], is_ahead| {
+            let row = |(index, row): (usize, &SequenceRow)| {
+                self.row(row, index == 0 || rows[index - 1].time != row.time, is_ahead)
+            };
+            rows.iter().enumerate().map(row).collect::<Html>()
+        };
+        let onkeydown = Callback::from(|event: KeyboardEvent| {
+            if let (key @ ("ArrowDown" | "ArrowUp"), Some(list)) =
+                (event.key().as_str(), browser::closest(&event, "ol"))
+            {
+                event.prevent_default();
+                event.stop_propagation();
+                browser::focus_next(&list, "[tabindex]", key == "ArrowDown");
+            }
+        });
+        html! {
+            <div class="sequence" ~style={format!("--columns:{}", columns.len().max(1))}>
+                <div class="heads" aria-hidden="true">{ for columns.iter().map(|id| self.head(*id)) }</div>
+                <ol aria-label="Messages and events, in order. The arrow keys go from row to row." {onkeydown}>
+                    { times(past, false) }
+                    <li class="present" tabindex="0" data-here={self.scene.next_step.to_string()}>
+                        <time>{ clock_words(self.event.time) }</time><span>{ &self.event.sentence }</span>
+                    </li>
+                    { times(future, true) }
+                </ol>
+            </div>
+        }
+    }
+}
+
+impl SequenceView {
+    fn head(&self, id: NodeId) -> Html {
+        let state = self.scene.node(id).map(|node| match (node.condition, node.view.look) {
+            (Condition::Down | Condition::Paused, _) => "down",
+            (Condition::Up, Look::Leader) => "leader",
+            (Condition::Up, Look::Candidate) => "candidate",
+            (Condition::Up, _) => "",
+        });
+        html! { <span class={state}>{ id.to_string() }</span> }
+    }
+
+    /// Returns where a node's line is, in percent of the width.
+    fn x(&self, id: NodeId) -> f64 {
+        let columns = &self.sequence.columns;
+        let index = columns.iter().position(|other| *other == id).unwrap_or_default();
+        (index as f64 + 0.5) * 100.0 / columns.len().max(1) as f64
+    }
+
+    fn row(&self, row: &SequenceRow, shows_time: bool, is_ahead: bool) -> Html {
+        let step = row.step;
+        let is_folded = matches!(row.content, RowContent::Folded { .. });
+        let onclick = self.dispatch.reform(move |_: MouseEvent| match is_folded {
+            true => Msg::Show(Show::Unfold(step)),
+            false => Msg::Play(Play::ToStep(step + 1)),
+        });
+        let content = match &row.content {
+            RowContent::Message { from, to, label, name, travelled } => {
+                let class = classes!(topic_class(label.topic), travelled.map(|_| "flying"));
+                self.arrow(
+                    (*from, *to),
+                    class,
+                    travelled.unwrap_or(1.0),
+                    &label.text,
+                    name.as_deref(),
+                )
+            }
+            RowContent::Loss { from, to, text } => {
+                self.arrow((*from, *to), classes!("lost"), 0.8, text, None)
+            }
+            RowContent::Event { node, kind, text } => self.event(*node, *kind, text),
+            RowContent::Folded { text } => {
+                html! { <span class="fold">{ Icon::Right.html() }{ text }<b>{ "Unfold" }</b></span> }
+            }
+        };
+        let name = format!(
+            "{}, {}{}",
+            clock_words(row.time),
+            row.words(),
+            if is_folded { ". Unfold" } else { "" }
+        );
+        html! {
+            <li class={is_ahead.then_some("ahead")}>
+                <button type="button" tabindex="-1" data-step={step.to_string()} {onclick}>
+                    <span class="unseen">{ name }</span>
+                    <time aria-hidden="true">{ shows_time.then(|| clock_words(row.time)) }</time>
+                    <span class="lanes" aria-hidden="true">{ content }</span>
+                </button>
+            </li>
+        }
+    }
+
+    /// Returns an arrow that is solid as far as it has `travelled`, with its words at the sender.
+    fn arrow(
+        &self,
+        (from, to): (NodeId, NodeId),
+        class: yew::Classes,
+        travelled: f64,
+        text: &str,
+        name: Option<&str>,
+    ) -> Html {
+        let (start, end) = (self.x(from), self.x(to));
+        let style = format!(
+            "left:{}%;width:{}%;--travelled:{}%",
+            decimal(start.min(end), 2),
+            decimal((end - start).abs(), 2),
+            decimal(travelled * 100.0, 0)
+        );
+        html! {
+            <span class={classes!("arrow", class, (end < start).then_some("leftward"))} ~style={style}>
+                <i /><span>{ text.to_string() }if let Some(name) = name { <small>{ format!(" {name}") }</small> }</span>
+            </span>
+        }
+    }
+
+    fn event(&self, node: Option<NodeId>, kind: EventKind, text: &str) -> Html {
+        let (tone, icon) = match kind {
+            EventKind::Fault => ("is-fault", Icon::Bolt),
+            EventKind::Action => ("is-good", Icon::Restart),
+            EventKind::Detection => ("is-seen", Icon::Eye),
+            EventKind::Change => ("is-work", Icon::Flag),
+        };
+        // The words stand on the side with more room.
+        let x = node.map_or(3.0, |node| self.x(node));
+        let (side, gap) = if x > 50.0 { ("right", 100.0 - x) } else { ("left", x) };
+        html! {
+            <span class={classes!("happening", tone, side)} ~style={format!("--gap:{}%", decimal(gap, 2))} title={text.to_string()}>
+                <span class={classes!("sign", tone)}>{ icon.html() }</span><b>{ text.to_string() }</b>
+            </span>
+        }
+    }
+}

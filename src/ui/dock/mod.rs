@@ -1,0 +1,167 @@
+//! The dock under the picture: the few actions and settings that matter now, or those of what is selected.
+
+mod selection;
+mod settings;
+
+use yew::prelude::{Callback, Html, MouseEvent, classes, html};
+
+use faultline_draw::stage::Act;
+use faultline_play::compare::Move;
+use faultline_play::embed::options::Action;
+use faultline_play::words::brief;
+use faultline_sim::{Input, Scene, Span};
+
+use crate::parts::menu::Item;
+use crate::parts::{Icon, Menu};
+use crate::piece::{Piece, piece};
+use crate::shared::Shared;
+use crate::state::{Edit, GroupEdit, Groups, Layout, Msg, Play, Selection, Sheet, Show};
+
+pub use selection::{cut_both, drop_request, isolation};
+pub use settings::DockSettings;
+use settings::{InDock, InMenu};
+
+#[derive(Clone, PartialEq)]
+pub struct Dock {
+    pub scene: Shared<Scene>,
+    pub selection: Selection,
+    pub groups: Option<Shared<Groups>>,
+    /// Whether the lab has anything that nodes can be asked.
+    pub commands: bool,
+    /// Whether learners write what the nodes run.
+    pub has_program: bool,
+    /// What the lab offers to do now, the most telling first.
+    pub acts: Vec<Act>,
+    pub settings: DockSettings,
+    /// For how long nothing will be seen, if only a timer can end that.
+    pub quiet: Option<Span>,
+    /// How much room the dock has.
+    pub room: Layout,
+    pub dispatch: Callback<Msg>,
+}
+
+impl Piece for Dock {
+    fn html(&self) -> Html {
+        let (mode, content) = match (&self.groups, self.selection) {
+            (None, Selection::Nothing) => ("idle", self.idle()),
+            (None | Some(_), _) => ("busy", selection::actions(self)),
+        };
+        html! {
+            <div class={classes!("dock", mode)} data-room={self.room.id()} data-dock="" data-stage="" role="group" aria-label="Actions">
+                { content }
+            </div>
+        }
+    }
+}
+
+impl Dock {
+    fn on(&self, msg: impl Fn() -> Msg + 'static) -> Callback<MouseEvent> {
+        self.dispatch.reform(move |_| msg())
+    }
+
+    fn does(&self, act: &Act) -> Callback<MouseEvent> {
+        let inputs = act.inputs.clone();
+        self.on(move || Msg::Edit(Edit::Act(inputs.clone())))
+    }
+
+    /// Returns the dock while nothing is selected. What has no room in it is in its menu.
+    fn idle(&self) -> Html {
+        let is_ring = self.scene.stage.parts.is_empty();
+        // Splitting the network is one of the main actions only where the picture shows the network.
+        let (count, shows_split) = match self.room {
+            Layout::Wide => (if is_ring { 3 } else { 2 }, is_ring),
+            Layout::Medium => (2, is_ring),
+            Layout::Phone => (
+                2 - usize::from(self.has_program),
+                is_ring && self.acts.len() < 2 && !self.has_program,
+            ),
+        };
+        let (shown, others) = self.acts.split_at(count.min(self.acts.len()));
+        let breaking = shown.iter().position(|act| icon_of(act) == Icon::Bolt);
+        let split = self.on(|| Msg::Edit(Edit::Groups(GroupEdit::Toggle)));
+        let is_cut = self.scene.links.iter().any(|link| link.cut || link.settings.is_some());
+        let heal = Act::new("Heal the network", vec![Input::HealAll]);
+        let heal =
+            (is_cut && self.acts.iter().all(|act| act.inputs != heal.inputs)).then_some(heal);
+        let items = others.iter().chain(&heal).map(|act| {
+            html! { <div class={kind_of(act)}>{ Item::new(icon_of(act), act.label.clone()).button(self.does(act)) }</div> }
+        });
+        let items: Vec<Html> = items.collect();
+        let in_dock = if self.room == Layout::Wide { 2 } else { 0 };
+        let has_settings = self.settings.has_more_than(in_dock);
+        let word = if has_settings && items.is_empty() && self.room != Layout::Phone {
+            "Settings"
+        } else {
+            "More"
+        };
+        html! {
+            <>
+                if self.has_program {
+                    <button type="button" class="button main" onclick={self.on(|| Msg::Show(Show::Open(Some(Sheet::Program))))}>
+                        { Icon::Code.html() }{ "Program" }
+                    </button>
+                }
+                <>{ for shown.iter().enumerate().map(|(index, act)| self.offer(act, breaking == Some(index))) }</>
+                if shown.is_empty() {
+                    { self.hint() }
+                }
+                if shows_split {
+                    <button type="button" class={classes!("button", Action::Partition.class())} onclick={split.clone()}>
+                        { Icon::Split.html() }<span>{ "Split the network" }</span>
+                    </button>
+                }
+                { piece(InDock(self.settings.clone(), in_dock)) }
+                if has_settings || !items.is_empty() || !shows_split {
+                    <Menu class="more end up" label={html! { <>{ Icon::Sliders.html() }{ word }</> }}>
+                        <div>{ for items }</div>
+                        if !shows_split {
+                            <div class={Action::Partition.class()}>{ Item::new(Icon::Split, "Split the network").button(split) }</div>
+                        }
+                        { piece(InMenu(self.settings.clone(), in_dock)) }
+                    </Menu>
+                }
+            </>
+        }
+    }
+
+    fn offer(&self, act: &Act, is_main: bool) -> Html {
+        let (label, qualifier) =
+            act.label.split_at(act.label.find(", the ").unwrap_or(act.label.len()));
+        html! {
+            <button type="button" class={classes!("button", "offered", is_main.then_some("break"), kind_of(act))}
+                onclick={self.does(act)} title={act.label.clone()} aria-label={act.label.clone()}>
+                { icon_of(act).html() }
+                <span>{ label.to_string() }<span class="qualifier">{ qualifier.to_string() }</span></span>
+            </button>
+        }
+    }
+
+    fn hint(&self) -> Html {
+        match self.quiet {
+            Some(quiet) => html! {
+                <>
+                    <p class="hint">{ format!("Nothing happens for {}.", brief(quiet)) }</p>
+                    <button type="button" class="button" onclick={self.on(|| Msg::Play(Play::Go(Move::Step)))}>
+                        { Icon::Step.html() }{ "Skip ahead" }
+                    </button>
+                </>
+            },
+            None => html! { <p class="hint">{ "Select something in the picture." }</p> },
+        }
+    }
+}
+
+/// Returns the class by which a frame hides the kinds of actions that it forbids.
+fn kind_of(act: &Act) -> &'static str {
+    act.inputs.first().map_or("", |input| Action::of(input).class())
+}
+
+fn icon_of(act: &Act) -> Icon {
+    match act.inputs.last() {
+        Some(Input::Set(..)) => Icon::Sliders,
+        Some(Input::HealAll | Input::Heal(..)) => Icon::Check,
+        Some(Input::Restart(_) | Input::Resume(_)) => Icon::Restart,
+        Some(input) if input.is_fault() => Icon::Bolt,
+        Some(_) | None => Icon::Send,
+    }
+}

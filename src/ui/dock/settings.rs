@@ -1,0 +1,136 @@
+//! The settings in the dock and in its menu.
+
+use yew::prelude::{Callback, Html, MouseEvent, html};
+
+use faultline_kit::{Param, Setup, VariantKind};
+use faultline_sim::Input;
+
+use crate::parts::menu::{Item, segments};
+use crate::parts::{Icon, Setting, settings_of};
+use crate::piece::Piece;
+use crate::state::{Edit, Msg, Say, Sheet, Show};
+
+/// The menu has at most so many settings, together with those in the dock. The rest is under "All settings".
+const SETTINGS_MAX: usize = 6;
+
+#[derive(Clone, PartialEq)]
+pub struct DockSettings {
+    /// The parameters that matter most and can change while the lab runs, with their present values.
+    pub live: Vec<(&'static Param, u64)>,
+    /// The present setup, if the learner may restart with another.
+    pub setup: Option<Setup>,
+    pub dispatch: Callback<Msg>,
+}
+
+impl DockSettings {
+    /// Returns whether anything is left for the menu when the dock shows so many settings.
+    pub fn has_more_than(&self, count: usize) -> bool {
+        self.setup.is_some() || settings_of(&self.live).len() > count
+    }
+
+    /// A live parameter changes in the run; any other restarts it.
+    fn setting(&self, params: Vec<(&'static Param, u64)>) -> Html {
+        let setup = self.setup.clone();
+        let onchange =
+            self.dispatch.reform(move |changed: Result<(&'static Param, u64), String>| {
+                let edit = changed.and_then(|(param, value)| {
+                    match setup.clone().filter(|_| !param.live) {
+                        Some(mut setup) => {
+                            setup.set_param(param.name, value)?;
+                            setup.start().map(|_| Edit::Load(setup))
+                        }
+                        None => Ok(Edit::Act(vec![Input::Set(param.name.into(), value)])),
+                    }
+                });
+                edit.map_or_else(|why| Msg::Say(Say::Complain(why)), Msg::Edit)
+            });
+        let key = params[0].0.name;
+        html! { <Setting {key} {params} {onchange} /> }
+    }
+
+    fn open_all(&self) -> Callback<MouseEvent> {
+        self.dispatch.reform(|_| Msg::Show(Show::Open(Some(Sheet::Setup))))
+    }
+
+    /// Returns the choice of code. Which bug is chosen in the dialog, where each is explained.
+    fn code(&self, setup: &Setup) -> Html {
+        let variants = setup.lab().variants;
+        let kinds = [
+            (VariantKind::Corrected, "Corrected"),
+            (VariantKind::AsPrinted, "As printed"),
+            (VariantKind::Mutation, "With a bug"),
+        ];
+        let kinds = kinds
+            .into_iter()
+            .filter(|(kind, _)| variants.iter().any(|variant| variant.kind == *kind));
+        let present = setup.clone();
+        let choose = self.dispatch.reform(move |kind| {
+            let mut setup = present.clone();
+            let variant = variants
+                .iter()
+                .find(|variant| variant.kind == kind && kind != VariantKind::Mutation);
+            match variant
+                .map(|variant| setup.set_variant(variant.name).and_then(|()| setup.start()))
+            {
+                Some(Ok(_)) => Msg::Edit(Edit::Load(setup)),
+                Some(Err(why)) => Msg::Say(Say::Complain(why)),
+                None => Msg::Show(Show::Open(Some(Sheet::Setup))),
+            }
+        });
+        html! { <><p class="eyebrow">{ "Code" }</p>{ segments("Code", kinds, &setup.variant().kind, &choose) }<hr /></> }
+    }
+}
+
+/// The first so many live settings.
+#[derive(PartialEq)]
+pub struct InDock(pub DockSettings, pub usize);
+
+impl Piece for InDock {
+    fn html(&self) -> Html {
+        let shown: Vec<Html> = settings_of(&self.0.live)
+            .into_iter()
+            .take(self.1)
+            .map(|it| self.0.setting(it))
+            .collect();
+        html! { if !shown.is_empty() { <div class="dock-settings act-load">{ for shown }</div> } }
+    }
+}
+
+/// The settings after the first so many, the code and the seed.
+#[derive(PartialEq)]
+pub struct InMenu(pub DockSettings, pub usize);
+
+impl Piece for InMenu {
+    fn html(&self) -> Html {
+        let InMenu(settings, in_dock) = self;
+        let others = settings.setup.iter().flat_map(|setup| {
+            setup.lab().params.iter().map(|param| (param, setup.param(param.name)))
+        });
+        let others = others
+            .filter(|(param, _)| settings.live.iter().all(|(live, _)| live.name != param.name));
+        let all: Vec<_> = settings.live.iter().copied().chain(others).collect();
+        let shown = settings_of(&all)
+            .into_iter()
+            .take(SETTINGS_MAX)
+            .skip(settings_of(&settings.live).len().min(*in_dock));
+        let reseed = |setup: &Setup| {
+            let setup = setup.clone();
+            settings.dispatch.reform(move |_: MouseEvent| {
+                let mut setup = setup.clone();
+                setup.seed = (js_sys::Math::random() * 10_000.0) as u64;
+                Msg::Edit(Edit::Load(setup))
+            })
+        };
+        html! {
+            <>
+                { settings.setup.as_ref().map(|setup| settings.code(setup)) }
+                <div>{ for shown.map(|params| settings.setting(params)) }</div>
+                if let Some(setup) = &settings.setup {
+                    { Item::new(Icon::Sliders, "All settings").button(settings.open_all()) }
+                    <hr />
+                    { Item::new(Icon::Restart, "New random seed").aside(format!("now {}", setup.seed)).button(reseed(setup)) }
+                }
+            </>
+        }
+    }
+}

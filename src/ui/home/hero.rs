@@ -1,0 +1,252 @@
+//! The top of the front page: five Raft servers, run by the real engine, whose leader can be killed.
+
+use gloo_render::AnimationFrame;
+use yew::prelude::*;
+
+use faultline_kit::Setup;
+use faultline_play::{Halt, Session};
+use faultline_sim::{Condition, Input, Span, Time};
+
+use crate::browser::{self, SightWatch};
+use crate::chunk::Part;
+use crate::labs;
+use crate::parts::Icon;
+use crate::parts::sometimes;
+use crate::piece::piece;
+use crate::player::{Moment, View};
+use crate::route::lab_hash;
+use crate::stage::Stage;
+use crate::state::{Edit, Msg, SPEEDS, Screen, Selection};
+
+const LAB: &str = "raft";
+
+/// The lab's settings behind the link: with clients so busy and impatient that they notice a lost leader.
+const LAB_QUERY: &str = "?think_ms=100&client_timeout_ms=120";
+
+/// An index of [`SPEEDS`]: ten times slower than real time.
+const SPEED: usize = 6;
+
+/// The cluster is first shown at this time, when it has a leader.
+const BEGIN: Time = Time(400_000);
+
+/// No frame counts for more than this, in milliseconds, or takes more steps.
+const FRAME_MAX_MS: f64 = 100.0;
+const STEPS_PER_FRAME: u64 = 100;
+
+/// While nothing happens, captions are renewed so often, in milliseconds.
+const STILL_MS: f64 = 125.0;
+
+pub struct Hero {
+    run: Option<(Session, View)>,
+    /// Whether the visitor wants time to run. It does only while the hero is in sight.
+    is_playing: bool,
+    is_in_sight: bool,
+    frame: Option<AnimationFrame>,
+    /// When the last frame was, and when the picture was last rendered.
+    framed_at: Option<f64>,
+    rendered_at: f64,
+    root: NodeRef,
+    sight: Option<SightWatch>,
+    dispatch: Callback<Msg>,
+}
+
+pub enum HeroMsg {
+    /// The lab has been downloaded.
+    Loaded,
+    Frame(f64),
+    Sight(bool),
+    Toggle,
+    Stage(Msg),
+}
+
+impl Component for Hero {
+    type Message = HeroMsg;
+    type Properties = ();
+
+    fn create(ctx: &Context<Hero>) -> Hero {
+        // If the download fails, the page stays without its picture, and opening the lab will say why.
+        if let Some(lab) = labs::find(LAB) {
+            ctx.link()
+                .send_future_batch(async move { lab.fetch().await.then_some(HeroMsg::Loaded) });
+        }
+        Hero {
+            run: None,
+            is_playing: !browser::prefers_less_motion(),
+            is_in_sight: true,
+            frame: None,
+            framed_at: None,
+            rendered_at: 0.0,
+            root: NodeRef::default(),
+            sight: None,
+            dispatch: ctx.link().callback(HeroMsg::Stage),
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Hero>, msg: HeroMsg) -> bool {
+        let mut has_changed = true;
+        match (msg, &mut self.run) {
+            (HeroMsg::Loaded, _) => {
+                self.run = start().map(|session| {
+                    let view = View::new(&session);
+                    (session, view)
+                });
+            }
+            (HeroMsg::Frame(now), _) => has_changed = self.advance(now),
+            (HeroMsg::Sight(is_in_sight), _) => {
+                (self.is_in_sight, self.framed_at) = (is_in_sight, None)
+            }
+            (HeroMsg::Toggle, _) => (self.is_playing, self.framed_at) = (!self.is_playing, None),
+            (HeroMsg::Stage(Msg::Screen(Screen::Stage(width, height))), Some((_, view))) => {
+                has_changed = view.resize_stage((width, height));
+            }
+            (HeroMsg::Stage(Msg::Edit(Edit::Act(inputs))), Some((session, view))) => {
+                // A second click may ask for what is so already, which is refused.
+                inputs.into_iter().for_each(|input| drop(session.act(input)));
+                view.release_headline();
+                self.is_playing = true;
+            }
+            (HeroMsg::Stage(_), _) => has_changed = false,
+        }
+        let Some((session, view)) = &mut self.run else { return false };
+        let link = ctx.link().clone();
+        let runs = self.is_playing && self.is_in_sight;
+        self.frame = runs.then(|| {
+            gloo_render::request_animation_frame(move |now| link.send_message(HeroMsg::Frame(now)))
+        });
+        if has_changed {
+            let playing = Some((SPEED, 0));
+            view.read(
+                session,
+                Moment {
+                    playing,
+                    lit: None,
+                    alone: true,
+                    window: None,
+                    protocol_names: false,
+                    moments: Vec::new(),
+                },
+            );
+        } else {
+            view.paint(session.clock(), runs);
+        }
+        has_changed
+    }
+
+    fn view(&self, ctx: &Context<Hero>) -> Html {
+        let toggle = ctx.link().callback(|_: MouseEvent| HeroMsg::Toggle);
+        html! {
+            <section class="wrap hero" ref={self.root.clone()}>
+                <div>
+                    <h1><span class="is-fault">{ "Break it." }</span>{ " Watch it recover." }</h1>
+                    <p class="lead">{ "Real distributed protocols, running in your browser. Crash a server, cut a link, then rewind and see why it held, or why it didn’t." }</p>
+                    if labs::find(LAB).is_some() {
+                        <div class="row">
+                            { self.main_button() }
+                            <a class="button quiet large" href={format!("#{}{LAB_QUERY}", lab_hash(LAB))}>{ "Open the Raft lab" }{ Icon::Arrow.html() }</a>
+                        </div>
+                    }
+                </div>
+                <div class="live">
+                    if let Some((session, view)) = &self.run {
+                        { piece(self.stage(view)) }
+                        <p>
+                            <button type="button" class="tag is-good" onclick={toggle} aria-label={if self.is_playing { "Live. Pause" } else { "Paused. Play" }}>
+                                { if self.is_playing { "Live" } else { "Paused" } }
+                            </button>
+                            <span role="status">{ if session.is_untouched() { "Five Raft servers. Pick one to kill it." } else { view.headline.text.as_str() } }</span>
+                        </p>
+                    }
+                </div>
+            </section>
+        }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Hero>, first: bool) {
+        if first && let Some(root) = self.root.cast() {
+            let seen = ctx.link().callback(HeroMsg::Sight);
+            self.sight = SightWatch::new(&root, move |is_in_sight| seen.emit(is_in_sight));
+        }
+        if let Some((session, view)) = &mut self.run {
+            view.attach(0, self.dispatch.clone());
+            view.paint(session.clock(), self.is_playing);
+        }
+    }
+}
+
+fn start() -> Option<Session> {
+    let mut setup = Setup::new(labs::find(LAB)?.get(), 1);
+    setup.set_param("clients", 0).ok()?;
+    let mut session = Session::new(setup).ok()?;
+    session.seek_time(BEGIN);
+    Some(session)
+}
+
+impl Hero {
+    /// Lets the time of one frame pass, and returns whether the picture needs rendering.
+    fn advance(&mut self, now: f64) -> bool {
+        let Some((session, _)) = &mut self.run else { return false };
+        let elapsed = (now - self.framed_at.replace(now).unwrap_or(now)).clamp(0.0, FRAME_MAX_MS);
+        let before = session.position();
+        match session
+            .play_for(Span((SPEEDS[SPEED].us() as f64 * elapsed / 1_000.0) as u64), STEPS_PER_FRAME)
+            .halt
+        {
+            Halt::Full if let Some(fresh) = start() => *session = fresh,
+            // All servers are down. A restart lets time run again.
+            Halt::Quiet => self.is_playing = false,
+            _ => {}
+        }
+        let has_changed =
+            session.position() != before || !self.is_playing || now - self.rendered_at >= STILL_MS;
+        if has_changed {
+            self.rendered_at = now;
+        }
+        has_changed
+    }
+
+    /// Returns the button that kills the leader or, after that, restarts it.
+    fn main_button(&self) -> Html {
+        let view = self.run.as_ref().map(|(_, view)| view);
+        let down = view.and_then(|view| {
+            view.scene.nodes.iter().find(|node| node.condition == Condition::Down)
+        });
+        let (class, icon, label, input) = match down {
+            Some(node) => (
+                "main",
+                Icon::Restart,
+                format!("Restart {}", node.id),
+                Some(Input::Restart(node.id)),
+            ),
+            None => (
+                "break",
+                Icon::Bolt,
+                "Kill the leader".into(),
+                view.and_then(View::leader).map(Input::Crash),
+            ),
+        };
+        let is_disabled = input.is_none().to_string();
+        let onclick = sometimes(&self.dispatch, move |_: MouseEvent| {
+            Some(Msg::Edit(Edit::Act(vec![input.clone()?])))
+        });
+        html! { <button type="button" class={classes!("button", "large", class)} aria-disabled={is_disabled} {onclick}>{ icon.html() }{ label }</button> }
+    }
+
+    fn stage(&self, view: &View) -> Stage {
+        Stage {
+            who: AttrValue::default(),
+            scene: view.scene.clone(),
+            recent: view.recent.clone(),
+            streams: None,
+            ring: view.ring.clone(),
+            selection: Selection::Nothing,
+            groups: None,
+            lit: None,
+            pointed: false,
+            moving: true,
+            is_toy: true,
+            measured: view.measured.0,
+            place: view.places.0.clone(),
+            dispatch: self.dispatch.clone(),
+        }
+    }
+}

@@ -1,0 +1,134 @@
+//! The front page: a live cluster, three ways in, and the course.
+
+mod course;
+mod hero;
+mod own;
+mod pages;
+
+use yew::prelude::*;
+
+use faultline_kit::catalogue;
+use faultline_play::course::Progress;
+
+use crate::bar::main_menu;
+use crate::chunk::chunk;
+use crate::glossary::glossary;
+use crate::parts::menu::Item;
+use crate::parts::{Icon, Menu, brand};
+use crate::route::{learn_hash, listed};
+use crate::settings::Settings;
+use crate::{browser, progress};
+
+use course::Course;
+use hero::Hero;
+use own::Along;
+use pages::{about, keys, lost};
+
+/// How the places are drawn that are not labs.
+#[derive(Clone, Copy)]
+pub struct Front {
+    pub home: fn(HomeProps) -> Html,
+    pub about: fn(()) -> Html,
+    /// The keyboard map, and the settings.
+    pub keys: fn((Settings, Callback<Settings>)) -> Html,
+    /// What the words mean, the one that was asked for first.
+    pub glossary: fn(Option<String>) -> Html,
+    /// A link that leads nowhere: says so, and where to go.
+    pub lost: fn(String) -> Html,
+}
+
+chunk! {
+    pub FRONT: Front = Front { home, about, keys, glossary, lost }, in front
+}
+
+fn home(HomeProps { settings, set_settings, at }: HomeProps) -> Html {
+    html! { <Home {settings} {set_settings} {at} /> }
+}
+
+#[derive(Clone, Properties, PartialEq)]
+pub struct HomeProps {
+    pub settings: Settings,
+    pub set_settings: Callback<Settings>,
+    /// The lab whose place in the course is to be seen at once.
+    pub at: Option<String>,
+}
+
+#[component]
+fn Home(HomeProps { settings, set_settings, at }: &HomeProps) -> Html {
+    let progress = use_state(progress::kept);
+    use_effect_with(at.clone(), |at| {
+        if let Some(lab) = at.as_deref().and_then(listed) {
+            browser::focus(&format!("#course-{} a", lab.id));
+        }
+    });
+    let changed = {
+        let progress = progress.clone();
+        Callback::from(move |more| progress.set(more))
+    };
+    let to_course = |_: MouseEvent| _ = browser::focus("#course");
+    let reference = html! {
+        <>
+            { Item::new(Icon::Book, "Glossary").link("/glossary") }
+            { Item::new(Icon::Keyboard, "Keyboard, motion and screen reader").link("/keys") }
+            { Item::new(Icon::Question, "About").link("/about") }
+        </>
+    };
+    html! {
+        <div class="front">
+            <div class="night">
+                <header class="bar wrap">
+                    { brand("#/".into()) }
+                    <span class="spread" />
+                    <button type="button" class="button quiet not-narrow" onclick={to_course}>{ "Course" }</button>
+                    { main_menu(settings, set_settings, html! {}, reference) }
+                </header>
+            </div>
+            <main>
+                <div class="top night"><Hero /></div>
+                { ways(&progress) }
+                <Course progress={(*progress).clone()} />
+            </main>
+            <footer class="wrap foot">
+                <span>{ "Runs in your browser. No account needed." }</span>
+                <span class="spread" />
+                <Menu class="up" label={html! { "Move my progress" }}><Along progress={(*progress).clone()} {changed} /></Menu>
+                <a href="#/teach">{ "For teachers" }</a>
+                <a href="#/glossary">{ "Glossary" }</a>
+                <a href="#/keys">{ "Keyboard" }</a>
+                <a href="#/about">{ "About" }</a>
+            </footer>
+        </div>
+    }
+}
+
+fn ways(progress: &Progress) -> Html {
+    let way = |hash: String, tone: &'static str, icon: Icon, title: &'static str, text: String| {
+        html! {
+            <a class="card way" href={format!("#{hash}")}>
+                <span class={tone}>{ icon.html() }</span>
+                <div><h2>{ title }</h2><p class="soft">{ text }</p></div>
+                { Icon::Arrow.html() }
+            </a>
+        }
+    };
+    // The page of a single new lab may have neither a lesson nor a challenge yet.
+    let next = |all: &'static [catalogue::Listed]| {
+        all.iter().find(|it| !progress.is_done(it.id)).or(all.first())
+    };
+    let lesson = next(catalogue::lessons()).map(|it| {
+        let which = if progress.0.is_empty() { "first" } else { "next" };
+        let text =
+            format!("Predict what happens, then watch. The {which} takes {} minutes.", it.minutes);
+        way(learn_hash(it.id), "is-work", Icon::Book, "Take a lesson", text)
+    });
+    let challenge = next(catalogue::challenges()).map(|it| {
+        let text = "Reach a goal with the faults and settings that you are allowed.".into();
+        way(learn_hash(it.id), "is-fault", Icon::Flag, "Solve a challenge", text)
+    });
+    let teach = "A plan for the term, notes for every lab, and tasks to grade.".into();
+    html! {
+        <nav class="wrap ways" aria-label="Ways in">
+            { lesson }{ challenge }{ way("/teach".into(), "is-good", Icon::Board, "Teach with it", teach) }
+        </nav>
+    }
+}

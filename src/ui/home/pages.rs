@@ -1,0 +1,59 @@
+//! The places that are only text.
+
+use yew::prelude::{Callback, Html, html};
+
+use faultline_kit::catalogue;
+
+use crate::parts::Help;
+use crate::piece::piece;
+use crate::route::lab_hash;
+use crate::settings::Settings;
+
+pub fn keys((settings, set_settings): (Settings, Callback<Settings>)) -> Html {
+    html! {
+        <main class="page">
+            <h1>{ "Keys" }</h1>
+            { piece(Help { settings, set_settings, several: false }) }
+            <p><a href="#/">{ "All labs" }</a></p>
+        </main>
+    }
+}
+
+pub fn lost(what: String) -> Html {
+    html! {
+        <main class="page lost">
+            <h1>{ "This link leads nowhere" }</h1>
+            <p class="notice">{ what }</p>
+            <ul class="row">
+                <>{ for catalogue::listing().iter().map(|lab| html! {
+                    <li><a class="button" href={format!("#{}", lab_hash(lab.id))}>{ lab.title }</a></li>
+                }) }</>
+                <li><a class="button main" href="#/">{ "All labs" }</a></li>
+            </ul>
+        </main>
+    }
+}
+
+/// What this is, what it leaves out, and what it does with data (nothing).
+pub fn about((): ()) -> Html {
+    html! {
+        <main class="page prose">
+            <h1>{ "About Faultline" }</h1>
+            <p>{ "Faultline runs distributed protocols in your browser, in a small simulated world. You can break whatever you like in it and see what follows." }</p>
+            <h2>{ "What the model is" }</h2>
+            <p>{ "Nodes exchange messages over links with latency, loss, duplication and damage. Time is simulated and exact. The same seed and the same acts give the same run, on every computer: that is why a link can be the whole experiment." }</p>
+            <h2>{ "What it leaves out" }</h2>
+            <p>{ "Bandwidth, queues in the network, real disks, and processors that share their work. A crash stops a node between two events, never in the middle of one. Damaged messages are always noticed by their checksum." }</p>
+            <h2>{ "For teachers" }</h2>
+            <p>{ "Choose the theme “Projector” for the wall of a lecture hall. Prepare a run and copy the address, or press “Share” for a link that begins where you like: whoever opens it sees the same run, event for event. Everything works by keyboard; press ? in a lab for the keys." }</p>
+            <p>{ "Learners can hand in what they did in a lesson or a challenge, and you can grade a whole class at once." }</p>
+            <p><a class="button" href="#/grade">{ "Give out and grade tasks" }</a></p>
+            <h2>{ "Privacy" }</h2>
+            <p>{ "Nothing leaves your browser: no accounts, no cookies, no trackers, no requests to anybody else. This browser keeps your choices (theme, keys, motion, what is announced), what you did in lessons with the name under which you handed it in, and the site itself, so that it opens without a network; if it allows that. A lab in somebody else's page keeps nothing." }</p>
+            <h2>{ "Access" }</h2>
+            <p>{ "Everything can be done by mouse, by touch and by keyboard. Every state has a word and a shape besides its colour. “Everything as tables” in the menu shows all that is on the stage as tables. Reduced motion, high contrast and forced colours are respected." }</p>
+            <p class="soft">{ format!("Version {}. Set in Inter (SIL Open Font License), with Lucide icons (ISC License).", env!("CARGO_PKG_VERSION")) }</p>
+            <p><a class="button" href="#/">{ "All labs" }</a></p>
+        </main>
+    }
+}

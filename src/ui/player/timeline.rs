@@ -1,0 +1,96 @@
+//! What the timeline is given.
+
+use yew::prelude::{Html, html};
+
+use faultline_draw::timeline::TimeScale;
+use faultline_play::Rhythm;
+
+use crate::piece::piece;
+use crate::timeline::{Band, Chain, Markers, Pace, Track, Transport, undo};
+
+use super::Player;
+
+impl Player {
+    pub fn timeline(&self) -> Html {
+        let runs = || self.runs.sides().iter().zip(&self.views).enumerate();
+        let chains = runs().map(|(side, (run, view))| {
+            let chosen = self.choice.fault.filter(|_| side == self.choice.side);
+            piece(Chain::new(
+                &run.name,
+                run.session().lab(),
+                &view.reading.scene,
+                chosen,
+                self.dispatch(side),
+            ))
+        });
+        let bands = runs().map(|(_, (run, view))| Band {
+            name: run.name.clone().into(),
+            scene: view.reading.scene.clone(),
+        });
+        let transport = Transport {
+            is_playing: self.playback.is_playing(),
+            is_preparing: self.is_preparing(),
+            is_at_start: self.clock.events.is_some_and(|(position, _)| position == 0),
+            stride: self.playback.stride,
+            dispatch: self.dispatch(0),
+        };
+        let pace = Pace {
+            speed: self.playback.speed,
+            rhythm: self.playback.rhythm.is_some().then(|| self.keeps_rhythm()),
+            stride: self.playback.stride,
+            is_around: self.playback.is_around,
+            dispatch: self.dispatch(0),
+        };
+        html! {
+            <footer class="timeline">
+                <section class="stories" id="region-strip" tabindex="-1" aria-label="From fault to recovery">
+                    <div>{ for chains }</div>
+                    { undo(self.clock.can_undo, &self.dispatch(0)) }
+                </section>
+                <section class="playback" id="region-transport" tabindex="-1" aria-label="Timeline">
+                    { piece(transport) }
+                    <Track scale={self.scale()} clock={self.clock.clone()} bands={bands.collect::<Vec<_>>()}
+                        markers={self.markers()} dispatch={self.dispatch(0)} />
+                    { piece(pace) }
+                </section>
+            </footer>
+        }
+    }
+
+    /// Returns the stretch of time that the timeline shows.
+    pub fn scale(&self) -> TimeScale {
+        let (now, span) = (self.clock.time, self.playback.span());
+        if self.playback.is_around {
+            // It turns like a page, since a scale that slid along could not be read.
+            let from = faultline_sim::Time(now.0 / span.us() * span.us());
+            return TimeScale { from, to: from + span };
+        }
+        let compared = self.comparing.as_ref().map(|_| self.clock.until);
+        TimeScale::whole(
+            self.clock.until,
+            compared.or(self.playback.rhythm.as_ref().map(Rhythm::end)),
+        )
+    }
+
+    fn markers(&self) -> Markers {
+        let session = self.session(0);
+        // After an action of the learner's, the scenario may go differently.
+        let planned = self
+            .playback
+            .rhythm
+            .iter()
+            .filter(|_| session.is_untouched())
+            .flat_map(Rhythm::actions);
+        let upcoming =
+            planned.skip(session.inputs().len()).map(|(time, words)| (*time, words.clone()));
+        Markers {
+            lab: session.lab(),
+            chips: self.views[0].reading.chips.clone(),
+            upcoming: upcoming.collect(),
+            chosen: self.editing.chip,
+            drag: self.editing.drag,
+            can_drag: self.comparing.is_none(),
+            dispatch: self.dispatch(0),
+        }
+    }
+}

@@ -1,0 +1,114 @@
+//! The chain of one run: how far a fault has come, and how the users fare.
+
+use yew::prelude::{AttrValue, Callback, Html, MouseEvent, classes, html};
+
+use faultline_kit::Lab;
+use faultline_play::chain::{ChainStep, chain, service_status};
+use faultline_play::narrate::capitalized;
+use faultline_play::strip::{concern, stage_meaning};
+use faultline_sim::Scene;
+use faultline_sim::faults::Stage;
+
+use crate::parts::Icon;
+use crate::piece::Piece;
+use crate::state::{Msg, Play, Sheet, Show, named};
+
+#[derive(PartialEq)]
+pub struct Chain {
+    /// The name of the run, if there are several.
+    who: AttrValue,
+    steps: [ChainStep; 5],
+    /// The number of the fault that is shown, from 1, and how many there are.
+    fault: (usize, usize),
+    status: String,
+    is_failing: bool,
+    /// What keeps the system from being healthy.
+    concern: Option<String>,
+    damage: Option<String>,
+    dispatch: Callback<Msg>,
+}
+
+impl Chain {
+    /// Returns the chain of the chosen fault, or else of the newest that does harm, or else of the newest.
+    pub fn new(
+        who: &str,
+        lab: &Lab,
+        scene: &Scene,
+        chosen: Option<usize>,
+        dispatch: Callback<Msg>,
+    ) -> Chain {
+        let faults = &scene.faults;
+        let chosen = chosen.filter(|&index| index < faults.len());
+        let index = chosen
+            .or_else(|| faults.iter().rposition(|fault| fault.harms()))
+            .unwrap_or(faults.len().saturating_sub(1));
+        Chain {
+            who: who.to_string().into(),
+            steps: chain(lab, faults.get(index)),
+            fault: (index + 1, faults.len()),
+            status: service_status(&scene.service),
+            is_failing: scene.service.failed,
+            concern: concern(scene),
+            damage: scene.damage.clone(),
+            dispatch,
+        }
+    }
+
+    fn step(&self, step: &ChainStep) -> Html {
+        let tone = match step.stage {
+            _ if step.reached.is_none() => "pending",
+            Stage::Introduced | Stage::Activated | Stage::Latent | Stage::Failure => "is-fault",
+            Stage::Error => "is-doubt",
+            Stage::Detected | Stage::FalseAlarm => "is-seen",
+            Stage::Recovered | Stage::Masked => "is-good",
+        };
+        let content = html! {
+            <>
+                <span class={classes!("sign", tone)}>{ Icon::of_stage(step.stage).html() }</span>
+                <b>{ step.title }</b>{ " " }<small>{ &step.detail }</small>
+            </>
+        };
+        let (stage, meaning) = (step.stage.word().replace(' ', "-"), stage_meaning(step.stage));
+        let Some((event, position)) = step.reached else {
+            return html! { <li data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": not reached" }</span></span></li> };
+        };
+        let onclick = self.dispatch.reform(move |_: MouseEvent| Msg::Play(Play::ToStep(position)));
+        let name = named(&self.who, &format!("{} {}. Go there", step.title, step.detail));
+        html! {
+            <li class="reached" data-stage-name={stage}>
+                <button type="button" {onclick} data-step={self.who.is_empty().then(|| event.to_string())}
+                    aria-label={name} title={format!("{meaning} {}", capitalized(&step.note))}>{ content }</button>
+            </li>
+        }
+    }
+}
+
+impl Piece for Chain {
+    fn html(&self) -> Html {
+        let (number, count) = self.fault;
+        let open = self.dispatch.reform(|_: MouseEvent| Msg::Show(Show::Open(Some(Sheet::Faults))));
+        let which = format!("Fault {number} of {count}");
+        html! {
+            <div class="story">
+                if !self.who.is_empty() {
+                    <b class="who" title={self.who.clone()}>{ self.who.clone() }</b>
+                }
+                <ol class="chain" aria-label={named(&self.who, "From fault to recovery")}>
+                    { for self.steps.iter().map(|step| self.step(step)) }
+                </ol>
+                if count > 1 {
+                    <button type="button" class="button quiet small which" onclick={open} aria-label={named(&self.who, &which)}>
+                        { which }
+                    </button>
+                }
+                if let Some(damage) = &self.damage {
+                    <p class="tag is-fault damage" title={damage.clone()}>{ format!("Lasting damage: {damage}") }</p>
+                }
+                <p class={classes!("status", if self.is_failing { "is-fault" } else { "is-good" })} title={self.concern.clone()}>
+                    { Icon::Person.html() }{ &self.status }
+                    <span class="unseen">{ self.concern.as_ref().map(|concern| format!(". {}", capitalized(concern))) }</span>
+                </p>
+            </div>
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! The actions on the timeline: markers that can be dragged, or clicked to be edited.
+
+use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, classes, html};
+
+use faultline_draw::stage::letters;
+use faultline_draw::timeline::{TimeScale, clusters};
+use faultline_kit::Lab;
+use faultline_play::words::clock_words;
+use faultline_play::{Chip, labels};
+use faultline_sim::Time;
+
+use crate::browser;
+use crate::number::px;
+use crate::parts::Icon;
+use crate::parts::sometimes;
+use crate::shared::Shared;
+use crate::state::{ChipMsg, Edit, Msg};
+
+/// The width of a marker without words, and what words add to it besides themselves, at the usual text size.
+const ICON_WIDTH: f64 = 40.0;
+const PADDING: f64 = 42.0;
+
+/// The first words of the actions that repair or operate. All others are faults.
+const HARMLESS: [&str; 5] = ["restart", "resume", "heal", "command", "set"];
+
+#[derive(Clone, PartialEq)]
+pub struct Markers {
+    pub lab: &'static Lab,
+    pub chips: Shared<Vec<Chip>>,
+    /// What the scenario will do later: the time and the words of each action.
+    pub upcoming: Vec<(Time, String)>,
+    /// The marker that Tab leads to.
+    pub chosen: usize,
+    /// A marker that is being dragged, and where it is now.
+    pub drag: Option<(usize, Time)>,
+    pub can_drag: bool,
+    pub dispatch: Callback<Msg>,
+}
+
+/// A marker in its place.
+struct Placed<'a> {
+    /// Its index among the chips; `None` for an action that is still to come.
+    chip: Option<usize>,
+    time: Time,
+    words: &'a str,
+}
+
+/// Returns the accessible name of an action: "Kill n4 at 1.200 s".
+fn action_name(lab: &Lab, chip: &Chip, time: Time) -> String {
+    let scripted = if chip.scripted { ", by the scenario" } else { "" };
+    let ahead = if chip.ahead { ", still ahead" } else { "" };
+    let refused =
+        chip.refused.as_ref().map_or_else(String::new, |why| format!(", not done: {why}"));
+    format!(
+        "{} at {}{scripted}{ahead}{refused}",
+        labels::action(lab, &chip.words),
+        clock_words(time)
+    )
+}
+
+impl Markers {
+    /// Returns the markers on a track of this width. Those that would overlap share one, which counts them.
+    pub fn html(&self, scale: TimeScale, width: f64) -> Html {
+        let unit = browser::text_unit();
+        let time_of = |index, chip: &Chip| {
+            self.drag.filter(|(it, _)| *it == index).map_or(chip.time, |it| it.1)
+        };
+        let done = self.chips.iter().enumerate();
+        let done = done.map(|(index, chip)| Placed {
+            chip: Some(index),
+            time: time_of(index, chip),
+            words: &chip.words,
+        });
+        let upcoming =
+            self.upcoming.iter().map(|(time, words)| Placed { chip: None, time: *time, words });
+        let mut all: Vec<Placed<'_>> = done.chain(upcoming).collect();
+        // The chosen marker stays, at the edge if need be, so that keys always have one to start from.
+        all.retain(|it| (scale.from..=scale.to).contains(&it.time) || it.chip == Some(self.chosen));
+        all.sort_by_key(|it| it.time);
+        let left = |it: &Placed<'_>| {
+            (scale.share(it.time) * width).min(width - ICON_WIDTH * unit).max(0.0)
+        };
+        let places: Vec<f64> = all.iter().map(left).collect();
+        let held = self.drag.map_or(self.chosen, |(index, _)| index);
+        let marker = |range: std::ops::Range<usize>| {
+            let room = places.get(range.end).unwrap_or(&width) - places[range.start];
+            let (group, x) = (&all[range.clone()], places[range.start]);
+            let shown = group.iter().find(|it| it.chip == Some(held)).unwrap_or(&group[0]);
+            let label = labels::action(self.lab, shown.words);
+            let label =
+                if group.len() > 1 { format!("{label} +{}", group.len() - 1) } else { label };
+            let fits = (letters::width(&label, 12.0, true) + PADDING) * unit <= room;
+            let count = (group.len() > 1).then(|| group.len().min(99).to_string());
+            let text = if fits { Some(label) } else { count };
+            let key =
+                shown.chip.map_or_else(|| format!("at {}", range.start), |index| index.to_string());
+            let done: Vec<&str> =
+                group.iter().filter(|it| it.chip.is_some()).map(|it| it.words).collect();
+            html! { <li {key} data-actions={done.join("\n")} ~style={format!("left:{}px", px(x))}>{ self.marker(shown, text, fits, scale, width) }</li> }
+        };
+        html! {
+            <ul class="markers" id="region-script" tabindex="-1" aria-label="Actions in this run">
+                { for clusters(&places, ICON_WIDTH * unit).into_iter().map(marker) }
+            </ul>
+        }
+    }
+
+    fn marker(
+        &self,
+        placed: &Placed<'_>,
+        text: Option<String>,
+        is_wide: bool,
+        scale: TimeScale,
+        width: f64,
+    ) -> Html {
+        let is_harmless = HARMLESS.contains(&placed.words.split(' ').next().unwrap_or_default());
+        let icon = if is_harmless { Icon::Restart } else { Icon::Bolt };
+        let class = classes!("marker", is_harmless.then_some("harmless"));
+        let Some(index) = placed.chip else {
+            let name = format!(
+                "{} at {}",
+                labels::action(self.lab, placed.words),
+                clock_words(placed.time)
+            );
+            return html! { <span class={classes!(class, "ahead")} role="img" aria-label={name.clone()} title={name}>{ icon.html() }{ text }</span> };
+        };
+        let chip = &self.chips[index];
+        let name = action_name(self.lab, chip, placed.time);
+        let edit = self.dispatch.reform(|msg| Msg::Edit(Edit::Chip(msg)));
+        let onpointerdown = edit.reform(move |event: PointerEvent| {
+            browser::hold_pointer(&event);
+            ChipMsg::Hold(index, event.client_x())
+        });
+        let (per_pixel, can_drag) =
+            (scale.to.since(scale.from).us() as f64 / width.max(1.0), self.can_drag);
+        let onpointermove = sometimes(&edit, move |event: PointerEvent| {
+            (can_drag && event.buttons() & 1 == 1)
+                .then(|| ChipMsg::Drag(event.client_x(), per_pixel))
+        });
+        let drop = edit.reform(|_: PointerEvent| ChipMsg::Drop);
+        html! {
+            <button type="button" class={classes!(class, chip.ahead.then_some("ahead"), chip.refused.as_ref().map(|_| "refused"))}
+                data-chip={index.to_string()} data-step={chip.step.map(|step| step.to_string())}
+                aria-label={name.clone()} title={name} tabindex={if index == self.chosen { "0" } else { "-1" }}
+                onclick={edit.reform(move |_: MouseEvent| ChipMsg::Click(index))}
+                onfocus={edit.reform(move |_: FocusEvent| ChipMsg::Focus(index))}
+                {onpointerdown} {onpointermove} onpointerup={drop.clone()} onpointercancel={drop}>
+                { icon.html() }{ text }
+                if is_wide && self.can_drag {
+                    { Icon::Grip.html() }
+                }
+            </button>
+        }
+    }
+}

@@ -1,0 +1,74 @@
+//! The playhead: the time, and a menu of what can be done at it. The painter moves it.
+
+use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
+
+use faultline_play::script::values;
+use faultline_play::words::clock_words;
+
+use crate::browser;
+use crate::parts::menu::Item;
+use crate::parts::{Icon, Menu};
+use crate::state::{Edit, Msg, Play, Say, Sheet, Show};
+
+use super::Clock;
+
+pub fn playhead(clock: &Clock, dispatch: &Callback<Msg>) -> Html {
+    let on = |is_possible: bool, msg: fn() -> Msg| {
+        is_possible.then(|| dispatch.reform(move |_: MouseEvent| msg()))
+    };
+    let onopen = dispatch.reform(|()| Msg::Play(Play::Run(false)));
+    let onsubmit = dispatch.reform(|event: SubmitEvent| {
+        event.prevent_default();
+        destination(&browser::field(&event, "moment"))
+            .map_or_else(|why| Msg::Say(Say::Complain(why)), Msg::Play)
+    });
+    let add = Item::new(Icon::Bolt, format!("Add an action at {}", clock_words(clock.time)));
+    html! {
+        <Menu class="playhead-menu up" button="time" {onopen}
+            label={html! { <><span class="unseen">{ "Playhead " }</span><span class="clock" data-clock="" /></> }}>
+            <form class="search" {onsubmit}>
+                { Icon::Clock.html() }
+                <input name="moment" maxlength="40" autocomplete="off" aria-label="Go to a time or an event"
+                    placeholder="Go to 1.5 s, or to event 40" />
+            </form>
+            <div class="edits">
+                <hr />
+                if clock.events.is_some() {
+                    { add.button(on(true, || Msg::Show(Show::Open(Some(Sheet::Chip(None)))))) }
+                }
+                { Item::new(Icon::Undo, "Undo the last action").button(on(clock.can_undo, || Msg::Edit(Edit::Undo))) }
+                { Item::new(Icon::Redo, "Redo").button(on(clock.can_redo, || Msg::Edit(Edit::Redo))) }
+                { Item::new(Icon::Broom, "Clear my faults").button(on(clock.has_own_faults, || Msg::Edit(Edit::ClearFaults))) }
+            </div>
+            if let Some((position, end)) = clock.events {
+                <p class="eyebrow">{ format!("Event {position} of {end}") }</p>
+            }
+        </Menu>
+    }
+}
+
+/// Reads `1.5 s` as a time, and `event 40`, `#40` or `@40` as a position.
+fn destination(text: &str) -> Result<Play, String> {
+    let text = text.trim().to_lowercase();
+    match ["event", "#", "@"].into_iter().find_map(|prefix| text.strip_prefix(prefix)) {
+        Some(number) => values::whole(number.trim()).map(Play::ToStep),
+        None => values::time(&text, "s").map(Play::Seek),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use faultline_sim::Time;
+
+    #[test]
+    fn a_destination_is_a_time_or_an_event() {
+        assert!(matches!(destination(" 1,5 s"), Ok(Play::Seek(Time(1_500_000)))));
+        assert!(
+            ["Event 40", "#40", "@ 40"]
+                .iter()
+                .all(|text| matches!(destination(text), Ok(Play::ToStep(40))))
+        );
+        assert!(destination("soon").is_err());
+    }
+}

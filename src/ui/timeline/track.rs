@@ -1,0 +1,220 @@
+//! The track: served requests stand on its line, failed ones hang below, and a drag on it moves the playhead.
+
+use std::fmt::Write;
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use faultline_draw::timeline::{RequestBar, TimeScale};
+use faultline_play::compare::Move;
+use faultline_play::words::clock_words;
+use faultline_sim::{Scene, Time};
+
+use crate::browser::{self, SizeWatch};
+use crate::number::px;
+use crate::parts::sometimes;
+use crate::shared::Shared;
+use crate::state::{Msg, Play};
+
+use super::playhead::playhead;
+use super::{Clock, Markers};
+
+/// Heights in pixels at the usual text size: of the first line, between the lines of two runs, and of the axis below.
+const FIRST_LINE: f64 = 46.5;
+const LINE_PITCH: f64 = 34.0;
+const AXIS: f64 = 35.5;
+
+/// The highest bar above a line, and below it.
+const BAR_UP: f64 = 18.0;
+const BAR_DOWN: f64 = 13.0;
+
+/// A pointer on the playhead that moves less than this has only clicked.
+const DRAG_MIN_PX: i32 = 4;
+
+/// One run on the track.
+#[derive(Clone, PartialEq)]
+pub struct Band {
+    /// The name of the run, if there are several.
+    pub name: AttrValue,
+    pub scene: Shared<Scene>,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct TrackProps {
+    pub scale: TimeScale,
+    pub clock: Clock,
+    pub bands: Vec<Band>,
+    pub markers: Markers,
+    pub dispatch: Callback<Msg>,
+}
+
+#[component]
+pub fn Track(props: &TrackProps) -> Html {
+    let (place, width) = (use_node_ref(), use_state_eq(|| 0.0));
+    use_effect_with((), {
+        let (place, width) = (place.clone(), width.clone());
+        move |()| {
+            let watch = place.cast::<Element>().map(|element| {
+                width.set(browser::size(&element).0);
+                SizeWatch::new(&element, move |across, _| width.set(across))
+            });
+            move || drop(watch)
+        }
+    });
+    // Where the pointer went down, and the scale of that moment: it must not shift under the pointer.
+    let held = use_mut_ref(|| None::<(i32, TimeScale)>);
+    let seek = {
+        let (place, dispatch) = (place.clone(), props.dispatch.clone());
+        move |event: &PointerEvent, scale: TimeScale| {
+            let Some(track) = place.cast::<Element>() else { return };
+            let _ = track.set_pointer_capture(event.pointer_id());
+            let (share, _) = browser::share_in(&track, event.client_x().into(), 0.0);
+            let time = scale.from.0 + (scale.to.since(scale.from).us() as f64 * share) as u64;
+            dispatch.emit(Msg::Play(Play::Seek(Time(time / 1_000 * 1_000))));
+        }
+    };
+    let onpointerdown = {
+        let (held, seek, scale) = (held.clone(), seek.clone(), props.scale);
+        move |event: PointerEvent| {
+            let is_own =
+                event.button() == 0 && browser::closest(&event, "[data-chip], .menu").is_none();
+            *held.borrow_mut() = is_own.then_some((event.client_x(), scale));
+            if is_own && !browser::is_on_button(&event) {
+                seek(&event, scale);
+            }
+        }
+    };
+    let onpointermove = {
+        let held = held.clone();
+        move |event: PointerEvent| {
+            let Some((from, scale)) = held.borrow().filter(|_| event.buttons() & 1 == 1) else {
+                return;
+            };
+            if (event.client_x() - from).abs() >= DRAG_MIN_PX || !browser::is_on_button(&event) {
+                seek(&event, scale);
+            }
+        }
+    };
+    let onpointerup = move |_: PointerEvent| *held.borrow_mut() = None;
+    let (unit, scale) = (browser::text_unit(), props.scale);
+    let height = (FIRST_LINE + LINE_PITCH * (props.bands.len() - 1) as f64 + AXIS) * unit;
+    html! {
+        <div class="band">
+            <p class="band-names" aria-hidden="true">
+                if let [_] = props.bands[..] {
+                    <span>{ "served" }</span><span>{ "not served" }</span>
+                } else {
+                    for band in &props.bands { <b>{ band.name.clone() }</b> }
+                }
+            </p>
+            <div class="track" ref={place} ~style={format!("height:{}px", px(height))} {onpointerdown} {onpointermove} {onpointerup}>
+                { picture(props, *width / unit, height / unit) }
+                { scrubber(props) }
+                { props.markers.html(scale, *width) }
+                <div class="playhead" data-playhead={format!("{} {}", scale.from.0, scale.to.0)}>
+                    { playhead(&props.clock, &props.dispatch) }
+                </div>
+            </div>
+        </div>
+    }
+}
+
+fn picture(props: &TrackProps, width: f64, height: f64) -> Html {
+    let x = |time: Time| props.scale.share(time).clamp(0.0, 1.0) * width;
+    let now = x(props.clock.time);
+    let band = |(index, band): (usize, &Band)| {
+        let y = FIRST_LINE + LINE_PITCH * index as f64;
+        let bars = props.scale.bars(&band.scene.requests, width);
+        html! {
+            <g>
+                <path class="past" d={format!("M0 {y}H{}", px(now))} />
+                <path class="future" d={format!("M{} {y}H{}", px(width), px(now))} />
+                <path class="served" d={path(&bars, width, y - 2.0, |bar| -bar.served * BAR_UP)} />
+                <path class="unserved" d={path(&bars, width, y + 2.0, |bar| bar.failed * BAR_DOWN)} />
+            </g>
+        }
+    };
+    // Each fault has a pin at its time, and a line for as long as it lasts.
+    let faults = props.bands[0]
+        .scene
+        .faults
+        .iter()
+        .filter(|fault| fault.introduced().time <= props.scale.to);
+    let (mut pins, mut spans) = (String::new(), String::new());
+    for fault in faults.filter(|fault| fault.introduced().time > Time::ZERO) {
+        let (from, to) = (x(fault.introduced().time), fault.ended.map_or(now, x));
+        let _ = write!(pins, "M{} 12V{}", px(from), px(height - AXIS));
+        if fault.present || fault.ended.is_some() {
+            let _ = write!(spans, "M{} 12H{}", px(from), px(to));
+        }
+    }
+    let tick = |(time, label): (Time, String)| {
+        let at = x(time);
+        let anchor = if at < 20.0 {
+            "start"
+        } else if at > width - 20.0 {
+            "end"
+        } else {
+            "middle"
+        };
+        // The playhead's own time covers a label that is near it.
+        html! { if (at - now).abs() > 52.0 { <text x={px(at)} y={px(height - 5.0)} text-anchor={anchor}>{ label }</text> } }
+    };
+    html! {
+        <svg class="track-picture" viewBox={format!("0 0 {} {}", px(width.max(1.0)), px(height))} aria-hidden="true">
+            <>{ for props.bands.iter().enumerate().map(band) }</>
+            <path class="pins" d={pins} /><path class="spans" d={spans} />
+            <>{ for props.scale.ticks(width).into_iter().map(tick) }</>
+        </svg>
+    }
+}
+
+/// Returns the bars as one path. `height` is negative for a bar that stands on the line.
+fn path(bars: &[RequestBar], width: f64, y: f64, height: impl Fn(&RequestBar) -> f64) -> String {
+    let mut path = String::new();
+    for bar in bars.iter().filter(|bar| height(bar) != 0.0) {
+        let across = (bar.width * width - 3.5).clamp(1.0, 9.0);
+        let _ = write!(
+            path,
+            "M{} {y}v{}h{}V{y}z",
+            px(bar.left * width + 1.0),
+            px(height(bar)),
+            px(across)
+        );
+    }
+    path
+}
+
+/// Returns the slider for keys and screen readers. Its values are microseconds, and its arrows go from event to event.
+fn scrubber(props: &TrackProps) -> Html {
+    let Clock { time, until, events, last, .. } = &props.clock;
+    let oninput = props.dispatch.reform(|event: InputEvent| {
+        Msg::Play(Play::Seek(Time(browser::value_of(&event).parse().unwrap_or_default())))
+    });
+    let (here, until) = (events.map(|(position, _)| position), *until);
+    let onkeydown = sometimes(&props.dispatch, move |event: KeyboardEvent| {
+        let msg = match (event.key().as_str(), here) {
+            // With Alt, the arrows are the browser's own way back and forward.
+            _ if event.alt_key() => return None,
+            ("ArrowRight" | "ArrowUp", _) => Play::Go(Move::Step),
+            ("ArrowLeft" | "ArrowDown", _) => Play::Go(Move::Back),
+            ("PageUp", Some(here)) => Play::ToStep(here + 10),
+            ("PageDown", Some(here)) => Play::ToStep(here.saturating_sub(10)),
+            ("End", _) => Play::ToTime(until),
+            _ => return None,
+        };
+        event.prevent_default();
+        Some(Msg::Play(msg))
+    });
+    let (name, says) = match events {
+        Some((position, end)) => (
+            "Position in the run",
+            format!("{}, event {position} of {end}, {last}", clock_words(*time)),
+        ),
+        None => ("Time in all runs", format!("{time} of {until}")),
+    };
+    html! {
+        <input type="range" class="scrubber" min="0" max={props.scale.to.max(until).0.to_string()} step="1"
+            value={time.0.to_string()} aria-label={name} aria-valuetext={says} {oninput} {onkeydown} />
+    }
+}
