@@ -6,6 +6,7 @@ use faultline_build::browsers;
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Read};
+use std::net::{TcpListener, TcpStream};
 use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, Mutex, mpsc};
 use std::thread;
@@ -17,10 +18,8 @@ pub enum Browser {
     /// It has no DevTools commands (`Page::cdp` and what uses it), and of its console's errors only what
     /// scripts cause is seen, not what the network does.
     Firefox,
-}
-
-impl Browser {
-    pub const ALL: [Browser; 2] = [Browser::Chromium, Browser::Firefox];
+    /// WebKitGTK, for Safari. It has no DevTools commands, its console is not read, and its storage is always allowed.
+    WebKit,
 }
 
 /// Whether pages may keep anything: cookies, `localStorage`, databases.
@@ -41,6 +40,8 @@ const ATTEMPTS: usize = 5;
 pub struct Driver {
     browser: Browser,
     process: Child,
+    /// The display server that WebKit draws on.
+    display: Option<Child>,
     port: u16,
     /// What the browser prints since it was last asked: Firefox's console is among it.
     said: Arc<Mutex<Vec<String>>>,
@@ -70,6 +71,7 @@ impl Driver {
         let (program, arguments): (_, &[&str]) = match browser {
             Browser::Chromium => (browsers::chromedriver(), &["--port=0"]),
             Browser::Firefox => (browsers::geckodriver(), &["--port=0", "--websocket-port=0"]),
+            Browser::WebKit => return Self::started_webkit(),
         };
         let program =
             program.unwrap_or_else(|| panic!("no driver: `cargo xtask test` installs it"));
@@ -85,9 +87,53 @@ impl Driver {
         listen(out.expect("its output is piped"), found.clone(), said.clone());
         listen(err.expect("its errors are piped"), found, said.clone());
         let port = port.recv();
-        let driver = Self { browser, process, port: port.unwrap_or_default(), said };
+        let driver = Self { browser, process, display: None, port: port.unwrap_or_default(), said };
         if port.is_err() {
             return Err(std::mem::take(&mut *driver.said.lock().expect(UNBROKEN)));
+        }
+        Ok(driver)
+    }
+
+    /// Like [`Driver::started`]. This driver neither picks a port nor says when it listens.
+    fn started_webkit() -> Result<Self, Vec<String>> {
+        let program = |found: Option<_>| {
+            Command::new::<std::path::PathBuf>(
+                found.expect("`cargo xtask test --full` installs it"),
+            )
+        };
+        let mut display = program(browsers::xvfb())
+            .args(["-displayfd", "1", "-screen", "0", "1280x900x24", "-nolisten", "tcp"])
+            .stdout(Stdio::piped())
+            .stderr(Stdio::null())
+            .spawn()
+            .expect("Xvfb starts");
+        let mut number = String::new();
+        BufReader::new(display.stdout.take().expect("its output is piped"))
+            .read_line(&mut number)
+            .expect("Xvfb names its display");
+        let port = TcpListener::bind("127.0.0.1:0")
+            .and_then(|it| it.local_addr())
+            .expect("a port is free")
+            .port();
+        let process = program(browsers::webkit_driver())
+            .arg(format!("--port={port}"))
+            .env("DISPLAY", format!(":{}", number.trim()))
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .spawn()
+            .expect("WebKitWebDriver starts");
+        let mut driver = Self {
+            browser: Browser::WebKit,
+            process,
+            display: Some(display),
+            port,
+            said: Arc::default(),
+        };
+        while TcpStream::connect(("127.0.0.1", port)).is_err() {
+            if let Ok(Some(status)) = driver.process.try_wait() {
+                return Err(vec![status.to_string()]);
+            }
+            thread::yield_now();
         }
         Ok(driver)
     }
@@ -98,6 +144,7 @@ impl Driver {
         let wanted = match self.browser {
             Browser::Chromium => chromium(storage),
             Browser::Firefox => firefox(storage),
+            Browser::WebKit => json!({}),
         };
         let wanted: Capabilities = wanted.as_object().expect("this is an object").clone();
         let address = format!("http://127.0.0.1:{}", self.port);
@@ -164,6 +211,8 @@ fn chromium(storage: Storage) -> Value {
         "--disable-component-update",
         "--disable-sync",
         "--hide-scrollbars",
+        // Labs then open paused, so a test knows the moment. A test of motion emulates `no-preference`.
+        "--force-prefers-reduced-motion",
         // Fewer processes: a seventh of a test's work is saved.
         "--in-process-gpu",
         "--enable-features=NetworkServiceInProcess2",
@@ -192,6 +241,7 @@ fn firefox(storage: Storage) -> Value {
         "devtools.console.stdout.content": true,
         "devtools.console.stdout.chrome": false,
         "browser.dom.window.dump.enabled": true,
+        "ui.prefersReducedMotion": 1,
     });
     if storage == Storage::Blocked {
         preferences["network.cookie.cookieBehavior"] = json!(2);
@@ -208,5 +258,8 @@ impl Drop for Driver {
         // It may have ended already.
         let _ = self.process.kill();
         let _ = self.process.wait();
+        if let Some(display) = &mut self.display {
+            let _ = display.kill().and_then(|()| display.wait());
+        }
     }
 }

@@ -20,7 +20,8 @@ const REAL_TIME: &str = "9";
 /// the mean and the longest frame while it plays, and the time from a press to the next picture that 95
 /// of 100 presses do not exceed.
 pub fn measure(slower: u32) -> Vec<(String, f64)> {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open_with_motion("#/lab/raft?at=50");
+    page.click("Node 1,…");
     page.slow_down(f64::from(slower));
     page.click("Play");
     let frames = page.eval_async(&frames());
@@ -58,7 +59,7 @@ pub fn measure(slower: u32) -> Vec<(String, f64)> {
 /// `slower` times as slow, as `(name, nanoseconds)`: the mean frame, the one that 95 of 100 do not exceed,
 /// and the longest.
 pub fn fifty(slower: u32) -> Vec<(String, f64)> {
-    let page = Page::open("#/lab/swim?scenario=fifty-nodes&at=1500");
+    let page = Page::open_with_motion("#/lab/swim?scenario=fifty-nodes&at=1500");
     page.slow_down(f64::from(slower));
     page.click("Play");
     let mut frames = numbers(&page.eval_async(&frames()));
@@ -75,9 +76,10 @@ pub fn fifty(slower: u32) -> Vec<(String, f64)> {
 /// processor's time of the page's thread, so that others on this machine do not count.
 pub fn busy() -> Vec<(String, f64)> {
     let script = "lab breaker seed=1 rate=1000 threads=100\n60s stop\n";
-    let page =
-        Page::open("#/lab/breaker?script=lab%20breaker%20seed%3D1%20rate%3D1000%20threads%3D100");
-    page.set_value("Speed…", REAL_TIME);
+    let page = Page::open_with_motion(
+        "#/lab/breaker?at=1&script=lab%20breaker%20seed%3D1%20rate%3D1000%20threads%3D100",
+    );
+    page.set_speed(REAL_TIME);
     page.click("Play");
     page.count_work();
     page.eval_async("setTimeout(done, 2000)");
@@ -101,7 +103,7 @@ pub fn busy() -> Vec<(String, f64)> {
         all.push((name(part), (after[place] - before[place]) * 1e9 / frames));
     }
     page.click("Pause");
-    page.click("Run many seeds");
+    page.choose("Experiments", "Run many seeds…");
     page.set_value("Script that is played with each seed", script);
     page.set_value("Seeds", "10");
     let before = page.metric("TaskDuration");

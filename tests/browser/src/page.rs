@@ -226,7 +226,7 @@ impl Page {
             Browser::Chromium => {
                 names::controls(&self.cdp("Accessibility.getFullAXTree", json!({})))
             }
-            Browser::Firefox => self.computed_controls(),
+            Browser::Firefox | Browser::WebKit => self.computed_controls(),
         }
     }
 
@@ -361,7 +361,7 @@ impl Page {
 
     /// Waits until the page has what it fetches: itself, or a part of it that the last act needs. Every
     /// act ends with it, so that what follows sees the page as a person would who waits for it.
-    fn settle(&self) {
+    pub(crate) fn settle(&self) {
         self.wait_until("the program, or a part of it", SETTLED);
     }
 
@@ -476,7 +476,7 @@ impl Page {
 
     /// Adds what the console has got since it was last read.
     fn read_console(&self) -> Result<(), CmdError> {
-        if self.browser == Browser::Firefox {
+        if self.browser != Browser::Chromium {
             self.console.borrow_mut().extend(self.running.driver.printed_errors());
             return Ok(());
         }

@@ -16,62 +16,38 @@ fn follower(page: &Page) -> String {
     if leader(page) == "1" { "2".to_string() } else { "1".to_string() }
 }
 
-/// The position in the run, as it stands beside the scrubber: `event 34 of 120`.
-fn position(page: &Page) -> u64 {
-    let value = page.eval("document.querySelector('.events').textContent.split(' ')[1]");
-    value.as_str().unwrap().parse().unwrap()
-}
-
 #[test]
 fn a_newcomer_kills_the_leader_in_one_click_and_sees_it_recover() {
     let page = Page::open("#/lab/raft");
     let killed = leader(&page);
-    page.click(&format!("Kill node {killed}"));
-    page.control(&format!("crash n{killed} fault 1 of 1…"));
+    page.kill(&killed);
+    page.control(&format!("Fault n{killed} crashed…"));
     let name = page.control(&format!("Node {killed},…")).name;
     assert!(name.contains("crashed") && !name.contains("leader"), "{name}");
-    page.click("Next change");
-    page.click("Next change");
-    page.set_value("Speed…", "8");
+    page.next_change();
+    page.next_change();
+    page.set_speed("8");
     page.click("Play");
-    page.control("recovered +…");
+    page.control("Recovered…");
     page.click("Pause");
     assert_ne!(leader(&page), killed);
-    page.click(&format!("Restart node {killed}"));
+    page.restart(&killed);
     assert!(page.control(&format!("Node {killed},…")).name.contains(", up"));
 }
 
 #[test]
 fn steps_go_forward_and_back() {
     let page = Page::open("#/lab/raft");
-    let start = position(&page);
+    let start = page.position();
     page.click("Step");
-    assert_eq!(position(&page), start + 1);
-    page.click("Next message");
-    let there = position(&page);
+    assert_eq!(page.position(), start + 1);
+    page.next_message();
+    let there = page.position();
     assert!(there > start + 1);
     page.click("Step back");
-    assert_eq!(position(&page), there - 1);
-    page.click("Reset scenario");
-    assert_eq!(position(&page), start);
-}
-
-#[test]
-fn a_newcomer_meets_no_more_than_seven_controls_in_the_transport() {
-    let page = Page::blank();
-    page.set_size(1440, 900);
-    page.goto("#/lab/raft");
-    let seen = page.eval(
-        "[...document.querySelectorAll('.transport :is(button, input, select)')]
-            .filter(control => control.checkVisibility({ visibilityProperty: true }))
-            .map(control => control.getAttribute('aria-label') ?? control.textContent)",
-    );
-    assert!((5..=7).contains(&seen.as_array().unwrap().len()), "{seen}");
-    // There is something to reset only now; once that is done, the focus is not lost.
-    page.click("Step");
-    page.click("Reset scenario");
-    assert_eq!(page.focused().unwrap().name, "Play");
-    assert!(!page.has("Reset scenario"));
+    assert_eq!(page.position(), there - 1);
+    page.choose("Raft Free play", "Start this run again");
+    assert_eq!(page.position(), start);
 }
 
 #[test]
@@ -80,7 +56,7 @@ fn a_link_is_cut_one_way_or_both_and_mended() {
     page.click("Link 1 to 2, open");
     page.click("Cut link 1 to 2");
     page.control("Link 1 to 2, cut both ways");
-    page.click("Mend link 1 to 2");
+    page.click("Repair link 1 to 2");
     page.control("Link 1 to 2, open");
     page.click("Cut only 2 → 1");
     page.control("Link 1 to 2, cut from 2 to 1");
@@ -90,6 +66,7 @@ fn a_link_is_cut_one_way_or_both_and_mended() {
 fn links_lose_and_delay_what_the_form_says() {
     let page = Page::open("#/lab/raft");
     page.click("Link 1 to 2, open");
+    page.open_tab("State");
     page.set_value("Loss", "40%");
     page.set_value("Latency", "200ms");
     page.click("Apply to the link");
@@ -103,7 +80,7 @@ fn links_lose_and_delay_what_the_form_says() {
 fn what_a_link_does_is_written_on_it_for_each_direction() {
     let page = Page::open("#/lab/raft");
     for act in ["link n1 n2 latency=40ms", "link n2 n1 latency=5ms..15ms loss=30%"] {
-        page.click("Add an act");
+        page.choose("Playhead…", "Add an action at…");
         page.set_value("Do", act);
         page.click("Add");
     }
@@ -115,25 +92,25 @@ fn what_a_link_does_is_written_on_it_for_each_direction() {
 #[test]
 fn a_partition_is_put_together_by_clicking_nodes() {
     let page = Page::open("#/lab/raft");
-    page.click("Partition");
+    page.click("Split the network");
     assert!(page.control("Apply partition").disabled);
     page.click("Node 1…");
     page.click("Node 2…");
     page.click("Apply partition");
     page.control("Link 1 to 2, open");
     page.control("Link 1 to 3, cut both ways");
-    let badges =
-        "[...document.querySelectorAll('.group text')].map(text => text.textContent).join('')";
-    assert_eq!(page.eval(badges), "BBAAA", "groups are marked while they are apart");
-    page.click("Heal all");
+    let regions =
+        "[...document.querySelectorAll('.region-words')].map(text => text.textContent).join()";
+    assert_eq!(page.eval(regions), "2 of 5 nodes,3 of 5 nodes");
+    page.click("Heal the network");
     page.control("Link 1 to 3, open");
-    assert_eq!(page.eval(badges), "");
+    assert_eq!(page.eval(regions), "");
 }
 
 #[test]
 fn a_chosen_message_is_dropped_and_dies() {
     let page = Page::open("#/lab/raft");
-    page.click("Next message");
+    page.next_message();
     let controls = page.controls();
     let message = controls.iter().find(|control| control.name.starts_with("Message "));
     let name = message.expect("something is on its way").name.clone();
@@ -148,24 +125,24 @@ fn a_chosen_message_is_dropped_and_dies() {
 fn changing_the_past_keeps_the_old_future() {
     let page = Page::open("#/lab/raft");
     let (first, second) = (leader(&page), follower(&page));
-    page.click(&format!("Kill node {first}"));
-    page.click("Next change");
-    page.click("Next change");
+    page.kill(&first);
+    page.next_change();
+    page.next_change();
     page.click("Step back");
-    page.click(&format!("Kill node {second}"));
+    page.kill(&second);
     page.wait_for_text("The earlier run is saved as Run A");
-    assert_eq!(page.control("Run B").on, Some(true));
-    page.click("Run A");
-    page.control(&format!("crash n{first} fault 1 of 1…"));
-    page.click("Run B");
-    page.control(&format!("crash n{second}"));
+    assert_eq!(crate::runs(&page).1, "Run B");
+    page.choose("Experiments", "Run A…");
+    page.control(&format!("Fault n{first} crashed…"));
+    page.choose("Experiments", "Run B…");
+    page.wait_for_action(&format!("crash n{second}"));
 }
 
 #[test]
 fn the_last_fault_can_be_undone() {
     let page = Page::open("#/lab/raft");
     let node = follower(&page);
-    page.click(&format!("Kill node {node}"));
+    page.kill(&node);
     page.click("Undo");
     page.wait_for_text("Run A still has it");
     assert!(page.control(&format!("Node {node},…")).name.contains(", up"));
@@ -175,18 +152,18 @@ fn the_last_fault_can_be_undone() {
 fn the_rule_that_fired_is_marked_and_why_leads_to_the_fault() {
     let page = Page::open("#/lab/raft");
     let killed = leader(&page);
-    page.click(&format!("Kill node {killed}"));
+    page.kill(&killed);
     for _ in 0..6 {
-        page.click("Next change");
+        page.next_change();
         if page.text().contains("becomes a candidate") {
             break;
         }
     }
-    page.click("tab:Rules");
+    page.open_tab("Rules");
     page.wait_until("a marked rule", "document.querySelector('.rule[aria-current=step]')");
-    page.click("tab:Why?");
+    page.open_tab("Why");
     page.wait_for_text("crash");
-    page.click("tab:Script");
+    page.open_tab("Script");
     page.wait_until(
         "the script",
         &format!("document.querySelector('textarea.script').value.includes('crash n{killed}')"),
@@ -196,19 +173,19 @@ fn the_rule_that_fired_is_marked_and_why_leads_to_the_fault() {
 #[test]
 fn a_script_in_a_link_is_the_same_run() {
     let page = Page::open("#/lab/raft");
-    page.click(&format!("Kill node {}", leader(&page)));
-    page.click("tab:Script");
+    page.kill(leader(&page));
+    page.open_tab("Script");
     page.wait_until("the script", "!!document.querySelector('textarea.script')");
     let script = page.eval("document.querySelector('textarea.script').value");
     let script = script.as_str().unwrap().to_string();
-    let at = position(&page);
+    let at = page.position();
     let hash = page.eval(&format!(
         "'#/lab/raft?at={at}&script=' + encodeURIComponent({})",
         serde_json::json!(script)
     ));
     let other = Page::open(hash.as_str().unwrap());
-    assert_eq!(position(&other), at);
-    other.click("tab:Script");
+    assert_eq!(other.position(), at);
+    other.open_tab("Script");
     other.wait_until(
         "the same script",
         &format!(
@@ -234,7 +211,7 @@ fn bad_links_say_what_is_wrong_and_what_there_is() {
 #[test]
 fn a_failure_of_the_program_is_no_dead_end() {
     let page = Page::open("#/lab/raft?seed=7");
-    let at = position(&page) + 1;
+    let at = page.position() + 1;
     page.goto("#/");
     page.goto(&format!("#/lab/raft?seed=7&fail={at}"));
     page.click("Step");
@@ -246,20 +223,20 @@ fn a_failure_of_the_program_is_no_dead_end() {
     assert!(page.has("Copy report"));
     page.click("Restart from the last snapshot");
     page.control("Play");
-    assert_eq!(position(&page), at - 1, "it goes on where it was, before the event that failed");
+    assert_eq!(page.position(), at - 1, "it goes on where it was, before the event that failed");
 
     // A story plays on by itself, and what it does has to be in the report as well.
     let story = "#/lab/raft?scenario=leader-crash";
     page.goto("#/");
     page.goto(story);
-    page.set_value("Speed…", "8");
+    page.set_speed("8");
     page.click("Play");
-    page.control("Restart node 3");
+    page.control("Restart n3");
     page.click("Pause");
-    let at = position(&page) + 50;
+    let at = page.position() + 50;
     page.goto("#/");
     page.goto(&format!("{story}&fail={at}"));
-    page.set_value("Speed…", "8");
+    page.set_speed("8");
     page.click("Play");
     page.wait_for_text("The simulation stopped at event");
     let title = page.text_of("h1");
@@ -269,14 +246,14 @@ fn a_failure_of_the_program_is_no_dead_end() {
     assert!(report.contains("crash n3"), "{report}");
     page.click("Restart from the last snapshot");
     page.control("Play");
-    assert_eq!(position(&page), failed - 1, "not where somebody acted last");
+    assert_eq!(page.position(), failed - 1, "not where somebody acted last");
     assert!(!page.console_errors().is_empty(), "the console tells it, too");
 }
 
 #[test]
 fn what_ends_the_program_without_a_panic_is_no_dead_end_either() {
     let page = Page::open("#/lab/raft?seed=7");
-    page.click("Kill node 1");
+    page.kill(1);
     end_without_a_panic(&page, "crash n1");
     page.click("Start again");
     page.control("Play");
@@ -304,7 +281,7 @@ fn end_without_a_panic(page: &Page, told: &str) {
 fn a_link_far_into_a_long_run_opens_as_far_as_is_played_at_once() {
     let page = Page::open("#/lab/raft?seed=1&at=900000");
     page.wait_for_text("The link leads further on");
-    assert_eq!(position(&page), REPLAY_MAX);
+    assert_eq!(page.position(), REPLAY_MAX);
 }
 
 #[test]
@@ -313,9 +290,9 @@ fn what_is_selected_is_let_go_by_finger_and_by_a_click_beside_it() {
     page.set_size(390, 844);
     page.goto("#/lab/raft");
     page.touch_tap("Node 2…");
-    assert!(!page.has("Partition"), "the acts are those of the node");
-    page.touch_tap("Done with it");
-    page.touch_tap("Partition");
+    assert!(!page.has("Split the network"), "the acts are those of the node");
+    page.touch_tap("Deselect");
+    page.touch_tap("Split the network");
     page.control("Apply partition");
 
     page.set_size(1280, 800);
@@ -329,5 +306,5 @@ fn what_is_selected_is_let_go_by_finger_and_by_a_click_beside_it() {
     for kind in ["mousePressed", "mouseReleased"] {
         page.mouse(kind, corner);
     }
-    page.control("Partition");
+    page.control("Split the network");
 }

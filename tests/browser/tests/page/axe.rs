@@ -132,35 +132,41 @@ fn axe_finds_nothing_on_any_lab() {
 
 /// What lies over a lab, or stands in its panel, and the clicks that lead there.
 const OVER: &[(&str, &[&str])] = &[
-    ("help", &["Keys and help"]),
-    ("share", &["Share"]),
-    ("tables", &["Tables"]),
-    ("set-up", &["Settings…"]),
-    ("compare with", &["Compare with…"]),
-    ("many seeds", &["Run many seeds"]),
-    ("partition", &["Partition", "Leader alone"]),
+    ("the menu", &["Menu"]),
+    ("the picker", &["Raft Free play"]),
+    ("help", &["Menu", "Keyboard, motion and screen reader"]),
+    ("share", &["Share", "Embed, QR code, present, file"]),
+    ("tables", &["Menu", "Everything as tables"]),
+    ("settings", &["Settings"]),
+    ("all settings", &["Settings", "All settings"]),
+    ("compare with", &["Experiments", "Compare The same…"]),
+    ("many seeds", &["Experiments", "Run many seeds…"]),
+    ("partition", &["Split the network", "Leader alone"]),
     ("the form of a node", &["Node 1…", "More…"]),
     ("the form of a link", &["Link 1 to 2, open", "More…"]),
     ("a request", &["Node 1…", "Request of node 1…"]),
-    ("all faults", &["Kill node 1", "crash n1 fault 1 of 1…"]),
-    ("a new chip", &["Add an act"]),
-    ("a chip", &["Kill node 1", "crash n1 at…"]),
-    ("rules", &["tab:Rules"]),
-    ("rules in Rust", &["tab:Rules", "Rust source"]),
-    ("log", &["tab:Events"]),
-    ("why", &["Kill node 1", "Next change", "tab:Why?"]),
-    ("script", &["tab:Script"]),
-    ("a fork", &["Kill node 1", "Next change", "Step back", "Kill node 2"]),
+    ("all faults", &["Kill n4, the leader", "Node 1…", "Kill node 1", "Fault 2 of 2"]),
+    ("a new action", &["Playhead…", "Add an action at…"]),
+    ("an action", &["Kill n4, the leader", "Kill n4 at…"]),
+    ("messages", &["Kill n4, the leader", "Step", "Look inside"]),
+    ("messages to scale", &["Look inside", "To scale"]),
+    ("state", &["Look inside", "tab:State", "Node 1…"]),
+    ("rules in Rust", &["Look inside", "tab:Rules", "Rust source"]),
+    ("log", &["Look inside", "tab:Events"]),
+    ("why", &["Kill n4, the leader", "Step", "Look inside", "tab:Why"]),
+    ("charts", &["Look inside", "tab:Charts"]),
+    ("script", &["Kill n4, the leader", "Look inside", "tab:Script"]),
 ];
 
 fn over(all: &[(&str, &[&str])]) {
     let mut look = Look::new();
     for (what, clicks) in all {
-        look.page.goto("#/");
         look.page.goto("#/lab/raft?seed=1");
         look.page.control("Play");
         clicks.iter().for_each(|name| look.page.click(name));
         look.at(what);
+        look.page.eval("localStorage.clear()");
+        look.page.goto_url("about:blank");
     }
     look.assert_nothing();
 }

@@ -5,25 +5,22 @@ use browser::Page;
 #[test]
 fn a_failure_is_found_and_opened_at_its_moment_and_the_run_before_is_kept() {
     let page = Page::open("#/lab/raft?variant=two-votes");
-    page.click("Kill node 2");
-    page.click("Break it for me…");
+    page.kill(2);
+    page.choose("Experiments", "Break it for me…");
     page.click("Break it");
     page.wait_for_text("were both elected in term");
     assert!(!page.has("Break it"), "the dialog is closed");
     assert!(page.text_of(".headline").contains("A promise is broken"), "{}", page.text());
     // What was done before is there as it was, and the way back is one step.
-    page.click("Run A");
-    page.wait_until(
-        "the chip of the kill",
-        "[...document.querySelectorAll('.chips code')].some(chip => chip.textContent.includes('crash n2'))",
-    );
+    page.choose("Experiments", "Run A…");
+    page.wait_for_action("crash n2");
     assert_eq!(page.console_errors(), [""; 0]);
 }
 
 #[test]
 fn the_page_answers_while_it_searches_and_stops_when_told() {
     let page = Page::open("#/lab/raft");
-    page.click("Break it for me…");
+    page.choose("Experiments", "Break it for me…");
     let place = page.eval(
         "[...document.querySelectorAll('dialog option')].findIndex(it => it.textContent === 'Any invariant')",
     );

@@ -6,7 +6,7 @@ use browser::Page;
 fn busy() -> Page {
     let page =
         Page::open("#/lab/breaker?script=lab%20breaker%20seed%3D1%20rate%3D1000%20threads%3D100");
-    page.set_value("Speed…", "9");
+    page.set_speed("9");
     // The stage of nodes and links: the lab's own picture has no single messages.
     page.click("Nodes");
     page
@@ -18,7 +18,7 @@ fn at_speed_requests_are_a_flow_with_its_rate_and_single_messages_again_when_ste
     page.click("Play");
     page.wait_until(
         "each way of both links says how many requests pass in a second",
-        "[...document.querySelectorAll('.flow-number .pill-words')].filter(words => /^(REQ|ANS) \\d+\\/s$/.test(words.textContent)).length === 4",
+        "[...document.querySelectorAll('.flow-number .pill-words')].filter(words => /\\d+\\/s$/.test(words.textContent)).length === 4",
     );
     assert_eq!(
         page.eval("document.querySelectorAll('.flights .flight, .traces .arrival').length"),
@@ -39,6 +39,7 @@ fn at_speed_requests_are_a_flow_with_its_rate_and_single_messages_again_when_ste
 #[test]
 fn a_diagram_of_thousands_of_messages_shows_how_many_and_each_one_when_zoomed_in() {
     let page = busy();
+    page.open_diagram();
     page.click("Play");
     page.wait_until(
         "heaps on every life line",
@@ -57,6 +58,7 @@ fn a_diagram_of_thousands_of_messages_shows_how_many_and_each_one_when_zoomed_in
 #[test]
 fn a_table_is_drawn_when_it_is_unfolded_and_not_before() {
     let page = Page::open("#/lab/breaker");
+    page.open_tab("State");
     page.click("As a table: Circuit breaker…");
     let tables = "document.querySelectorAll('#panel .as-table table').length";
     page.wait_until("its table", &format!("{tables} === 1"));
@@ -70,14 +72,15 @@ fn a_machine_that_is_always_late_shows_all_that_happens_too() {
     page.eval(
         "(now => { performance.now = () => now() + 500; })(performance.now.bind(performance))",
     );
-    page.set_value("Speed…", "9");
+    page.set_speed("9");
+    page.open_diagram();
     page.click("Play");
-    page.click("Kill node 4");
+    page.click("Kill n4, the leader");
     for (part, shown) in [
         ("the stage", ".stage-picture .node.leader.up"),
-        ("the fault strip", ".stage-cell.recovered:not(.ahead)"),
+        ("the chain", ".chain .reached:last-child"),
         ("the diagram", ".diagram-picture .fault-bar"),
-        ("the script bar", ".chips code"),
+        ("the timeline", "[data-chip]"),
     ] {
         page.wait_until(part, &format!("!!document.querySelector('{shown}')"));
     }

@@ -11,7 +11,7 @@ fn leaders(page: &Page, run: &str) -> usize {
 
 /// Waits until the runs have been played and can be looked at.
 fn ready(page: &Page) {
-    page.wait_until("the figures", "document.querySelectorAll('.counters dd').length > 0");
+    page.wait_until("the figures", "document.querySelectorAll('.figure').length > 0");
     page.wait_until("the runs to be ready", "!document.querySelector('.play').disabled");
 }
 
@@ -31,7 +31,7 @@ fn clock(page: &Page) -> String {
 #[test]
 fn four_forks_are_made_switched_and_compared() {
     let page = Page::open("#/lab/raft?seed=5");
-    let place = page.eval("document.querySelector('.slider').value");
+    let place = page.eval("document.querySelector('.scrubber').value");
     let place = place.as_str().unwrap().to_string();
     for node in [5, 4, 3, 2] {
         if node != 5 {
@@ -39,17 +39,17 @@ fn four_forks_are_made_switched_and_compared() {
             page.set_value("Position in the run", &place);
             page.click("Step back");
         }
-        page.click(&format!("Kill node {node}"));
-        page.click("Next change");
-        page.click("Next change");
+        page.kill(node);
+        page.next_change();
+        page.next_change();
     }
     for (run, node) in [("Run A", 5), ("Run C", 3), ("Run D", 2)] {
         // A run is shown where it was left: just before the act.
-        page.click(run);
+        page.choose("Experiments", &format!("{run}…"));
         page.click("Step");
         crashed(&page, "Node", node);
     }
-    page.click("Compare runs");
+    page.choose("Experiments", "Show my runs side by side");
     ready(&page);
     for (run, node) in [("Run A", 5), ("Run B", 4), ("Run C", 3), ("Run D", 2)] {
         crashed(&page, &format!("{run}, node"), node);
@@ -59,8 +59,8 @@ fn four_forks_are_made_switched_and_compared() {
     let told = |node: u8| text.contains(&format!("n{node} crashes."));
     assert!((2..=5).all(told), "each run says what it did at the first difference: {text}");
     page.click("Back to the lab");
-    assert_eq!(page.control("Run D").on, Some(true));
-    page.click("Run B");
+    assert_eq!(crate::runs(&page).1, "Run D");
+    page.choose("Experiments", "Run B…");
     page.click("Step");
     crashed(&page, "Node", 4);
 }
@@ -101,9 +101,9 @@ fn one_transport_drives_all_runs() {
 #[test]
 fn what_is_done_in_a_comparison_is_in_the_lab_afterwards() {
     let page = Page::open("#/lab/raft?seed=5");
-    page.click("Kill node 5");
-    page.click("Next change");
-    page.click("Compare with…");
+    page.kill(5);
+    page.next_change();
+    page.choose("Experiments", "Compare The same…");
     page.click("Compare with as-printed");
     ready(&page);
     page.click("corrected, node 2,…");
@@ -113,22 +113,21 @@ fn what_is_done_in_a_comparison_is_in_the_lab_afterwards() {
     assert_eq!(script.matches("crash n2").count(), 2, "in each run: {script}");
     page.click("Back to the lab");
     page.wait_for_text("Run B has what you did in the comparison");
-    page.control("crash n5 at…");
-    page.control("crash n2 at…");
+    assert_eq!(page.actions(), ["crash n5", "crash n2"]);
     page.click("Undo");
-    assert_eq!(page.control("Run A").on, Some(true));
+    assert_eq!(crate::runs(&page).1, "Run A");
 }
 
 #[test]
 fn what_makes_no_sense_in_the_lab_any_more_is_told_on_the_way_back() {
     let page = Page::open("#/lab/raft?seed=5");
-    page.click("Kill node 5");
-    page.click("Next change");
-    page.click("Compare with…");
+    page.kill(5);
+    page.next_change();
+    page.choose("Experiments", "Compare The same…");
     page.click("Compare with as-printed");
     ready(&page);
     // Killed from the start, it cannot be killed later, as it was in the lab.
-    page.click("To the start");
+    page.choose("Side by side…", "To the start");
     page.click("corrected, node 5,…");
     page.click("Kill node 5");
     crashed(&page, "corrected, node", 5);
@@ -140,8 +139,9 @@ fn what_makes_no_sense_in_the_lab_any_more_is_told_on_the_way_back() {
 fn the_load_is_turned_up_in_all_runs() {
     let page = Page::open("#/compare/breaker?script=lab%20breaker%20seed%3D1&b=breaker%3Doff");
     ready(&page);
+    page.click("Settings");
     page.set_value("Load, requests/s", "200");
-    page.wait_for_text("set rate 200");
+    page.wait_for_action("set rate 200");
     let script = page.text_of("[aria-label=Script]");
     assert_eq!(script.matches("set rate 200").count(), 2, "in each run: {script}");
 }
@@ -160,7 +160,7 @@ fn of_a_long_script_it_is_told_how_much_is_not_shown() {
 #[test]
 fn what_is_done_in_a_story_that_tells_two_variants_apart_is_not_done_in_the_lab() {
     let page = Page::open("#/lab/bully?seed=1");
-    page.click("Compare with…");
+    page.choose("Experiments", "Compare The same…");
     page.wait_until("the stories", "document.querySelector('.compare-witness')");
     page.eval(
         "[...document.querySelectorAll('.compare-witness')]
@@ -172,7 +172,7 @@ fn what_is_done_in_a_story_that_tells_two_variants_apart_is_not_done_in_the_lab(
     crashed(&page, "corrected, node", 3);
     page.click("Back to the lab");
     page.control("Play");
-    assert!(!page.has("crash n3 at…"));
+    assert!(!page.has("Kill n3 at…"));
 }
 
 /// Whether both runs have a link of this name and state.
@@ -217,7 +217,7 @@ fn runs_are_forked_compared_and_disturbed_by_keys_alone() {
     page.press("Enter");
     assert!(there.ends_with(&clock(&page)), "{there}: {}", clock(&page));
     page.press("Escape");
-    page.control("Compare runs");
+    page.control("Experiments");
     assert_eq!(
         page.focused().unwrap().name.split(',').next(),
         Some("Node 4"),
@@ -234,7 +234,7 @@ fn every_key_that_the_help_of_a_comparison_names_does_something_there() {
     // Clients come after the servers, where there are some.
     page.press("6");
     assert!(focused().starts_with("Raft, client 1,"), "{}", focused());
-    page.press("ArrowLeft");
+    page.press("ArrowRight");
     assert!(focused().starts_with("Raft, node "), "{}", focused());
     page.press("2");
     page.press("Enter");
@@ -244,7 +244,7 @@ fn every_key_that_the_help_of_a_comparison_names_does_something_there() {
     for (key, title) in [
         ("r", "Send a request, in all runs"),
         ("t", "Everything as tables"),
-        ("i", "Inspector"),
+        ("i", "State"),
         ("y", "Why did this happen?"),
         ("?", "Keys"),
     ] {
@@ -273,16 +273,16 @@ fn tables_inspector_and_causes_are_opened_by_pointer_too() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
     ready(&page);
     for (button, title) in [
-        ("Tables", "Everything as tables"),
-        ("Inspector", "Inspector"),
+        ("Everything as tables", "Everything as tables"),
+        ("State of each run", "State"),
         ("Why did this happen?", "Why did this happen?"),
     ] {
-        page.click(button);
+        page.choose("Menu", button);
         let shown = format!("document.querySelector('dialog h2')?.textContent === '{title}'");
         page.wait_until(title, &shown);
         page.press("Escape");
         page.wait_until("the dialog to be closed", "!document.querySelector('dialog')");
-        assert_eq!(page.focused().unwrap().name, button);
+        assert_eq!(page.focused().unwrap().name, "Menu");
     }
 }
 
@@ -300,6 +300,7 @@ fn dialogs_and_the_diagram_act_on_all_runs_by_pointer_too() {
     page.click("Request of node 2…");
     page.click("Send");
     page.wait_for_text("Bully refuses “command n2");
+    page.click("Look inside");
 
     // Where a message of the diagram lies free of events and of other messages.
     let at = page.eval(
@@ -325,7 +326,8 @@ fn the_same_cut_makes_two_leaders_in_bully_and_one_in_raft() {
     page.wait_for_text("one leader, service works");
     let counters = page.text();
     assert!(counters.contains("not applicable"), "nobody writes in Bully: {counters}");
-    page.set_value("Story", "/compare/bully-raft?story=flapping-top-node");
+    page.click("Side by side…");
+    page.eval("document.querySelector('.menu [href$=flapping-top-node]').click()");
     page.wait_for_text("Raft keeps the leader it has");
 }
 
@@ -347,9 +349,9 @@ fn an_act_is_done_in_both_and_a_refusal_says_where_and_why() {
 #[test]
 fn as_printed_is_compared_with_corrected_from_the_lab() {
     let page = Page::open("#/lab/raft?seed=5");
-    page.click("Kill node 5");
-    page.click("Next change");
-    page.click("Compare with…");
+    page.kill(5);
+    page.next_change();
+    page.choose("Experiments", "Compare The same…");
     page.click("Compare with as-printed");
     ready(&page);
     page.control("First difference…");
@@ -395,7 +397,7 @@ fn the_courses_table_is_measured_and_each_figure_opens_its_runs() {
         page.eval("document.querySelectorAll('.measure details')[6].querySelector('a').hash");
     page.goto(link.as_str().unwrap());
     page.control("Play");
-    page.wait_for_text("A story is ready");
+    page.wait_for_text("A scenario is ready");
 }
 
 #[test]
@@ -404,7 +406,7 @@ fn at_speed_each_run_shows_its_requests_as_a_flow_and_one_by_one_when_it_stands_
         "#/compare/breaker?script=lab%20breaker%20seed%3D1%20rate%3D1000%20threads%3D100&b=breaker%3Doff",
     );
     ready(&page);
-    page.set_value("Speed…", "9");
+    page.set_speed("9");
     page.click("Play");
     let flowing = "[...document.querySelectorAll('.compare-side')].filter(side => \
          [...side.querySelectorAll('.flow-number .pill-words')].some(words => /\\d\\/s$/.test(words.textContent))).length";

@@ -8,7 +8,7 @@ use crate::paper::{A4, LETTER, sheets};
 #[test]
 fn the_notes_about_each_lab_are_one_printed_page() {
     let page = Page::open("#/lab/raft");
-    page.click("Notes for teachers");
+    page.choose("Menu", "Notes for teachers");
     page.wait_for_text("Show it in five minutes");
     page.wait_for_text("The leader in the minority");
     for lab in crate::sample::labs() {
@@ -25,7 +25,7 @@ fn the_notes_about_each_lab_are_one_printed_page() {
 #[test]
 fn a_term_has_as_many_weeks_as_the_teacher_says() {
     let page = Page::open("#/");
-    page.click("For teachers…");
+    page.click("For teachers");
     page.wait_for_text("The plan of a term");
     let weeks = || page.eval("document.querySelectorAll('.term tbody tr').length");
     assert_eq!(weeks(), 12);
@@ -40,22 +40,22 @@ fn a_term_has_as_many_weeks_as_the_teacher_says() {
 fn what_was_done_is_taken_along_as_a_text_and_stays() {
     let page = Page::open("#/");
     page.wait_for_text("You have done 0 of");
-    page.click("Take it to another computer");
+    page.click("Move my progress");
     page.set_value("What you have done", "lab raft");
-    page.click("Add what stands here");
+    page.click("Add this progress");
     page.wait_for_text("This text names no lesson");
     page.set_value("What you have done", "> leader-in-the-minority: done\n> slow-or-wrong: step 3");
-    page.click("Add what stands here");
+    page.click("Add this progress");
     page.wait_for_text("You have done 1 of");
-    page.wait_for_text("8 minutes · done");
+    page.control("1 of 3 done: lesson and challenges of Raft");
     // Whoever begins it again has still done it.
     page.goto("#/learn/leader-in-the-minority");
     page.wait_for_text("How many can fail?");
     page.goto("#/lab/raft");
     page.click("Faultline: all labs");
-    page.wait_for_text("8 minutes · done");
+    page.control("1 of 3 done: lesson and challenges of Raft");
     page.wait_until("its place in the course", "!!document.activeElement.closest('#course-raft')");
-    page.click("Go on with the course…");
+    page.eval("document.querySelector('.resume').click()");
     page.wait_for_text("Step 3 of");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }

@@ -140,7 +140,7 @@ fn who_asks_for_the_source_of_a_rule_gets_none_of_another_build() {
     let site = site::copy("sources");
     let page = Page::blank();
     assert!(works(&page, &browser::serve(&site)));
-    page.click("tab:Rules");
+    page.open_tab("Rules");
     renew(&site);
     page.click("Rust source");
     page.wait_for_text("could not be fetched");

@@ -311,19 +311,15 @@ fn nothing_is_answered_before_hello_but_that_hello_comes_first() {
     assert_eq!(page.eval("count('focusExit') + count('event')"), 0);
 }
 
-/// What was done in the run, act by act.
-fn acts(page: &Page) -> Value {
-    page.eval("[...document.querySelectorAll('.act-chip')].map(({ title }) => title)")
-}
-
 /// Drags the first act in the diagram to an earlier time.
 fn drag_the_act(page: &Page) {
+    page.open_diagram();
     let (x, y) = page.middle("document.querySelector('.point.input .reach')");
     page.mouse("mousePressed", (x, y));
     for by in [20.0, 60.0] {
-        page.mouse("mouseMoved", (x - by, y));
+        page.mouse("mouseMoved", (x, y - by));
     }
-    page.mouse("mouseReleased", (x - 60.0, y));
+    page.mouse("mouseReleased", (x, y - 60.0));
 }
 
 /// Goes to the event of an act in the diagram by keys, and asks what can be done with it.
@@ -331,7 +327,7 @@ fn choose_the_act(page: &Page, node: u8) {
     page.eval("document.querySelector('[data-plot]').focus()");
     page.press("Home");
     for _ in 1..node {
-        page.press("ArrowDown");
+        page.press("ArrowRight");
     }
     page.press("End");
     page.press("Enter");
@@ -341,11 +337,11 @@ fn choose_the_act(page: &Page, node: u8) {
 fn in_a_locked_frame_nothing_changes_the_run_by_whatever_way() {
     const LOCKED: &str = "open it in a page of its own to act";
     let page = Page::open("#/embed/lab/raft?seed=42&f=k1@1000~e@1100&ui=full&lock=1&t=1001");
-    let before = acts(&page);
-    assert_eq!(before.as_array().map(Vec::len), Some(1), "{before}");
+    let before = page.actions();
+    assert_eq!(before.len(), 1, "{before:?}");
     let refused = |way: &str| {
         page.wait_for_text(LOCKED);
-        assert_eq!(acts(&page), before, "{way}");
+        assert_eq!(page.actions(), before, "{way}");
         page.click("Dismiss");
     };
     drag_the_act(&page);
@@ -360,7 +356,7 @@ fn in_a_locked_frame_nothing_changes_the_run_by_whatever_way() {
     refused("a key on the stage");
 
     // What would show another run is not offered, nor is it done.
-    for name in ["combobox:Lab", "combobox:Scenario", "Settings…", "Add an act", "Undo"] {
+    for name in ["Raft Free play", "Settings", "Split the network", "Undo"] {
         assert!(!page.has(name), "{name}");
     }
     // Runs beside each other can be looked at, too, and no more.
@@ -377,7 +373,7 @@ fn in_a_locked_frame_nothing_changes_the_run_by_whatever_way() {
 fn an_act_of_a_kind_that_is_switched_off_cannot_be_added_changed_or_taken_back() {
     const OFF: &str = "cts of the kind “cut” are switched off";
     let page = Page::open("#/embed/lab/raft?seed=42&f=x12@1000~e@1100&ui=full&actions=kill&t=1001");
-    let before = acts(&page);
+    let before = page.actions();
     drag_the_act(&page);
     page.wait_for_text(OFF);
     page.click("Dismiss");
@@ -385,17 +381,14 @@ fn an_act_of_a_kind_that_is_switched_off_cannot_be_added_changed_or_taken_back()
     page.press("Delete");
     page.wait_for_text(OFF);
     page.click("Dismiss");
-    page.click("Add an act");
+    page.choose("Playhead…", "Add an action at…");
     page.set_value("Do", "cut n1 n3");
     page.click("Add");
     page.wait_for_text(OFF);
-    assert_eq!(acts(&page), before);
+    assert_eq!(page.actions(), before);
     page.set_value("Do", "crash n3");
     page.click("Add");
-    page.wait_until(
-        "what is allowed is done",
-        "document.querySelectorAll('.act-chip').length === 2",
-    );
+    page.wait_for_action("crash n3");
 }
 
 #[test]
@@ -405,10 +398,11 @@ fn menus_and_links_stay_in_the_frame_with_its_options_and_its_talk() {
     greet(&page);
     ask(&page, "sub", json!({ "type": "subscribe", "to": ["xapi"] }));
     let inside = |script: &str| page.eval_in_frame(script);
+    inside("document.querySelector('.picker > button').click()");
     inside(
-        "(() => { const menu = [...document.querySelectorAll('.menu select')].find((menu) => menu.value.startsWith('/lab/')); \
-            menu.value = '/lab/raft'; menu.dispatchEvent(new Event('change', { bubbles: true })); })()",
+        "(field => { field.value = 'raft'; field.dispatchEvent(new InputEvent('input', { bubbles: true })); })(document.querySelector('.search input'))",
     );
+    inside("document.querySelector('.menu [href=\"#/lab/raft\"]').click()");
     page.wait_until(
         "the other lab",
         "heard.some(({ type, lab }) => type === 'ready' && lab === 'raft')",
@@ -417,9 +411,9 @@ fn menus_and_links_stay_in_the_frame_with_its_options_and_its_talk() {
     let state = ask(&page, "again", json!({ "type": "getState" }));
     assert_eq!(state["type"], "state", "it has greeted once");
     assert_eq!(inside("localStorage.length"), 0);
-    inside("document.querySelector('.home').click()");
+    inside("document.querySelector('.brand').click()");
     assert_eq!(
-        inside("document.querySelector('.home').target"),
+        inside("document.querySelector('.brand').target"),
         "_blank",
         "other places are pages of their own"
     );
@@ -521,12 +515,12 @@ fn an_embedded_lab_keeps_nothing_and_asks_nobody_else() {
 
 #[test]
 fn a_lab_plays_at_the_speed_and_until_the_moment_that_its_address_says() {
-    let page = Page::open("#/embed/lab/bully?seed=1&play=1&speed=500&until=1500");
+    let page = Page::open_with_motion("#/embed/lab/bully?seed=1&play=1&speed=500&until=1500");
     page.wait_until("it plays", "document.querySelector('.play').textContent.includes('Pause')");
     page.wait_until("it stops", "document.querySelector('.play').textContent.includes('Play')");
     let clock = page.text_of("[data-clock]");
     assert!(clock.starts_with("1.5") || clock.starts_with("1.6"), "{clock}");
-    assert!(page.has("combobox:Speed: 1 s on screen = 500 ms in the cluster"));
+    assert!(page.has("Speed: 2× slower"));
 }
 
 #[test]
@@ -557,12 +551,12 @@ fn a_lab_moves_as_its_address_says_whatever_the_system_prefers() {
 #[test]
 fn how_things_move_is_for_the_address_of_a_frame_to_say_in_the_style_sheet_too() {
     let page = Page::blank();
-    let moves = "getComputedStyle(document.querySelector('.side')).transitionDuration";
+    let moves = "getComputedStyle(document.querySelector('.play')).transitionDuration";
     for (system, asked, duration) in [
-        ("no-preference", "auto", "0.18s"),
+        ("no-preference", "auto", "0.12s"),
         ("no-preference", "reduce", "0s"),
         ("reduce", "auto", "0s"),
-        ("reduce", "full", "0.18s"),
+        ("reduce", "full", "0.12s"),
     ] {
         page.goto_url("about:blank");
         page.set_size(800, 600);
@@ -635,7 +629,7 @@ fn runs_beside_each_other_stand_in_a_frame_and_do_what_its_host_asks() {
     page.eval(
         "navigator.clipboard.writeText = (text) => (window.copied = text, Promise.resolve())",
     );
-    page.click("Copy frame with this comparison, for another page");
+    page.choose("Share", "Copy a frame for another page");
     page.wait_until("the frame", "window.copied?.startsWith('<iframe')");
     let copied = page.eval("copied");
     let copied = copied.as_str().unwrap_or_default();
@@ -650,7 +644,7 @@ fn runs_that_are_compared_over_a_lab_do_what_its_host_asks_and_rest_out_of_sight
     greet(&page);
     let before = page.eval_in_frame("document.querySelector('.clock').textContent");
     let click = |name: &str| {
-        let named = format!("(button.ariaLabel ?? button.textContent) === '{name}'");
+        let named = format!("(button.ariaLabel ?? button.textContent.trim()).startsWith('{name}')");
         wait_inside(
             &page,
             &format!(
@@ -662,7 +656,8 @@ fn runs_that_are_compared_over_a_lab_do_what_its_host_asks_and_rest_out_of_sight
         let play = "document.querySelector('.compare .play:enabled')";
         wait_inside(&page, &format!("{play}?.textContent.includes('{word}') === true"));
     };
-    click("Compare with…");
+    click("Experiments");
+    click("Compare");
     click("Compare with as-printed");
     shows("Play");
     ask(&page, "play", json!({ "type": "play" }));
@@ -693,28 +688,32 @@ fn a_link_of_another_version_says_so() {
 #[test]
 fn only_the_acts_that_are_allowed_have_buttons() {
     let page = Page::open("#/embed/lab/raft?seed=1");
-    page.control("Partition");
-    assert!(page.has("Kill node 1"));
+    page.control("Split the network");
+    assert!(page.has("Kill n4, the leader"));
     page.goto("#/embed/lab/raft?seed=1&actions=kill");
-    page.control("Kill node 1");
-    assert!(!page.has("Partition"));
+    page.control("Kill n4, the leader");
+    assert!(!page.has("Split the network"));
     page.goto("#/embed/lab/raft?seed=1&actions=part,cut");
-    page.control("Partition");
-    assert!(!page.has("Kill node 1"));
+    page.control("Split the network");
+    assert!(!page.has("Kill n4, the leader"));
     page.goto("#/embed/lab/raft?seed=1&lock=1");
     page.control("Step");
-    assert!(!page.has("Partition") && !page.has("Kill node 1"));
+    assert!(!page.has("Split the network") && !page.has("Kill n4, the leader"));
 }
 
 #[test]
 fn the_panels_and_controls_that_an_address_names_are_there_without_the_others() {
     let page = Page::open("#/embed/lab/raft?seed=1&panels=stage,log&controls=msg");
     page.wait_until("the log", "!!document.querySelector('#panel .log-row')");
-    assert!(page.has("tab:Events") && !page.has("tab:Inspector"));
-    assert!(page.has("Next message") && !page.has("Play"));
+    assert!(page.has("tab:Events") && !page.has("tab:State"));
+    assert!(page.has("Step") && !page.has("Play"));
+    assert_eq!(
+        page.eval("document.querySelector('.transport .step').title"),
+        "Forward by one message"
+    );
     page.goto("#/embed/lab/raft?seed=1&controls=speed");
     page.control("Speed…");
-    assert!(!page.has("Next message"));
+    assert!(!page.has("Step"));
 }
 
 #[test]
@@ -724,16 +723,16 @@ fn every_part_that_an_address_names_can_be_seen_in_a_frame_of_any_size() {
         for (options, part) in [
             ("ui=min&panels=stage,log", "#panel .log-row"),
             ("ui=none&panels=rules", "#panel .rule"),
-            ("ui=min&panels=stage,space,strip", ".diagram-region"),
-            ("panels=space,log", ".diagram-region"),
+            ("ui=min&panels=stage,space,strip", ".sequence"),
+            ("panels=space,log", ".sequence"),
             ("panels=stage,metrics", "#panel .metrics"),
         ] {
             page.goto_url("about:blank");
             page.set_size(width, height);
             page.goto(&format!("#/embed/lab/bully?seed=1&{options}"));
             // Where there is no place beside the stage, they lie over it.
-            if page.has("button:Panels") {
-                page.click("button:Panels");
+            if page.eval("!document.querySelector('.side')") == true {
+                page.click("Look inside");
             }
             let seen = format!(
                 "(part => {{ const box = part?.getBoundingClientRect(); \
@@ -745,22 +744,21 @@ fn every_part_that_an_address_names_can_be_seen_in_a_frame_of_any_size() {
     }
     page.goto_url("about:blank");
     page.goto("#/embed/lab/bully?seed=1&panels=stage,space,log");
-    page.click("button:Panels");
-    page.click("tab:Space–time");
+    page.open_diagram();
     page.wait_until("the diagram", "document.querySelector('.diagram-region').clientHeight > 200");
     page.goto_url("about:blank");
     page.goto("#/embed/lab/bully?seed=1&panels=stage,log");
-    page.click("button:Panels");
+    page.click("Look inside");
     page.control("tab:Events");
-    assert!(!page.has("tab:Space–time"), "what is not there has no tab");
+    assert!(!page.has("tab:Messages"), "what is not there has no tab");
 }
 
 #[test]
 fn to_select_a_node_opens_no_inspector_in_a_frame_without_one() {
     let page = Page::open("#/embed/lab/bully?seed=1&panels=stage,log");
-    page.click("tab:Script");
+    page.open_tab("Script");
     page.click("Node 1…");
-    let tab = "document.querySelector('.lab').dataset.tab";
+    let tab = "document.querySelector('.panel').dataset.tab";
     assert_eq!(page.eval(tab), "script");
     page.eval("document.querySelector('[data-node]').focus()");
     page.press("i");
@@ -778,7 +776,7 @@ fn in_the_smallest_frame_stage_and_controls_of_every_lab_fit_without_scrolling()
         page.goto(&format!("#/embed/lab/{lab}?seed=1"));
         page.control("Step");
         let overflows = page.eval(
-            "['.stage', '.tray', '.transport', '.play'].filter((part) => { \
+            "['.stage', '.dock', '.transport', '.play'].filter((part) => { \
                const { left, right, top, bottom, height } = document.querySelector(part).getBoundingClientRect(); \
                return left < 0 || right > innerWidth || top < 0 || bottom > innerHeight || height < 24; })",
         );

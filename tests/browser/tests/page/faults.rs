@@ -14,11 +14,15 @@ struct Act {
 }
 
 const ACTS: &[Act] = &[
-    Act { chip: "crash n1", taps: &["Kill node 1"], keys: &["1", "k"] },
-    Act { chip: "restart n1", taps: &["Kill node 1", "Restart node 1"], keys: &["1", "k", "k"] },
+    Act { chip: "crash n1", taps: &["Node 1…", "Kill node 1"], keys: &["1", "k"] },
+    Act {
+        chip: "restart n1",
+        taps: &["Node 1…", "Kill node 1", "Restart node 1"],
+        keys: &["1", "k", "k"],
+    },
     Act {
         chip: "wipe n1",
-        taps: &["Kill node 1", "Node 1…", "Wipe disk of node 1"],
+        taps: &["Node 1…", "Kill node 1", "Wipe disk of node 1"],
         keys: &["1", "k", "Enter", "go:Wipe disk of node 1", "Enter"],
     },
     Act { chip: "pause n1", taps: &["Node 1…", "Pause node 1"], keys: &["1", "x"] },
@@ -55,7 +59,7 @@ const ACTS: &[Act] = &[
     },
     Act {
         chip: "heal n2 n1",
-        taps: &["Link 1 to 2, open", "Cut link 1 to 2", "Mend link 1 to 2"],
+        taps: &["Link 1 to 2, open", "Cut link 1 to 2", "Repair link 1 to 2"],
         keys: &["1", "l", "c", "c"],
     },
     Act {
@@ -130,32 +134,32 @@ const ACTS: &[Act] = &[
     },
     Act {
         chip: "partition n3 n4 n5 | n1 n2",
-        taps: &["Partition", "Node 1…", "Node 2…", "Apply partition"],
+        taps: &["Split the network", "Node 1…", "Node 2…", "Apply partition"],
         keys: &["1", "p", "2", "p", "Shift+P"],
     },
     Act {
         chip: "partition n4 | n1 n2 n3 n5",
-        taps: &["Partition", "Leader alone", "Apply partition"],
+        taps: &["Split the network", "Leader alone", "Apply partition"],
         keys: &["1", "p", "2", "p", "3", "p", "5", "p", "Shift+P"],
     },
     Act {
         chip: "partition n1 n4 | n2 n3 n5",
-        taps: &["Partition", "Leader in a minority", "Apply partition"],
+        taps: &["Split the network", "Leader in a minority", "Apply partition"],
         keys: &["2", "p", "3", "p", "5", "p", "Shift+P"],
     },
     Act {
         chip: "partition n1 n2 | n4 n5",
-        taps: &["Partition", "Bridge", "Apply partition"],
+        taps: &["Split the network", "Bridge", "Apply partition"],
         keys: &["4", "p", "5", "p", "3", "p", "p", "p", "Shift+P"],
     },
     Act {
         chip: "cut n5 n4",
-        taps: &["Partition", "Leader hears nobody", "Apply partition"],
+        taps: &["Split the network", "Leader hears nobody", "Apply partition"],
         keys: &["1", "p", "go:Leader hears nobody", "Enter", "Shift+P"],
     },
     Act {
         chip: "heal all",
-        taps: &["Node 1…", "Cut off node 1", "Heal all"],
+        taps: &["Node 1…", "Cut off node 1", "Heal the network"],
         keys: &["1", "c", "h"],
     },
     Act {
@@ -186,15 +190,8 @@ const ACTS: &[Act] = &[
     },
 ];
 
-/// The words of the chips.
-fn chips(page: &Page) -> Vec<String> {
-    let all = page.eval("[...document.querySelectorAll('.act-chip code')].map(c => c.textContent)");
-    let all = all.as_array().unwrap().iter().map(|chip| chip.as_str().unwrap().to_string());
-    all.collect()
-}
-
 fn assert_done(page: &Page, act: &Act, way: &str) {
-    let chips = chips(page);
+    let chips = page.actions();
     let last = chips.last().cloned().unwrap_or_default();
     assert!(last.starts_with(act.chip), "{way}: {} is not in {chips:?}", act.chip);
 }
@@ -301,6 +298,7 @@ fn the_load_is_turned_up_by_pointer_by_finger_and_by_keys() {
     let page = Page::blank();
     page.set_size(390, 844);
     page.goto(lab);
+    page.touch_tap("More");
     page.touch_tap(load.taps[0]);
     assert_done(&page, &load, "finger");
 }
@@ -335,12 +333,12 @@ fn the_usual_settings_come_back_to_a_link_that_was_altered_one_way() {
     {
         page.click(name);
     }
-    assert!(chips(&page)[0].starts_with("link n2 n1"), "{:?}", chips(&page));
+    assert!(page.actions()[0].starts_with("link n2 n1"), "{:?}", page.actions());
     page.click("Usual settings");
-    assert_eq!(chips(&page).len(), 2, "{:?}", chips(&page));
+    assert_eq!(page.actions().len(), 2, "{:?}", page.actions());
     page.wait_until(
         "its usual acts",
-        "document.querySelector('[data-tray]').textContent.includes('Lose 30')",
+        "document.querySelector('[data-dock]').textContent.includes('Lose 30')",
     );
 }
 
@@ -352,12 +350,13 @@ fn why_leads_from_a_broken_invariant_to_what_broke_it() {
                   when%20sent%20RequestVoteReply%20n2%20n1%3A%20crash%20n2%0A\
                   %2B1ms%20restart%20n2%0A%2B1ms%20fire%20n3%20election%0A%2B100ms%20stop";
     let page = Page::open(&format!("#/lab/raft?script={script}"));
+    page.open_tab("State");
     let broken = "document.querySelector('#panel .notice')?.textContent.includes('is broken')";
     for _ in 0..30 {
         if page.eval(broken) == true {
             break;
         }
-        page.click("Next change");
+        page.next_change();
     }
     assert_eq!(page.eval(broken), true, "the inspector tells it");
     page.eval("document.querySelector('#panel .notice button').click()");
@@ -373,12 +372,6 @@ fn text(page: &Page, css: &str) -> String {
     text.as_str().unwrap().to_string()
 }
 
-/// The time on a chip, in milliseconds.
-fn time_of(page: &Page, place: usize) -> f64 {
-    let shown = text(page, &format!("[data-chip='{place}'] .number"));
-    shown.trim_start_matches("at ").trim_end_matches(" s").parse::<f64>().unwrap() * 1_000.0
-}
-
 /// The clock, in milliseconds.
 fn time_on(page: &Page) -> f64 {
     text(page, ".clock").trim_end_matches(" s").parse::<f64>().unwrap() * 1_000.0
@@ -387,9 +380,10 @@ fn time_on(page: &Page) -> f64 {
 /// A run in which the leader crashed and time went on. The diagram shows all of it.
 fn crashed(page: &Page) {
     afresh(page);
-    page.click("Kill node 4");
-    page.click("Next change");
-    page.click("Next change");
+    page.kill(4);
+    page.next_change();
+    page.next_change();
+    page.open_diagram();
     page.click("Zoom out");
 }
 
@@ -413,10 +407,10 @@ fn a_message_is_chosen_in_the_diagram_and_dropped() {
     page.mouse("mouseReleased", at);
     page.wait_until(
         "the acts of the message",
-        "document.querySelector('.tray-title')?.textContent.startsWith('message')",
+        "document.querySelector('.dock-title')?.textContent.startsWith('message')",
     );
     page.click("Drop message…");
-    assert!(chips(&page).iter().any(|chip| chip.starts_with("drop m")), "{:?}", chips(&page));
+    assert!(page.actions().iter().any(|chip| chip.starts_with("drop m")), "{:?}", page.actions());
     page.wait_for_text("The earlier run is saved as Run A");
 }
 
@@ -424,15 +418,15 @@ fn a_message_is_chosen_in_the_diagram_and_dropped() {
 fn a_chip_is_moved_by_dragging_it_in_the_diagram() {
     let page = Page::open("#/lab/raft?seed=1");
     crashed(&page);
-    let (clock, before) = (text(&page, ".clock"), time_of(&page, 0));
+    let (clock, before) = (text(&page, ".clock"), page.first_action_ms());
     let (x, y) = page.middle("document.querySelector('.point.input')");
     page.mouse("mousePressed", (x, y));
-    page.mouse("mouseMoved", (x + 30.0, y));
-    page.mouse("mouseMoved", (x + 60.0, y));
+    page.mouse("mouseMoved", (x, y + 30.0));
+    page.mouse("mouseMoved", (x, y + 60.0));
     page.wait_until("the line where it would be", "document.querySelector('.dragged-line')");
-    page.mouse("mouseReleased", (x + 60.0, y));
-    page.control("Run A");
-    assert!(time_of(&page, 0) > before + 5.0, "{} → {}", before, time_of(&page, 0));
+    page.mouse("mouseReleased", (x, y + 60.0));
+    assert_eq!(crate::runs(&page).0, 2, "the earlier run is kept");
+    assert!(page.first_action_ms() > before + 5.0, "{} → {}", before, page.first_action_ms());
     assert_eq!(text(&page, ".clock"), clock, "the page lands at the same time");
 }
 
@@ -440,16 +434,16 @@ fn a_chip_is_moved_by_dragging_it_in_the_diagram() {
 fn an_act_that_is_dragged_out_of_the_diagram_is_let_go_with_the_button() {
     let page = Page::open("#/lab/raft?seed=1");
     crashed(&page);
-    let before = time_of(&page, 0);
+    let before = page.first_action_ms();
     let (x, y) = page.middle("document.querySelector('.point.input')");
-    let (_, above) = page.middle("document.querySelector('.caption')");
+    let (beside, _) = page.middle("document.querySelector('.caption')");
     page.mouse("mousePressed", (x, y));
-    page.mouse("mouseMoved", (x + 30.0, y));
-    page.mouse("mouseMoved", (x + 60.0, above));
+    page.mouse("mouseMoved", (x, y + 30.0));
+    page.mouse("mouseMoved", (beside, y + 60.0));
     page.wait_until("the line where it would be", "document.querySelector('.dragged-line')");
-    page.mouse("mouseReleased", (x + 60.0, above));
-    page.control("Run A");
-    assert!(time_of(&page, 0) > before + 5.0, "{} → {}", before, time_of(&page, 0));
+    page.mouse("mouseReleased", (beside, y + 60.0));
+    assert_eq!(crate::runs(&page).0, 2, "the earlier run is kept");
+    assert!(page.first_action_ms() > before + 5.0, "{} → {}", before, page.first_action_ms());
     assert_eq!(page.eval("document.querySelectorAll('.dragged-line').length"), 0);
 }
 
@@ -458,88 +452,89 @@ fn a_chip_is_moved_by_a_finger() {
     let page = Page::blank();
     page.set_size(390, 844);
     page.goto("#/lab/raft?seed=1");
-    page.touch_tap("Kill node 4");
-    page.touch_tap("Next change");
-    page.touch_tap("tab:Space–time");
+    page.kill(4);
+    page.next_change();
+    page.open_diagram();
     page.touch_tap("Zoom out");
     page.wait_until("the act", "document.querySelector('.point.input')");
     page.eval("document.querySelector('.diagram-surface').scrollIntoView({ block: 'center' })");
-    let before = time_of(&page, 0);
+    let before = page.first_action_ms();
     let (x, y) = page.middle("document.querySelector('.point.input')");
     page.touch("touchStart", &[(x, y)]);
     for by in [10.0, 20.0, 30.0, 40.0] {
         page.touch("touchMove", &[(x, y - by)]);
     }
     page.touch("touchEnd", &[]);
-    page.control("Run A");
-    assert!(time_of(&page, 0) < before - 5.0, "{} → {}", before, time_of(&page, 0));
+    assert_eq!(crate::runs(&page).0, 2, "the earlier run is kept");
+    assert!(page.first_action_ms() < before - 5.0, "{} → {}", before, page.first_action_ms());
 }
 
 #[test]
 fn a_chip_is_moved_changed_and_deleted_by_keys_and_each_plays_the_run_anew() {
     let page = Page::open("#/lab/raft?seed=1");
     crashed(&page);
-    let (clock, before) = (text(&page, ".clock"), time_of(&page, 0));
-    page.tab_to("crash n4 at…");
+    let (clock, before) = (text(&page, ".clock"), page.first_action_ms());
+    page.tab_to("Kill n4 at…");
     for _ in 0..3 {
         page.press("Shift+ArrowRight");
     }
-    assert_eq!(time_of(&page, 0), before + 30.0, "each a fortieth of what the diagram shows");
-    assert!(page.focused().unwrap().name.starts_with("crash n4 at"), "the focus stays on the chip");
+    assert_eq!(page.first_action_ms(), before + 30.0, "each a fortieth of what the diagram shows");
+    assert!(page.focused().unwrap().name.starts_with("Kill n4 at"), "the focus stays on the chip");
     assert_eq!(text(&page, ".clock"), clock);
-    let runs = page.eval("document.querySelectorAll('.run').length");
-    assert_eq!(runs, 2, "many moves of one chip leave one run behind");
+    assert_eq!(crate::runs(&page).0, 2, "many moves of one marker leave one run behind");
+    page.tab_to("Kill n4 at…");
     page.press("Delete");
-    assert_eq!(chips(&page), Vec::<String>::new());
+    assert_eq!(page.actions(), Vec::<String>::new());
     assert!(page.control("Node 4,…").name.contains(", up"));
     page.press("Control+z");
-    assert_eq!(chips(&page), ["crash n4"]);
+    assert_eq!(page.actions(), ["crash n4"]);
     page.press("Control+Shift+Z");
-    assert_eq!(chips(&page), Vec::<String>::new());
+    assert_eq!(page.actions(), Vec::<String>::new());
 }
 
 #[test]
 fn a_chip_is_changed_by_form_and_by_text() {
     let page = Page::open("#/lab/raft?seed=1");
     crashed(&page);
-    page.click("crash n4 at…");
+    page.click("Kill n4 at…");
     page.set_value("Node", "n1");
     page.click("Change");
-    assert_eq!(chips(&page), ["crash n1"]);
+    assert_eq!(page.actions(), ["crash n1"]);
     page.set_value("As text", "0.150s pause n2");
     page.click("Change to this");
-    assert_eq!((chips(&page), time_of(&page, 0)), (vec!["pause n2".to_string()], 150.0));
+    assert_eq!((page.actions(), page.first_action_ms()), (vec!["pause n2".to_string()], 150.0));
     page.set_value("As text", "soon pause n2");
     page.click("Change to this");
     page.wait_for_text("`soon` is not a trigger");
-    assert_eq!(chips(&page), ["pause n2"], "nothing is lost");
+    assert_eq!(page.actions(), ["pause n2"], "nothing is lost");
     page.click("Delete");
-    assert_eq!(chips(&page), Vec::<String>::new());
+    assert_eq!(page.actions(), Vec::<String>::new());
 }
 
 #[test]
 fn an_act_that_no_longer_makes_sense_says_why_on_its_chip() {
     let page = Page::open("#/lab/raft?seed=1");
     crashed(&page);
-    page.click("Restart node 4");
-    page.tab_to("crash n4 at…");
+    page.restart(4);
+    page.eval("document.querySelector('[data-chip]').focus()");
+    page.press("ArrowLeft");
     page.press("Delete");
-    page.control("restart n4 at…");
-    assert!(page.control("restart n4 at…").name.ends_with("not done: n4 is not down"));
+    page.control("Restart n4 at…");
+    assert!(page.control("Restart n4 at…").name.ends_with("not done: n4 is not down"));
 }
 
 #[test]
 fn an_act_is_added_at_any_time() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.click("Add an act");
+    page.choose("Playhead…", "Add an action at…");
     page.set_value("At, time", "0.1s");
     page.click("Add");
-    assert!(page.control("crash leader at 0.100 s…").name.contains("not done"), "nobody leads yet");
-    page.click("Add an act");
+    assert!(page.control("Kill leader at 0.100 s…").name.contains("not done"), "nobody leads yet");
+    page.choose("Playhead…", "Add an action at…");
     page.set_value("Do", "crash n2");
     page.set_value("At, time", "0.1");
     page.click("Add");
-    assert!(chips(&page).contains(&"crash n2".to_string()), "{:?}", chips(&page));
+    assert!(page.actions().contains(&"crash n2".to_string()), "{:?}", page.actions());
     assert!(page.control("Node 2,…").name.contains("crashed"));
 }
 
@@ -547,18 +542,18 @@ fn an_act_is_added_at_any_time() {
 fn the_ways_back_are_three_different_things() {
     let page = Page::open("#/lab/raft?seed=1");
     crashed(&page);
-    page.click("Kill node 1");
+    page.kill(1);
     page.click("Undo");
-    assert_eq!(chips(&page), ["crash n4"]);
-    page.click("Redo");
-    assert_eq!(chips(&page), ["crash n4", "crash n1"]);
+    assert_eq!(page.actions(), ["crash n4"]);
+    page.choose("Playhead…", "Redo");
+    assert_eq!(page.actions(), ["crash n4", "crash n1"]);
     let clock = text(&page, ".clock");
-    page.click("Clear my faults");
-    assert_eq!((chips(&page), text(&page, ".clock")), (Vec::new(), clock.clone()));
+    page.choose("Playhead…", "Clear my faults");
+    assert_eq!((page.actions(), text(&page, ".clock")), (Vec::new(), clock.clone()));
     page.click("Undo");
-    assert_eq!(chips(&page), ["crash n4", "crash n1"]);
-    page.click("Reset scenario");
-    assert_eq!(chips(&page), Vec::<String>::new());
+    assert_eq!(page.actions(), ["crash n4", "crash n1"]);
+    page.choose("Raft Free play", "Start this run again");
+    assert_eq!(page.actions(), Vec::<String>::new());
     assert_ne!(text(&page, ".clock"), clock);
     page.wait_for_text("What you did is kept as");
 }
@@ -566,21 +561,20 @@ fn the_ways_back_are_three_different_things() {
 #[test]
 fn a_newcomer_needs_no_text_to_cause_the_first_failure() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.click("Kill the leader, n4");
-    page.click("Next change");
-    page.control("crash n4 fault 1 of 1…");
-    page.wait_until("the error", "document.querySelector('.stage-cell.error:is(.done, .now)')");
+    page.click("Kill n4, the leader");
+    page.next_change();
+    page.control("Fault n4 crashed…");
+    page.wait_until("the error", "document.querySelector('.reached[data-stage-name=error]')");
 }
 
 #[test]
 fn with_everybody_down_the_page_says_so_and_offers_the_way_out() {
     let page = Page::open("#/lab/raft?seed=1&nodes=3&clients=1");
-    for node in ["Kill node 1", "Kill node 2", "Kill node 3"] {
-        page.click(node);
-    }
-    page.click("Kill client 1");
+    (1..=3).for_each(|node| page.kill(node));
+    page.choose("Client 1,…", "Kill client 1");
+    page.click("Deselect");
     page.click("Play");
-    page.wait_for_text("All nodes are down. Nothing can happen. Restart one (K)");
+    page.wait_for_text("All nodes are down. Nothing can happen. Restart one");
     page.press("Escape");
     page.tab_to("Node 1…");
     page.press("k");
@@ -598,7 +592,7 @@ fn a_quiet_moment_says_when_the_next_timer_fires() {
 #[test]
 fn why_leads_from_two_leaders_in_bully_to_the_cut_that_made_them() {
     let page = Page::open("#/lab/bully?seed=1");
-    page.click("Partition");
+    page.click("Split the network");
     page.click("Halves");
     page.click("Apply partition");
     let leaders = || {
@@ -611,14 +605,15 @@ fn why_leads_from_two_leaders_in_bully_to_the_cut_that_made_them() {
         if leaders() >= 2 {
             break;
         }
-        page.click("Next change");
+        page.next_change();
     }
     assert!(leaders() >= 2, "each side has a leader of its own");
-    page.click("tab:Why?");
+    page.open_tab("Why");
     page.wait_until(
         "the cut at the end of the chain",
         "[...document.querySelectorAll('#panel li')].at(-1)?.textContent.includes('partition')",
     );
+    page.open_diagram();
     let drawn = page.eval("document.querySelectorAll(':is(.slant, .point).chain').length");
     assert!(drawn.as_u64().unwrap() >= 1, "the chain is drawn in the diagram");
 }
@@ -633,19 +628,19 @@ fn the_diagram_is_gone_through_by_keys() {
         let shown = format!("document.querySelector('.clock').textContent === '{time}'");
         page.wait_until("the event's time", &shown);
     };
-    page.press("ArrowDown");
+    page.press("ArrowRight");
     page.wait_until(
         "the ring around the event",
         "document.querySelector('.diagram-picture .cursor')",
     );
     let there = clock();
-    page.press("ArrowLeft");
+    page.press("ArrowUp");
     page.wait_until(
         "another event",
         &format!("document.querySelector('.clock').textContent !== '{there}'"),
     );
     assert!(clock() < there, "{} is before {there}", clock());
-    page.press("ArrowRight");
+    page.press("ArrowDown");
     wait_for(&there);
     page.press("Home");
     wait_for("0.000 s");
@@ -655,10 +650,10 @@ fn the_diagram_is_gone_through_by_keys() {
         if text(&page, ".caption").contains(" gets ") {
             break;
         }
-        page.press("ArrowLeft");
+        page.press("ArrowUp");
     }
     page.press("Enter");
     assert!(page.focused().unwrap().name.starts_with("Drop message"), "{:?}", page.focused());
     page.press("Enter");
-    assert!(chips(&page).iter().any(|chip| chip.starts_with("drop m")));
+    assert!(page.actions().iter().any(|chip| chip.starts_with("drop m")));
 }

@@ -2,7 +2,6 @@
 //! once by keys alone. What tells that it is done is on the page, in words.
 
 use browser::Page;
-use serde_json::json;
 
 /// Somebody who uses the page in one way only.
 struct Student {
@@ -30,6 +29,17 @@ impl Student {
         }
     }
 
+    fn presses_in(&self, menu: &str, item: &str) {
+        self.presses(menu);
+        self.presses(item);
+    }
+
+    fn steps_by(&self, stride: &str) {
+        self.presses_in("Speed: …", stride);
+        self.page.press("Escape");
+        self.presses("Step");
+    }
+
     /// Tab leads to the place on the stage that was selected last.
     fn goes_to_the_stage(&self) {
         let stop = self.page.eval("document.querySelector('.spot[tabindex=\"0\"]').ariaLabel");
@@ -39,10 +49,13 @@ impl Student {
     /// Presses a button below the stage that is about no node. By keys, one puts down the node that Tab has come by.
     fn acts(&self, name: &str) {
         if !self.by_keys {
+            if self.page.has("Deselect") {
+                self.page.click("Deselect");
+            }
             return self.page.click(name);
         }
         self.goes_to_the_stage();
-        self.presses("Done with it");
+        self.presses("Deselect");
         let first = self.page.focused().expect("something has the focus").name;
         if !first.starts_with(name.trim_end_matches('…')) {
             self.page.tab_to(name);
@@ -60,20 +73,6 @@ impl Student {
         }
     }
 
-    /// Chooses from a list by the words that it shows.
-    fn chooses(&self, list: &str, words: &str) {
-        if self.by_keys {
-            self.page.tab_to(list);
-            self.page.keys(words);
-            return;
-        }
-        let value = self.page.eval(&format!(
-            "[...document.querySelectorAll('option')].find(it => it.text === {}).value",
-            json!(words)
-        ));
-        self.page.set_value(list, value.as_str().expect("options have values"));
-    }
-
     /// Makes something on the stage the one that the buttons are about.
     fn selects(&self, node: &str) {
         if self.by_keys {
@@ -85,6 +84,9 @@ impl Student {
     }
 
     fn opens_tab(&self, name: &str) {
+        if !self.page.has("tab:State") {
+            self.presses("Look inside");
+        }
         if !self.by_keys {
             return self.page.click(&format!("tab:{name}"));
         }
@@ -102,7 +104,7 @@ impl Student {
 
     /// Lets half a second pass for each on screen until the page says so, and stops there.
     fn plays_until(&self, told: &str) {
-        self.chooses("Speed…", "500 ms");
+        self.page.set_speed("8");
         self.presses("Play");
         self.reads(told);
         self.pauses();
@@ -141,12 +143,12 @@ impl Student {
             self.selects(node);
             self.page.press("k");
         } else {
-            self.page.click(&format!("Kill node {node}"));
+            self.page.kill(node);
         }
     }
 
     fn cuts_the_leader_off_with_one_other(&self) {
-        self.acts("Partition");
+        self.acts("Split the network");
         self.presses("Leader in a minority");
         self.presses("Apply partition");
     }
@@ -156,11 +158,11 @@ impl Student {
     fn loses_the_leader_and_says_who_noticed(&self) {
         self.opens("#/lab/raft");
         let killed = self.leader();
-        self.acts("Kill the leader…");
+        self.acts(&format!("Kill n{}, the leader", self.leader()));
         self.reads("Nobody has noticed yet");
-        self.reads("Press Play to see who notices");
+
         self.plays_until("is the new leader (term 2)");
-        let detected = self.page.control("detected +…").name;
+        let detected = self.page.control("Detected…").name;
         assert!(detected.contains(" by n"), "{detected}");
         assert_ne!(self.leader(), killed);
     }
@@ -172,6 +174,7 @@ impl Student {
         self.sends(&old, "put x 111");
         self.plays_until("Split brain");
         // Why the old leader cannot commit stands where its state is.
+        self.opens_tab("State");
         self.selects(&old);
         self.reads("on 2 of 5 servers: 3 are needed");
         let controls = self.page.controls();
@@ -180,12 +183,12 @@ impl Student {
         let new = controls.iter().find(|control| leads(&control.name)).expect("there are two");
         let new = new.name.trim_start_matches("Node ").split(',').next().expect("it has a number");
         self.sends(new, "put x 222");
-        self.acts("Heal all");
+        self.acts("Heal the network");
         self.plays_until("is the leader (term 2)");
         self.opens_tab("Events");
         self.writes("Find an event", "deletes");
         self.reads("put x 111");
-        self.opens_tab("Inspector");
+        self.opens_tab("State");
         self.selects(&old);
         let log = r"/entry \d+, term 2, [a-z ]+: put x 222/.test(document.body.innerText)";
         self.page.wait_until("the write that survived", log);
@@ -207,19 +210,19 @@ impl Student {
         let leader = self.leader();
         let other = if leader == "1" { "2" } else { "1" };
         self.kills(&leader);
-        self.presses("Next change");
+        self.page.press("PageDown");
         self.presses("Step back");
         self.presses("Step back");
         self.kills(other);
         self.reads("The earlier run is saved as Run A");
-        self.presses("Compare runs");
+        self.presses_in("Experiments", "Show my runs side by side");
         self.reads("First difference");
         self.page.control(&format!("Run A, node {leader},…"));
     }
 
     fn makes_bully_elect_two_leaders(&self) {
         self.opens("#/lab/bully");
-        self.acts("Partition");
+        self.acts("Split the network");
         self.presses("Halves");
         self.presses("Apply partition");
         self.plays_until("Split brain");
@@ -227,7 +230,10 @@ impl Student {
 
     fn finds_a_flaw_of_the_printed_code(&self, lab: &str) {
         self.opens(&format!("#/lab/{lab}"));
-        self.presses("Settings…");
+        self.presses_in(
+            if self.page.has("Settings") { "Settings" } else { "More" },
+            "All settings",
+        );
         if self.by_keys {
             self.page.tab_to("radio:Corrected…");
             self.page.press("ArrowDown");
@@ -246,7 +252,7 @@ impl Student {
 
     fn drops_a_message(&self) {
         self.opens("#/lab/raft");
-        self.presses("Next message");
+        self.steps_by("Message");
         if self.by_keys {
             self.goes_to_the_stage();
             self.page.press("m");
@@ -274,8 +280,8 @@ impl Student {
     fn shares_a_run_that_opens_for_somebody_else(&self) {
         self.opens("#/lab/raft");
         let leader = self.leader();
-        self.acts("Kill the leader…");
-        self.presses("Share");
+        self.acts(&format!("Kill n{}, the leader", self.leader()));
+        self.presses_in("Share", "Embed, QR code, present, file");
         self.page.wait_until("the link", "!!document.querySelector('.share textarea')?.value");
         let link = self.page.eval("document.querySelector('.share textarea').value");
         let other = Page::blank();

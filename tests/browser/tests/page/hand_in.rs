@@ -12,7 +12,7 @@ fn solve(page: &Page) {
 
 /// The text that the page makes for this name.
 fn handed_in(page: &Page, name: &str) -> String {
-    page.click("Hand in");
+    page.choose("Menu", "Hand in");
     page.set_value("Your name", name);
     page.click("Make the text");
     page.wait_until("the text", "document.querySelector('.hand-in textarea')");

@@ -32,7 +32,7 @@ fn a_run_that_is_handed_on_in_any_way_and_at_any_time_is_the_same_run() {
     let page = Page::open(PREPARED);
     let before = every_way(&page, "before");
     go_on_to(&page, 1.2);
-    page.click("Kill node 3");
+    page.kill(3);
     let during = every_way(&page, "during");
     let own = digest_at_the_end(&page);
     let after = every_way(&page, "after");
@@ -61,7 +61,7 @@ fn a_run_that_is_handed_on_in_any_way_and_at_any_time_is_the_same_run() {
 /// Shares the run in every way. Each is told with its name.
 fn every_way(page: &Page, when: &str) -> Vec<(String, Taken)> {
     page.eval(KEEP);
-    page.click("Share");
+    page.open_share();
     page.click("tab:Link");
     let shown = || page.eval("document.querySelector('.share textarea').value");
     let shown = || shown().as_str().expect("it is a text").to_string();
@@ -127,16 +127,16 @@ fn code(page: &Page) -> String {
 fn go_on_to(page: &Page, seconds: f64) {
     let clock = || page.text_of("[data-clock]").trim_end_matches(" s").parse().unwrap_or(0.0);
     while clock() < seconds {
-        page.click("Next change");
+        page.next_change();
     }
 }
 
 /// Plays to where the script stops. Nobody touches a run that is there already.
 fn digest_at_the_end(page: &Page) -> String {
-    page.click("tab:Script");
+    page.open_tab("Script");
     let digest = "document.querySelector('textarea.script').value.match(/^digest (.*)$/m)?.[1]";
     if page.eval(&format!("!{digest}")) == true {
-        page.set_value("Speed…", SECOND);
+        page.set_speed(SECOND);
         page.click("Play");
     }
     page.wait_until("the end", &format!("!!{digest}"));
@@ -171,18 +171,18 @@ fn a_script_can_be_pasted_or_dropped_on_the_catalogue() {
 fn what_was_done_is_there_after_a_reload_and_fills_no_history() {
     let page = Page::open("#/lab/bully?seed=1");
     let length = page.eval("history.length");
-    page.click("Kill node 5");
-    page.click("Next change");
+    page.kill(5);
+    page.next_change();
     let clock = page.text_of("[data-clock]");
     page.wait_until("the address", "/f=k5@.*&at=/.test(location.hash)");
-    let position = "document.querySelector('.events').textContent.match(/event ([0-9]+)/)[1]";
+    let position = "document.querySelector('.scrubber').ariaValueText.match(/event ([0-9]+)/)[1]";
     page.wait_until("the moment", &format!("location.hash.includes(`at=${{{position}}}`)"));
     page.reload();
-    page.wait_for_text("crash n5");
+    page.wait_for_action("crash n5");
     assert_eq!((page.text_of("[data-clock]"), page.eval("history.length")), (clock, length));
     // Whoever goes to the same place by a link finds it as that says.
     page.eval("location.hash = '#/lab/bully?seed=1'");
     page.wait_until("a new run", "!document.querySelector('[data-chip]')");
     page.back();
-    page.wait_for_text("crash n5");
+    page.wait_for_action("crash n5");
 }

@@ -7,11 +7,6 @@ fn said(page: &Page) -> String {
     page.text_of(".caption")
 }
 
-fn position(page: &Page) -> u64 {
-    let value = page.eval("document.querySelector('.events').textContent.split(' ')[1]");
-    value.as_str().unwrap().parse().unwrap()
-}
-
 /// Goes to the stage as a person without a mouse does.
 fn on_stage(page: &Page) {
     page.tab_to("Node 1…");
@@ -26,7 +21,7 @@ fn a_leader_is_killed_and_restarted_with_three_keys() {
     page.press(&number);
     assert!(page.focused().unwrap().name.starts_with(&format!("Node {number}, leader")));
     page.press("k");
-    page.control(&format!("crash n{number} fault 1 of 1…"));
+    page.control(&format!("Fault n{number} crashed…"));
     assert!(page.focused().unwrap().name.contains("crashed"), "the focus stays on the node");
     page.press("k");
     assert!(page.control(&format!("Node {number},…")).name.contains(", up"));
@@ -36,13 +31,13 @@ fn a_leader_is_killed_and_restarted_with_three_keys() {
 fn keys_step_through_time() {
     let page = Page::open("#/lab/raft");
     on_stage(&page);
-    let start = position(&page);
+    let start = page.position();
     page.press(".");
-    assert_eq!(position(&page), start + 1);
+    assert_eq!(page.position(), start + 1);
     page.press(",");
-    assert_eq!(position(&page), start);
+    assert_eq!(page.position(), start);
     page.press("u");
-    assert!(position(&page) > start);
+    assert!(page.position() > start);
     page.press("Space");
     page.control("Pause");
     page.press("Space");
@@ -130,6 +125,7 @@ fn enter_leads_to_the_acts_and_escape_back() {
 fn every_region_is_reached_by_f6_and_nothing_is_a_trap() {
     let page = Page::open("#/lab/raft");
     let here = "document.activeElement.closest('[id^=region]')?.id";
+    page.open_diagram();
     let mut regions: Vec<String> = Vec::new();
     for _ in 0..6 {
         let last = regions.last().map_or("", String::as_str);
@@ -163,10 +159,11 @@ fn where_f6_leads_to_the_keys_of_that_place_count() {
     page.press("1");
     page.press("k");
     page.control("Restart node 1");
+    page.open_diagram();
     let time = "document.querySelector('.clock').textContent";
     let before = page.eval(time);
     to_region(&page, "#region-diagram");
-    page.press("ArrowLeft");
+    page.press("ArrowUp");
     page.wait_until("an earlier event", &format!("{time} !== {before}"));
 
     page.goto("#/compare/bully-raft?seed=1");
@@ -195,14 +192,14 @@ fn single_letters_can_be_switched_off() {
 fn arrows_on_the_scrubber_move_by_one_event() {
     let page = Page::open("#/lab/raft");
     page.tab_to("slider:Position in the run");
-    let start = position(&page);
+    let start = page.position();
     page.press("ArrowLeft");
-    assert_eq!(position(&page), start - 1);
+    assert_eq!(page.position(), start - 1);
     page.press("PageDown");
-    assert_eq!(position(&page), start - 11);
+    assert_eq!(page.position(), start - 11);
     page.press("End");
-    assert_eq!(position(&page), start);
-    let says = page.eval("document.querySelector('.slider').getAttribute('aria-valuetext')");
+    assert_eq!(page.position(), start);
+    let says = page.eval("document.querySelector('.scrubber').getAttribute('aria-valuetext')");
     assert!(says.as_str().unwrap().contains(&format!("event {start} of {start}")), "{says}");
 }
 
@@ -210,33 +207,25 @@ fn arrows_on_the_scrubber_move_by_one_event() {
 fn the_scrubber_of_a_shared_run_has_its_marks_before_anything_moves() {
     let page = Page::open("#/lab/raft?seed=1&f=k4@100&at=300");
     page.mouse("mouseMoved", (5.0, 5.0));
-    page.wait_until(
-        "the mark of the act",
-        "document.querySelector('.turns .faults')?.getAttribute('d').length > 0",
-    );
+    page.wait_until("the mark of the act", "!!document.querySelector('[data-chip]')");
 }
 
 #[test]
 fn the_scrubber_and_the_diagram_have_one_time() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.click("Kill node 4");
-    page.click("Next change");
-    page.click("Next change");
+    page.kill(4);
+    page.next_change();
+    page.next_change();
     page.set_value("Position in the run", "150000");
     assert_eq!(page.text_of(".clock"), "0.150 s");
-    let says = page.eval("document.querySelector('.slider').getAttribute('aria-valuetext')");
+    let says = page.eval("document.querySelector('.scrubber').getAttribute('aria-valuetext')");
     assert!(says.as_str().unwrap().starts_with("0.150"), "{says}");
     // The act is marked at its time: as far along the scrubber as the act is in the run.
     let marked = page.eval(
-        "(slider => [...document.querySelector('.turns .faults').getAttribute('d').matchAll(/M(\\d+)/g)]
-            .map(mark => mark[1] / 500 * slider.max / 1000))(document.querySelector('.slider'))",
+        "document.querySelector('[data-chip]').parentNode.offsetLeft / document.querySelector('.track').clientWidth * document.querySelector('.scrubber').max / 1000",
     );
-    let chip = page.eval(
-        "parseFloat(document.querySelector('.act-chip .number').textContent.slice(3)) * 1000",
-    );
-    let (marked, chip) = (marked[0].as_f64().unwrap(), chip.as_f64().unwrap());
-    let end = page.eval("document.querySelector('.slider').max / 1000").as_f64().unwrap();
-    assert!((marked - chip).abs() <= end / 500.0 + 1.0, "{marked} ms is not {chip} ms");
+    let (marked, time) = (marked.as_f64().unwrap(), page.first_action_ms());
+    assert!((marked - time).abs() < 5.0, "{marked} ms is not {time} ms");
 }
 
 fn phone() -> Page {
@@ -251,7 +240,7 @@ fn a_phone_shows_it_all_without_scrolling_sideways() {
     let page = phone();
     assert_eq!(page.eval("document.documentElement.scrollWidth <= innerWidth"), true);
     let small = page.eval(
-        "[...document.querySelectorAll('.transport button, .tray button, .tabs button')] \
+        "[...document.querySelectorAll('.transport button, .dock button, header.bar button')] \
          .filter(b => b.getBoundingClientRect().height > 0 && b.getBoundingClientRect().height < 40) \
          .map(b => b.textContent)",
     );
@@ -265,7 +254,7 @@ fn a_finger_kills_and_restarts_a_node() {
     page.touch_tap("Kill node 2");
     page.touch_tap("Restart node 2");
     assert!(page.control("Node 2,…").name.contains(", up"));
-    page.touch_tap("tab:Space–time");
+    page.open_diagram();
     page.wait_until("the diagram", "document.querySelector('.diagram-picture.down')");
 }
 
@@ -300,12 +289,14 @@ fn the_focus_stays_in_the_tray_when_a_button_goes_with_its_act() {
 #[test]
 fn a_dialog_that_is_closed_by_its_button_gives_the_focus_back() {
     let page = Page::open("#/lab/raft");
-    page.tab_to("Keys and help");
+    page.tab_to("Menu");
+    page.press("Enter");
+    page.tab_to("Keyboard, motion and screen reader");
     page.press("Enter");
     page.tab_to("Close");
     page.press("Enter");
     page.wait_until("the dialog to go", "!document.querySelector('dialog')");
-    assert_eq!(page.focused().unwrap().name, "Keys and help");
+    assert_eq!(page.focused().unwrap().name, "Menu");
 }
 
 #[test]
@@ -313,28 +304,29 @@ fn arrows_follow_the_picture_where_time_runs_down() {
     let page = Page::blank();
     page.set_size(390, 844);
     page.goto("#/lab/raft");
-    page.touch_tap("tab:Space–time");
+    page.open_diagram();
     page.eval("document.querySelector('.diagram-surface').focus()");
     page.press("ArrowUp");
     let node = "document.querySelector('.lane-id.selected').textContent";
-    let (first, before) = (page.eval(node), position(&page));
+    let (first, before) = (page.eval(node), page.position());
     page.press("ArrowDown");
-    assert!(position(&page) > before, "down is later");
+    assert!(page.position() > before, "down is later");
     assert_eq!(page.eval(node), first);
     page.press("ArrowRight");
     assert_ne!(page.eval(node), first, "to the right is another node");
 }
 
 #[test]
-fn keys_work_when_the_button_that_had_the_focus_is_gone() {
+fn keys_work_when_nothing_has_the_focus() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.click("Kill the leader, n4");
-    let killed = position(&page);
+    page.click("Kill n4, the leader");
+    page.eval("document.activeElement.blur()");
+    let killed = page.position();
     page.press("u");
-    let first = position(&page);
+    let first = page.position();
     assert!(first > killed, "{first} after {killed}");
     page.press(".");
-    assert_eq!(position(&page), first + 1);
+    assert_eq!(page.position(), first + 1);
     page.press("Space");
     page.control("Pause");
     page.press("Space");
@@ -344,18 +336,18 @@ fn keys_work_when_the_button_that_had_the_focus_is_gone() {
 #[test]
 fn a_clicker_goes_to_the_next_and_the_last_change() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.click("Kill node 4");
+    page.kill(4);
     let mut changes = Vec::new();
     for _ in 0..3 {
         page.press("PageDown");
-        changes.push(position(&page));
+        changes.push(page.position());
     }
     assert!(changes.is_sorted() && changes[0] < changes[2], "{changes:?}");
     page.press("PageUp");
-    assert_eq!(position(&page), changes[1]);
+    assert_eq!(page.position(), changes[1]);
     on_stage(&page);
     page.press("Shift+U");
-    assert_eq!(position(&page), changes[0]);
+    assert_eq!(page.position(), changes[0]);
 }
 
 #[test]

@@ -25,7 +25,7 @@ fn through_a_lesson(size: (u32, u32)) {
     page.set_size(size.0, size.1);
     page.set_media("prefers-reduced-motion", "reduce");
     page.goto("#/learn");
-    page.wait_for_text("8 minutes");
+    page.wait_for_text("The course");
     page.goto("#/learn/leader-in-the-minority");
     page.wait_for_text("How many can fail?");
 
@@ -72,7 +72,7 @@ fn through_a_lesson(size: (u32, u32)) {
     press(&page, "Play");
     page.wait_for_text("how many follow");
     press(&page, "All lessons");
-    page.wait_for_text("8 minutes · done");
+    page.control("1 of 3 done: lesson and challenges of Raft");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
@@ -85,7 +85,7 @@ fn a_challenge_is_won_when_the_same_act_works_with_other_seeds() {
     page.wait_for_text("Now the same with other random seeds");
     page.wait_for_text("what gives the least value for the time it takes");
     page.goto("#/");
-    page.wait_for_text("4 minutes · done");
+    page.control("1 of 3 done: lesson and challenges of Feature toggles");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
@@ -103,7 +103,7 @@ fn a_lesson_is_done_by_keys_alone_on_a_phone() {
 fn a_class_raises_its_hands_talks_and_raises_them_again_with_a_clicker_alone() {
     let page = Page::open("#/learn/leader-in-the-minority");
     page.set_media("prefers-reduced-motion", "reduce");
-    page.click("In class");
+    page.choose("Menu", "In class…");
     page.wait_until("the wall", "document.documentElement.dataset.theme === 'projector'");
     // The task is shown, and then the question.
     page.press("PageDown");

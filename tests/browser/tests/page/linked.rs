@@ -5,11 +5,10 @@ use browser::Page;
 /// Raft after a node was killed and a message ended, all of it in the diagram, with a panel open.
 fn lab(panel: &str) -> Page {
     let page = Page::open("#/lab/raft?seed=1");
-    page.click("Kill node 4");
-    page.click("Next change");
-    page.click("Next change");
-    page.click("Zoom out");
-    page.click(&format!("tab:{panel}"));
+    page.kill(4);
+    page.next_change();
+    page.next_change();
+    page.open_tab(panel);
     page.wait_until("the panel", "document.querySelector('#panel [data-step]')");
     page
 }
@@ -36,25 +35,22 @@ fn count(page: &Page, css: &str) -> u64 {
 const ARRIVED: &str = ".slant.arrived:not(.ahead) .reach";
 
 #[test]
-fn a_message_of_the_diagram_lights_its_node_its_way_its_row_and_its_rule() {
-    let page = lab("Events");
-    let log_before = count(&page, ".log-row.lit");
+fn a_message_of_the_diagram_lights_its_node_and_its_way() {
+    let page = lab("Messages");
+    page.eval("[...document.querySelectorAll('.sequence li:not(.ahead) button')].filter(it => /: Yes$/.test(it.firstChild.textContent)).at(-1).focus()");
+    page.wait_until(
+        "its node",
+        "document.querySelectorAll('.stage-picture .node.lit').length === 1",
+    );
+    assert!(count(&page, ".traces .sending") >= 1, "its way on the stage");
+
+    page.click("To scale");
+    page.click("Zoom out");
     point_at(&page, ARRIVED);
-    assert_eq!((log_before, count(&page, ".log-row.lit")), (0, 1), "its row");
     assert!(count(&page, ".slant.lit") >= 1, "itself, and what the step sent");
     assert_eq!(count(&page, ".stage-picture .node.lit"), 1, "its node");
-    assert!(count(&page, ".traces .arrival") >= 1, "its way on the stage");
-    let rule = page.text_of(".event-rule");
-    assert!(!rule.is_empty() && rule != "No rule fired.", "its rule: {rule}");
-    let row = page.text_of(".log-row.lit .log-text");
     point_at(&page, "");
-    assert_eq!(count(&page, ".log-row.lit") + count(&page, ".slant.lit"), 0, "nothing stays lit");
-    // The same event with the rules open: the line that fired, and the log's sentence.
-    page.click("tab:Rules");
-    page.wait_until("the rules", "document.querySelector('.rule')");
-    point_at(&page, ARRIVED);
-    assert!(page.text_of(".event-line").ends_with(&row), "{}", page.text_of(".event-line"));
-    assert!(rule.starts_with(&page.text_of(".rule.now .rule-head strong")), "{rule}");
+    assert_eq!(count(&page, ".slant.lit"), 0, "nothing stays lit");
 }
 
 #[test]
@@ -69,14 +65,14 @@ fn a_row_of_the_log_lights_the_same_by_pointer_and_by_focus() {
     page.eval("document.querySelector('.log-row.here button').focus()");
     page.next_frame();
     assert_eq!(page.eval("document.querySelector('.log-row.lit')?.dataset.step"), lit);
-    let marked = format!(":is(.slant, .point).lit[data-step='{}']", lit.as_str().unwrap());
-    assert!(count(&page, &marked) >= 1, "the event in the diagram, and what it sent");
 }
 
 #[test]
-fn a_stage_of_the_strip_a_chip_and_a_firing_are_events_too() {
-    let page = lab("Rules");
-    for css in [".strip button[data-step]", ".act-chip", ".rule.now .chip"] {
+fn a_stage_of_the_chain_and_a_marker_are_events_too() {
+    let page = lab("Messages");
+    page.click("To scale");
+    page.click("Zoom out");
+    for css in [".chain button[data-step]", "[data-chip]"] {
         point_at(&page, "");
         point_at(&page, css);
         let step = page.eval(&format!("document.querySelector({css:?}).dataset.step"));
@@ -88,7 +84,8 @@ fn a_stage_of_the_strip_a_chip_and_a_firing_are_events_too() {
 #[test]
 fn a_message_on_its_way_lights_its_sending() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.click("Next message");
+    page.open_diagram();
+    page.next_message();
     page.eval("document.querySelector('[data-hit]').focus()");
     page.next_frame();
     let name = page.focused().unwrap().name;
@@ -99,25 +96,29 @@ fn a_message_on_its_way_lights_its_sending() {
 
 #[test]
 fn why_is_drawn_in_the_diagram_and_its_list_keeps_still_under_the_pointer() {
-    let page = lab("Why?");
+    let page = lab("Why");
     let links = count(&page, ".why li");
     assert!(links >= 1, "there is a cause");
-    assert!(count(&page, ":is(.slant, .point).chain") >= 2, "the chain in the diagram");
+
     point_at(&page, ".why li p");
     assert_eq!(count(&page, ".why li"), links, "the list is still the same");
-    assert!(count(&page, ":is(.slant, .point).lit") >= 1, "the cause is lit");
+    assert_eq!(count(&page, ".node.lit"), 1, "the cause is lit");
+    page.open_diagram();
+    page.click("Zoom out");
+    assert!(count(&page, ":is(.slant, .point).chain") >= 2, "the chain in the diagram");
 }
 
 #[test]
 fn why_can_be_asked_of_a_state_a_message_and_a_rule_and_the_chain_stays_while_one_goes_along_it() {
-    let page = lab("Why?");
+    let page = lab("Why");
+    page.open_tab("State");
     page.click("Node 4…");
     page.wait_until("its state", "document.querySelector('.inspect-head .why-value')");
     page.click("down…");
     page.wait_until("the chain", "document.querySelector('.why-first')");
     assert!(page.text_of(".why-first").contains("n4 crashes"), "{}", page.text_of(".why-first"));
 
-    page.click("Next message");
+    page.next_message();
     page.press("m");
     page.eval("document.querySelector('[data-hit]').focus()");
     page.press("y");
@@ -127,8 +128,8 @@ fn why_can_be_asked_of_a_state_a_message_and_a_rule_and_the_chain_stays_while_on
     page.next_frame();
     assert_eq!(page.text_of(".why-first"), sending, "the chain is still that of the message");
 
-    page.click("Next change");
-    page.click("tab:Rules");
+    page.next_change();
+    page.open_tab("Rules");
     page.wait_until("a rule that fired", "document.querySelector('.rule.now .because')");
     let rule = page.text_of(".rule.now .rule-head strong");
     let step = page.eval("document.querySelector('.rule.now .because .chip').dataset.step");

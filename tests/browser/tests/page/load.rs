@@ -71,7 +71,7 @@ fn a_feature_that_cannot_be_downloaded_says_so_and_can_be_tried_again() {
     page.set_size(WINDOW.0, WINDOW.1);
     page.goto("#/lab/raft");
     page.click("Step");
-    page.click("Share");
+    page.open_share();
     page.wait_for_text("This part could not be fetched");
     block(&[]);
     page.click("Try again");
@@ -84,9 +84,9 @@ fn a_frame_draws_the_panels_when_its_drawer_is_opened() {
     let page = Page::blank();
     page.set_size(FRAME.0, FRAME.1);
     page.goto("#/embed/lab/bully?seed=1");
-    let shown = "document.querySelector('#panel').textContent.includes('The run so far')";
+    let shown = "!!document.querySelector('#panel .sequence')";
     assert_eq!(page.eval(shown), false);
-    page.click("Panels");
+    page.click("Look inside");
     assert_eq!(page.eval(shown), true);
 }
 

@@ -24,6 +24,7 @@ mod keys;
 mod lessons;
 mod linked;
 mod load;
+mod look;
 mod narration;
 mod offline;
 mod packages;
@@ -38,3 +39,13 @@ mod stage;
 mod states;
 mod through;
 mod workbench;
+
+/// Returns how many runs the Experiments menu lists, and the name of the current one.
+fn runs(page: &browser::Page) -> (usize, String) {
+    page.click(if page.has("Experiments") { "Experiments" } else { "Menu" });
+    let found = page.eval(
+        "[document.querySelectorAll('.runs .item').length, document.querySelector('.runs [aria-current] span')?.textContent ?? '']",
+    );
+    page.press("Escape");
+    serde_json::from_value(found).expect("a number and a name")
+}

@@ -70,7 +70,7 @@ fn the_split_brain_of_raft_is_told_by_keyboard_alone_as_it_is_written_down() {
 fn while_time_runs_sentences_stand_two_seconds_apart_and_off_is_silent() {
     let page = Page::open("#/lab/raft?seed=1");
     page.control("Play");
-    page.click("Keys and help");
+    page.choose("Menu", "Keyboard, motion and screen reader");
     page.set_value("What a screen reader is told while time runs", "all");
     page.press("Escape");
     page.eval(
@@ -87,7 +87,7 @@ fn while_time_runs_sentences_stand_two_seconds_apart_and_off_is_silent() {
     let gaps: Vec<f64> = gaps.as_array().unwrap().iter().map(|gap| gap.as_f64().unwrap()).collect();
     assert!(gaps.iter().all(|gap| *gap > 1_900.0), "{gaps:?}");
     page.click("Pause");
-    page.click("Keys and help");
+    page.choose("Menu", "Keyboard, motion and screen reader");
     page.set_value("What a screen reader is told while time runs", "off");
     page.wait_until("silence", "document.querySelector('.caption').ariaLive === 'off'");
 }

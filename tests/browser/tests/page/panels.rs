@@ -13,9 +13,9 @@ fn texts(page: &Page, css: &str) -> Vec<String> {
 #[test]
 fn the_log_is_narrowed_by_kind_by_node_and_by_words() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.click("Kill node 4");
-    (0..4).for_each(|_| page.click("Next change"));
-    page.click("tab:Events");
+    page.kill(4);
+    (0..4).for_each(|_| page.next_change());
+    page.open_tab("Events");
     page.wait_until("the log", "document.querySelector('.log-row')");
     let all = texts(&page, ".log-text");
     page.set_value("Kind of events", "Acts");
@@ -36,6 +36,7 @@ fn a_node_has_a_mailbox_and_its_messages_can_be_chosen_there() {
     let page = Page::open("#/lab/raft?seed=1");
     let to = "[...document.querySelectorAll('[data-hit]')].map(it => it.getAttribute('aria-label').match(/to n(\\d)/)?.[1])[0]";
     let to = page.eval(to);
+    page.open_tab("State");
     page.click(&format!("Node {}…", to.as_str().unwrap()));
     page.wait_for_text("Mailbox: on its way here");
     page.eval("[...document.querySelectorAll('.node-line')].find(it => it.textContent.includes('from n')).click()");
@@ -47,8 +48,9 @@ fn the_tables_tell_links_beliefs_timers_faults_and_figures() {
     let page = Page::open("#/lab/raft?seed=1");
     page.click("Link 1 to 2…");
     page.click("Lose 30 %");
-    page.click("Kill node 4");
-    page.click("Tables");
+    page.click("Deselect");
+    page.kill(4);
+    page.choose("Menu", "Everything as tables");
     page.wait_for_text("Everything as tables");
     let tables = page.text_of("dialog");
     for told in ["open, loss 30%", "leader n4 (wrong)", "election in", "crash n4", "elections"] {
@@ -65,11 +67,11 @@ fn the_tables_tell_links_beliefs_timers_faults_and_figures() {
 fn the_load_is_turned_up_while_the_lab_runs() {
     let page = Page::open("#/lab/breaker?seed=1&rate=50");
     page.set_value("Load, requests/s", "200");
-    page.wait_for_text("set rate 200");
+    page.wait_for_action("set rate 200");
     page.click("Undo");
-    let value = "document.querySelector('.load [type=number]').value";
+    let value = "document.querySelector('.dock .setting .value input').value";
     assert_eq!(page.eval(value), "50");
-    page.eval("(slider => { slider.value = slider.max; slider.dispatchEvent(new Event('change', { bubbles: true })) })(document.querySelector('.load [type=range]'))");
+    page.eval("(slider => { slider.value = slider.max; slider.dispatchEvent(new Event('change', { bubbles: true })) })(document.querySelector('.dock .setting [type=range]'))");
     assert_eq!(page.eval(value), "5000");
 }
 
@@ -78,11 +80,11 @@ fn on_a_phone_the_diagram_shows_the_chain_of_causes_until_something_else_is_chos
     let page = Page::blank();
     page.set_size(390, 844);
     page.goto("#/lab/raft?seed=1");
-    page.touch_tap("Kill node 4");
-    page.touch_tap("Next change");
-    page.touch_tap("tab:Why?");
+    page.kill(4);
+    page.next_change();
+    page.open_tab("Why");
     page.wait_until("the causes", "document.querySelector('.why-first')");
-    page.touch_tap("tab:Space–time");
+    page.open_diagram();
     let chain = "document.querySelector(':is(.slant, .point).chain')";
     page.wait_until("the chain in the diagram", chain);
     page.touch_tap("Node 1…");
@@ -93,11 +95,12 @@ fn on_a_phone_the_diagram_shows_the_chain_of_causes_until_something_else_is_chos
 fn each_panel_opens_at_its_top() {
     let page = Page::open("#/lab/raft?seed=1");
     let panel = "document.querySelector('#panel')";
-    page.click("tab:Inspector");
+    page.click("Node 1,…");
+    page.open_tab("State");
     page.eval(&format!("{panel}.scrollTo(0, 400)"));
     page.wait_until("it to be scrolled", &format!("{panel}.scrollTop > 100"));
-    page.click("tab:Script");
-    page.click("tab:Inspector");
+    page.open_tab("Script");
+    page.open_tab("State");
     assert_eq!(page.eval(&format!("{panel}.scrollTop")), 0);
 }
 
@@ -114,7 +117,7 @@ fn all_columns_of_the_tables_beside_a_stage_are_in_sight() {
     for lab in crate::sample::labs() {
         page.goto("#/");
         page.goto(&format!("#/lab/{}?scenario={}&at=1500", lab.id, lab.scenarios[0].id));
-        page.wait_until("the panel", "!!document.querySelector('#panel .lead')");
+        page.open_tab("State");
         let tables = page.eval(CUT_TABLES);
         if tables != json!([]) {
             cut.push(format!("{}: {tables}", lab.id));
@@ -126,14 +129,14 @@ fn all_columns_of_the_tables_beside_a_stage_are_in_sight() {
 #[test]
 fn where_nothing_changes_any_more_next_change_says_so_and_what_to_do() {
     let page = Page::open("#/lab/raft?seed=1&clients=0");
-    (0..3).for_each(|_| page.click("Next change"));
-    page.wait_for_text("Nothing changed for 10 s, and it may stay like this. Do something");
+    (0..3).for_each(|_| page.next_change());
+    page.wait_for_text("Nothing changed for 10 s, and it may stay like this. Choose an action");
 }
 
 #[test]
 fn an_event_is_found_that_lies_thousands_of_events_back() {
     let page = Page::open("#/lab/raft?seed=1&at=12000");
-    page.click("tab:Events");
+    page.open_tab("Events");
     page.set_value("Find an event", "n1 starts");
     page.wait_until(
         "the first event",

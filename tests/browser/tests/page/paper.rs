@@ -40,7 +40,7 @@ fn a_lab_is_one_sheet_with_its_link_as_a_code() {
         page.eval("dispatchEvent(new Event('beforeprint'))");
         page.cdp("Emulation.setEmulatedMedia", json!({ "media": "print" }));
         page.wait_until("the sheet", "!!document.querySelector('.paper-foot .qr')");
-        let parts = ["strip", "stage", "diagram-surface", "paper-head", "paper-foot", "qr"];
+        let parts = ["stories", "stage", "diagram-surface", "paper-head", "paper-foot", "qr"];
         let classes: Vec<String> = parts.iter().map(|part| format!(".{part}")).collect();
         let classes: Vec<&str> = classes.iter().map(String::as_str).collect();
         let mut there = seen(&page, &classes);
@@ -48,7 +48,10 @@ fn a_lab_is_one_sheet_with_its_link_as_a_code() {
         let mut all = parts.to_vec();
         all.sort();
         assert_eq!(there, all, "{route}");
-        assert_eq!(seen(&page, &[".bar", ".transport", ".tray", ".side", ".toasts"]), [""; 0]);
+        assert_eq!(
+            seen(&page, &["header.bar", ".transport", ".dock", ".side", ".toasts"]),
+            [""; 0]
+        );
         page.cdp("Emulation.setEmulatedMedia", json!({ "media": "" }));
         page.eval("dispatchEvent(new Event('afterprint'))");
         page.wait_until("the page as it was", "!document.querySelector('.paper-foot')");
@@ -59,14 +62,21 @@ fn a_lab_is_one_sheet_with_its_link_as_a_code() {
 #[test]
 fn tables_that_are_open_are_printed_whole() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.click("Kill node 4");
-    page.click("Tables");
+    page.kill(4);
+    page.choose("Menu", "Everything as tables");
     page.wait_until("the tables", "document.querySelector('dialog[open] table')");
     page.eval("dispatchEvent(new Event('beforeprint'))");
     page.cdp("Emulation.setEmulatedMedia", json!({ "media": "print" }));
     page.next_frame();
-    let others =
-        [".bar", ".strip", ".stage", ".diagram-region", ".transport", ".side", "dialog .button"];
+    let others = [
+        "header.bar",
+        ".stories",
+        ".stage",
+        ".diagram-region",
+        ".transport",
+        ".side",
+        "dialog .button",
+    ];
     assert_eq!(seen(&page, &others), [""; 0], "the tables are printed, and the diagram below them");
     let titles = page.eval("[...document.querySelectorAll('dialog h3')].map(h => h.textContent)");
     let titles: Vec<&str> = titles.as_array().unwrap().iter().flat_map(Value::as_str).collect();

@@ -28,7 +28,7 @@ fn ms(text: &str) -> f64 {
 #[test]
 fn two_hundred_crashes_show_the_shape_of_figure_16() {
     let page = Page::open("#/lab/raft");
-    page.click("Run many seeds");
+    page.choose("Experiments", "Run many seeds…");
     page.set_value("Script that is played with each seed", CRASH);
     page.set_value("Seeds", "200");
     let others = "election_ms_min=12 election_ms_max=24 heartbeat_ms=5; election_ms_max=155";
@@ -49,8 +49,8 @@ fn what_a_learner_did_is_played_with_other_seeds_and_each_run_opens() {
     let controls = page.controls();
     let leader = controls.iter().find(|control| control.name.contains(", leader,")).unwrap();
     let number = leader.name.trim_start_matches("Node ").split(',').next().unwrap().to_string();
-    page.click(&format!("Kill node {number}"));
-    page.click("Run many seeds");
+    page.kill(&number);
+    page.choose("Experiments", "Run many seeds…");
     page.set_value("Seeds", "20");
     page.click("Run them");
     page.wait_for_text("All 20 runs are finished.");
@@ -59,13 +59,14 @@ fn what_a_learner_did_is_played_with_other_seeds_and_each_run_opens() {
     assert_eq!(row(&page, 0)[2], "0", "in every run somebody leads again");
     page.eval("document.querySelector('.runs-list').closest('details').open = true");
     page.click("Seed 7");
-    page.control("Settings: corrected, seed 7");
+    page.click("Settings");
+    page.control("New random seed now 7");
 }
 
 #[test]
 fn it_can_be_stopped_and_says_what_is_wrong() {
     let page = Page::open("#/lab/raft");
-    page.click("Run many seeds");
+    page.choose("Experiments", "Run many seeds…");
     page.set_value("Seeds", "50000");
     page.click("Run them");
     page.click("Stop");
@@ -79,7 +80,7 @@ fn it_can_be_stopped_and_says_what_is_wrong() {
 #[test]
 fn the_experiment_on_jitter_is_drawn_as_curves_at_the_press_of_a_button() {
     let page = Page::open("#/lab/retry");
-    page.click("Run many seeds");
+    page.choose("Experiments", "Run many seeds…");
     // Of 120 writers, the last row: full jitter, no backoff, no jitter, equal, decorrelated.
     let most = |experiment: &str, figure: fn(&String) -> f64| -> Vec<f64> {
         page.click(experiment);
@@ -102,7 +103,7 @@ fn the_experiment_on_jitter_is_drawn_as_curves_at_the_press_of_a_button() {
 #[test]
 fn detectors_are_compared_over_their_settings_and_many_seeds() {
     let page = Page::open("#/lab/detectors");
-    page.click("Run many seeds");
+    page.choose("Experiments", "Run many seeds…");
     page.set_value("Script that is played with each seed", DETECTORS);
     page.set_value("Seeds", "10");
     page.set_value("Other settings with…", "detector=timeout");

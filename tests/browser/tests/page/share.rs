@@ -5,7 +5,7 @@ use browser::Page;
 fn opened() -> Page {
     let page = Page::open("#/lab/raft?seed=42");
     kill_the_leader(&page);
-    page.click("Share");
+    page.open_share();
     page.wait_until("the dialog", "!!document.querySelector('.share textarea')");
     page
 }
@@ -15,7 +15,7 @@ fn kill_the_leader(page: &Page) {
     let leader = controls.iter().find_map(|control| {
         control.name.contains(", leader").then(|| control.name.split(',').next())?
     });
-    page.click(&format!("Kill {}", leader.expect("somebody leads").to_lowercase()));
+    page.kill(leader.expect("somebody leads").trim_start_matches("Node "));
 }
 
 /// What the dialog gives to be copied.
@@ -35,13 +35,13 @@ fn a_shared_link_opens_the_same_run_at_the_same_moment() {
     page.goto_url(&url);
     page.wait_until("the lab", "!!document.querySelector('[data-clock]')?.textContent");
     assert_eq!(page.text_of("[data-clock]"), clock);
-    page.wait_for_text("crash n");
+    page.wait_for_action("crash n");
 }
 
 #[test]
 fn a_shared_exercise_keeps_what_is_expected_of_it() {
     let page = Page::open("#/lab/bully?seed=1&f=k5@1000~5s_expect_agreed~6s_stop");
-    page.click("tab:Script");
+    page.open_tab("Script");
     page.click("Share a link");
     let link = "document.querySelector('.share textarea')?.value";
     page.wait_until("the expectation", &format!("{link}?.includes('expect_agreed')"));
@@ -67,7 +67,7 @@ fn what_is_shared_can_be_chosen_down_to_the_bare_set_up() {
 fn a_link_whose_values_make_no_sense_together_keeps_its_seed_and_its_acts() {
     let page = Page::open("#/lab/raft?seed=7&variant=as-printed&job=lock&f=k1@1000~e@1100");
     page.wait_for_text("choose job=none");
-    page.click("Share");
+    page.open_share();
     page.click("From the start: the story without my acts");
     let story = "&seed=7&variant=as-printed&f=k1@1000~e@1100&end&v=";
     page.wait_until("the story", &format!("{SHOWN}.includes('{story}')"));
@@ -76,12 +76,12 @@ fn a_link_whose_values_make_no_sense_together_keeps_its_seed_and_its_acts() {
 #[test]
 fn theme_speed_and_panel_go_with_a_link_where_the_sender_wants_it() {
     let page = Page::open("#/lab/bully?seed=1");
-    page.set_value("Theme", "dark");
-    page.set_value("Speed…", "3");
-    page.click("tab:Rules");
-    page.click("Share");
+    page.choose_theme("Dark");
+    page.set_speed("3");
+    page.open_tab("Rules");
+    page.open_share();
     assert!(!shown(&page).contains("theme="), "{}", shown(&page));
-    for look in ["checkbox:Colours: Dark", "checkbox:Speed…", "checkbox:Panel: rules"] {
+    for look in ["checkbox:Colours: Dark", "checkbox:Speed…", "checkbox:Panel: Rules"] {
         page.click(look);
     }
     let url = shown(&page);
@@ -89,9 +89,9 @@ fn theme_speed_and_panel_go_with_a_link_where_the_sender_wants_it() {
     other.goto_url(&url);
     other.wait_until("the panel", "!!document.querySelector('#tab-rules[aria-selected=true]')");
     assert_eq!(other.eval("document.documentElement.dataset.theme"), "dark", "{url}");
-    assert_eq!(other.eval("document.querySelector('.speed select').value"), "3", "{url}");
+    assert!(other.has("Speed: 100× slower"), "{url}");
     // It is for this visit, and until another one is chosen.
-    other.set_value("Theme", "light");
+    other.choose_theme("Light");
     assert_eq!(other.eval("document.documentElement.dataset.theme"), "light");
 }
 
@@ -105,11 +105,11 @@ fn the_length_of_a_link_is_told_by_colour_too() {
     let acts: String = acts.collect();
     let long = format!("#/lab/bully?seed=1&f={acts}90s_expect_agreed~91s_stop");
     for (place, words, colour) in [
-        ("#/lab/bully?seed=1", "short enough for everywhere", "--recovered-ink"),
-        (long.as_str(), "some programs cut links that are so long", "--fault-ink"),
+        ("#/lab/bully?seed=1", "short enough for everywhere", "--good"),
+        (long.as_str(), "some programs cut links that are so long", "--fault"),
     ] {
         let page = Page::open(place);
-        page.click("Share");
+        page.open_share();
         page.wait_for_text(words);
         let is_so = format!(
             "(told => {{ const colour = getComputedStyle(told).color; told.style.color = 'var({colour})'; \
@@ -138,9 +138,8 @@ fn the_lines_to_paste_are_one_frame_as_it_was_chosen_with_a_preview_that_lives()
 }
 
 /// A box of the dialog, what it stands for in an address, and what it shows in a lab.
-const BOXES: [(&str, &str, &str, &str); 4] = [
-    ("Fault strip", "panels", "strip", ".strip"),
-    ("Space–time diagram", "panels", "space", ".diagram-region"),
+const BOXES: [(&str, &str, &str, &str); 3] = [
+    ("Fault chain", "panels", "strip", ".stories"),
     ("Stage", "panels", "stage", ".stage-region"),
     ("Partitions", "actions", "part", ".act-part"),
 ];
@@ -231,7 +230,7 @@ fn a_script_can_be_dropped_on_the_dialog_and_anywhere_on_a_lab() {
     page.wait_until("the other lab", "location.hash.startsWith('#/lab/bully?script=')");
     page.click("Step");
     // A kill needs what takes files, too.
-    page.click("Kill node 1");
+    page.kill(1);
     assert!(!drop_file(&page, ".stage", "lab raft seed=3\n1s crash n5\n2s stop\n"));
     page.wait_until("the first lab again", "location.hash.startsWith('#/lab/raft?script=')");
     page.click("Step");
@@ -260,7 +259,7 @@ fn a_link_whose_run_is_another_one_today_says_so_and_plays_on() {
     page.click("Play");
     page.click("Pause");
     // The link that is made of it today is the run of today, and says nothing.
-    page.click("Share");
+    page.open_share();
     page.wait_until("the link", "!!document.querySelector('.share textarea')");
     let url = shown(&page);
     page.goto_url("about:blank");
@@ -275,7 +274,7 @@ fn a_longer_record_that_is_another_run_today_says_so_where_it_ends() {
     page.set_patience(std::time::Duration::from_secs(60));
     // More than is played ahead to see whether it is the same.
     page.goto("#/lab/breaker?seed=1&rate=1000&threads=100&f=e@15000&d=0123456789abcdef");
-    page.set_value("Speed…", FASTEST);
+    page.set_speed(FASTEST);
     assert!(!page.text().contains("another version"), "it is not known yet");
     page.click("Play");
     page.wait_for_text("made by another version of Faultline");
@@ -287,10 +286,11 @@ const FASTEST: &str = "11";
 #[test]
 fn the_diagram_is_saved_as_it_is_shown() {
     let page = Page::open("#/lab/bully?seed=1&f=k5@1000~9s_stop&at=90");
+    page.open_diagram();
     let saved = |zoom: &str| {
         page.click(zoom);
         page.click(zoom);
-        page.click("Share");
+        page.open_share();
         page.click("tab:File");
         page.eval(
             "(window.saved = '', URL.createObjectURL = (blob) => (blob.text().then((text) => saved = text), 'blob:none'), \
@@ -311,7 +311,7 @@ fn the_diagram_is_saved_as_it_is_shown() {
 #[test]
 fn the_stage_is_saved_for_slides_at_this_moment_and_step_by_step() {
     let page = Page::open("#/lab/bully?seed=1&f=k5@1000~3s_stop&at=90");
-    page.click("Share");
+    page.open_share();
     page.click("tab:File");
     page.eval(
         "(() => { window.saved = {}; let last; URL.createObjectURL = (blob) => (last = blob, 'blob:none'); \
@@ -342,6 +342,8 @@ fn the_dialog_needs_no_mouse() {
     let page = Page::open("#/lab/raft?seed=42");
     page.tab_to("Share");
     page.press("Enter");
+    page.tab_to("Embed, QR code, present, file");
+    page.press("Enter");
     page.wait_until("the dialog", "!!document.querySelector('.share textarea')");
     let link = shown(&page);
     page.tab_to("This moment: the run with all that was done, opened here");
@@ -370,7 +372,7 @@ fn a_run_is_shared_for_the_wall_with_its_speed_and_a_code_as_large_as_the_screen
     let page = Page::open("#/lab/raft?seed=3");
     page.click("Play");
     page.click("Pause");
-    page.click("Share");
+    page.open_share();
     page.click("Present");
     let link = page.eval("document.querySelector('.share-text').value");
     let link = link.as_str().expect("there is a link").to_string();

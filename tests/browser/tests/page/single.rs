@@ -23,14 +23,14 @@ fn opens_and_plays(browser: Browser) {
     assert!((100_000..=4_200_000).contains(&bytes), "{bytes} bytes");
     let page = Page::blank_in(browser, Storage::Allowed);
     page.goto_url(&format!("file://{}#/lab/raft?seed=1", file.display()));
-    page.click("Next change");
+    page.next_change();
     page.click("Step");
     page.click("Play");
     page.click("Pause");
 
     // The diagram as pixels: both browsers draw it, and there is something on it.
     page.eval(KEEP);
-    page.click("Share");
+    page.open_share();
     page.click("tab:File");
     page.click("Diagram .png");
     page.wait_until("the picture", "!!saved['raft.png']");
@@ -46,13 +46,13 @@ fn opens_and_plays(browser: Browser) {
     assert!(colours[1].as_u64() > Some(20), "{colours}");
     // The Rust source of the rules is in the file.
     page.press("Escape");
-    page.click("tab:Rules");
+    page.open_tab("Rules");
     page.click("Rust source");
     page.wait_until("a source", "document.querySelectorAll('.source .code span').length > 10");
     // So are the pictures of the catalogue.
     page.eval("location.hash = '#/'");
     let labs = faultline::labs::LISTING.len();
-    let pictures = "[...document.querySelectorAll('.card-picture')].filter((picture) => picture.querySelectorAll('rect').length > 1).length";
+    let pictures = "[...document.querySelectorAll('[id^=course-] .thumb svg')].filter((picture) => picture.children.length > 1).length";
     page.wait_until("every lab's picture", &format!("{pictures} === {labs}"));
     let loaded = page.eval("performance.getEntriesByType('resource').map(({ name }) => name).filter((name) => !/^(data|blob):/.test(name))");
     assert_eq!(loaded, serde_json::json!([]), "nothing is fetched");
@@ -74,7 +74,7 @@ fn the_dialog_gives_the_one_file_and_a_package_for_a_course() {
     file();
     let page = Page::open("#/lab/bully?seed=1&f=k5@1000~5s_expect_agreed~6s_stop");
     page.eval(KEEP);
-    page.click("Share");
+    page.open_share();
     page.click("tab:File");
     page.click("All of Faultline in one file…");
     page.wait_until("the file", "saved['faultline.html']?.size > 100000");
@@ -98,7 +98,7 @@ fn the_dialog_gives_the_one_file_and_a_package_for_a_course() {
 fn one_file_gives_itself_away_without_a_server() {
     let page = Page::blank();
     page.goto_url(&format!("file://{}#/lab/bully?seed=1", file().display()));
-    page.click("Share");
+    page.open_share();
     page.eval(KEEP);
     page.click("tab:File");
     page.click("All of Faultline in one file…");

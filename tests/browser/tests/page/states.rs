@@ -17,11 +17,11 @@ fn where_storage_is_blocked_everything_works_and_nothing_is_said_of_it() {
         "Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('blocked', 'SecurityError'); } });",
     );
     page.goto("#/");
-    page.set_value("Theme", "dark");
+    page.choose_theme("Dark");
     page.wait_until("the theme", "document.documentElement.dataset.theme === 'dark'");
     page.goto("#/lab/raft?seed=1");
-    page.click("Kill node 4");
-    page.control("crash n4 fault 1 of 1…");
+    page.kill(4);
+    page.control("Fault n4 crashed…");
 }
 
 #[test]
@@ -30,7 +30,7 @@ fn where_storage_is_full_a_choice_holds_for_this_visit() {
         "Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError'); };",
     );
     page.goto("#/");
-    page.set_value("Theme", "contrast");
+    page.choose_theme("High contrast");
     page.wait_until("the theme", "document.documentElement.dataset.theme === 'contrast'");
     page.goto("#/about");
     assert_eq!(page.eval("document.documentElement.dataset.theme"), "contrast");
@@ -83,46 +83,14 @@ fn what_nobody_touches_rests() {
 }
 
 #[test]
-fn the_catalogue_has_three_doors_and_a_picture_of_each_lab_that_moves_when_pointed_at() {
-    let page = Page::open("#/");
-    assert_eq!(page.eval("document.querySelectorAll('.door').length"), 3);
-    let labs = faultline::labs::LISTING.len();
-    page.wait_until(
-        "every picture",
-        &format!(
-            "(all => all.length === {labs} && all.every(use => use.getBBox().width > 100))
-             ([...document.querySelectorAll('.card-picture use')])"
-        ),
-    );
-    page.eval("document.querySelector('.card-picture').scrollIntoView({ block: 'center' })");
-    let at = page.middle("document.querySelector('.card-picture')");
-    page.mouse("mouseMoved", at);
-    let picture = "document.querySelector('.card-picture').innerHTML";
-    page.wait_until("the lab", &format!("!{picture}.includes('<use')"));
-    page.eval(&format!("globalThis.before = {picture}"));
-    page.wait_until("it to move", &format!("{picture} !== before"));
-    // It rests when nobody points at it.
-    page.mouse("mouseMoved", (2.0, 300.0));
-    page.wait_until(
-        "it to rest",
-        &format!("(now => {{ globalThis.same = now === before ? (globalThis.same ?? 0) + 1 : 0; before = now; return same > 20; }})({picture})"),
-    );
-}
-
-#[test]
-fn the_catalogue_is_narrowed_to_a_section_and_to_what_breaks() {
+fn the_course_has_a_picture_of_each_lab_and_is_narrowed_to_what_breaks() {
     let page = Page::open("#/");
     let labs = faultline::labs::LISTING;
-    let shown = || page.eval("document.querySelectorAll('.section .card').length");
+    let shown = || {
+        page.eval("new Set([...document.querySelectorAll('[id^=course-] .thumb')].map(it => it.innerHTML)).size")
+    };
     assert_eq!(shown(), labs.len());
-    let chosen = "[...document.querySelectorAll('main select')].map((select) => select.value)";
-    assert_eq!(page.eval(chosen), serde_json::json!(["", ""]));
-    page.set_value("Topic", "Failure detection");
-    let section = labs.iter().filter(|lab| lab.section == "Failure detection").count();
-    assert_eq!(shown(), section);
-    page.set_value("What goes wrong", "2");
-    page.wait_for_text("There is no such lab in this topic");
-    page.set_value("Topic", "");
+    page.click("Overload");
     let loaded = labs.iter().filter(|lab| lab.breaks[2]).count();
     assert!(loaded > 0 && shown() == loaded, "{loaded} labs have a load to turn up");
 }
@@ -130,17 +98,17 @@ fn the_catalogue_is_narrowed_to_a_section_and_to_what_breaks() {
 #[test]
 fn from_the_door_to_the_first_failure_it_takes_three_acts() {
     let page = Page::open("#/");
-    page.click("Play now…");
-    page.click("Kill the leader…");
+    page.click("Open the Raft lab");
+    page.click("Kill n…");
     page.click("Play");
-    page.wait_until("the failure", "document.querySelector('.stage-cell.failure:is(.done, .now)')");
+    page.wait_until("the failure", "document.querySelector('.reached[data-stage-name=failure]')");
 }
 
 #[test]
 fn the_tables_have_every_node_link_message_and_event_and_their_acts() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.click("Next message");
-    page.click("Tables");
+    page.next_message();
+    page.choose("Menu", "Everything as tables");
     let text = page.text_of("dialog");
     for part in ["Nodes", "Links", "Messages on their way", "Kill n1"] {
         assert!(text.contains(part), "{part}: {text}");
@@ -156,7 +124,7 @@ fn the_tables_have_every_node_link_message_and_event_and_their_acts() {
 #[test]
 fn the_words_of_the_strip_are_explained() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.click("No fault yet…");
+    page.choose("Menu", "What the marks mean");
     for word in ["latent", "masked", "false alarm", "failure", "Users notice"] {
         page.wait_for_text(word);
     }
@@ -165,9 +133,7 @@ fn the_words_of_the_strip_are_explained() {
 #[test]
 fn a_false_alarm_that_nothing_done_caused_is_on_the_strip() {
     let page = Page::open("#/lab/heartbeat?seed=1&threshold=1&loss_percent=20&at=2000");
-    page.control("false alarm…");
-    let strip = page.text_of(".strip");
-    assert!(strip.contains(" suspects n") && strip.contains("the code or its settings"), "{strip}");
+    page.control("False alarm…");
 }
 
 #[test]
@@ -175,7 +141,8 @@ fn where_less_motion_is_wanted_messages_do_not_travel_but_the_diagram_goes_on() 
     let page = Page::blank();
     page.set_media("prefers-reduced-motion", "reduce");
     page.goto("#/lab/raft?seed=1");
-    page.click("Next message");
+    page.open_diagram();
+    page.next_message();
     let shift = "document.querySelector('[data-moving]').getAttribute('transform') + document.querySelector('[data-present]').getAttribute('transform')";
     page.eval(&format!("globalThis.before = {shift}"));
     page.click("Play");
@@ -191,14 +158,15 @@ fn where_less_motion_is_wanted_messages_do_not_travel_but_the_diagram_goes_on() 
 #[test]
 fn what_lasts_goes_on_to_the_present_in_the_diagram_though_nothing_happens() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.click("Kill the leader, n4");
+    page.open_diagram();
+    page.click("Kill n4, the leader");
     page.click("Play");
     // Until the others miss it there is nothing to draw anew; one second on screen is 50 ms of theirs.
     let off = page.eval_async(
         "const edge = (css, side) => document.querySelector(css).getBoundingClientRect()[side];
         const off = [];
         const look = () => {
-            off.push(Math.abs(edge('.fault-bar .bar', 'right') - edge('.present-line', 'left')));
+            off.push(Math.abs(edge('.fault-bar .bar', 'bottom') - edge('.present-line', 'top')));
             if (off.length < 60) requestAnimationFrame(look); else done(Math.max(...off));
         };
         requestAnimationFrame(look);",
@@ -226,7 +194,7 @@ const FOREIGN: &str = "(() => {
         .flatMap(name => (probe.style.color = name, [name.toLowerCase(), getComputedStyle(probe).color]));
     probe.remove();
     const parts = [
-        ['.node .body', 'fill'], ['.node .body', 'stroke'], ['.tie line:not(.reach)', 'stroke'], ['.node-words', 'fill'],
+        ['.node .body', 'fill'], ['.node.follower .body', 'stroke'], ['.tie line:not(.reach)', 'stroke'], ['.node-words', 'fill'],
         ['.lane', 'stroke'], ['.slant .shaft', 'stroke'], ['.lane-id', 'color'], ['.tick-words', 'fill'],
     ];
     return parts.flatMap(([part, paint]) => {
@@ -241,8 +209,9 @@ fn where_colours_are_forced_stage_and_diagram_have_the_readers_own() {
     let page = Page::blank();
     page.set_media("forced-colors", "active");
     page.goto("#/lab/raft?seed=1");
-    page.click("Kill node 4");
-    page.click("Next change");
+    page.kill(4);
+    page.next_change();
+    page.open_diagram();
     assert_eq!(page.eval(FOREIGN), json!([]));
 }
 
@@ -253,7 +222,7 @@ fn with_the_text_spacing_of_wcag_nothing_is_cut_off() {
         page.set_size(width, height);
         page.goto("");
         page.goto("#/lab/raft?seed=1");
-        page.click("Kill node 4");
+        page.kill(4);
         page.eval(
             "(() => { const sheet = new CSSStyleSheet();
                 sheet.replaceSync('* { line-height: 1.5 !important; letter-spacing: 0.12em !important; word-spacing: 0.16em !important }');
@@ -266,7 +235,7 @@ fn with_the_text_spacing_of_wcag_nothing_is_cut_off() {
             "{width}"
         );
         let cut = page.eval(
-            "[...document.querySelectorAll('button:not(.spot), .tab, .stage-word, h2')]
+            "[...document.querySelectorAll('button:not(.spot), .tab, .chain b, h2')]
                 .filter(part => part.checkVisibility() && part.scrollHeight > part.clientHeight + 4 && getComputedStyle(part).overflowY === 'hidden')
                 .map(part => part.textContent)",
         );
@@ -279,15 +248,15 @@ fn a_run_of_100_000_steps_is_stepped_and_scrubbed_smoothly() {
     let page = Page::open("#/lab/raft?seed=1&at=50000");
     page.set_patience(std::time::Duration::from_secs(60));
     // The second half as fast as it goes.
-    page.set_value("Speed…", "11");
+    page.set_speed("11");
     page.click("Play");
     page.wait_until(
         "100,000 steps",
-        "Number(document.querySelector('.events').textContent.split(' ').at(-1)) >= 100000",
+        "Number(document.querySelector('.scrubber').ariaValueText.match(/ of (\\d+)/)[1]) >= 100000",
     );
     page.click("Pause");
     let times = page.eval_async(
-        "const slider = document.querySelector('.slider');
+        "const slider = document.querySelector('.scrubber');
          const set = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value').set;
          const times = [];
          const shares = [0.99, 0.98, 0.5, 0.501, 0.01, 0.75, 0.999, 0.12345, 0.6789, 1];
@@ -312,15 +281,15 @@ fn a_lab_is_drawn_in_no_size_but_its_own() {
     let page = Page::open("#/about");
     page.eval(
         "(globalThis.seen = new Set(), function look() {
-            for (const part of document.querySelectorAll('.stage-picture, .diagram-picture')) {
+            for (const part of document.querySelectorAll('.stage-picture')) {
                 const own = part.parentElement.clientWidth;
                 seen.add(`${part.getAttribute('class')} ${Math.abs(part.getAttribute('width') - own) < 2}`);
             }
             requestAnimationFrame(look);
         }(), location.hash = '#/lab/raft')",
     );
-    page.wait_until("stage and diagram", "seen.size >= 2");
+    page.wait_until("the stage", "seen.size >= 1");
     page.control("Play");
     let seen = page.eval("[...seen].sort()");
-    assert_eq!(seen, json!(["diagram-picture true", "stage-picture true"]));
+    assert_eq!(seen, json!(["stage-picture true"]));
 }

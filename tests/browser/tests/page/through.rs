@@ -29,9 +29,11 @@ fn answer(page: &Page) {
 fn be_shown(page: &Page) {
     press(page, "Show me how");
     // A phone has no room for it.
-    if page.has("Speed…") {
-        page.tab_to("Speed…");
+    if page.has("Speed: …") {
+        press(page, "Speed: …");
+        page.tab_to("1 s on screen is");
         page.press("End");
+        page.press("Escape");
     }
     press(page, "Play");
     page.wait_until("the goals", "!document.querySelector('.lesson-ask .row')");

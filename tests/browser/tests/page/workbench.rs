@@ -39,11 +39,11 @@ fn a_program_is_typed_run_and_handed_on_by_its_link() {
     page.press("Control+Enter");
     page.wait_until("the program runs", "location.hash.includes('program=')");
     page.click("Step");
-    page.click("Events");
+    page.open_tab("Events");
     page.wait_for_text("hello from 1");
     let other = Page::open(&page.route());
     other.click("Step");
-    other.click("Events");
+    other.open_tab("Events");
     other.wait_for_text("hello from 1");
 }
 
@@ -168,7 +168,7 @@ fn an_assignment_is_solved_in_the_editor_kept_and_handed_in() {
     edit(&page);
     assert!(written(&page).contains("== self.failure_threshold"));
     page.click("Close");
-    page.click("Hand in");
+    page.choose("Menu", "Hand in");
     page.set_value("Your name", "Ada");
     page.click("Make the text");
     page.wait_until(

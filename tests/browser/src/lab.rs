@@ -1,0 +1,119 @@
+//! The things that a user does on a lab page in more than one click.
+
+use std::fmt::Display;
+
+use crate::Page;
+
+impl Page {
+    /// Opens a route in a browser that does not ask for reduced motion.
+    pub fn open_with_motion(route: &str) -> Page {
+        let page = Page::blank();
+        page.set_media("prefers-reduced-motion", "no-preference");
+        page.goto(route);
+        page
+    }
+
+    /// Opens a menu and clicks one of its items.
+    pub fn choose(&self, menu: &str, item: &str) {
+        self.click(menu);
+        self.click(item);
+    }
+
+    /// Kills a node, and leaves nothing selected.
+    pub fn kill(&self, node: impl Display) {
+        self.act_on_node("Kill", node);
+    }
+
+    /// Restarts a node, and leaves nothing selected.
+    pub fn restart(&self, node: impl Display) {
+        self.act_on_node("Restart", node);
+    }
+
+    fn act_on_node(&self, verb: &str, node: impl Display) {
+        self.click(&format!("Node {node},…"));
+        self.click(&format!("{verb} node {node}"));
+        self.click("Deselect");
+    }
+
+    pub fn next_change(&self) {
+        self.step_by("Change");
+    }
+
+    pub fn next_message(&self) {
+        self.step_by("Message");
+    }
+
+    fn step_by(&self, stride: &str) {
+        // One script in place of five clicks, which would each read the whole accessibility tree.
+        self.eval_async(&format!(
+            "(async () => {{ for (const css of ['.pace > button', '[data-segment={stride}]', '.transport .step', '[data-segment=Event]', '.pace > button']) {{
+                document.querySelector(css).click();
+                await new Promise((next) => setTimeout(next));
+            }}
+            }})().then(done);"
+        ));
+        self.settle();
+    }
+
+    /// Sets the speed by its position on the slider.
+    pub fn set_speed(&self, position: &str) {
+        self.click("Speed: …");
+        self.set_value("1 s on screen is", position);
+        self.press("Escape");
+    }
+
+    /// Chooses a theme by its name in the menu.
+    pub fn choose_theme(&self, name: &str) {
+        self.choose("Menu", name);
+        self.press("Escape");
+    }
+
+    /// Opens a tab of Look inside.
+    pub fn open_tab(&self, name: &str) {
+        self.wait_until("the lab", "!!document.querySelector('.look-inside')");
+        if self.eval("!document.querySelector('.side')") == true {
+            self.click("Look inside");
+        }
+        self.click(&format!("tab:{name}"));
+    }
+
+    /// Shows the message diagram to scale.
+    pub fn open_diagram(&self) {
+        self.open_tab("Messages");
+        self.click("To scale");
+    }
+
+    /// Opens the dialog for sharing, whose menu depends on the width of the window.
+    pub fn open_share(&self) {
+        self.control("Menu");
+        self.choose(
+            if self.has("Share") { "Share" } else { "Menu" },
+            "Embed, QR code, present, file",
+        );
+    }
+
+    /// Returns the number of the event at which the run stands.
+    pub fn position(&self) -> u64 {
+        let number =
+            "Number(document.querySelector('.scrubber').ariaValueText.match(/event (\\d+)/)[1])";
+        self.eval(number).as_u64().expect("the slider names an event")
+    }
+
+    /// Returns the actions on the timeline, in the words of a script.
+    pub fn actions(&self) -> Vec<String> {
+        serde_json::from_value(self.eval(ACTIONS)).expect("they are texts")
+    }
+
+    /// Waits until the timeline has an action that begins with these words of a script.
+    pub fn wait_for_action(&self, words: &str) {
+        self.wait_until(words, &format!("{ACTIONS}.some((it) => it.startsWith({words:?}))"));
+    }
+
+    /// Returns the time of the first action, in milliseconds.
+    pub fn first_action_ms(&self) -> f64 {
+        let time = "Math.round(document.querySelector('[data-chip=\"0\"]').ariaLabel.match(/ at ([\\d.]+) s/)[1] * 1000)";
+        self.eval(time).as_f64().expect("the marker names a time")
+    }
+}
+
+const ACTIONS: &str = "[...document.querySelectorAll('[data-actions]')].flatMap((it) => it.dataset.actions.split('\\n')).filter(Boolean)";
