@@ -22,7 +22,13 @@ pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<Code> 
                 .map(|error| format!("{}: {error}", name(file)))
                 .into_iter()
                 .collect(),
-            Ok(text) if lesson::is_lesson(&text) => errors_in_lesson(file, &text),
+            Ok(text) if lesson::is_lesson(&text) => {
+                for mut warning in lesson::warnings(&text) {
+                    warning.message.insert_str(0, "warning: ");
+                    eprintln!("{}", placed(file, &warning));
+                }
+                errors_in_lesson(file, &text)
+            }
             Ok(text) => errors_in(file, &text),
             Err(error) => vec![error],
         });

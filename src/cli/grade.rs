@@ -1,13 +1,17 @@
 //! `faultline grade`: replays what learners have handed in, and tells what came of it as a table.
 
 use std::collections::BTreeMap;
-use std::io::{self, Write};
+use std::io::{self, IsTerminal, Read, Write};
 use std::path::{Path, PathBuf};
+use std::{fs, thread};
 
 use serde::Serialize;
 
 use faultline_kit::catalogue;
-use faultline_play::lesson::hand_in::{Grading, csv};
+use faultline_play::lesson::hand_in::{
+    Attempts, ClassList, FILE_MAX, FILE_TOO_LARGE, Grading, csv, gradebook, is_hidden,
+    questions_csv,
+};
 use faultline_play::lesson::is_lesson;
 
 use super::{Code, GradeArgs, text_of};
@@ -21,59 +25,108 @@ struct End {
 }
 
 pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<Code> {
-    let mut grading = Grading::default();
-    let mut is_wrong = false;
-    let mut complain = |why: String| {
-        eprintln!("{why}");
-        is_wrong = true;
+    let class = args.class.as_ref().map(|file| {
+        bytes_of(Path::new(file))
+            .and_then(|bytes| ClassList::read(&bytes))
+            .map_err(|why| format!("{file}: {why}"))
+    });
+    let class = match class.transpose() {
+        Ok(class) => class,
+        Err(why) => {
+            eprintln!("{why}");
+            return Ok(Code::Wrong);
+        }
     };
-    for file in &args.lesson {
-        match text_of(file) {
-            Ok(text) if is_lesson(&text) => grading.add_lesson(&text),
-            Ok(_) => complain(format!("{file}: a lesson begins with `lesson` and its title")),
-            Err(why) => complain(why),
+    let mut grading = Grading::default();
+    let complaints = take_in(args, &mut grading);
+    complaints.iter().for_each(|why| eprintln!("{why}"));
+    let (threads, is_watched) =
+        (thread::available_parallelism().map_or(1, usize::from), io::stderr().is_terminal());
+    grading.finish(&catalogue::labs(), threads, |done, all| {
+        if is_watched {
+            eprint!("replaying: {done} of {all}\r");
         }
-    }
-    for path in &args.files {
-        match files_in(Path::new(path)) {
-            Ok(files) => {
-                for file in files {
-                    let file = file.to_string_lossy();
-                    match text_of(&file) {
-                        Ok(text) => grading.add(&file, &text),
-                        Err(why) => grading.cannot(&file, String::new(), why),
-                    }
-                }
-            }
-            Err(error) => complain(format!("cannot read {path}: {error}")),
-        }
-    }
-    while grading.go_on(&catalogue::labs()) {}
-    let rows = grading.rows();
+    });
+    let mut rows = grading.rows();
+    let received = rows.len();
+    class.iter().for_each(|class| class.account(&mut rows));
     let as_claimed = rows.iter().filter(|row| row.is_as_claimed).count();
-    match args.json {
-        true => {
-            for row in &rows {
-                serde_json::to_writer(&mut *out, row)?;
-                writeln!(out)?;
-            }
-            let end = End { hand_ins: rows.len(), as_claimed };
-            serde_json::to_writer(&mut *out, &BTreeMap::from([("end", end)]))?;
+    if args.json {
+        for row in &rows {
+            serde_json::to_writer(&mut *out, row)?;
             writeln!(out)?;
         }
-        false => out.write_all(csv(&rows).as_bytes())?,
+        serde_json::to_writer(
+            &mut *out,
+            &BTreeMap::from([("end", End { hand_ins: received, as_claimed })]),
+        )?;
+        writeln!(out)?;
+    } else if let Some(attempt) = &args.gradebook {
+        let book = gradebook(
+            &rows,
+            class.as_ref(),
+            if attempt == "last" { Attempts::Last } else { Attempts::Best },
+        );
+        out.write_all(book.csv.as_bytes())?;
+        book.remarks.iter().for_each(|remark| eprintln!("{remark}"));
+    } else {
+        out.write_all(if args.questions { questions_csv(&rows) } else { csv(&rows) }.as_bytes())?;
     }
     // The table may be on its way into a file.
-    eprintln!("{as_claimed} of {} hand-ins say what their replay gives", rows.len());
+    eprintln!("{as_claimed} of {received} hand-ins say what their replay gives");
+    if rows.len() > received {
+        eprintln!("students on the class list who handed in nothing: {}", rows.len() - received);
+    }
     Ok(match () {
-        () if is_wrong => Code::Wrong,
+        () if !complaints.is_empty() => Code::Wrong,
         () if as_claimed < rows.len() => Code::Failed,
         () => Code::Well,
     })
 }
 
-/// A file, or all files in a folder and in those inside it, in the order of their names. What is hidden there is left
-/// out, and so are tables: one of them may be where the output goes.
+/// Reads the lessons and the hand-ins, and returns what was asked for but is missing.
+fn take_in(args: &GradeArgs, grading: &mut Grading) -> Vec<String> {
+    let mut complaints = Vec::new();
+    for file in &args.lesson {
+        match text_of(file) {
+            Ok(text) if is_lesson(&text) => grading.add_lesson(&text),
+            Ok(_) => {
+                complaints.push(format!("{file}: a lesson begins with `lesson` and its title"))
+            }
+            Err(why) => complaints.push(why),
+        }
+    }
+    let class = args.class.as_ref().and_then(|file| fs::canonicalize(file).ok());
+    for path in &args.files {
+        let files = files_in(Path::new(path)).unwrap_or_else(|error| {
+            complaints.push(format!("cannot read {path}: {error}"));
+            Vec::new()
+        });
+        for file in
+            files.iter().filter(|file| class.is_none() || fs::canonicalize(file).ok() != class)
+        {
+            match bytes_of(file) {
+                Ok(bytes) => grading.add_file(&file.to_string_lossy(), &bytes),
+                Err(why) => grading.cannot(&file.to_string_lossy(), String::new(), why),
+            }
+        }
+    }
+    complaints
+}
+
+fn bytes_of(file: &Path) -> Result<Vec<u8>, String> {
+    let mut bytes = Vec::new();
+    let read = match file.metadata() {
+        _ if file == Path::new("-") => {
+            io::stdin().lock().take(FILE_MAX + 1).read_to_end(&mut bytes)
+        }
+        Ok(metadata) if metadata.len() > FILE_MAX => return Err(FILE_TOO_LARGE.into()),
+        _ => fs::File::open(file).and_then(|open| open.take(FILE_MAX + 1).read_to_end(&mut bytes)),
+    };
+    read.map(|_| bytes).map_err(|error| format!("cannot read it: {error}"))
+}
+
+/// A file, or all files in a folder and in those inside it, in the order of their names. What is hidden there is left out.
 fn files_in(path: &Path) -> io::Result<Vec<PathBuf>> {
     if path == Path::new("-") || !path.metadata()?.is_dir() {
         return Ok(vec![path.to_path_buf()]);
@@ -83,10 +136,7 @@ fn files_in(path: &Path) -> io::Result<Vec<PathBuf>> {
     entries.sort();
     let mut files = Vec::new();
     for entry in entries {
-        let is_hidden =
-            entry.file_name().is_some_and(|name| name.to_string_lossy().starts_with('.'));
-        let is_table = entry.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("csv"));
-        if !is_hidden && !is_table {
+        if !entry.file_name().is_some_and(|name| is_hidden(&name.to_string_lossy())) {
             files.extend(files_in(&entry)?);
         }
     }

@@ -189,6 +189,15 @@ struct GradeArgs {
     /// A lesson or challenge that you wrote yourself; may be said several times
     #[arg(long, value_name = "FILE")]
     lesson: Vec<String>,
+    /// The class list: names, or the sheet that Moodle or Canvas exports. Missing students are named
+    #[arg(long, value_name = "FILE")]
+    class: Option<String>,
+    /// Write one line per student, with the points of their best or last attempt; with --class, fill in that sheet
+    #[arg(long, value_parser = ["best", "last"], value_name = "ATTEMPT", conflicts_with_all = ["json", "questions"])]
+    gradebook: Option<String>,
+    /// Write how many got each question wrong
+    #[arg(long, conflicts_with = "json")]
+    questions: bool,
     /// One JSON object a line: the hand-ins, then the end
     #[arg(long)]
     json: bool,
@@ -306,13 +315,15 @@ Exit status: 0 all are well; 2 one of them is wrong. Errors name file, line and 
 const GRADE_HELP: &str = "\
   faultline grade submissions > marks.csv
   faultline grade submissions --lesson my-lesson.txt > marks.csv
+  faultline grade moodle.zip --class worksheet.csv --gradebook best > upload.csv
 
-Each hand-in is one line of the table, whatever stands around it in its file. What was done is done again: \
+It reads texts, zip archives, form exports (CSV), mails, mailboxes, HTML and Word documents, of up to 256 MiB each. \
+Each hand-in is one line of the table, and so is each file, mail or form row without one. What was done is done again: \
 right answers, goals and seeds are those of the replay, and the digest is right if the text says the same. \
 Equal acts are those at the same moments. This checks work, not identity: in a short task two people may \
 honestly do the same.
 
-Exit status: 0 all are as they say; 1 one of them was changed, or cannot be read; 2 a file or lesson that \
+Exit status: 0 all are as they say; 1 one of them was changed, cannot be read or is missing; 2 a file or lesson that \
 was asked for is missing.";
 
 const WORKSHEET_HELP: &str = "\
@@ -391,10 +402,7 @@ fn text_of(file: &str) -> Result<String, String> {
         _ => fs::File::open(file).and_then(|open| open.take(limit).read_to_end(&mut bytes)),
     };
     read.map_err(|error| format!("cannot read {}: {error}", name(file)))?;
-    // A mark at the beginning tells UTF-8 and UTF-16 apart. What is neither comes from an older editor.
-    let (text, _, is_damaged) = encoding_rs::UTF_8.decode(&bytes);
-    let text = if is_damaged { encoding_rs::WINDOWS_1252.decode(&bytes).0 } else { text };
-    Ok(text.into_owned())
+    Ok(faultline_play::lesson::hand_in::decoded(&bytes).into_owned())
 }
 
 /// The script of a scenario, `raft/leader-crash`, or that of a file.

@@ -16,7 +16,7 @@ use super::chunk::{Chunk, Part, drawn, later};
 use super::embed::EMBED;
 use super::home::{FRONT, HomeProps};
 use super::labs;
-use super::lesson::LESSON;
+use super::lesson::{GRADE, LESSON};
 use super::machine::MACHINE;
 use super::parts::{Icon, icon_button};
 use super::player::{self, At, COMPARE};
@@ -198,7 +198,7 @@ fn place(route: &Route, settings: &Settings, set_settings: &Callback<Settings>) 
         }
         Route::Learn(id) => learn(id, settings, set_settings),
         Route::Written(text) => written(text, settings, set_settings),
-        Route::Grade => drawn(&LESSON, |lessons| lessons.grade, ()),
+        Route::Grade => drawn(&GRADE, |grade| grade.page, ()),
         Route::Teach(page) => teach::place(page.as_deref()),
         Route::Worksheet(id) => teach::worksheet(id.as_deref()),
         Route::Keys => drawn(&FRONT, |front| front.keys, (settings, set_settings)),

@@ -45,6 +45,14 @@ pub async fn text_of(file: &File) -> Result<String, String> {
     text.map_err(|_| "the browser could not read the file".to_string())
 }
 
+/// Returns the content of a file.
+pub async fn bytes_of(file: &File) -> Result<Vec<u8>, String> {
+    let bytes = JsFuture::from(file.array_buffer()).await;
+    bytes
+        .map(|bytes| Uint8Array::new(&bytes).to_vec())
+        .map_err(|_| "the browser could not read the file".to_string())
+}
+
 /// A mark at the beginning tells UTF-8 and UTF-16 apart. What is neither comes from an older editor.
 fn decoded(bytes: &ArrayBuffer) -> Result<String, JsValue> {
     let begin = Uint8Array::new(bytes);

@@ -215,7 +215,7 @@ fn a_name_gives_a_seed_where_the_task_makes_sense_with_any() {
     let text = ada.solved("Ada Lovelace", 9);
     let rows = graded(&[OWN, &text, &text.replace("Ada Lovelace", "Bob")]);
     assert!(rows[0].is_as_claimed, "{rows:?}");
-    assert!(rows[1].note.contains("seed comes from another name"), "{rows:?}");
+    assert!(rows[1].note.contains("the name does not give this seed"), "{rows:?}");
     assert_eq!(rows[1].equal_to, ["Ada Lovelace"]);
 
     let switched = OWN.replace("minutes 2\n", "minutes 2\nseed from name\n");

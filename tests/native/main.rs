@@ -11,6 +11,8 @@ mod draw;
 mod export;
 mod golden;
 mod grade;
+mod gradebook;
+mod intake;
 mod jobs;
 mod layers;
 mod ledger;

@@ -4,8 +4,9 @@ use crate::conductor::shows;
 use crate::script::{Condition, ScriptError};
 use faultline_kit::{Lab, Run};
 
-use super::hand_in::why_not;
+use super::hand_in::{About, why_not};
 use super::judge::{end_of, verdict};
+use super::library::{listed, text_of};
 use super::proof::nodes_of;
 use super::read::read;
 use super::trial::reaches;
@@ -23,6 +24,29 @@ pub fn check(text: &str, labs: &[&'static Lab]) -> Vec<ScriptError> {
         true => why_not(&lesson).into_iter().collect(),
         false => errors,
     }
+}
+
+/// Returns what is allowed in a teacher's lesson but is probably not meant.
+pub fn warnings(text: &str) -> Vec<ScriptError> {
+    let id = About::new(None, text).id;
+    let is_other = listed(&id).is_some() && text_of(&id) != Some(text);
+    let clash = is_other.then(|| error(1, format!("a built-in lesson or challenge is also called `{id}`: another title avoids confusion")));
+    let cuts = text.lines().enumerate().filter_map(|(index, line)| {
+        let (before, after) = line.split_once('#')?;
+        let is_text = before
+            .split_whitespace()
+            .any(|word| ["say", "ask", "answer", "try", "if", "but", "goal"].contains(&word));
+        let is_cut = is_text
+            && !line.starts_with([' ', '\t', '|'])
+            && after.starts_with(char::is_alphanumeric);
+        is_cut.then(|| {
+            error(
+                index + 1,
+                "the text is cut at `#`, which begins a comment: write \"no.\" instead",
+            )
+        })
+    });
+    clash.into_iter().chain(cuts).collect()
 }
 
 /// What a lesson says and its runs do not do.

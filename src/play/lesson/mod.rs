@@ -71,7 +71,7 @@ use faultline_sim::{NodeId, Span, Time};
 use super::script::{Condition, Script};
 
 pub use assignment::{Assignment, Version};
-pub use check::check;
+pub use check::{check, warnings};
 pub use faultline_kit::catalogue::Listed;
 pub use library::{earlier_texts, listed, text_of};
 pub use outline::{Outline, outline};

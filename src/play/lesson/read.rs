@@ -3,7 +3,10 @@
 use crate::script::act::{Read, Word, Wrong};
 use crate::script::clean;
 use crate::script::parse::{end, joined, line_as_meant, spoken, wrong};
-use crate::script::{Act, Line, Script, ScriptError, Trigger, setup, suggest, values};
+use crate::script::{
+    Act, LINES_MAX, Line, Script, ScriptError, TEXT_MAX, TEXT_MAX_IN_WORDS, Trigger, setup,
+    suggest, values,
+};
 use faultline_kit::{Lab, Setup};
 use faultline_sim::Span;
 
@@ -38,6 +41,9 @@ pub(super) const WORDS: [&str; 19] = [
 /// At most so many other seeds are tried: each takes a moment.
 const SEEDS_MAX: u64 = 20;
 
+/// The most cards in a lesson. Checking one plays the run up to it.
+const CARDS_MAX: usize = 200;
+
 const PROGRAM_OR_ACTS: &str = "a task allows either `program` or acts, not both";
 
 /// Those that may have a time before them.
@@ -54,8 +60,20 @@ pub fn is_lesson(text: &str) -> bool {
 /// Reads a lesson about these labs. The first thing that is wrong is told with its place.
 pub fn read(text: &str, labs: &[&'static Lab]) -> Result<Lesson, ScriptError> {
     let missing = |(line, message)| ScriptError { line, column: 1, message };
+    let too_long = || {
+        missing((
+            1,
+            format!("the lesson is too long: at most {LINES_MAX} lines and {TEXT_MAX_IN_WORDS}"),
+        ))
+    };
+    if text.len() > TEXT_MAX {
+        return Err(too_long());
+    }
     let mut reader = Reader { labs, ..Reader::default() };
     for line in clean::lines(text) {
+        if line.number > LINES_MAX {
+            return Err(too_long());
+        }
         if let (Some((_, program)), Some(more)) = (&mut reader.program, line.program()) {
             program.push(more);
             continue;
@@ -435,6 +453,19 @@ impl Reader<'_> {
                     ),
                 );
             }
+            if !matches!(verb, "command" | "fault" | "set")
+                && let Some(word) = act
+                    .split(' ')
+                    .skip(1)
+                    .find(|word| lab.selectors.iter().any(|it| it.name == *word))
+            {
+                return wrong(
+                    first.column,
+                    format!(
+                        "`allow` takes no word for a node, such as `{word}`: write `allow {verb}`, or name the node"
+                    ),
+                );
+            }
             let more = act.split_once(' ').map_or(String::new(), |(_, more)| format!(" {more}"));
             allowed.push(format!("{verb}{more}"));
         }
@@ -605,6 +636,14 @@ impl Reader<'_> {
                     task.meanwhile.lines = std::mem::replace(lines, back);
                 }
             }
+        }
+        if self.lesson().cards.len() == CARDS_MAX {
+            return Err((
+                card.line,
+                format!(
+                    "a lesson has at most {CARDS_MAX} questions, tasks and texts; begin another one"
+                ),
+            ));
         }
         self.lesson().cards.push(card);
         Ok(())

@@ -8,14 +8,17 @@ use yew::html::Scope;
 use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, SubmitEvent, html};
 
 use faultline_kit::Lab;
-use faultline_play::lesson::hand_in::{Grading, Row, Share, csv};
+use faultline_play::lesson::hand_in::{
+    Attempts, ClassList, FILE_MAX, FILE_TOO_LARGE, Grading, Row, csv, gradebook, is_hidden,
+};
 
-use crate::chunk::{MISSING, Part};
-use crate::files::{chosen, dropped, files_in, save_text, text_of};
-use crate::parts::Icon;
+use crate::chunk::{MISSING, Part, chunk};
+use crate::files::{bytes_of, chosen, dropped, files_in, save_text};
+use crate::parts::menu::segments;
 use crate::{browser, labs};
 
 use super::give_out::GiveOut;
+use super::marks::{marks, missed_questions};
 
 /// A slice ends after so many milliseconds, and the page answers.
 const SLICE_MS: f64 = 30.0;
@@ -23,15 +26,25 @@ const SLICE_MS: f64 = 30.0;
 /// While there is more to do, the table is drawn anew after so many milliseconds.
 const TABLE_MS: f64 = 1_000.0;
 
-/// No file with hand-ins is larger, in bytes.
-const FILE_MAX: f64 = 8_388_608.0;
+/// The page for grading. It is downloaded apart from the lessons, since it reads mails and archives.
+#[derive(Clone, Copy)]
+pub struct GradePage {
+    pub page: fn(()) -> Html,
+}
 
-pub fn page(_: ()) -> Html {
+chunk! {
+    pub GRADE: GradePage = GradePage { page }, in grade
+}
+
+fn page(_: ()) -> Html {
     html! { <Grade /> }
 }
 
 #[derive(Default)]
 struct Grade {
+    /// The class list, or why the chosen file is none.
+    class: Option<Result<ClassList, String>>,
+    attempts: Attempts,
     grading: Grading,
     rows: Vec<Row>,
     /// When the table was last drawn anew.
@@ -45,8 +58,11 @@ struct Grade {
 enum GradeMsg {
     Add {
         file: String,
-        text: Result<String, String>,
+        bytes: Result<Vec<u8>, String>,
     },
+    Class(Result<Vec<u8>, String>),
+    Count(Attempts),
+    SaveGradebook,
     Slice,
     /// The labs are here that the next hand-in needs, or not.
     Fetched(bool),
@@ -64,9 +80,9 @@ impl Component for Grade {
 
     fn update(&mut self, ctx: &Context<Grade>, msg: GradeMsg) -> bool {
         match msg {
-            GradeMsg::Add { file, text } => {
-                match text {
-                    Ok(text) => self.grading.add(&file, &text),
+            GradeMsg::Add { file, bytes } => {
+                match bytes {
+                    Ok(bytes) => self.grading.add_file(&file, &bytes),
                     Err(why) => self.grading.cannot(&file, String::new(), why),
                 }
                 if self.next.is_none() && !self.is_fetching {
@@ -83,7 +99,19 @@ impl Component for Grade {
                 self.grading.give_up(MISSING);
                 self.ask(ctx);
             }
-            GradeMsg::Save => save_text("marks.csv", "text/csv", &csv(&self.grading.rows())),
+            GradeMsg::Save => save_text("marks.csv", "text/csv", &csv(&self.rows)),
+            GradeMsg::SaveGradebook => {
+                save_text(
+                    "gradebook.csv",
+                    "text/csv",
+                    &gradebook(&self.rows, self.class(), self.attempts).csv,
+                );
+            }
+            GradeMsg::Count(attempts) => self.attempts = attempts,
+            GradeMsg::Class(bytes) => {
+                self.class = Some(bytes.and_then(|bytes| ClassList::read(&bytes)));
+                self.renew_rows();
+            }
             GradeMsg::Clear => *self = Grade::default(),
         }
         true
@@ -110,6 +138,17 @@ impl Component for Grade {
 }
 
 impl Grade {
+    fn class(&self) -> Option<&ClassList> {
+        self.class.as_ref()?.as_ref().ok()
+    }
+
+    fn renew_rows(&mut self) {
+        let (mut rows, (done, all)) = (self.grading.rows(), self.grading.progress());
+        // Nobody is missing while hand-ins are still being replayed.
+        self.class().filter(|_| done == all).into_iter().for_each(|class| class.account(&mut rows));
+        self.rows = rows;
+    }
+
     /// Lets the page be drawn before the next slice.
     fn ask(&mut self, ctx: &Context<Grade>) {
         let link = ctx.link().clone();
@@ -136,7 +175,7 @@ impl Grade {
             }
             let labs: Vec<&'static Lab> = needs.into_iter().map(|lab| lab.get()).collect();
             if !self.grading.go_on(&labs) {
-                self.rows = self.grading.rows();
+                self.renew_rows();
                 return true;
             }
         }
@@ -144,7 +183,8 @@ impl Grade {
         if begin - self.drawn < TABLE_MS {
             return false;
         }
-        (self.rows, self.drawn) = (self.grading.rows(), begin);
+        self.renew_rows();
+        self.drawn = begin;
         true
     }
 
@@ -173,15 +213,25 @@ impl Grade {
             event.prevent_default();
             let text = browser::field(&event, "text");
             browser::set_field(&event, "text", "");
-            GradeMsg::Add { file: "pasted".into(), text: Ok(text) }
+            GradeMsg::Add { file: "pasted".into(), bytes: Ok(text.into_bytes()) }
+        });
+        let link = ctx.link().clone();
+        let onclass = Callback::from(move |event: Event| {
+            let input =
+                event.target().and_then(|it| it.dyn_into::<web_sys::HtmlInputElement>().ok());
+            if let Some(file) = input.and_then(|input| input.files()?.get(0)) {
+                link.send_future(async move { GradeMsg::Class(limited(&file).await) });
+            }
         });
         html! {
             <div class="grade-in" {ondrop}>
-                <p>{ "Drop files or a folder here, or choose them: texts, saved mails, what your learning platform exports. Whatever else stands in them does not matter. If you wrote the lesson yourself, add its text, too." }</p>
+                <p>{ "Drop files or a folder here, or choose them: the archive from Moodle or Canvas, a form’s CSV export, mails, Word documents or texts, of up to 256 MiB each. If you wrote the lesson yourself, add its text too." }</p>
                 <div class="row">
                     <label class="field"><span>{ "Files" }</span><input type="file" multiple=true onchange={onchange.clone()} /></label>
                     <label class="field"><span>{ "Or a whole folder" }</span><input type="file" webkitdirectory=true {onchange} /></label>
+                    <label class="field"><span>{ "Class list (optional)" }</span><input type="file" accept=".csv,.tsv,.txt" onchange={onclass} /></label>
                 </div>
+                if let Some(Err(why)) = &self.class { <p class="notice" role="alert">{ format!("The class list cannot be read: {why}.") }</p> }
                 <form class="stack" {onsubmit}>
                     <label class="field"><span>{ "Or paste texts, one below the other" }</span><textarea name="text" rows="4" spellcheck="false" /></label>
                     <p><button type="submit" class="button">{ "Grade these" }</button></p>
@@ -208,61 +258,29 @@ impl Grade {
                     <p role="status">{ state }</p>
                     <span class="spread" />
                     <button type="button" class="button main" disabled={done < of} onclick={save}>{ "Save as a table (.csv)" }</button>
+                    <button type="button" class="button" disabled={done < of} onclick={ctx.link().callback(|_| GradeMsg::SaveGradebook)}>
+                        { "Save for the gradebook (.csv)" }
+                    </button>
+                    { segments("Which attempt counts", [(Attempts::Best, "Best attempt"), (Attempts::Last, "Last attempt")], &self.attempts, &ctx.link().callback(GradeMsg::Count)) }
                     <button type="button" class="button quiet" onclick={clear}>{ "Clear" }</button>
                 </div>
-                <div class="scroll" tabindex="0" role="region" aria-label="Marks">
-                    <table class="table">
-                        <thead><tr>
-                            <th>{ "Name" }</th><th>{ "Task" }</th><th>{ "Right answers" }</th><th>{ "Goals" }</th>
-                            <th>{ "Seeds" }</th><th>{ "Digest" }</th><th>{ "Same acts as" }</th><th>{ "Note" }</th>
-                        </tr></thead>
-                        <tbody>{ for self.rows.iter().map(row) }</tbody>
-                    </table>
-                </div>
+                { marks(&self.rows) }
+                { missed_questions(&self.rows) }
                 <p class="soft small">{ "This checks work, not identity. The same acts at the same moments suggest a copy; in a short task two people may honestly do the same." }</p>
             </>
         }
     }
 }
 
-fn row(row: &Row) -> Html {
-    let share = |share: fn(&Row) -> Option<Share>| {
-        share(row).filter(|share| share.of > 0).map(|Share { got, of }| format!("{got} of {of}"))
-    };
-    let digest = row.score.as_ref().map(|_| match row.is_as_claimed {
-        true => html! { <>{ Icon::Check.html() }{ "right" }</> },
-        false => html! { <>{ Icon::Cross.html() }{ "wrong" }</> },
-    });
-    let mut same = row.equal_to.clone();
-    same.extend(row.nearly_equal_to.iter().map(|name| format!("{name} (nearly)")));
-    let note =
-        if row.name.is_empty() { format!("{}: {}", row.file, row.note) } else { row.note.clone() };
-    let shown = (row.shown_how > 0).then(|| format!(" ({} shown how)", row.shown_how));
-    html! {
-        <tr>
-            <td>{ &row.name }</td>
-            <td>{ &row.task }</td>
-            <td class="number">{ share(|row| Some(row.score.as_ref()?.answers)) }</td>
-            <td class="number">{ share(|row| Some(row.score.as_ref()?.goals)) }{ shown }</td>
-            <td class="number">{ share(|row| Some(row.score.as_ref()?.seeds)) }</td>
-            <td>{ digest }</td>
-            <td>{ same.join(", ") }</td>
-            <td>{ note }</td>
-        </tr>
+/// Reads files one after the other, in the order of their names.
+async fn read(mut files: Vec<(String, File)>, link: Scope<Grade>) {
+    files.retain(|(path, _)| !is_hidden(path));
+    files.sort_by(|(one, _), (other, _)| one.cmp(other));
+    for (path, file) in files {
+        link.send_message(GradeMsg::Add { file: path, bytes: limited(&file).await });
     }
 }
 
-/// Reads files one after the other, in the order of their names.
-async fn read(mut files: Vec<(String, File)>, link: Scope<Grade>) {
-    // What is hidden in a folder, and tables that were saved there, were not handed in.
-    let is_table = |path: &str| path.contains('/') && path.ends_with(".csv");
-    files.retain(|(path, _)| !path.contains("/.") && !is_table(path));
-    files.sort_by(|(one, _), (other, _)| one.cmp(other));
-    for (path, file) in files {
-        let text = match file.size() > FILE_MAX {
-            true => Err("the file is too large: at most 8 MiB".to_string()),
-            false => text_of(&file).await,
-        };
-        link.send_message(GradeMsg::Add { file: path, text });
-    }
+async fn limited(file: &File) -> Result<Vec<u8>, String> {
+    if file.size() > FILE_MAX as f64 { Err(FILE_TOO_LARGE.into()) } else { bytes_of(file).await }
 }

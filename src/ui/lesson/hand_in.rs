@@ -8,7 +8,7 @@ use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, S
 
 use faultline_play::lesson::Lesson;
 use faultline_play::lesson::hand_in::{
-    About, HandIn, Key, Replay, Work, find, kept, tidy_name, write,
+    About, HandIn, Key, Replay, Work, find_in_plain, kept, tidy_name, write,
 };
 
 use crate::browser;
@@ -58,7 +58,7 @@ fn work_place(id: &str, is_named: bool) -> String {
 }
 
 fn kept_at(place: &str) -> Option<HandIn> {
-    find(&browser::kept(place)?).pop()?.ok()
+    find_in_plain(&browser::kept(place)?).pop()?.ok()
 }
 
 /// Who has begun a lesson whose seed comes from the name, and that seed.

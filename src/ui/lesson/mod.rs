@@ -12,6 +12,7 @@ mod give_out;
 mod grade;
 mod guide;
 mod hand_in;
+mod marks;
 mod named;
 mod written;
 
@@ -38,6 +39,7 @@ use super::settings::{DONE, Settings, lesson_place};
 use super::state::{Edit, Msg, Play, Say, Sheet, Show};
 
 use class::{Class, ClassMsg, Next};
+pub use grade::GRADE;
 use guide::Guide;
 use hand_in::Desk;
 use named::Named;
@@ -45,7 +47,7 @@ use written::text_of;
 
 chunk! {
     /// Everything that lessons need, and their texts.
-    pub LESSON: Lessons = Lessons { page, written, grade: grade::page }, in lesson
+    pub LESSON: Lessons = Lessons { page, written }, in lesson
 }
 
 #[derive(Clone, Copy)]
@@ -54,8 +56,6 @@ pub struct Lessons {
     pub page: fn(&'static Listed, &'static Lab, Settings, Callback<Settings>) -> Html,
     /// What is listed of a lesson that somebody wrote. An error says why it cannot be played.
     pub written: fn(&str, &'static Lab) -> Result<&'static Listed, String>,
-    /// The page on which tasks are given out and graded.
-    pub grade: fn(()) -> Html,
 }
 
 /// A lesson is read before it is shown: whoever wrote it learns what is wrong with it.

@@ -116,7 +116,15 @@ fn submissions_get_the_same_marks() {
     let mut grade = Command::new(env!("CARGO_BIN_EXE_faultline"));
     let output =
         grade.arg("grade").args(files("submissions")).current_dir(FOLDER).output().unwrap();
-    assert_eq!(String::from_utf8(output.stdout).unwrap(), read("grades.csv"));
+    // Later versions add columns at the end.
+    let cells = |table: &str| -> Vec<Vec<String>> {
+        let rows = csv::ReaderBuilder::new()
+            .has_headers(false)
+            .from_reader(table.as_bytes())
+            .into_records();
+        rows.map(|row| row.unwrap().iter().take(15).map(String::from).collect()).collect()
+    };
+    assert_eq!(cells(&String::from_utf8(output.stdout).unwrap()), cells(&read("grades.csv")));
 }
 
 #[test]

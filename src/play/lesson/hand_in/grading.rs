@@ -1,71 +1,95 @@
-//! Many hand-ins, replayed one after the other into a table.
+//! Many hand-ins, replayed into a table.
 
 use std::collections::{BTreeMap, VecDeque};
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::rc::Rc;
+use std::sync::{Mutex, mpsc};
+use std::thread;
 
-use serde::Serialize;
-
-use crate::export::quoted;
 use crate::lesson::{is_lesson, listed, outline, read, text_of};
 use faultline_kit::Lab;
 
-use super::About;
-use super::names::{gives, is_same_name};
+use super::copies::{self, Fingerprint};
+use super::intake::{Document, Source, documents};
+use super::names::{composed, gives};
 use super::replay::{Key, Replay, Score, Share};
-use super::text::{Broken, HandIn, find, none_in};
+use super::text::{Broken, HandIn, find_in_plain};
+use super::{About, Row};
 
-/// A line of the table: what became of one hand-in.
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub struct Row {
-    pub name: String,
-    /// The title of the lesson or challenge.
-    pub task: String,
-    /// The seed, if the name has given it.
-    pub seed_of_name: Option<u64>,
-    /// What the replay gives; `None` if there is nothing to replay.
-    #[serde(flatten)]
-    pub score: Option<Score>,
-    /// In how many tasks the page has shown how they are done.
-    pub shown_how: usize,
-    /// Whether the text says what the replay gives.
-    pub is_as_claimed: bool,
-    /// Whose acts are the same at the same moments.
-    pub equal_to: Vec<String>,
-    /// With whom at least half of the acts are.
-    pub nearly_equal_to: Vec<String>,
-    /// What is wrong with it.
-    pub note: String,
-    pub file: String,
-}
+/// The stack of a thread that replays, in bytes. The Python interpreter recurses.
+const STACK: usize = 32 << 20;
 
-/// Hand-ins on their way into the table, to be continued by [`Grading::go_on`].
+const OTHER_LESSON: &str = "it was made with another version of this lesson";
+
+/// Hand-ins on their way into the table, to be continued by [`Grading::go_on`] or [`Grading::finish`].
 #[derive(Default)]
 pub struct Grading {
     /// Lessons that somebody wrote.
     own: Vec<(About, String)>,
     keys: BTreeMap<(String, Option<u64>), Rc<Key>>,
-    waiting: VecDeque<(String, HandIn)>,
-    now: Option<(Row, HandIn, Replay)>,
+    /// How many hand-ins, and things that are none, were taken in.
+    count: usize,
+    waiting: VecDeque<Job>,
+    now: Option<(Job, Rc<Key>, Replay)>,
     /// Those whose lesson is not here yet.
-    orphans: Vec<(String, HandIn)>,
-    rows: Vec<Row>,
-    /// Of each row, which lesson it is about and what was done at which moment.
-    acts: Vec<(String, Vec<String>)>,
+    orphans: Vec<Job>,
+    /// The finished rows, by the order in which they were taken in.
+    rows: BTreeMap<usize, (Row, Fingerprint)>,
+}
+
+/// A hand-in that is still to be replayed.
+#[derive(Clone)]
+struct Job {
+    number: usize,
+    source: Source,
+    hand_in: HandIn,
+}
+
+impl Job {
+    fn row(&self, note: String) -> Row {
+        unmarked(&self.source, &self.hand_in.name, note)
+    }
+}
+
+fn unmarked(source: &Source, name: &str, note: String) -> Row {
+    let name = composed(if name.is_empty() { &source.name } else { name });
+    Row { name, note, file: source.place.clone(), id: source.id.clone(), ..Row::default() }
 }
 
 impl Grading {
-    /// Takes in the text of a file: hand-ins, whatever stands around them, or a lesson that some are about.
+    /// Like [`Grading::add_file`], for a text.
     pub fn add(&mut self, file: &str, text: &str) {
-        let found = find(text);
-        if found.is_empty() && is_lesson(text) {
-            self.add_lesson(text);
-        } else if found.is_empty() {
-            self.cannot(file, String::new(), none_in(text).into());
-        }
-        for hand_in in found {
-            match hand_in {
-                Ok(hand_in) => self.waiting.push_back((file.to_string(), hand_in)),
-                Err(Broken { name, why }) => self.cannot(file, name, why),
+        self.add_file(file, text.as_bytes());
+    }
+
+    /// Takes in a file: hand-ins in any supported wrapping, or a lesson that some are about. Each file, mail and form
+    /// row in it that has neither gets a row with the reason.
+    pub fn add_file(&mut self, file: &str, bytes: &[u8]) {
+        for Document { source, text } in documents(file, bytes) {
+            let found = text.as_deref().map(find_in_plain).unwrap_or_default();
+            match text {
+                _ if !found.is_empty() => {}
+                Ok(text) if is_lesson(&text) && !outline(&text).labs.is_empty() => {
+                    self.add_lesson(&text)
+                }
+                Ok(text) if text.trim().is_empty() => {
+                    self.add_row(unmarked(&source, "", "it is empty".into()))
+                }
+                Ok(_) => self.add_row(unmarked(&source, "", "there is no hand-in in it".into())),
+                Err(why) => self.add_row(unmarked(&source, "", why)),
+            }
+            for hand_in in found {
+                match hand_in {
+                    Ok(hand_in) => {
+                        self.count += 1;
+                        self.waiting.push_back(Job {
+                            number: self.count,
+                            source: source.clone(),
+                            hand_in,
+                        });
+                    }
+                    Err(Broken { name, why }) => self.add_row(unmarked(&source, &name, why)),
+                }
             }
         }
     }
@@ -76,134 +100,191 @@ impl Grading {
         self.waiting.extend(self.orphans.drain(..));
     }
 
-    /// Tells of a file that cannot be graded.
+    /// Adds a row for a file that cannot be graded.
     pub fn cannot(&mut self, file: &str, name: String, why: String) {
-        let file = file.to_string();
-        self.keep(Row { name, note: why, file, ..Row::default() }, (String::new(), Vec::new()));
+        self.add_row(unmarked(&Source::of_path(file), &name, why));
     }
 
-    /// The next hand-in cannot be replayed, for this reason.
+    /// Gives up the next hand-in, for this reason.
     pub fn give_up(&mut self, why: &str) {
-        if let Some((file, hand_in)) = self.waiting.pop_front() {
-            self.cannot(&file, hand_in.name, why.into());
+        if let Some(job) = self.waiting.pop_front() {
+            self.fail(&job, why.into());
         }
     }
 
-    /// How many are done, of how many.
+    /// Returns how many are done, and of how many.
     pub fn progress(&self) -> (usize, usize) {
-        let done = self.rows.len() + self.orphans.len();
-        (done, done + self.waiting.len() + usize::from(self.now.is_some()))
+        (self.rows.len() + self.orphans.len(), self.count)
     }
 
-    /// The labs that the next hand-in needs. They are to be given to [`Grading::go_on`].
+    /// Returns the labs that the next hand-in needs. They are to be given to [`Grading::go_on`].
     pub fn needs(&self) -> Vec<&'static str> {
-        let next = self.waiting.front().filter(|_| self.now.is_none());
-        let Some((_, HandIn { about, .. })) = next else { return Vec::new() };
-        match self.lesson_of(about) {
-            Some((_, text)) => outline(text).labs,
-            // The text of a built-in lesson is loaded with its lab.
-            None => listed(&about.id).map(|listed| listed.lab).into_iter().collect(),
-        }
+        let Some(job) = self.waiting.front().filter(|_| self.now.is_none()) else {
+            return Vec::new();
+        };
+        let about = &job.hand_in.about;
+        let own = self.own.iter().filter(|(own, _)| own.id == about.id || own.sum == about.sum);
+        // The text of a built-in lesson is loaded with its lab.
+        own.flat_map(|(_, text)| outline(text).labs)
+            .chain(listed(&about.id).map(|listed| listed.lab))
+            .collect()
     }
 
-    /// Goes on for a moment. Whether there is more to do.
+    /// Goes on for a moment, and returns whether there is more to do.
     pub fn go_on(&mut self, labs: &[&'static Lab]) -> bool {
-        match self.now.take() {
-            Some((row, hand_in, mut replay)) => match replay.go_on() {
-                None => self.now = Some((row, hand_in, replay)),
-                Some(Ok(score)) => {
-                    let acts = (hand_in.about.id.clone(), replay.into_moments());
-                    let note = self.difference(&hand_in, &score);
-                    let (is_as_claimed, note) = (note.is_none(), note.unwrap_or_default());
-                    self.keep(Row { score: Some(score), is_as_claimed, note, ..row }, acts);
-                }
-                Some(Err(why)) => self.cannot(&row.file, row.name, why),
-            },
-            None => {
-                let Some((file, hand_in)) = self.waiting.pop_front() else { return false };
-                if self.lesson_of(&hand_in.about).is_none() {
-                    self.orphans.push((file, hand_in));
-                    return true;
-                }
-                match self.begin(&hand_in, labs) {
-                    Ok((task, replay)) => {
-                        let row = Row {
-                            name: hand_in.name.clone(),
-                            task,
-                            seed_of_name: hand_in.about.seed,
-                            shown_how: hand_in.shown_how(),
-                            file,
-                            ..Row::default()
-                        };
-                        self.now = Some((row, hand_in, replay));
-                    }
-                    Err(why) => self.cannot(&file, hand_in.name, why),
-                }
+        if let Some((job, key, mut replay)) = self.now.take() {
+            match replay.go_on() {
+                None => self.now = Some((job, key, replay)),
+                Some(Ok(score)) => self.mark(&job, &key, replay, score),
+                Some(Err(why)) => self.fail(&job, why),
             }
+            return true;
+        }
+        let Some(job) = self.waiting.pop_front() else { return false };
+        if self.lesson_of(&job.hand_in.about).is_none() {
+            self.orphans.push(job);
+            return true;
+        }
+        match self
+            .key(&job.hand_in.about, labs)
+            .and_then(|key| Ok((job.hand_in.work(&key.lesson)?, key)))
+        {
+            Ok((work, key)) => self.now = Some((job, key.clone(), Replay::new(key, work))),
+            Err(why) => self.fail(&job, why),
         }
         true
     }
 
-    /// The table, with whose acts are equal.
-    pub fn rows(&self) -> Vec<Row> {
-        let mut rows = self.rows.clone();
-        for (place, row) in rows.iter_mut().enumerate() {
-            for (other, (of, theirs)) in self.acts.iter().enumerate() {
-                let (about, own) = &self.acts[place];
-                let name = &self.rows[other].name;
-                if about != of || own.is_empty() || is_same_name(name, &row.name) {
-                    continue;
-                }
-                let common = own.iter().filter(|act| theirs.contains(act)).count();
-                let all = own.len().max(theirs.len());
-                let list = match common {
-                    _ if common == all => &mut row.equal_to,
-                    _ if common * 2 >= all => &mut row.nearly_equal_to,
-                    _ => continue,
-                };
-                if !list.contains(name) {
-                    list.push(name.clone());
-                }
-            }
+    /// Replays all that is left on so many threads, and reports [`Grading::progress`] after each hand-in.
+    pub fn finish(
+        &mut self,
+        labs: &[&'static Lab],
+        threads: usize,
+        mut report: impl FnMut(usize, usize),
+    ) {
+        while self.now.is_some() {
+            self.go_on(labs);
         }
-        rows.extend(self.orphans.iter().map(|(file, hand_in)| Row {
-            name: hand_in.name.clone(),
-            note: format!(
-                "its lesson, `{}`, did not come with Faultline: the text of that lesson is needed, too",
-                hand_in.about.id
-            ),
-            file: file.clone(),
-            ..Row::default()
-        }));
+        let (jobs, own) = (Mutex::new(std::mem::take(&mut self.waiting)), self.own.clone());
+        let (done, results) = mpsc::channel();
+        thread::scope(|scope| {
+            for done in vec![done; threads.max(1)] {
+                let (jobs, own) = (&jobs, &own);
+                let work = move || {
+                    let mut worker = Grading { own: own.clone(), ..Grading::default() };
+                    while let Some(job) =
+                        { jobs.lock().expect("nobody panics with the lock").pop_front() }
+                    {
+                        worker.waiting.push_back(job.clone());
+                        if catch_unwind(AssertUnwindSafe(|| while worker.go_on(labs) {})).is_err() {
+                            worker.fail(
+                                &job,
+                                "Faultline failed while replaying it: please report this".into(),
+                            );
+                        }
+                        // Each name has a seed of its own, so keys would pile up.
+                        worker.keys.retain(|(_, seed), _| seed.is_none());
+                        _ = done.send((worker.rows.pop_first(), worker.orphans.pop()));
+                    }
+                };
+                thread::Builder::new()
+                    .stack_size(STACK)
+                    .spawn_scoped(scope, work)
+                    .expect("a thread starts");
+            }
+            for (row, orphan) in results {
+                self.rows.extend(row);
+                self.orphans.extend(orphan);
+                report(self.progress().0, self.count);
+            }
+        });
+    }
+
+    /// Returns the table so far, in the order in which the hand-ins were taken in.
+    pub fn rows(&self) -> Vec<Row> {
+        let none = Fingerprint::default();
+        let orphans = self.orphans.iter().map(|job| {
+            let id = &job.hand_in.about.id;
+            let why = match listed(id) {
+                Some(_) => format!(
+                    "{OTHER_LESSON}, or with a lesson of your own that is also called `{id}`"
+                ),
+                None => format!("its lesson, `{id}`, did not come with Faultline"),
+            };
+            (job.number, (job.row(format!("{why}: the text of that lesson is needed, too")), &none))
+        });
+        let finished =
+            self.rows.iter().map(|(number, (row, print))| (*number, (row.clone(), print)));
+        let all: BTreeMap<usize, (Row, &Fingerprint)> = finished.chain(orphans).collect();
+        let (mut rows, fingerprints): (Vec<Row>, Vec<&Fingerprint>) = all.into_values().unzip();
+        copies::mark(&mut rows, &fingerprints);
         rows
     }
 
-    // ---- inside ----
-
-    fn keep(&mut self, row: Row, acts: (String, Vec<String>)) {
-        self.rows.push(row);
-        self.acts.push(acts);
+    fn add_row(&mut self, row: Row) {
+        self.count += 1;
+        self.rows.insert(self.count, (row, Fingerprint::default()));
     }
 
-    /// Returns the lesson that a submission is about: the text that it was made with if that is known, else today's.
-    fn lesson_of(&self, about: &About) -> Option<(About, &str)> {
-        let same_text = self.own.iter().find(|(own, _)| own.sum == about.sum);
-        let own = same_text.or_else(|| self.own.iter().find(|(own, _)| own.id == about.id));
-        if let Some((own, text)) = own {
-            return Some((own.clone(), text));
+    fn fail(&mut self, job: &Job, why: String) {
+        let about = &job.hand_in.about;
+        let is_other_version =
+            self.lesson_of(about).is_some_and(|(found, _)| found.sum != about.sum);
+        let note = if is_other_version { format!("{OTHER_LESSON}: {why}") } else { why };
+        self.rows.insert(
+            job.number,
+            (Row { is_other_version, ..job.row(note) }, Fingerprint::default()),
+        );
+    }
+
+    fn mark(&mut self, job: &Job, key: &Key, replay: Replay, mut score: Score) {
+        let HandIn { about, version, claims, .. } = &job.hand_in;
+        let note = difference(&job.hand_in, key, &score);
+        let is_other_lesson = key.about.sum != about.sum;
+        // In another version the choices may stand in another order.
+        let has_points = !is_other_lesson || score.answers.of == 0;
+        if !has_points {
+            score.answers = Share::default();
         }
-        let (listed, text) = (listed(&about.id)?, about.earlier_text().or(text_of(&about.id))?);
-        Some((About::new(Some(listed.id), text), text))
+        let whole_text = replay.has_own_work().then(|| score.digest.clone());
+        let row = Row {
+            task: key.lesson.title.clone(),
+            seed_of_name: about.seed,
+            shown_how: job.hand_in.shown_how(),
+            is_as_claimed: note.is_none(),
+            is_other_version: is_other_lesson
+                || *claims != score && version != env!("CARGO_PKG_VERSION"),
+            points: has_points.then(|| replay.points()),
+            answers_given: if has_points { replay.answers() } else { Vec::new() },
+            score: Some(score),
+            ..job.row(note.unwrap_or_default())
+        };
+        // What is done before the run goes on is done at the same moment by all: then only whole texts are compared.
+        let moments = replay.into_moments();
+        let acts = if moments.is_empty() {
+            whole_text.into_iter().collect()
+        } else {
+            moments.into_iter().collect()
+        };
+        self.rows.insert(job.number, (row, Fingerprint { lesson: about.id.clone(), acts }));
     }
 
-    fn begin(
-        &mut self,
-        hand_in: &HandIn,
-        labs: &[&'static Lab],
-    ) -> Result<(String, Replay), String> {
-        let key = self.key(&hand_in.about, labs)?;
-        let work = hand_in.work(&key.lesson)?;
-        Ok((key.lesson.title.clone(), Replay::new(key, work)))
+    /// Returns the text that a hand-in was made with, or else a supplied lesson of the same name.
+    fn lesson_of(&self, about: &About) -> Option<(About, &str)> {
+        let own = |is_it: &dyn Fn(&About) -> bool| {
+            self.own
+                .iter()
+                .find(|(own, _)| is_it(own))
+                .map(|(own, text)| (own.clone(), text.as_str()))
+        };
+        let built_in = || {
+            let text = about.earlier_text().or(text_of(&about.id))?;
+            Some((About::new(Some(&about.id), text), text))
+                .filter(|(found, _)| found.sum == about.sum)
+        };
+        own(&|own| own.sum == about.sum)
+            .or_else(built_in)
+            .or_else(|| own(&|own| own.id == about.id))
     }
 
     fn key(&mut self, about: &About, labs: &[&'static Lab]) -> Result<Rc<Key>, String> {
@@ -218,97 +299,42 @@ impl Grading {
         self.keys.insert(name, key.clone());
         Ok(key)
     }
-
-    /// How a hand-in differs from its replay, if it does.
-    fn difference(&self, hand_in: &HandIn, score: &Score) -> Option<String> {
-        let HandIn { name, claims, about, version, .. } = hand_in;
-        let wants_name =
-            self.lesson_of(about).is_some_and(|(_, text)| outline(text).seed_from_name);
-        match about.seed {
-            Some(seed) if !gives(name, seed) => {
-                return Some("it was changed: its seed comes from another name".into());
-            }
-            None if wants_name => return Some("its seed does not come from the name".into()),
-            Some(_) | None => {}
-        }
-        if claims == score {
-            return None;
-        }
-        if self.lesson_of(about).is_some_and(|(found, _)| found.sum != about.sum) {
-            return Some("it was made with another version of this lesson".into());
-        }
-        if version != env!("CARGO_PKG_VERSION") {
-            return Some(format!(
-                "it was made with Faultline {version}, which may play differently"
-            ));
-        }
-        let shares = [
-            ("right answers", claims.answers, score.answers),
-            ("goals", claims.goals, score.goals),
-            ("seeds", claims.seeds, score.seeds),
-        ];
-        let differ = shares.into_iter().find(|(_, claimed, real)| claimed != real);
-        Some(match differ {
-            Some((what, claimed, real)) => format!(
-                "it was changed: it says {what}: {} of {}; the replay gives {} of {}",
-                claimed.got, claimed.of, real.got, real.of
-            ),
-            None => "it was changed: what it says was done gives another digest".into(),
-        })
-    }
 }
 
-// ---- the table as a file ----
-
-const COLUMNS: [&str; 15] = [
-    "name",
-    "task",
-    "seed of the name",
-    "right answers",
-    "questions",
-    "goals reached",
-    "goals",
-    "seeds passed",
-    "seeds",
-    "tasks shown how",
-    "digest",
-    "equal acts",
-    "nearly equal acts",
-    "note",
-    "file",
-];
-
-/// The table for a spreadsheet: comma-separated values (RFC 4180) in UTF-8, with the mark by which Excel knows that.
-pub fn csv(rows: &[Row]) -> String {
-    let mut text = format!("\u{feff}{}\r\n", COLUMNS.join(","));
-    for row in rows {
-        let seed = row.seed_of_name.map_or_else(String::new, |seed| seed.to_string());
-        let mut cells = vec![as_text(&row.name), as_text(&row.task), seed];
-        match &row.score {
-            Some(Score { answers, goals, seeds, .. }) => {
-                for Share { got, of } in [answers, goals, seeds] {
-                    cells.extend([got.to_string(), of.to_string()]);
-                }
-                cells.push(row.shown_how.to_string());
-                cells.push(if row.is_as_claimed { "right" } else { "wrong" }.into());
-            }
-            None => cells.extend(std::iter::repeat_n(String::new(), 8)),
+/// Returns how a hand-in differs from its replay, if it does.
+fn difference(hand_in: &HandIn, key: &Key, score: &Score) -> Option<String> {
+    let HandIn { name, claims, about, version, .. } = hand_in;
+    match about.seed {
+        Some(seed) if !gives(name, seed) => {
+            return Some("the name does not give this seed: the name was garbled, or the work is somebody else's".into());
         }
-        let people = [&row.equal_to, &row.nearly_equal_to];
-        cells.extend(people.map(|people| as_text(&people.join(", "))));
-        cells.extend([as_text(&row.note), as_text(&row.file)]);
-        text.push_str(&cells.join(","));
-        text.push_str("\r\n");
+        None if key.lesson.seed_from_name => {
+            return Some("its seed does not come from the name".into());
+        }
+        Some(_) | None => {}
     }
-    text
-}
-
-/// A cell that no spreadsheet takes for a formula. Where a comma is part of numbers, they split lines at `;`.
-fn as_text(cell: &str) -> String {
-    let formula = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
-    let part = |part: &str| match part.trim_start().starts_with(formula) {
-        true => format!("'{part}"),
-        false => part.to_string(),
-    };
-    quoted(&cell.split(';').map(part).collect::<Vec<_>>().join(";"))
+    if key.about.sum != about.sum {
+        let answers =
+            if score.answers.of > 0 { ": add that version to mark its answers" } else { "" };
+        return Some(format!("{OTHER_LESSON}{answers}"));
+    }
+    if claims == score {
+        return None;
+    }
+    if version != env!("CARGO_PKG_VERSION") {
+        return Some(format!("it was made with Faultline {version}, which may play differently"));
+    }
+    let shares = [
+        ("right answers", claims.answers, score.answers),
+        ("goals", claims.goals, score.goals),
+        ("seeds", claims.seeds, score.seeds),
+    ];
+    let differ = shares.into_iter().find(|(_, claimed, real)| claimed != real);
+    Some(match differ {
+        Some((what, claimed, real)) => format!(
+            "it was changed: it says {what}: {} of {}; the replay gives {} of {}",
+            claimed.got, claimed.of, real.got, real.of
+        ),
+        None => "it was changed: what it says was done gives another digest".into(),
+    })
 }

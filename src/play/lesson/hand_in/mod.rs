@@ -23,10 +23,14 @@
 //! A [`Replay`] does the same once more. The numbers in the text are those of a replay, too, so that an honest text
 //! always says what its replay gives. This checks work, not identity.
 
+mod class_list;
+mod copies;
+mod gradebook;
 mod grading;
-mod mail;
+mod intake;
 mod names;
 mod replay;
+mod tables;
 mod text;
 mod work;
 
@@ -37,10 +41,14 @@ use faultline_sim::Digest;
 
 use super::{Lesson, Then, outline};
 
-pub use grading::{Grading, Row, csv};
+pub use class_list::ClassList;
+pub use gradebook::{Attempts, Gradebook, gradebook};
+pub use grading::Grading;
+pub use intake::{FILE_MAX, FILE_TOO_LARGE, decoded, is_hidden};
 pub use names::{SEEDS_TRIED, for_name, why_not, why_not_with};
-pub use replay::{Key, Replay, Score, Share};
-pub use text::{Broken, HandIn, find, kept, tidy_name, write};
+pub use replay::{Answer, Key, Replay, Score, Share};
+pub use tables::{QuestionRow, Row, csv, questions, questions_csv};
+pub use text::{Broken, HandIn, find, find_in_plain, kept, tidy_name, write};
 pub use work::{Done, Made, Record, Tried, Work};
 
 /// Which lesson or challenge a hand-in is about.

@@ -5,6 +5,8 @@
 
 use std::hash::Hasher;
 
+use unicode_normalization::UnicodeNormalization;
+
 use crate::Session;
 use crate::lesson::check::errors_in;
 use crate::lesson::judge::open;
@@ -21,9 +23,18 @@ const SEED_MAX: u64 = 999_999;
 /// A lesson is tried with these seeds before names may give others.
 pub const SEEDS_TRIED: [u64; 5] = [11, 22, 33, 44, 55];
 
-/// Whether two names are those of one person, however they typed them.
-pub fn is_same_name(one: &str, other: &str) -> bool {
-    letters(one).eq(letters(other))
+/// Returns a name with each letter in one piece (Unicode NFC), as most keyboards type it.
+pub fn composed(name: &str) -> String {
+    name.nfc().collect()
+}
+
+/// Returns what all spellings of a name have in common, whatever their case, punctuation and order of words.
+pub fn name_key(name: &str) -> String {
+    let name = composed(name);
+    let words = name.split(|it: char| it.is_whitespace() || it == ',' || it == '-');
+    let mut words: Vec<String> = words.map(|word| letters(word).collect()).collect();
+    words.sort();
+    words.concat()
 }
 
 fn letters(name: &str) -> impl Iterator<Item = char> {
@@ -42,7 +53,9 @@ fn seeds_of(name: &str) -> impl Iterator<Item = u64> {
 
 /// Whether a name gives this seed.
 pub fn gives(name: &str, seed: u64) -> bool {
-    seeds_of(name).any(|given| given == seed)
+    // Some programs take accents apart, and others put them together.
+    let spellings = [name.to_string(), composed(name), name.nfd().collect()];
+    spellings.iter().any(|name| seeds_of(name).any(|given| given == seed))
 }
 
 /// The lesson with the seed that a name gives, and that seed. An error says why there is none.

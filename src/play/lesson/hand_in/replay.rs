@@ -53,6 +53,14 @@ pub struct Share {
     pub of: u64,
 }
 
+/// The first answer to a question.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Answer {
+    pub question: String,
+    pub choice: String,
+    pub is_right: bool,
+}
+
 /// What somebody's work has come to.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Score {
@@ -85,6 +93,8 @@ pub struct Replay {
     digest: Digest,
     /// What was done at a moment that the learner chose, without what the lesson has shown.
     moments: Vec<String>,
+    /// The goals and seeds of the tasks in which the solution was shown.
+    shown_points: u64,
 }
 
 impl Replay {
@@ -103,7 +113,16 @@ impl Replay {
         let mut digest = Digest::default();
         digest.write(key.about.sum.as_bytes());
         digest.write_u64(key.about.seed.unwrap_or_default());
-        Replay { key, work, place: 0, task: None, score, digest, moments: Vec::new() }
+        Replay {
+            key,
+            work,
+            place: 0,
+            task: None,
+            score,
+            digest,
+            moments: Vec::new(),
+            shown_points: 0,
+        }
     }
 
     /// Goes on for a moment. `None` while there is more to play. An error says what cannot be replayed.
@@ -118,6 +137,34 @@ impl Replay {
             }
             Err(why) => Some(Err(why)),
         }
+    }
+
+    /// Returns the points so far: one for each right answer, goal and seed, but none for a solution that was shown.
+    pub fn points(&self) -> Share {
+        let shares = [self.score.answers, self.score.goals, self.score.seeds];
+        Share {
+            got: shares.iter().map(|it| it.got).sum::<u64>() - self.shown_points,
+            of: shares.iter().map(|it| it.of).sum(),
+        }
+    }
+
+    /// Returns the answers that were given.
+    pub fn answers(&self) -> Vec<Answer> {
+        let answer = |(&place, done): (&usize, &Done)| {
+            let (Done::Answered(choice), Then::Ask(question)) =
+                (done, &self.key.lesson.cards.get(place)?.then)
+            else {
+                return None;
+            };
+            let (choice, is_right) = self.key.choice(place, *choice)?;
+            Some(Answer { question: question.text.clone(), choice: choice.into(), is_right })
+        };
+        self.work.iter().filter_map(answer).collect()
+    }
+
+    /// Returns whether the learner acted in a task without being shown how.
+    pub fn has_own_work(&self) -> bool {
+        self.work.values().any(|done| matches!(done, Done::Tried(tried) if !tried.was_shown))
     }
 
     /// Acts with their moments, as far as those tell one learner from another: what is done before the run goes on
@@ -140,7 +187,7 @@ impl Replay {
         let Some(card) = self.key.lesson.cards.get(self.place) else { return Ok(false) };
         let heading = || format!("“{}”", self.key.lesson.steps[card.step]);
         match (self.task.take(), self.work.get(&self.place), &card.then) {
-            (Some(mut again), _, Then::Try(_)) => {
+            (Some(mut again), done, Then::Try(_)) => {
                 let over = again.go_on().map_err(|why| format!("{}: {why}", heading()))?;
                 if !over {
                     self.task = Some(again);
@@ -149,6 +196,9 @@ impl Replay {
                 let (reached, seeds) = again.came_to();
                 self.score.goals.got += reached;
                 self.score.seeds.got += seeds;
+                if matches!(done, Some(Done::Tried(tried)) if tried.was_shown) {
+                    self.shown_points += reached + seeds;
+                }
                 self.digest.write(again.session.digest().as_bytes());
                 [reached, seeds].into_iter().for_each(|count| self.digest.write_u64(count));
             }

@@ -1,12 +1,14 @@
 //! The text of a hand-in: written for people, and read back whatever mail programs and word processors made of it.
 
+use std::collections::BTreeMap;
+
 use crate::lesson::{Lesson, Then};
 use crate::link::packed::{Unpacked, pack, unpack};
 use crate::script::{clean, read_line, values};
 use faultline_sim::Time;
 
 use super::About;
-use super::mail::readable;
+use super::intake::documents;
 use super::replay::{Key, Score, Share};
 use super::work::{Done, Made, Tried, Work};
 
@@ -15,6 +17,9 @@ const NAME_MAX: usize = 100;
 
 /// What stands in brackets is at most so long, in bytes: nobody does more in one act.
 const FACT_MAX: usize = 4_000;
+
+/// A hand-in is compared with so many earlier ones of the same name and digest, to tell whether it is a quote.
+const QUOTED_MAX: usize = 16;
 
 /// A packed program is written in lines of this many characters, which no mail program wraps.
 const PACKED_LINE: usize = 60;
@@ -103,7 +108,7 @@ pub fn write(name: &str, key: &Key, work: &Work, score: &Score) -> String {
     text
 }
 
-/// Work that somebody may take up again, as a browser keeps it. [`find`] reads it back.
+/// Work that somebody may take up again, as a browser keeps it. [`find_in_plain`] reads it back.
 pub fn kept(name: &str, about: &About, lesson: &Lesson, work: &Work) -> String {
     let name = if name.is_empty() { "?" } else { name };
     head(name, about, lesson) + &done(lesson, work, &|_, _| String::new()) + "[digest]\n"
@@ -165,14 +170,33 @@ fn tried_text(number: usize, tried: &Tried) -> String {
 
 // ---- reading ----
 
-/// Every hand-in in a text, whatever stands around them. One that stands there twice, as in a mail that quotes
-/// another, is found once.
+/// Returns every hand-in in a text, which may be a mail or HTML. One that is quoted again is found once.
 pub fn find(text: &str) -> Vec<Result<HandIn, Broken>> {
+    let texts =
+        documents("", text.as_bytes()).into_iter().filter_map(|document| document.text.ok());
+    find_in_plain(&texts.collect::<Vec<_>>().join("\n"))
+}
+
+/// Returns whether a plain text has at least the beginning of a hand-in.
+pub(super) fn has_hand_in(text: &str) -> bool {
+    !find_in_plain(text).is_empty()
+}
+
+/// Like [`find`], for plain text only. A page that calls only this need not download the readers of mail and HTML.
+pub fn find_in_plain(text: &str) -> Vec<Result<HandIn, Broken>> {
     let mut found: Vec<Result<HandIn, Broken>> = Vec::new();
+    let mut by_name: BTreeMap<(String, String), Vec<usize>> = BTreeMap::new();
     let mut open: Option<Reader> = None;
     let mut keep = |reader: Option<Reader>| {
-        let read = reader.map(Reader::end);
-        found.extend(read.filter(|read| !found.contains(read)));
+        let Some(reader) = reader else { return };
+        let alike = by_name
+            .entry((reader.hand_in.name.clone(), reader.hand_in.claims.digest.clone()))
+            .or_default();
+        let read = reader.end();
+        if alike.iter().rev().take(QUOTED_MAX).all(|index| found[*index] != read) {
+            alike.push(found.len());
+            found.push(read);
+        }
     };
     for fact in facts(text) {
         let lower = fact.to_ascii_lowercase().replace(['–', '—', '‑'], "-");
@@ -191,22 +215,9 @@ pub fn find(text: &str) -> Vec<Result<HandIn, Broken>> {
     found
 }
 
-/// What there is in a file that has no hand-in in it.
-pub fn none_in(text: &str) -> &'static str {
-    let begins = |with: &str| text.starts_with(with);
-    match () {
-        () if begins("PK\u{3}\u{4}") => {
-            "this is a Word document or an archive: save the text as a text file, or paste it"
-        }
-        () if begins("%PDF") || begins("{\\rtf") => "save the text as a text file, or paste it",
-        () if text.trim().is_empty() => "the file is empty",
-        () => "there is no hand-in in this file",
-    }
-}
-
 /// What stands in brackets, with single spaces between its words.
 fn facts(text: &str) -> Vec<String> {
-    let text = plain(&readable(text));
+    let text = plain(text);
     let inside = text.split('[').skip(1).filter_map(|rest| rest.split_once(']'));
     let short = inside.map(|(fact, _)| fact).filter(|fact| fact.len() <= FACT_MAX);
     short.map(|fact| fact.split_whitespace().collect::<Vec<_>>().join(" ")).collect()

@@ -45,7 +45,7 @@ fn a_challenge_is_done_handed_in_and_graded() {
     let cells = cells(&page);
     let task = "What goes first?";
     assert_eq!(cells[..7], ["Ada <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "right", ""]);
-    assert_eq!(cells[8..14], ["Bob <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "wrong"]);
+    assert_eq!(cells[10..16], ["Bob <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "wrong"]);
     page.click("Clear");
     page.eval(&format!(
         "(() => {{ const dataTransfer = new DataTransfer(); \
@@ -54,7 +54,7 @@ fn a_challenge_is_done_handed_in_and_graded() {
          document.querySelector('.grade-in').dispatchEvent(new DragEvent('drop', {{ dataTransfer, bubbles: true, cancelable: true }})) }})()"
     ));
     page.wait_for_text("1 of 2 say what their replay gives.");
-    page.wait_for_text("bob.txt: there is no hand-in in this file");
+    page.wait_for_text("bob.txt: there is no hand-in in it");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
@@ -107,4 +107,29 @@ fn a_lesson_that_somebody_wrote_is_played_and_handed_in() {
     let text = handed_in(&page, "Ada");
     assert!(text.contains("[lesson: two-left "), "{text}");
     assert_eq!(page.console_errors(), Vec::<String>::new());
+}
+
+#[test]
+fn a_moodle_archive_and_its_worksheet_give_the_sheet_to_upload() {
+    let page = Page::open("#/grade");
+    let choose = |input: usize, name: &str, bytes: &[u8]| {
+        page.eval(&format!(
+            "(() => {{ const list = new DataTransfer(); list.items.add(new File([new Uint8Array({bytes:?})], '{name}')); \
+             const input = document.querySelectorAll('.grade-in [type=file]')[{input}]; input.files = list.files; \
+             input.dispatchEvent(new Event('change', {{ bubbles: true }})); }})()"
+        ));
+    };
+    page.control("Grade these");
+    choose(0, "moodle.zip", include_bytes!("../../../grading/moodle.zip"));
+    page.wait_for_text("4 of 4 say what their replay gives.");
+    choose(2, "sheet.csv", b"Identifier,Full name,Grade,Maximum Grade\nParticipant 4712,Li Lei,,10\nParticipant 5,Ann Away,,10\n");
+    page.wait_for_text("nothing was handed in");
+    page.eval(
+        "(URL.createObjectURL = (blob) => (blob.text().then((text) => window.saved = text), 'blob:none'), HTMLAnchorElement.prototype.click = () => {})",
+    );
+    page.click("Save for the gradebook (.csv)");
+    page.wait_until(
+        "the sheet",
+        "/4712,Li Lei,[0-9.]+,10\\s+Participant 5,Ann Away,,10/.test(window.saved)",
+    );
 }

@@ -1,0 +1,156 @@
+//! The students of a class: a list of names, or the sheet that a learning platform exports.
+
+use std::collections::BTreeMap;
+
+use super::Row;
+use super::intake::table::{Table, is_address};
+use super::intake::{FILE_MAX, FILE_TOO_LARGE, decoded};
+use super::names::{composed, name_key};
+
+/// Headers, in lower case and without anything but letters.
+const NAMES: [&str; 4] = ["student", "fullname", "name", "studentname"];
+const FIRST_NAMES: [&str; 2] = ["firstname", "givenname"];
+const LAST_NAMES: [&str; 3] = ["lastname", "surname", "familyname"];
+const IDS: [&str; 4] = ["identifier", "id", "idnumber", "studentid"];
+
+/// The header is among so many rows at the top.
+const HEADER_WITHIN: usize = 10;
+
+/// A class list with its sheet, which can be filled in.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ClassList {
+    pub(super) sheet: Table,
+    /// The index of the header row.
+    pub(super) header: usize,
+    pub(super) students: Vec<Student>,
+    /// The students by their ids, addresses and names. `None` where several share one.
+    known_as: BTreeMap<String, Option<usize>>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Student {
+    pub name: String,
+    pub id: String,
+    /// The index of their row in the sheet.
+    pub row: usize,
+}
+
+impl ClassList {
+    /// Reads a table with a column of names, or a text with one name on each line. An error says what is missing.
+    pub fn read(bytes: &[u8]) -> Result<ClassList, String> {
+        if bytes.len() as u64 > FILE_MAX {
+            return Err(FILE_TOO_LARGE.into());
+        }
+        if bytes.starts_with(b"PK\x03\x04") {
+            return Err("this is a workbook or an archive: save the class list as CSV".into());
+        }
+        let text = decoded(bytes);
+        let mut sheet = Table::read(&text);
+        let has_names =
+            |row: &Vec<String>| column(row, &NAMES).or(column(row, &LAST_NAMES)).is_some();
+        let header = match sheet.rows.iter().take(HEADER_WITHIN).position(has_names) {
+            Some(header) => header,
+            // "Müller, Zoë" has two cells, and no digits.
+            None if sheet.rows.iter().all(|row| row.len() <= 2) && !text.contains(|it: char| it.is_ascii_digit() || it == '@') => {
+                let names = text.lines().map(|line| vec![line.trim().trim_matches('"').to_string()]);
+                sheet = Table { separator: b',', rows: std::iter::once(vec!["name".to_string()]).chain(names).collect() };
+                0
+            }
+            None => return Err("no column has names: call it Name, Full name or Student, or have First name and Last name".into()),
+        };
+        let titles = &sheet.rows[header];
+        let (mut students, mut known_as) = (Vec::new(), BTreeMap::new());
+        for (index, row) in sheet.rows.iter().enumerate().skip(header + 1) {
+            let cell = |headers: &[&str]| {
+                column(titles, headers).and_then(|at| row.get(at)).map_or("", |it| it.trim())
+            };
+            let name = match column(titles, &LAST_NAMES) {
+                Some(_) if !cell(&FIRST_NAMES).is_empty() || cell(&NAMES).is_empty() => {
+                    format!("{} {}", cell(&FIRST_NAMES), cell(&LAST_NAMES))
+                }
+                Some(_) => format!("{} {}", cell(&NAMES), cell(&LAST_NAMES)),
+                None => cell(&NAMES).to_string(),
+            };
+            // Moodle writes "Participant 4711", and a spreadsheet may write "4711.0".
+            let id = cell(&IDS).rsplit(' ').next().unwrap_or_default();
+            let id = id.strip_suffix(".0").unwrap_or(id);
+            if is_points_row(row) || name_key(&name).is_empty() && id.is_empty() || *row == *titles
+            {
+                continue;
+            }
+            let addresses: Vec<String> =
+                row.iter().filter(|it| is_address(it)).map(|it| it.trim().to_lowercase()).collect();
+            for key in addresses
+                .iter()
+                .cloned()
+                .chain([id.to_string(), name_key(&name)])
+                .filter(|key| !key.is_empty())
+            {
+                let known: &mut Option<usize> = known_as.entry(key).or_insert(Some(students.len()));
+                known.take_if(|other| *other != students.len());
+            }
+            let id = if id.is_empty() {
+                addresses.into_iter().next().unwrap_or_default()
+            } else {
+                id.into()
+            };
+            students.push(Student { name: composed(name.trim()), id, row: index });
+        }
+        if students.is_empty() {
+            return Err("the class list has no students".into());
+        }
+        Ok(ClassList { sheet, header, students, known_as })
+    }
+
+    /// Returns whose row this is: by the platform's id or the mail address if the list has it, or else by the name.
+    pub(super) fn student_of(&self, row: &Row) -> Option<usize> {
+        [row.id.clone(), name_key(&row.name)].iter().find_map(|key| *self.known_as.get(key)?)
+    }
+
+    /// Notes in the table whom the list does not know, and adds a row for each student who has none.
+    pub fn account(&self, rows: &mut Vec<Row>) {
+        let mut has_row = vec![false; self.students.len()];
+        for row in rows.iter_mut() {
+            match self.student_of(row) {
+                Some(index) => {
+                    has_row[index] = true;
+                    if row.name.is_empty() {
+                        row.name = self.students[index].name.clone();
+                    }
+                }
+                None if row.name.is_empty() => {}
+                None => {
+                    let why = match self.known_as.contains_key(&name_key(&row.name)) {
+                        true => "several students on the class list have this name",
+                        false => "not on the class list",
+                    };
+                    row.note = if row.note.is_empty() {
+                        why.into()
+                    } else {
+                        format!("{}; {why}", row.note)
+                    };
+                }
+            }
+        }
+        let missing = self.students.iter().zip(has_row).filter(|(_, has_row)| !has_row);
+        rows.extend(missing.map(|(student, _)| Row {
+            name: student.name.clone(),
+            id: student.id.clone(),
+            note: "nothing was handed in".into(),
+            ..Row::default()
+        }));
+    }
+}
+
+/// Returns the index of the first of these headers that a row has.
+pub(super) fn column(row: &[String], headers: &[&str]) -> Option<usize> {
+    let letters = |cell: &String| {
+        cell.chars().filter(|it| it.is_alphabetic()).collect::<String>().to_lowercase()
+    };
+    headers.iter().find_map(|header| row.iter().position(|cell| letters(cell) == *header))
+}
+
+/// Returns whether this is the row in which Canvas has the points of each assignment.
+pub(super) fn is_points_row(row: &[String]) -> bool {
+    row.first().is_some_and(|cell| cell.trim() == "Points Possible")
+}

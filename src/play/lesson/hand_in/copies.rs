@@ -1,0 +1,88 @@
+//! Finds the hand-ins that are alike, in a time that grows linearly with their number.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::Row;
+use super::names::name_key;
+
+/// A row names at most so many others.
+const NAMES_MAX: usize = 20;
+
+/// An act that so many different solutions share says nothing about copying.
+const COMMON_FROM: usize = 200;
+
+/// What tells one learner's work from another's.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Fingerprint {
+    pub lesson: String,
+    /// Each act with its moment. Empty if there is nothing to compare.
+    pub acts: BTreeSet<String>,
+}
+
+/// Fills in whose acts are equal or nearly equal. Each row has the fingerprint of the same index.
+pub fn mark(rows: &mut [Row], fingerprints: &[&Fingerprint]) {
+    let keys: Vec<String> = rows.iter().map(|row| name_key(&row.name)).collect();
+    // For each solution, its rows, and the first row of each person.
+    let mut solutions: BTreeMap<&Fingerprint, (Vec<usize>, BTreeMap<&str, usize>)> =
+        BTreeMap::new();
+    for (index, print) in
+        fingerprints.iter().enumerate().filter(|(_, print)| !print.acts.is_empty())
+    {
+        let (all, people) = solutions.entry(print).or_default();
+        all.push(index);
+        people.entry(&keys[index]).or_insert(index);
+    }
+    let mut solutions: Vec<_> = solutions.into_iter().collect();
+    solutions.sort_by_key(|(_, (all, _))| all[0]);
+    let mut with_act: BTreeMap<(&str, &str), Vec<usize>> = BTreeMap::new();
+    for (number, (print, _)) in solutions.iter().enumerate() {
+        print
+            .acts
+            .iter()
+            .for_each(|act| with_act.entry((&print.lesson, act)).or_default().push(number));
+    }
+    let mut groups = 0;
+    for (number, (print, (all, people))) in solutions.iter().enumerate() {
+        let sharing =
+            print.acts.iter().map(|act| &with_act[&(print.lesson.as_str(), act.as_str())]);
+        let mut shared: BTreeMap<usize, usize> = BTreeMap::new();
+        sharing
+            .filter(|it| it.len() < COMMON_FROM)
+            .flatten()
+            .for_each(|other| *shared.entry(*other).or_default() += 1);
+        shared.retain(|other, count| {
+            *other != number && *count * 2 >= print.acts.len().max(solutions[*other].0.acts.len())
+        });
+        let near: Vec<usize> = shared
+            .keys()
+            .flat_map(|other| solutions[*other].1.1.values())
+            .take(NAMES_MAX + 1)
+            .copied()
+            .collect();
+        let equal: Vec<usize> = people.values().take(NAMES_MAX + 1).copied().collect();
+        groups += usize::from(people.len() > 1);
+        for &index in all {
+            let others = |of: &[usize]| {
+                of.iter()
+                    .copied()
+                    .filter(|other| keys[*other] != keys[index])
+                    .take(NAMES_MAX)
+                    .collect::<Vec<_>>()
+            };
+            let names = |of: &[usize]| {
+                others(of).into_iter().map(|other| rows[other].name.clone()).collect()
+            };
+            let digest = |index: usize| rows[index].score.as_ref().map(|score| &score.digest);
+            let twin = others(&equal)
+                .into_iter()
+                .find(|other| digest(*other) == digest(index))
+                .map(|other| rows[other].name.clone());
+            (rows[index].equal_to, rows[index].nearly_equal_to) = (names(&equal), names(&near));
+            rows[index].group = (people.len() > 1).then_some(groups);
+            if let Some(twin) = twin.filter(|_| rows[index].note.is_empty()) {
+                rows[index].note =
+                    format!("the text is the same as that of {twin}, but for the name");
+            }
+        }
+    }
+}

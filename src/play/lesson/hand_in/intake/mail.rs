@@ -1,0 +1,91 @@
+//! Saved mails and mailboxes.
+
+use mail_parser::mailbox::mbox::MessageIterator;
+use mail_parser::{Message, MessageParser, MimeHeaders, PartType};
+
+use super::super::text::has_hand_in;
+use super::{Document, Intake, Source, markup};
+
+impl Intake {
+    /// Returns the documents of a mail or a mailbox; `None` if the file is neither.
+    pub(super) fn mails(&mut self, source: &Source, bytes: &[u8]) -> Option<Vec<Document>> {
+        if has_mail_headers(bytes) {
+            return Some(self.mail(source, bytes));
+        }
+        let first_line_end =
+            bytes.strip_prefix(b"From ").and(bytes.iter().position(|it| *it == b'\n'))?;
+        has_mail_headers(&bytes[first_line_end + 1..]).then(|| {
+            let mails = MessageIterator::new(bytes).flatten().enumerate();
+            mails
+                .flat_map(|(index, mail)| {
+                    let place = format!("{}, mail {}", source.place, index + 1);
+                    self.mail(&Source { place, ..source.clone() }, mail.contents())
+                })
+                .collect()
+        })
+    }
+
+    /// Returns one document for a mail with its attachments, and more for an attachment that holds several.
+    fn mail(&mut self, source: &Source, bytes: &[u8]) -> Vec<Document> {
+        let Some(mail) = MessageParser::default().parse(bytes) else {
+            return source.with(Err("this mail is damaged: save it again".into()));
+        };
+        let source = with_sender(source, &mail);
+        let (mut text, mut problem, mut others) = (String::new(), None, Vec::new());
+        for part in &mail.parts {
+            let attached = source.inner(part.attachment_name().unwrap_or("attachment"));
+            let mut inside = match &part.body {
+                PartType::Multipart(_) => continue,
+                PartType::Html(html) => source.with(Ok(markup::html_text(html))),
+                PartType::Text(text) if part.attachment_name().is_none() => {
+                    source.with(Ok(text.to_string()))
+                }
+                _ => self.read(&attached, part.contents()),
+            };
+            let is_single = inside.len() == 1;
+            match inside.pop_if(|only| is_single && only.source.id == source.id) {
+                Some(Document { text: Ok(more), .. }) => text.extend([more.as_str(), "\n"]),
+                Some(Document { text: Err(why), .. }) => {
+                    problem = Some(format!("its attachment cannot be read: {why}"))
+                }
+                None => others.extend(inside),
+            }
+        }
+        let mut documents =
+            source.with(problem.filter(|_| !has_hand_in(&text)).map_or(Ok(text), Err));
+        documents.extend(others);
+        documents
+    }
+}
+
+fn with_sender(source: &Source, mail: &Message<'_>) -> Source {
+    match mail.from().and_then(|from| from.first()) {
+        // A platform's number says more than an address.
+        Some(sender) if source.id.is_empty() || source.id.contains('@') => Source {
+            place: source.place.clone(),
+            id: sender.address().unwrap_or_default().to_lowercase(),
+            name: sender.name().unwrap_or_default().into(),
+        },
+        Some(_) | None => source.clone(),
+    }
+}
+
+/// Returns whether the lines before the first empty one are the headers of a mail (RFC 5322, section 2.2).
+fn has_mail_headers(bytes: &[u8]) -> bool {
+    let mut is_mail = false;
+    for line in bytes.split(|it| *it == b'\n') {
+        let name =
+            line.iter().position(|it| *it == b':').map(|colon| line[..colon].to_ascii_lowercase());
+        match (line, name) {
+            ([] | [b'\r'], _) => return is_mail,
+            ([b' ' | b'\t', ..], _) => {}
+            (_, Some(name))
+                if name.iter().all(|it| it.is_ascii_alphanumeric() || b"-_.".contains(it)) =>
+            {
+                is_mail |= name == b"from" || name.starts_with(b"content-t");
+            }
+            _ => return false,
+        }
+    }
+    false
+}

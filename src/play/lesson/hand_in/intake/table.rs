@@ -1,0 +1,93 @@
+//! Tables as spreadsheets save them, and the rows of a form's export.
+
+use csv::ReaderBuilder;
+
+use super::super::text::has_hand_in;
+use super::{Document, Source, markup};
+
+/// How the tables that Faultline writes begin. One of them may lie among the hand-ins.
+const OWN_HEADERS: [&str; 3] =
+    ["name,task,seed of the name,", "name,id,attempts,", "task,question,answered,"];
+
+/// The cells of a table.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Table {
+    pub separator: u8,
+    pub rows: Vec<Vec<String>>,
+}
+
+impl Table {
+    /// Reads a table with the separator that divides its first rows most evenly.
+    pub fn read(text: &str) -> Table {
+        let text = text.trim_start_matches('\u{feff}');
+        let text = text
+            .strip_prefix("sep=")
+            .and_then(|rest| rest.split_once('\n'))
+            .map_or(text, |(_, rest)| rest);
+        let rows = |separator: u8| {
+            let reader = ReaderBuilder::new()
+                .delimiter(separator)
+                .has_headers(false)
+                .flexible(true)
+                .from_reader(text.as_bytes());
+            reader
+                .into_records()
+                .flatten()
+                .map(|row| row.iter().map(str::to_string).collect::<Vec<_>>())
+        };
+        let fit = |separator: &u8| {
+            let widths: Vec<usize> = rows(*separator).take(20).map(|row| row.len()).collect();
+            let percent = |width: usize| {
+                widths.iter().filter(|it| **it == width).count() * 100 / widths.len()
+            };
+            widths.iter().filter(|width| **width > 1).map(|&width| (percent(width), width)).max()
+        };
+        let separator = [b'\t', b';', b','].into_iter().max_by_key(fit).unwrap_or(b',');
+        Table { separator, rows: rows(separator).collect() }
+    }
+}
+
+pub fn is_address(cell: &str) -> bool {
+    cell.split_once('@').is_some_and(|(user, host)| !user.is_empty() && host.contains('.'))
+        && !cell.trim().contains(char::is_whitespace)
+}
+
+/// Returns a document for each row below the header.
+pub fn form_rows(source: &Source, text: &str) -> Vec<Document> {
+    // An empty table is where the output is about to go.
+    if text.is_empty() && source.id.is_empty()
+        || OWN_HEADERS.iter().any(|header| text.starts_with(header))
+    {
+        return Vec::new();
+    }
+    let rows = Table::read(text).rows;
+    let filled =
+        |row: &[String]| row.iter().filter(|cell| cell.contains(char::is_alphanumeric)).count();
+    let texts: Vec<String> = rows.iter().map(|row| markup::readable(&row.join("\n"))).collect();
+    let Some(first) = texts.iter().position(|text| has_hand_in(text)) else {
+        return source.with(Err("there is no hand-in in this table".into()));
+    };
+    // A text that merely has this ending is torn into rows.
+    if !texts[first].to_lowercase().contains("[digest")
+        && rows.iter().all(|row| row.len() <= 3)
+        && first == 0
+    {
+        return source.with(Ok(text.into()));
+    }
+    let widest = rows[..first].iter().map(|row| filled(row)).max().unwrap_or_default();
+    let header = rows[..first]
+        .iter()
+        .position(|row| filled(row) >= widest.min(2) && !row.iter().any(|cell| is_address(cell)));
+    let below = rows.iter().zip(texts).enumerate().skip(header.map_or(0, |index| index + 1));
+    below
+        .filter(|(_, (row, _))| filled(row) > 0)
+        .map(|(index, (row, text))| {
+            let id = row
+                .iter()
+                .find(|cell| is_address(cell))
+                .map_or_else(|| source.id.clone(), |it| it.trim().to_lowercase());
+            let place = format!("{}, row {}", source.place, index + 1);
+            Document { source: Source { place, id, ..source.clone() }, text: Ok(text) }
+        })
+        .collect()
+}

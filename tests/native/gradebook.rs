@@ -1,0 +1,176 @@
+//! Class lists, and the tables that a gradebook imports.
+
+use std::process::Command;
+use std::rc::Rc;
+
+use faultline::labs::ALL;
+use faultline::play::lesson::hand_in::{
+    About, Attempts, ClassList, Done, Key, Replay, Row, Share, Work, gradebook, questions, write,
+};
+use faultline::play::lesson::{Then, read};
+
+use crate::intake::{graded, path, rows_of, text};
+
+fn row(name: &str, id: &str, task: &str, got: u64) -> Row {
+    let (name, id, task) = (name.into(), id.into(), task.into());
+    Row {
+        name,
+        id,
+        task,
+        points: Some(Share { got, of: 5 }),
+        score: Some(Default::default()),
+        ..Row::default()
+    }
+}
+
+fn lines(rows: &[Row], class: Option<&str>, attempts: Attempts) -> Vec<String> {
+    let class = class.map(|text| ClassList::read(text.as_bytes()).unwrap());
+    let csv = gradebook(rows, class.as_ref(), attempts).csv;
+    csv.trim_start_matches('\u{feff}').lines().map(String::from).collect()
+}
+
+#[test]
+fn each_student_has_one_line_with_their_best_or_last_attempt() {
+    let rows = [
+        row("Zoë Müller", "7", "A", 4),
+        row("=Bo", "", "B", 1),
+        row("müller, zoë", "", "A", 2),
+        row("Zoe M", "7", "B", 5),
+    ];
+    let expected = |a| {
+        [
+            "name,id,attempts,A (out of 5),B (out of 5),note".into(),
+            "'=Bo,,1,,1,".into(),
+            format!("Zoë Müller,7,3,{a},5,"),
+        ]
+    };
+    assert_eq!(lines(&rows, None, Attempts::Best), expected(4));
+    assert_eq!(lines(&rows, None, Attempts::Last), expected(2));
+}
+
+#[test]
+fn a_moodle_worksheet_is_filled_in_on_its_own_scale() {
+    let sheet = "Identifier,Full name,Status,Grade,Maximum Grade\nParticipant 4711,Zoë Müller,Submitted,,20.00\nParticipant 9,Ann Away,No submission,,20.00\n";
+    let filled = lines(&[row("Typed Otherwise", "4711", "A", 4)], Some(sheet), Attempts::Best);
+    assert_eq!(
+        filled[1..],
+        [
+            "Participant 4711,Zoë Müller,Submitted,16.00,20.00",
+            "Participant 9,Ann Away,No submission,,20.00"
+        ]
+    );
+}
+
+#[test]
+fn a_canvas_sheet_gets_the_points_in_the_column_of_each_task() {
+    let sheet = "Student,ID,Section,A (55)\n    Points Possible,,,10.00\n\"Müller, Zoë\",101,S1,\n\"Away, Ann\",102,S1,3\n";
+    let filled = lines(
+        &[row("Z", "101", "A", 4), row("Zoë Müller", "", "B", 3)],
+        Some(sheet),
+        Attempts::Best,
+    );
+    assert_eq!(
+        filled,
+        [
+            "Student,ID,Section,A (55),B",
+            "    Points Possible,,,10.00,5",
+            "\"Müller, Zoë\",101,S1,8.00,3",
+            "\"Away, Ann\",102,S1,3,"
+        ]
+    );
+}
+
+#[test]
+fn a_class_list_names_the_missing_and_the_unknown_however_it_is_written() {
+    for list in [
+        "Müller, Zoë\nAnn Away\n\n李雷\n",
+        "Week 3\n\nFirst name;Last name;Email\nZoe\u{308};Müller;z@example.org\nAnn;Away;a@example.org\n;李雷;l@example.org\n",
+        "ID\tName\n101\tSomebody Else\n5\tAnn Away\n102.0\tLi Lei\n```\n",
+    ] {
+        let mut rows = rows_of(&["canvas.zip"]);
+        ClassList::read(list.as_bytes()).unwrap().account(&mut rows);
+        let noted: Vec<_> = rows
+            .iter()
+            .filter(|row| !row.note.is_empty())
+            .map(|row| (row.name.as_str(), row.note.as_str()))
+            .collect();
+        assert_eq!(
+            noted,
+            [("Pat O'Brien", "not on the class list"), ("Ann Away", "nothing was handed in")],
+            "{list}"
+        );
+    }
+    assert!(ClassList::read(b"a,b,c\n1,2,3\n").unwrap_err().contains("no column has names"));
+}
+
+#[test]
+fn a_name_that_two_students_share_gives_neither_a_mark() {
+    let sheet = "Name,ID\nAl Li,1\nAl Li,2\n";
+    let rows = [row("Al Li", "", "A", 5), row("Al Li", "2", "A", 3)];
+    assert_eq!(lines(&rows, Some(sheet), Attempts::Best)[1..], ["Al Li,1,", "Al Li,2,3"]);
+}
+
+#[test]
+fn a_solution_that_was_shown_earns_no_points() {
+    let points = |file| rows_of(&[file])[0].points;
+    assert_eq!(points("copied/a.txt"), Some(Share { got: 5, of: 5 }));
+    assert!(text("decomposed-name.txt").contains("shown how"));
+    assert_eq!(points("decomposed-name.txt"), Some(Share { got: 0, of: 5 }));
+}
+
+/// Returns a hand-in in which every question got this choice.
+fn answered(lesson: &str, name: &str, choice: usize) -> String {
+    let key = Rc::new(Key::new(About::new(None, lesson), read(lesson, ALL).unwrap()));
+    let asks =
+        key.lesson.cards.iter().enumerate().filter(|(_, card)| matches!(card.then, Then::Ask(_)));
+    let work: Work = asks.map(|(place, _)| (place, Done::Answered(choice))).collect();
+    write(name, &key, &work, &Replay::new(key.clone(), work.clone()).finish().unwrap())
+}
+
+const QUIZ: &str = "lesson Quiz\nlab raft seed=1 load=0\nstep A\nwhen agreed: ask Does somebody lead?\nif agreed: Yes\nif not agreed: No\n+1s answer So.\n";
+
+#[test]
+fn the_questions_say_how_many_were_wrong_and_what_they_chose() {
+    let all = [("Al", 0), ("Bo", 1), ("Cy", 1)]
+        .map(|(name, choice)| answered(QUIZ, name, choice))
+        .concat();
+    let found = questions(&graded(&[("quiz", QUIZ.as_bytes()), ("all", all.as_bytes())]));
+    let found: Vec<_> = found
+        .iter()
+        .map(|it| (it.question.as_str(), it.wrong, it.answered, it.commonest_mistake.as_str()))
+        .collect();
+    assert_eq!(found, [("Does somebody lead?", 2, 3, "No")]);
+}
+
+#[test]
+fn answers_are_not_marked_by_another_version_of_their_lesson() {
+    let swapped =
+        QUIZ.replace("if agreed: Yes\nif not agreed: No", "if not agreed: No\nif agreed: Yes");
+    let row =
+        &graded(&[("quiz", swapped.as_bytes()), ("work", answered(QUIZ, "Bo", 1).as_bytes())])[0];
+    assert_eq!(
+        (row.score.as_ref().unwrap().answers.got, row.points, row.digest_word()),
+        (0, None, "other version")
+    );
+}
+
+#[test]
+fn the_command_fills_in_a_class_list_and_fails_if_somebody_is_missing() {
+    let list = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("class-list.txt");
+    std::fs::write(&list, "A One\nAnn Away\n").unwrap();
+    let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
+    let output = command
+        .arg("grade")
+        .arg(path("copied/a.txt"))
+        .arg("--class")
+        .arg(list)
+        .args(["--gradebook", "best"])
+        .output()
+        .unwrap();
+    assert!(
+        String::from_utf8_lossy(&output.stdout).ends_with("\r\nA One,5\r\nAnn Away,\r\n"),
+        "{output:?}"
+    );
+    assert!(String::from_utf8_lossy(&output.stderr).contains("Ann Away: nothing was handed in"));
+    assert_eq!(output.status.code(), Some(1));
+}

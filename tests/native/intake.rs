@@ -1,0 +1,312 @@
+//! Grading reads what teachers receive, and accounts for all of it. The files in `tests/grading` are mock-ups with
+//! invented names.
+
+use std::fs;
+use std::io::{Cursor, Write};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use faultline::labs::ALL;
+use faultline::play::lesson::hand_in::{FILE_MAX, Grading, Row, csv, find};
+use faultline::play::lesson::{check, warnings};
+use proptest::prelude::*;
+use proptest::sample::{Index, select};
+use proptest::test_runner::{Config, RngSeed};
+use zip::write::SimpleFileOptions;
+
+pub fn path(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/grading").join(name)
+}
+
+pub fn text(name: &str) -> String {
+    fs::read_to_string(path(name)).unwrap()
+}
+
+pub fn graded(files: &[(&str, &[u8])]) -> Vec<Row> {
+    let mut grading = Grading::default();
+    files.iter().for_each(|(name, bytes)| grading.add_file(name, bytes));
+    while grading.go_on(ALL) {}
+    grading.rows()
+}
+
+pub fn rows_of(names: &[&str]) -> Vec<Row> {
+    let contents: Vec<Vec<u8>> = names.iter().map(|name| fs::read(path(name)).unwrap()).collect();
+    graded(&names.iter().copied().zip(contents.iter().map(Vec::as_slice)).collect::<Vec<_>>())
+}
+
+/// Returns the name, the id and the digest of each row.
+fn brief(rows: &[Row]) -> Vec<String> {
+    rows.iter().map(|row| format!("{}|{}|{}", row.name, row.id, row.digest_word())).collect()
+}
+
+fn zipped(entries: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, bytes) in entries {
+        archive.start_file(*name, SimpleFileOptions::default()).unwrap();
+        archive.write_all(bytes).unwrap();
+    }
+    archive.finish().unwrap().into_inner()
+}
+
+#[test]
+fn exports_and_mails_give_each_student_with_their_id() {
+    let cases: [(&str, &[&str]); 8] = [
+        (
+            "moodle.zip",
+            &[
+                "Zoë Müller|4711|right",
+                "李雷|4712|right",
+                "Pat O'Brien|4713|right",
+                "=1+1|4714|right",
+            ],
+        ),
+        ("canvas.zip", &["Zoë Müller|101|right", "李雷|102|right", "Pat O'Brien|103|right"]),
+        (
+            "three-mails.mbox",
+            &[
+                "Pat O'Brien|s@example.org|right",
+                "李雷|s@example.org|right",
+                "Zoë Müller|s@example.org|right",
+            ],
+        ),
+        (
+            "forms-no-hand-in.csv",
+            &[
+                "Zoë Müller|s0@example.org|right",
+                "|s1@example.org|",
+                "Pat O'Brien|s2@example.org|right",
+            ],
+        ),
+        ("signature-qp.eml", &["Zoë Müller|student@example.org|right"]),
+        ("latin2.eml", &["Łucja Żak|student@example.org|right"]),
+        ("named-entities.html", &["Zoë Müller||right"]),
+        ("decomposed-name.txt", &["Zoë Müller||right"]),
+    ];
+    for (file, expected) in cases {
+        assert_eq!(brief(&rows_of(&[file])), expected, "{file}");
+    }
+}
+
+#[test]
+fn a_folder_with_a_form_and_an_earlier_table_has_a_line_for_each_student() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("forms-folder");
+    fs::create_dir_all(&folder).unwrap();
+    for file in ["forms.csv", "late.txt"] {
+        fs::copy(path("forms-folder").join(file), folder.join(file)).unwrap();
+    }
+    fs::write(folder.join("marks.csv"), csv(&rows_of(&["canvas.zip"]))).unwrap();
+    let output =
+        Command::new(env!("CARGO_BIN_EXE_faultline")).arg("grade").arg(&folder).output().unwrap();
+    let names: Vec<String> = csv::Reader::from_reader(&output.stdout[..])
+        .records()
+        .map(|row| row.unwrap()[0].to_string())
+        .collect();
+    assert_eq!(names, ["Zoë Müller", "李雷", "Pat O'Brien", "Łucja Żak"]);
+    assert_eq!(output.status.code(), Some(0));
+}
+
+#[test]
+fn what_has_no_hand_in_gets_a_line_with_the_reason() {
+    let good = text("copied/a.txt");
+    let archive = zipped(&[
+        ("Ann Ill_7_assignsubmission_onlinetext/onlinetext.html", b"<p>I was ill.</p>"),
+        ("Bo Pdf_8_assignsubmission_file/work.pdf", b"%PDF-1.7"),
+        ("__MACOSX/._work", b"x"),
+        ("A One_9_assignsubmission_file/work.txt", good.as_bytes()),
+    ]);
+    let rtf = fs::read(path("textedit.rtf")).unwrap();
+    let rows = graded(&[("all.zip", &archive), ("cut.zip", &archive[..60]), ("work.rtf", &rtf)]);
+    assert_eq!(brief(&rows), ["Ann Ill|7|", "Bo Pdf|8|", "A One|9|right", "||", "||"]);
+    for (row, why) in rows.iter().zip(["no hand-in", "PDF", "", "damaged", "RTF"]) {
+        assert!(row.note.contains(why), "{row:?}");
+    }
+}
+
+#[test]
+fn a_lesson_that_was_not_supplied_is_asked_for_and_another_version_is_not_called_wrong() {
+    let alone = &rows_of(&["own-title-hand-in.txt"])[0];
+    assert!(
+        alone.score.is_none() && alone.note.contains("the text of that lesson is needed"),
+        "{alone:?}"
+    );
+    for (lesson, digest) in
+        [("own-title-lesson.txt", "right"), ("own-title-lesson-reworded.txt", "other version")]
+    {
+        let row = &rows_of(&["own-title-hand-in.txt", lesson])[0];
+        let score = row.score.as_ref().unwrap();
+        assert_eq!(
+            (score.goals.got, score.seeds.got, row.digest_word()),
+            (1, 4, digest),
+            "{lesson}"
+        );
+    }
+}
+
+#[test]
+fn texts_that_differ_only_in_the_name_are_flagged() {
+    let rows = rows_of(&["copied/a.txt", "copied/b.txt", "latin2.eml"]);
+    assert_eq!(rows.iter().map(|row| row.group).collect::<Vec<_>>(), [Some(1), Some(1), None]);
+    assert_eq!(rows[1].note, "the text is the same as that of A One, but for the name");
+    assert!(rows[0].note.contains(&rows[1].name));
+}
+
+#[test]
+fn a_large_group_is_numbered_and_its_rows_stay_short() {
+    let one = text("copied/a.txt");
+    let all: String =
+        (0..40).map(|number| one.replace("A One", &format!("Student {number}"))).collect();
+    let mut grading = Grading::default();
+    grading.add("all.txt", &all);
+    let mut reports = Vec::new();
+    grading.finish(ALL, 3, |done, of| reports.push((done, of)));
+    assert_eq!(reports, (1..=40).map(|done| (done, 40)).collect::<Vec<_>>());
+    let rows = grading.rows();
+    assert!(rows.iter().all(|row| row.equal_to.len() == 20 && row.group == Some(1)));
+    assert_eq!(rows, graded(&[("all.txt", all.as_bytes())]), "threads change nothing");
+}
+
+#[test]
+fn the_example_in_the_manual_is_right() {
+    let rows = graded(&[("grading.md", include_bytes!("../../docs/grading.md"))]);
+    assert_eq!(brief(&rows), ["Ada Lovelace||right"]);
+}
+
+#[test]
+fn large_inputs_are_read_whole_or_refused() {
+    let one = text("copied/a.txt");
+    let long = one.clone()
+        + &"filler text line\n".repeat(500_000)
+        + &one.replace("A One", "Second Student");
+    assert_eq!(find(&long).len(), 2);
+    assert_eq!(find(&format!("<p>{}{one}", "1<2 &".repeat(200_000))).len(), 1);
+    assert!(graded(&[("huge", &vec![0; FILE_MAX as usize + 1])])[0].note.contains("256 MiB"));
+    let nested = (0..6).fold(one.into_bytes(), |inner, _| zipped(&[("inner.zip", &inner)]));
+    assert!(graded(&[("outer.zip", &nested)])[0].note.contains("more than 4 archives"));
+
+    let head = "lesson T\nlab raft seed=1 load=0\nstep A\nwhen agreed: say Hi.\n";
+    let ask = "ask Q?\nif agreed: Yes\nif not agreed: No\n+1s answer ok\n";
+    for (rest, limit) in
+        [(ask.repeat(25_000), "at most 200"), (format!("say {}", "x".repeat(5 << 20)), "4 MiB")]
+    {
+        let errors = check(&format!("{head}{rest}"), ALL);
+        assert!(errors[0].message.contains(limit), "{errors:?}");
+    }
+}
+
+#[test]
+fn a_teacher_is_told_what_a_lesson_will_not_do() {
+    assert!(
+        warnings(&text("own-title-lesson.txt"))[0].message.contains("also called `two-bosses`")
+    );
+    assert_eq!(
+        warnings(&text("hash-in-text.txt")).iter().map(|it| it.line).collect::<Vec<_>>(),
+        [4]
+    );
+    let errors = check(&text("allow-word.txt"), ALL);
+    assert!(
+        errors[0].line == 4 && errors[0].message.contains("takes no word for a node"),
+        "{errors:?}"
+    );
+}
+
+/// A way in which a file travels. It gives the new name and content.
+type Wrapping = fn(String, Vec<u8>) -> (String, Vec<u8>);
+
+fn escaped(text: &[u8]) -> String {
+    String::from_utf8_lossy(text).replace('&', "&amp;").replace('<', "&lt;")
+}
+
+/// The forms that a text is saved in.
+const FORMATS: [Wrapping; 7] = [
+    |name, text| (name, text),
+    |name, text| {
+        (
+            name,
+            String::from_utf8(text)
+                .unwrap()
+                .replace('\n', "\r\n")
+                .encode_utf16()
+                .flat_map(u16::to_le_bytes)
+                .collect(),
+        )
+    },
+    |_, text| {
+        (
+            "work.html".into(),
+            format!("<div>{}</div>", escaped(&text).replace(' ', "</div><div>")).into(),
+        )
+    },
+    |_, text| {
+        (
+            "form.csv".into(),
+            format!("Time;Work\n1,5;\"{}\"\n", String::from_utf8_lossy(&text).replace('"', "\"\""))
+                .into(),
+        )
+    },
+    |_, text| {
+        let runs = escaped(&text)
+            .replace('\n', "</w:t></w:r></w:p><w:p><w:r><w:t>")
+            .replace("name", "na</w:t><w:delText>x</w:delText><w:t>me");
+        let body = format!("<w:document><w:p><w:r><w:t>{runs}</w:t></w:r></w:p></w:document>");
+        ("work.docx".into(), zipped(&[("word/document.xml", body.as_bytes())]))
+    },
+    |_, text| {
+        let body = format!("<text:p>{}</text:p>", escaped(&text).replace(' ', "<text:s/>"));
+        ("work.odt".into(), zipped(&[("mimetype", b"odt"), ("content.xml", body.as_bytes())]))
+    },
+    |_, text| {
+        let head = "From a Fri Dec 25 22:54:21 2026\nContent-Type: text/plain; charset=utf-8\nContent-Transfer-Encoding: base64";
+        ("inbox".into(), format!("{head}\n\n{}\n", STANDARD.encode(text)).into())
+    },
+];
+
+/// What any file can be put into.
+const CONTAINERS: [Wrapping; 2] = [
+    |name, bytes| ("all.zip".into(), zipped(&[(&format!("week 3/{name}"), &bytes)])),
+    |name, bytes| {
+        let part = format!(
+            "Content-Type: application/octet-stream; name=\"{name}\"\nContent-Transfer-Encoding: base64"
+        );
+        let head = "From: a@example.org\nContent-Type: multipart/mixed; boundary=b\n\n--b\n\nSee the file.\n-- \nA";
+        (
+            "work.eml".into(),
+            format!("{head}\n--b\n{part}\n\n{}\n--b--\n", STANDARD.encode(bytes)).into(),
+        )
+    },
+];
+
+fn wrapped() -> impl Strategy<Value = (String, (String, Vec<u8>))> {
+    let name = "[A-Zaëłß李]{1,8}( [O&<'’\"ż]{1,2}[a-z]{1,5})?";
+    (name, select(&FORMATS[..]), prop::collection::vec(select(&CONTAINERS[..]), 0..3)).prop_map(
+        |(name, format, containers)| {
+            let file =
+                format("work.txt".into(), text("copied/a.txt").replace("A One", &name).into());
+            (name, containers.into_iter().fold(file, |(name, bytes), wrap| wrap(name, bytes)))
+        },
+    )
+}
+
+proptest! {
+    #![proptest_config(Config { cases: 96, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() })]
+
+    #[test]
+    fn a_hand_in_has_the_same_marks_in_any_wrapping((name, (file, bytes)) in wrapped()) {
+        let mut rows = graded(&[(&file, &bytes)]);
+        // A mail that only carries a mailbox has a line of its own.
+        rows.retain(|row| row.score.is_some());
+        let found: Vec<_> = rows.iter().map(|row| (row.name.as_str(), row.digest_word(), row.points.map(|it| it.got))).collect();
+        prop_assert_eq!(found, [(name.as_str(), "right", Some(5))]);
+    }
+
+    #[test]
+    fn a_damaged_file_still_gets_a_line((_, (file, mut bytes)) in wrapped(), edits in prop::collection::vec(any::<(Index, u8)>(), 1..12)) {
+        for (at, byte) in edits {
+            *at.get_mut(&mut bytes) = byte;
+        }
+        let mut grading = Grading::default();
+        grading.add_file(&file, &bytes);
+        prop_assert!(grading.progress().1 > 0);
+    }
+}
