@@ -43,7 +43,7 @@ impl<T: Copy> Chunk<T> {
 pub const MISSING: &str = "a part of the page could not be fetched: try again";
 
 /// What gets the focus in a dialog whose fields have just arrived.
-const AUTOFOCUS: &str = "dialog[open] [autofocus]";
+pub const AUTOFOCUS: &str = "dialog[open] [autofocus]";
 
 /// A chunk, whatever it gives.
 pub trait Part: Sync {

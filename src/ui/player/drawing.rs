@@ -7,12 +7,14 @@ use faultline_draw::sequence::SequenceOptions;
 use faultline_sim::Time;
 
 use crate::by_key::begin_of;
+use crate::chunk::Part;
 use crate::diagram::window_at;
 use crate::failed;
 use crate::route::script_hash;
 use crate::state::{Msg, Sheet, Show, Tab};
 use crate::timeline::Clock;
 
+use super::inside::INSIDE;
 use super::reading::Wanted;
 use super::view::Moment;
 use super::{COMPARE, Player};
@@ -125,7 +127,9 @@ impl Player {
                 playing: self.playback.is_playing(),
             };
             view.reading.read(self.runs.session(side), &view.scene);
-            view.reading.read_open(self.runs.session(side), &wanted);
+            if INSIDE.is_here() {
+                (INSIDE.get().read)(&mut view.reading, self.runs.session(side), &wanted);
+            }
         }
         if !self.playback.is_playing() && self.views.iter().any(|view| view.reading.is_searching) {
             let dispatch = self.dispatch(0);

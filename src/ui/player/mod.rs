@@ -25,6 +25,7 @@ mod bar;
 mod choosing;
 mod drawing;
 mod editing;
+mod inside;
 mod keys;
 mod open;
 mod page;

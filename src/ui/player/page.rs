@@ -34,7 +34,7 @@ impl Player {
                     { self.paper_head() }
                     { self.stage_region() }
                     if is_printed {
-                        { self.diagram_region() }
+                        { self.inside(|inside| (inside.diagram)(self)) }
                     } else if self.sees_side() {
                         { self.side() }
                     }

@@ -68,7 +68,10 @@ impl Player {
             state::Screen::Stage(width, height) => screen.stage = (width, height),
             state::Screen::Diagram(width, height) => screen.diagram = (width, height),
             state::Screen::Resized => {}
-            state::Screen::Hidden(_) | state::Screen::Print(_) | state::Screen::Address => {
+            state::Screen::Hidden(_)
+            | state::Screen::Fetched
+            | state::Screen::Print(_)
+            | state::Screen::Address => {
                 return false;
             }
         }

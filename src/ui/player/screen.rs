@@ -8,12 +8,13 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::Callback;
 
-use crate::chunk::Part;
+use crate::chunk::{AUTOFOCUS, Part};
 use crate::settings::Settings;
 use crate::share::SHARE;
 use crate::state::{Layout, Msg, Say, Screen, Tab};
 use crate::{bring, browser};
 
+use super::inside::INSIDE;
 use super::{Draw, Player, keys};
 
 /// For so many milliseconds a lab has the line for itself, if there is one: a program in one file is here already.
@@ -80,6 +81,10 @@ impl Player {
                 self.screen.layout = Layout::fitting(browser::room().0);
                 true
             }
+            Screen::Fetched => {
+                self.focus_next = self.panels.sheet.map(|_| AUTOFOCUS.to_string());
+                true
+            }
             Screen::Hidden(true) => return self.hide(),
             Screen::Hidden(false) => false,
             Screen::Print(begins) => return self.print(begins),
@@ -92,10 +97,11 @@ impl Player {
     }
 }
 
-/// Downloads the sharing code in advance, because printing uses it and cannot wait for it.
+/// Downloads the panels and the sharing code in advance, because printing uses them and cannot wait.
 fn fetch_ahead() {
     let fetch = || {
         spawn_local(async {
+            INSIDE.fetch().await;
             SHARE.fetch().await;
         });
     };

@@ -29,7 +29,7 @@ use super::tabs::Tabs;
 impl Player {
     pub fn sheet(&self, ctx: &Context<Player>) -> Html {
         let Some(sheet) = self.panels.sheet else { return html! {} };
-        let body = self.sheet_body(ctx, sheet);
+        let body = self.inside(|inside| (inside.sheet)(self, ctx, sheet));
         dialog(self.sheet_title(sheet), &self.dispatch(0), html! { <>{ body }{ self.toasts() }</> })
     }
 

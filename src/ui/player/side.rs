@@ -23,7 +23,7 @@ impl Player {
                 // Each panel begins at its top: with another key it is another element.
                 <div key={tab.id()} class="panel" role="tabpanel" id="panel" tabindex="0" data-tab={tab.id()}
                     aria-labelledby={format!("tab-{}", tab.id())}>
-                    { self.panel(0) }
+                    { self.inside(|inside| (inside.panel)(self, 0)) }
                 </div>
             </aside>
         }

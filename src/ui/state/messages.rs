@@ -160,6 +160,8 @@ pub enum Screen {
     /// The window or the text has another size.
     Resized,
     Hidden(bool),
+    /// The panels and dialogs have been downloaded.
+    Fetched,
     /// The page is about to be printed (`true`), or has been.
     Print(bool),
     /// It is time to write into the address bar what was done.
