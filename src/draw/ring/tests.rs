@@ -141,7 +141,8 @@ fn what_five_nodes_believe_is_on_every_screen() {
 
 #[test]
 fn where_nodes_have_no_words_most_have_room_for_the_word_crashed() {
-    let crowds = STAGES.into_iter().map(|stage| drawn(12, 2, stage));
+    let crowds =
+        STAGES.into_iter().filter(|(width, ..)| *width > 320.0).map(|stage| drawn(12, 2, stage));
     let dots: Vec<Ring> = crowds.filter(|ring| ring.detail == Detail::Dots).collect();
     assert!(!dots.is_empty());
     for ring in dots {

@@ -78,7 +78,7 @@ pub static LAB: Lab = Lab {
     section: "Leader election",
     tagline: "Run your own Python on a broken network.",
     thumbnail: include_str!("thumbnail.svg"),
-    summary: "Run the course's own Python on a network that can be broken, and mend it. Loads a Python interpreter (1.3 MB).",
+    summary: "Run the course's own Python on a network that can be broken, and mend it. Loads a Python interpreter (1.4 MB).",
     params: config::PARAMS,
     beside_stage: &["call_timeout_ms"],
     variants: variants::VARIANTS,

@@ -74,7 +74,9 @@ impl ClassList {
             // Moodle writes "Participant 4711", and a spreadsheet may write "4711.0".
             let id = cell(&IDS).rsplit(' ').next().unwrap_or_default();
             let id = id.strip_suffix(".0").unwrap_or(id);
-            if is_points_row(row) || name_key(&name).is_empty() && id.is_empty() || *row == *titles
+            if is_points_row(row)
+                || name_key(&name).is_empty() && !id.contains(char::is_alphanumeric)
+                || *row == *titles
             {
                 continue;
             }

@@ -246,7 +246,7 @@ fn every_key_that_the_help_of_a_comparison_names_does_something_there() {
         ("t", "Everything as tables"),
         ("i", "State"),
         ("y", "Why did this happen?"),
-        ("?", "Keys"),
+        ("?", "Keyboard, motion"),
     ] {
         page.press(key);
         page.wait_for_text(title);

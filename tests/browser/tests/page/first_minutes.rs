@@ -230,10 +230,8 @@ impl Student {
 
     fn finds_a_flaw_of_the_printed_code(&self, lab: &str) {
         self.opens(&format!("#/lab/{lab}"));
-        self.presses_in(
-            if self.page.has("Settings") { "Settings" } else { "More" },
-            "All settings",
-        );
+        self.acts("Settings");
+        self.presses("All settings");
         if self.by_keys {
             self.page.tab_to("radio:Corrected…");
             self.page.press("ArrowDown");

@@ -44,7 +44,10 @@ fn a_challenge_is_done_handed_in_and_graded() {
     page.wait_for_text("1 of 2 say what their replay gives.");
     let cells = cells(&page);
     let task = "What goes first?";
-    assert_eq!(cells[..7], ["Ada <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "right", ""]);
+    assert_eq!(
+        cells[..7],
+        ["Ada <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "right", "Bob <b>Lovelace</b>"]
+    );
     assert_eq!(cells[10..16], ["Bob <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "wrong"]);
     page.click("Clear");
     page.eval(&format!(

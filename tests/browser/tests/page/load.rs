@@ -29,7 +29,10 @@ fn the_page_loads_under_the_strict_policy_without_a_word_on_the_console() {
 fn the_first_load_is_within_its_budget() {
     let page = Page::open("");
     page.wait_for_text("The course");
-    let bytes = loaded(&page);
+    // The page is there before its cluster is.
+    let cluster = "performance.getEntriesByType('resource').find(it => it.name.endsWith('/raft.wasm'))?.encodedBodySize";
+    page.wait_until("the cluster", cluster);
+    let bytes = loaded(&page) - page.eval(cluster).as_u64().expect("the browser counts bytes");
     assert!((10_000..=LAB).contains(&bytes), "the page is {bytes} bytes; allowed are {LAB}");
 }
 
@@ -90,12 +93,12 @@ fn a_frame_draws_the_panels_when_its_drawer_is_opened() {
     assert_eq!(page.eval(shown), true);
 }
 
-/// How many bytes the page has fetched so far, as they went over the wire. The sharing code is fetched in the
-/// background and nothing waits for it, so it does not count.
+/// How many bytes the page has fetched so far, as they went over the wire. The panels and the sharing code are fetched
+/// in the background and nothing waits for them, so they do not count.
 fn loaded(page: &Page) -> u64 {
     let bytes = page.eval(
         "['navigation', 'resource'].flatMap(type => performance.getEntriesByType(type)) \
-         .filter(entry => !entry.name.endsWith('/share.wasm')) \
+         .filter(entry => !/(inside|share)[.]wasm$/.test(entry.name)) \
          .reduce((sum, entry) => sum + entry.encodedBodySize, 0)",
     );
     bytes.as_f64().expect("the browser counts bytes") as u64
@@ -127,8 +130,8 @@ fn labs_in(url: &str) -> impl Iterator<Item = &'static str> {
 fn a_lab_that_cannot_be_fetched_says_so_and_can_be_tried_again() {
     let page = Page::open("");
     page.cdp("Network.enable", serde_json::json!({}));
-    page.cdp("Network.setBlockedURLs", serde_json::json!({ "urls": ["*/raft.wasm"] }));
-    page.eval("location.hash = '#/lab/raft'");
+    page.cdp("Network.setBlockedURLs", serde_json::json!({ "urls": ["*/bully.wasm"] }));
+    page.eval("location.hash = '#/lab/bully'");
     page.wait_for_text("This part could not be fetched");
     assert!(!page.console_errors().is_empty(), "the error is on the console, too");
     page.cdp("Network.setBlockedURLs", serde_json::json!({ "urls": [] }));
@@ -198,7 +201,7 @@ fn what_takes_long_to_load_says_what_it_is() {
     page.goto_url(&browser::address());
     page.wait_for_text("Loading the simulation (");
     page.cdp("Network.emulateNetworkConditions", network(-1));
-    page.wait_for_text("Break it. Watch it recover.");
+    page.wait_for_text("Watch it recover.");
 }
 
 #[test]

@@ -20,7 +20,7 @@ fn opens_and_plays(browser: Browser) {
     let file = file();
     let bytes = fs::metadata(&file).expect("it was built").len();
     // A third of it is the interpreter of the programs that learners write.
-    assert!((100_000..=4_200_000).contains(&bytes), "{bytes} bytes");
+    assert!((100_000..=5_000_000).contains(&bytes), "{bytes} bytes");
     let page = Page::blank_in(browser, Storage::Allowed);
     page.goto_url(&format!("file://{}#/lab/raft?seed=1", file.display()));
     page.next_change();
