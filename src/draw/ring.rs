@@ -25,6 +25,11 @@ pub struct Point {
 }
 
 impl Point {
+    /// Returns the point moved right by `x` and down by `y`.
+    pub fn moved(self, x: f64, y: f64) -> Point {
+        Point { x: self.x + x, y: self.y + y }
+    }
+
     pub fn distance(self, other: Point) -> f64 {
         let (dx, dy) = (self.x - other.x, self.y - other.y);
         (dx * dx + dy * dy).sqrt()

@@ -48,6 +48,12 @@ pub const fn lower<const LENGTH: usize>(name: &str) -> [u8; LENGTH] {
     word
 }
 
+/// Returns the text with a capital first letter.
+pub fn capitalized(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
+}
+
 #[cfg(test)]
 mod tests {
     use super::listed;

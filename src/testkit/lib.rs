@@ -11,6 +11,7 @@ pub mod adversary;
 pub mod consistency;
 pub mod content;
 pub mod coverage;
+pub mod pictures;
 pub mod ranges;
 pub mod setups;
 pub mod story;
@@ -114,6 +115,10 @@ macro_rules! lab_tests {
                 every_scenario_states_its_verdicts
                 no_goal_or_selector_hides_a_verdict
                 whatever_is_done_there_is_a_failure_if_and_only_if_clients_were_harmed
+            }
+            $crate::tests! { pictures:
+                every_scenario_has_a_readable_and_truthful_picture
+                under_attack_the_picture_stays_readable_and_truthful
             }
             $crate::tests! { setups:
                 the_adversary_plays_every_pair_of_choices

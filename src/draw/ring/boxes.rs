@@ -34,6 +34,25 @@ impl Rect {
         }
     }
 
+    /// Returns the rectangle with this top left corner and size.
+    pub fn sized(left: f64, top: f64, width: f64, height: f64) -> Rect {
+        Rect { left, top, right: left + width, bottom: top + height }
+    }
+
+    /// Returns the rectangle with this centre and size.
+    pub fn centred(at: Point, width: f64, height: f64) -> Rect {
+        Rect::sized(at.x - width / 2.0, at.y - height / 2.0, width, height)
+    }
+
+    pub fn centre(&self) -> Point {
+        self.at(0.5, 0.5)
+    }
+
+    /// Returns the point at these fractions of the width and the height.
+    pub fn at(&self, x: f64, y: f64) -> Point {
+        Point { x: self.left + self.width() * x, y: self.top + self.height() * y }
+    }
+
     pub fn width(&self) -> f64 {
         self.right - self.left
     }

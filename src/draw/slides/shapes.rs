@@ -100,7 +100,7 @@ impl Shapes {
         };
         let weight = if bold { 700 } else { 400 };
         self.put(format_args!(
-            "<text x=\"{:.1}\" y=\"{:.1}\" font-size=\"{size}\" font-weight=\"{weight}\" text-anchor=\"{anchor}\" \
+            "<text x=\"{:.1}\" y=\"{:.1}\" font-size=\"{size:.1}\" font-weight=\"{weight}\" text-anchor=\"{anchor}\" \
              fill=\"{colour}\"{more}>{}</text>",
             at.x,
             at.y,
@@ -127,7 +127,12 @@ impl Shapes {
                     self.head(*from, *to, thick * 3.0, colour);
                 }
             }
-            Ink::Dot { .. } | Ink::Sign { .. } | Ink::Users { .. } => {
+            Ink::Dot { .. }
+            | Ink::Sign { .. }
+            | Ink::Users { .. }
+            | Ink::Outline(_)
+            | Ink::Glyph { .. }
+            | Ink::Arm { .. } => {
                 let mut sign = String::new();
                 svg::mark(&mut sign, mark);
                 self.svg.push_str(&resolved(&sign));

@@ -50,6 +50,12 @@ const HEAVY: [u32; 95] = [
 /// A letter that the tables do not have is as wide as high.
 fn thousandths(letter: char, bold: bool) -> u32 {
     let table = if bold { &HEAVY } else { &LIGHT };
+    let letter = match letter {
+        '×' | '−' | '≥' | '√' => '+',
+        '’' | '·' => '.',
+        '°' => '*',
+        letter => letter,
+    };
     let place = (letter as usize).checked_sub(' ' as usize);
     place.and_then(|place| table.get(place)).copied().unwrap_or(1_000)
 }

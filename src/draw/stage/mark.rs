@@ -3,7 +3,9 @@
 use crate::{Point, Rect};
 use faultline_sim::stage::{Key, Look, Sign, Touch};
 
-use super::layout::Grain;
+use super::fit::Grain;
+use super::glyphs::Glyph;
+use super::palette::Paint;
 
 /// A stage of some size with everything in its place. Lengths are in CSS pixels.
 #[derive(Clone, Debug, PartialEq)]
@@ -18,12 +20,13 @@ pub struct Picture {
     /// What it was drawn for.
     pub room: (f64, f64),
     pub grain: Grain,
-    /// The height of its content, without the spare room around it.
+    /// The least height in which it can be drawn at this width.
     pub needed_height: f64,
     /// How many times as large as its lengths it is to be shown.
     pub zoom: f64,
-    /// The margin at its left, which centres it.
-    pub(super) left: f64,
+    /// The area of each part that has a key.
+    pub areas: Vec<(Key, Rect)>,
+    pub(super) is_upright: bool,
 }
 
 /// One shape. Its key is that of its part, with its number within the part.
@@ -101,6 +104,33 @@ pub enum Ink {
         dashed: bool,
         arrow: bool,
     },
+    Outline(Outline),
+    /// A small picture in a square of this size.
+    Glyph {
+        glyph: Glyph,
+        size: f64,
+        paint: Paint,
+    },
+    /// The arm of a lever. The mark's place is its pivot.
+    Arm {
+        length: f64,
+        /// Clockwise from the right.
+        degrees: f64,
+        thick: f64,
+        knob: Paint,
+    },
+}
+
+/// A line or an area of any shape.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Outline {
+    /// Its corners, relative to the mark's place.
+    pub points: Vec<Point>,
+    pub fill: Paint,
+    pub edge: Paint,
+    pub thick: f64,
+    pub dashed: bool,
+    pub opacity: f64,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -121,37 +151,6 @@ pub enum Anchor {
     Start,
     Middle,
     End,
-}
-
-/// Colours by what they are for; what they look like is the page's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Paint {
-    None,
-    Ink,
-    Soft,
-    Surface,
-    Sunken,
-    Line,
-    /// Requests that wait, heartbeats, work.
-    Blue,
-    OnBlue,
-    /// Words on what is good or special, which is bright in every theme.
-    OnBright,
-    PaleBlue,
-    Good,
-    GoodInk,
-    Bad,
-    BadInk,
-    PaleBad,
-    Special,
-    Gone,
-    /// What is being worked on.
-    Lit,
-    /// Idle links, and the edge of a machine that is well.
-    Wire,
-    /// A candidate, an open breaker: something that is in doubt.
-    Doubt,
-    DoubtInk,
 }
 
 impl Box {
@@ -178,7 +177,14 @@ impl Mark {
                 bottom: all.bottom.max(y + point.y + it.height),
                 ..all
             }),
-            Ink::Dot { size, .. } | Ink::Sign { size, .. } => area(*size, *size),
+            Ink::Dot { size, .. } | Ink::Sign { size, .. } | Ink::Glyph { size, .. } => {
+                area(*size, *size)
+            }
+            Ink::Outline(outline) => {
+                let far = |of: fn(&Point) -> f64| outline.points.iter().map(of).fold(0.0, f64::max);
+                area(far(|point| point.x), far(|point| point.y))
+            }
+            Ink::Arm { thick, .. } => Rect::around(self.at, *thick),
             Ink::Users { size } => area(*size, *size * 0.6),
             Ink::Text { text, size, bold, anchor, .. } => {
                 let wide = super::letters::width(text, *size, *bold);
@@ -199,58 +205,5 @@ impl Mark {
                 })
             }
         }
-    }
-
-    fn shift(&mut self, x: f64, y: f64) {
-        self.at.x += x;
-        self.at.y += y;
-        if let Ink::Line { through, .. } = &mut self.ink {
-            for point in through {
-                point.x += x;
-                point.y += y;
-            }
-        }
-    }
-}
-
-/// A part that has its size, and its marks as seen from its left top corner.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Block {
-    pub width: f64,
-    pub height: f64,
-    /// How high the words above a grid are.
-    pub head: f64,
-    /// Whether a table in it has no room for its columns.
-    pub broken: bool,
-    pub marks: Vec<Mark>,
-    pub touches: Vec<Target>,
-}
-
-impl Block {
-    pub fn sized(width: f64, height: f64) -> Block {
-        Block { width, height, ..Block::default() }
-    }
-
-    /// Puts another one into this one. The size stays as it is.
-    pub fn put(&mut self, other: Block, x: f64, y: f64) {
-        let Block { mut marks, mut touches, broken, .. } = other;
-        self.broken |= broken;
-        for mark in &mut marks {
-            mark.shift(x, y);
-        }
-        for Target { area, .. } in &mut touches {
-            (area.left, area.right) = (area.left + x, area.right + x);
-            (area.top, area.bottom) = (area.top + y, area.bottom + y);
-        }
-        self.marks.append(&mut marks);
-        self.touches.append(&mut touches);
-    }
-
-    pub fn mark(&mut self, key: Key, x: f64, y: f64, ink: Ink) {
-        self.marks.push(Mark { key: (key, 0), at: Point { x, y }, ink });
-    }
-
-    pub fn area(&self) -> Rect {
-        Rect { left: 0.0, top: 0.0, right: self.width, bottom: self.height }
     }
 }

@@ -1,25 +1,30 @@
-//! A lab's stage as a picture of any size.
+//! Lays out and paints a lab's picture for a room of any size.
 //!
 //! ```text
-//! sim::stage::Stage ──▶ picture(scene, size) ──▶ Picture ──▶ svg, or the page's own elements
-//! (parts, no pixels)      (who stands where)      (marks)
+//! Stage ──▶ Frame tree ──▶ Canvas ──▶ Picture ──▶ SVG, or the page's elements
+//! (parts)   (sizes)        (paints)   (marks)
 //! ```
 //!
-//! Everything follows from the scene and the size, so it can be made anew for each frame: a mark that was
-//! there before has the same key, and can be moved.
+//! Each kind of part is a function in `parts` that returns nested frames. `fit` finds the largest scale at which
+//! they have room, and `wires` connects them afterwards. A picture depends only on the scene and the room, so it is
+//! made anew for every frame of an animation. A mark that was there before has the same key.
 
-mod chain;
-mod grid;
-mod layout;
+mod canvas;
+mod fit;
+mod frame;
+mod glyphs;
 pub mod letters;
-mod lines_of_time;
 mod mark;
+mod nodes;
+mod palette;
 mod parts;
-mod phases;
-mod ranges;
+mod shapes;
+mod style;
 pub mod svg;
-mod tables;
+mod wires;
 
 pub use faultline_sim::stage::*;
-pub use layout::{Grain, SHRINKS_TO, filling, next_picture, picture};
-pub use mark::{Anchor, Box, Ink, Mark, Paint, Picture, Target};
+pub use fit::{Grain, SHRINKS_TO, filling, next_picture, picture};
+pub use glyphs::Glyph;
+pub use mark::{Anchor, Box, Ink, Mark, Outline, Picture, Target};
+pub use palette::Paint;

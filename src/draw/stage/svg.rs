@@ -2,9 +2,11 @@
 
 use std::fmt::{Arguments, Write};
 
-use faultline_sim::stage::{Look, Sign};
+use faultline_sim::stage::{Emblem, Look, Sign};
 
-use super::mark::{Anchor, Box, Ink, Mark, Paint, Picture};
+use super::glyphs::{self, Glyph};
+use super::mark::{Anchor, Box, Ink, Mark, Outline, Picture};
+use super::palette::Paint;
 
 /// What hatched areas are filled with, and the heads of arrows. It has to stand once in the document.
 pub const HATCH: &str = "<pattern id=\"stage-hatch\" width=\"6\" height=\"6\" \
@@ -73,58 +75,29 @@ pub fn mark(svg: &mut String, Mark { at, ink, .. }: &Mark) {
     match ink {
         Ink::Box(it) => rect(svg, x, y, it),
         Ink::Boxes(it, at) => at.iter().for_each(|point| rect(svg, x + point.x, y + point.y, it)),
-        Ink::Dot { size, look, letter } => {
-            let half = size / 2.0;
-            put(
-                svg,
-                format_args!(
-                    "<g transform=\"translate({:.1} {:.1}) scale({:.3})\">",
-                    x + half,
-                    y + half,
-                    half / 10.0
-                ),
-            );
-            svg.push_str(dot(*look));
-            // The letter of one that was given up stands on the stroke through it.
-            let ink = match look {
-                Look::Waits => Some("fill=\"var(--on-solid,#fff)\""),
-                Look::Abandoned => Some(
-                    "fill=\"var(--ink,#171a21)\" stroke=\"var(--sunken,#efede8)\" stroke-width=\"4\" \
-                     paint-order=\"stroke\"",
-                ),
-                Look::Served | Look::Failed | Look::Rejected => None,
-            };
-            if let (Some(letter), Some(ink)) = (letter.filter(|_| *size >= 12.0), ink) {
-                put(
-                    svg,
-                    format_args!(
-                        "<text y=\"5\" text-anchor=\"middle\" font-size=\"14\" font-weight=\"700\" \
-                         {ink}>{letter}</text>"
-                    ),
-                );
-            }
-            svg.push_str("</g>");
-        }
-        Ink::Sign { size, sign } => {
-            let half = size / 2.0;
-            put(
-                svg,
-                format_args!(
-                    "<g transform=\"translate({:.1} {:.1}) scale({:.3})\">",
-                    x + half,
-                    y + half,
-                    half / 10.0
-                ),
-            );
-            svg.push_str(disc(*sign));
-            svg.push_str("</g>");
-        }
+        Ink::Dot { size, look, letter } => dot(svg, (x, y), *size, *look, *letter),
+        Ink::Sign { size, sign } => badge(svg, (x, y), *size, *sign),
+        Ink::Glyph { glyph: which, size, paint } => glyph(svg, (x, y), *size, *which, *paint),
         Ink::Users { size } => {
+            let (person, one) = (Glyph::Emblem(Emblem::Person), size * 0.52);
+            glyph(svg, (x, y), one, person, Paint::Line);
+            glyph(svg, (x + size - one, y), one, person, Paint::Line);
+            let front = (x + (size - one) / 2.0, y + one * 0.66);
+            disc(svg, (front.0 - one * 0.05, front.1 - one * 0.1), one * 1.1, Paint::Ground);
+            glyph(svg, front, one, person, Paint::Ink);
+        }
+        Ink::Outline(it) => outline(svg, (x, y), it),
+        Ink::Arm { length, degrees, thick, knob } => {
+            let ink = Paint::Ink.css();
             put(
                 svg,
                 format_args!(
-                    "<g transform=\"translate({x:.1} {y:.1}) scale({:.3})\" fill=\"var(--ink,#171a21)\">{PEOPLE}</g>",
-                    size / 52.0
+                    "<g transform=\"translate({x:.1} {y:.1}) rotate({degrees:.0})\" stroke=\"{ink}\">\
+                     <path d=\"M0 0H{length:.1}\" stroke-width=\"{thick:.1}\"/>\
+                     <circle cx=\"{length:.1}\" r=\"{:.1}\" fill=\"{}\" stroke-width=\"{:.1}\"/></g>",
+                    thick * 1.5,
+                    knob.css(),
+                    thick * 0.36,
                 ),
             );
         }
@@ -138,7 +111,7 @@ pub fn mark(svg: &mut String, Mark { at, ink, .. }: &Mark) {
             put(
                 svg,
                 format_args!(
-                    "<text x=\"{x:.1}\" y=\"{y:.1}\" font-size=\"{size}\" text-anchor=\"{anchor}\"{weight} \
+                    "<text x=\"{x:.1}\" y=\"{y:.1}\" font-size=\"{size:.1}\" text-anchor=\"{anchor}\"{weight} \
                      fill=\"{}\">",
                     paint.css()
                 ),
@@ -175,7 +148,7 @@ fn rect(svg: &mut String, x: f64, y: f64, it: &Box) {
     );
     put(svg, format_args!("<rect {shape} fill=\"{}\"", fill.css()));
     if *edge != Paint::None {
-        put(svg, format_args!(" stroke=\"{}\" stroke-width=\"{thick}\"", edge.css()));
+        put(svg, format_args!(" stroke=\"{}\" stroke-width=\"{thick:.1}\"", edge.css()));
     }
     svg.push_str(if *dashed { " stroke-dasharray=\"4 3\"/>" } else { "/>" });
     if *hatched {
@@ -183,83 +156,105 @@ fn rect(svg: &mut String, x: f64, y: f64, it: &Box) {
     }
 }
 
-/// A request of a radius of 10 around the origin. Shape and sign say its fate without colour, too.
-fn dot(look: Look) -> &'static str {
+/// Draws a request. Its shape shows its fate without colour, too.
+fn dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter: Option<char>) {
+    let (radius, (cx, cy)) = (size / 2.0, (x + size / 2.0, y + size / 2.0));
     match look {
-        Look::Waits => "<circle r=\"9\" fill=\"var(--work,#2450d8)\"/>",
-        // Struck out, and not hollow: a hollow one would look like a free place.
+        Look::Served => badge(svg, (x, y), size, Sign::Right),
+        Look::Failed => badge(svg, (x, y), size, Sign::Wrong),
+        Look::Waits => disc(svg, (x, y), size, Paint::Blue),
+        // Struck out, because a hollow dot would look like a free place.
         Look::Abandoned => {
-            "<circle r=\"8.4\" fill=\"var(--sunken,#efede8)\" stroke=\"var(--ink-soft,#565b67)\" stroke-width=\"1.4\"/>\
-             <path d=\"M-6 6L6-6\" stroke=\"var(--ink-soft,#565b67)\" stroke-width=\"2.6\"/>"
+            disc(svg, (x, y), size, Paint::Line);
+            let (reach, colour) = (radius * 0.72, Paint::Sunken.css());
+            let (from, thick) = (format!("{:.1} {:.1}", cx - reach, cy + reach), radius * 0.3);
+            let long = 2.0 * reach;
+            put(
+                svg,
+                format_args!(
+                    "<path d=\"M{from}l{long:.1} -{long:.1}\" stroke=\"{colour}\" stroke-width=\"{thick:.1}\"/>"
+                ),
+            );
         }
-        Look::Served => {
-            "<circle r=\"9\" fill=\"var(--good,#07734f)\"/>\
-             <path d=\"M-4.4 .4L-1.2 3.6L4.6-3.2\" fill=\"none\" stroke=\"var(--on-solid,#fff)\" stroke-width=\"2.6\"/>"
-        }
-        Look::Failed => {
-            "<circle r=\"9\" fill=\"var(--fault-fill,#d43c0c)\"/>\
-             <path d=\"M-3.6-3.6L3.6 3.6M3.6-3.6L-3.6 3.6\" stroke=\"var(--on-solid,#fff)\" stroke-width=\"2.6\"/>"
-        }
-        Look::Rejected => {
-            "<circle r=\"8\" fill=\"var(--surface,#fff)\" stroke=\"var(--fault,#bd340c)\" stroke-width=\"2\"/>\
-             <path d=\"M-4 0H4\" stroke=\"var(--fault,#bd340c)\" stroke-width=\"2.6\"/>"
-        }
+        Look::Rejected => put(
+            svg,
+            format_args!(
+                "<g stroke=\"{}\" stroke-width=\"{:.1}\"><circle cx=\"{cx:.1}\" cy=\"{cy:.1}\" r=\"{:.1}\" fill=\"{}\"/>\
+                 <path d=\"M{:.1} {cy:.1}h{:.1}\"/></g>",
+                Paint::Bad.css(),
+                radius * 0.2,
+                radius * 0.9,
+                Paint::Surface.css(),
+                cx - radius * 0.36,
+                radius * 0.72,
+            ),
+        ),
+    }
+    if let Some(letter) = letter.filter(|_| look == Look::Waits && size >= 16.0) {
+        let font = (size * 0.62).max(12.0);
+        let (text, paint) = (letter.to_string(), Paint::OnBlue);
+        let ink = Ink::Text { text, size: font, bold: true, paint, anchor: Anchor::Middle };
+        let at = crate::Point { x: cx, y: cy + font * 0.36 };
+        mark(svg, &Mark { key: (super::Key::NONE, 0), at, ink });
     }
 }
 
-/// A sign of a radius of 10 around the origin.
-fn disc(sign: Sign) -> &'static str {
-    match sign {
-        Sign::Fault => {
-            "<circle r=\"9.4\" fill=\"var(--fault-fill,#d43c0c)\"/>\
-             <path d=\"M1.4-6L-4 1H-.4L-1.4 6L4-1H.4Z\" fill=\"var(--on-solid,#fff)\"/>"
-        }
-        Sign::Wrong => dot(Look::Failed),
-        Sign::Right => dot(Look::Served),
-        Sign::Unknown => {
-            "<circle r=\"8.4\" fill=\"var(--surface,#fff)\" stroke=\"var(--ink-soft,#565b67)\" stroke-width=\"1.8\"/>\
-             <path d=\"M0-5V0L3.4 2.4\" fill=\"none\" stroke=\"var(--ink-soft,#565b67)\" stroke-width=\"1.8\"/>"
-        }
-        Sign::Liar => {
-            "<circle r=\"9.4\" fill=\"var(--seen,#7d3cb0)\"/>\
-             <path d=\"M-6-2.6C-3-4 3-4 6-2.6C6 2 3.4 3 0 .6C-3.4 3-6 2-6-2.6Z\" fill=\"var(--on-solid,#fff)\"/>"
-        }
+fn disc(svg: &mut String, (x, y): (f64, f64), size: f64, paint: Paint) {
+    let (radius, fill) = (size / 2.0, paint.css());
+    let (cx, cy) = (x + radius, y + radius);
+    put(
+        svg,
+        format_args!("<circle cx=\"{cx:.1}\" cy=\"{cy:.1}\" r=\"{radius:.1}\" fill=\"{fill}\"/>"),
+    );
+}
+
+fn badge(svg: &mut String, (x, y): (f64, f64), size: f64, sign: Sign) {
+    let (which, fill, paint) = glyphs::of_sign(sign);
+    disc(svg, (x, y), size, fill);
+    glyph(svg, (x + size * 0.18, y + size * 0.18), size * 0.64, which, paint);
+}
+
+fn glyph(svg: &mut String, (x, y): (f64, f64), size: f64, glyph: Glyph, paint: Paint) {
+    let ((path, thick), colour) = (glyph.path(), paint.css());
+    let (cx, cy, scale) = (x + size / 2.0, y + size / 2.0, size / 24.0);
+    put(
+        svg,
+        format_args!(
+            "<path transform=\"translate({cx:.1} {cy:.1}) scale({scale:.3})\" d=\"{path}\" "
+        ),
+    );
+    match thick > 0.0 {
+        true => put(
+            svg,
+            format_args!("fill=\"none\" stroke=\"{colour}\" stroke-width=\"{thick}\" {ROUND}/>"),
+        ),
+        false => put(svg, format_args!("fill=\"{colour}\" fill-rule=\"evenodd\"/>")),
     }
 }
 
-/// 52 wide and 34 high.
-const PEOPLE: &str = "<circle cx=\"10\" cy=\"13\" r=\"5\"/><circle cx=\"42\" cy=\"13\" r=\"5\"/>\
-    <path d=\"M1 32C1 18 19 18 19 32ZM33 32C33 18 51 18 51 32Z\"/>\
-    <circle cx=\"26\" cy=\"7\" r=\"6\"/><path d=\"M14 34C14 11 38 11 38 34Z\" \
-    stroke=\"var(--ground,#f8f7f4)\" stroke-width=\"1.5\"/>";
+const ROUND: &str = "stroke-linecap=\"round\" stroke-linejoin=\"round\"";
 
-impl Paint {
-    /// The colour as a page has it.
-    pub fn css(self) -> &'static str {
-        match self {
-            Paint::None => "none",
-            Paint::Ink => "var(--ink,#171a21)",
-            Paint::Soft => "var(--ink-soft,#565b67)",
-            Paint::Surface => "var(--surface,#fff)",
-            Paint::Sunken => "var(--sunken,#efede8)",
-            Paint::Line => "var(--edge,#828792)",
-            Paint::Blue => "var(--work,#2450d8)",
-            Paint::OnBlue => "var(--on-solid,#fff)",
-            Paint::OnBright => "var(--on-doubt,#171a21)",
-            Paint::PaleBlue => "var(--work-soft,#e4ebfe)",
-            Paint::Good => "var(--good-bar,#2f9f78)",
-            Paint::GoodInk => "var(--good,#07734f)",
-            Paint::Bad => "var(--fault-fill,#d43c0c)",
-            Paint::BadInk => "var(--fault,#bd340c)",
-            Paint::PaleBad => "var(--fault-soft,#fdeae1)",
-            Paint::Special => "var(--work-bright,#a9bdf7)",
-            Paint::Gone => "var(--sunken,#efede8)",
-            Paint::Wire => "var(--wire,#d3d1ca)",
-            Paint::Doubt => "var(--doubt-fill,#f7bb3c)",
-            Paint::DoubtInk => "var(--doubt,#825400)",
-            Paint::Lit => "var(--doubt-soft,#fdf1d0)",
-        }
+fn outline(svg: &mut String, (x, y): (f64, f64), it: &Outline) {
+    svg.push_str("<path d=\"");
+    for (index, point) in it.points.iter().enumerate() {
+        let command = if index == 0 { 'M' } else { 'L' };
+        put(svg, format_args!("{command}{:.1} {:.1}", x + point.x, y + point.y));
     }
+    let end = if it.fill == Paint::None { "" } else { "z" };
+    put(svg, format_args!("{end}\" fill=\"{}\"", it.fill.css()));
+    if it.edge != Paint::None {
+        put(
+            svg,
+            format_args!(" stroke=\"{}\" stroke-width=\"{:.1}\" {ROUND}", it.edge.css(), it.thick),
+        );
+    }
+    if it.dashed {
+        put(svg, format_args!(" stroke-dasharray=\"2 {:.0}\"", 4.0 + 1.6 * it.thick));
+    }
+    if it.opacity < 1.0 {
+        put(svg, format_args!(" opacity=\"{:.2}\"", it.opacity));
+    }
+    svg.push_str("/>");
 }
 
 fn escape(svg: &mut String, text: &str) {

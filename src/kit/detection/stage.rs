@@ -1,10 +1,9 @@
-//! What the stages of labs about detectors have in common: what is true on the left, what was heard in the
-//! middle, what is believed on the right.
+//! The parts that the labs about failure detectors share: what is true, what was heard, and what is believed.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use faultline_sim::stage::{Act, Card, Key, Part, Sign, Ticks, Tone, Touch, What};
+use faultline_sim::stage::{Act, Figure, Key, Part, Scale, Side, Sign, Ticks, Tone, What};
 use faultline_sim::view::Fate;
 use faultline_sim::world::Happening;
 use faultline_sim::{Condition, Input, NodeId, Protocol, Span, Time, World};
@@ -75,7 +74,7 @@ impl Beats {
             lost: line.map_or_else(Vec::new, |line| ago(&line.lost)),
             limit: Some(limit),
             silence: silence
-                .map_or_else(String::new, |silence| format!("silent for {}", brief(silence))),
+                .map_or_else(String::new, |silence| format!("{} of silence", brief(silence))),
         })
     }
 }
@@ -105,30 +104,45 @@ pub fn truth<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> &'
     }
 }
 
-/// A node with what is so.
-pub fn node<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> Part {
-    let truth = truth(world, node, watcher);
-    let (tone, sign) = match world.condition(node) {
-        Some(Condition::Up) if truth == "works" => (Tone::Plain, None),
-        Some(Condition::Up | Condition::Paused) => (Tone::Plain, Some(Sign::Fault)),
-        Some(Condition::Down) | None => (Tone::Gone, Some(Sign::Fault)),
+/// Returns a watched node, with its true state as the caption.
+pub fn figure<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> Figure {
+    let (title, note, tone) = match truth(world, node, watcher) {
+        "works" => ("works", "", Tone::Plain),
+        "works, but the link is cut" => ("works", "link is cut", Tone::Plain),
+        "crashed" => ("crashed", "", Tone::Bad),
+        state => ("is", state, Tone::Bad),
     };
-    let card = Card { sign, head: format!("Node {node}"), lines: vec![truth.into()], tone };
-    Part::new(Key::node(node), What::Card(card)).touch(Touch::Node(node))
+    let (title, note) = if title == "is" {
+        (format!("{node} is {note}"), "")
+    } else {
+        (format!("{node} {title}"), note)
+    };
+    let scale =
+        if world.roster().all(node.letter()).len() > 3 { Scale::Small } else { Scale::Medium };
+    Figure::process(node).title(title, tone).note(note, Tone::Bad).scale(scale)
 }
 
-/// What is believed of a node, and whether that is so. Whoever suspects takes a node for dead: one that works is
-/// suspected wrongly, however silent it is.
+/// Returns a watched node as a row of a table begins with it.
+pub fn node<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> Part {
+    figure(world, node, watcher).side(Side::Left).node(node)
+}
+
+/// Returns what is believed of a node, and whether that is true.
 pub fn belief(node: NodeId, suspected: bool, truth: &str) -> Part {
-    let works = truth.starts_with("works");
-    let says = if suspected { "suspected" } else { "trusted" }.to_string();
-    let (truth, right) = match (suspected, works) {
-        (true, true) => ("but it works", false),
-        (true, false) => ("and it has failed", true),
-        (false, true) => ("and it works", true),
-        (false, false) => ("but it has failed", false),
+    let (title, sign, tone) = if suspected {
+        ("Suspected", Sign::Seen, Tone::Seen)
+    } else {
+        ("Trusted", Sign::Right, Tone::Good)
     };
-    Part::new(Key("belief", Key::node(node).1), What::Says { says, truth: truth.into(), right })
+    let note = match (suspected, truth.starts_with("works")) {
+        (true, true) => "but it works",
+        (false, false) => "but it has failed",
+        _ => "",
+    };
+    Figure::label(title, tone)
+        .note(note, Tone::Bad)
+        .sign(sign)
+        .part(Key("belief", Key::node(node).1))
 }
 
 /// Restarts a node that has crashed, mends its links to the watchers, or neither.
@@ -137,7 +151,7 @@ pub fn cures<P: Protocol>(world: &World<P>, nodes: &[NodeId], watchers: &[NodeId
     for &node in nodes {
         match world.condition(node) {
             Some(Condition::Down) => {
-                acts.push(Act::new(format!("Start {node} again"), vec![Input::Restart(node)]));
+                acts.push(Act::new(format!("Restart {node}"), vec![Input::Restart(node)]));
             }
             Some(Condition::Paused) => {
                 acts.push(Act::new(format!("Resume {node}"), vec![Input::Resume(node)]));
@@ -150,7 +164,7 @@ pub fn cures<P: Protocol>(world: &World<P>, nodes: &[NodeId], watchers: &[NodeId
             .map(|watcher| Input::Heal(node, *watcher))
             .collect();
         if !cut.is_empty() {
-            acts.push(Act::new(format!("Mend the link of {node}"), cut));
+            acts.push(Act::new(format!("Repair the link of {node}"), cut));
         }
     }
     acts.truncate(2);

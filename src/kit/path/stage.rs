@@ -1,18 +1,22 @@
-//! What the stages of all request-path labs have in common: users, threads, queues, and how users fared.
+//! The parts that all request-path labs have in their pictures: users, threads, queues and outcomes.
 
 use faultline_sim::stage::{
-    Act, Card, Dot, Key, Lane, Look, Machine, Part as Shown, PlaceKind, Places, Request, Sign,
-    Size, Stream, Tone, Touch, What,
+    Act, Card, Dot, Figure, Key, Lane, Look, Part as Shown, PlaceKind, Places, Plot, Request,
+    Shape, Sign, Stream, Tone, Touch, Unit, What,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
 
-use super::flow::Counts;
+use super::flow::{Counts, Flow};
 use super::health::WELL;
 use super::mechanism::{Config as _, Job, Mechanism};
 use super::part::Part;
+use crate::words::capitalized;
 
 /// At most so many dots has a queue; then each stands for several calls.
 const DOTS_MAX: u64 = 100;
+
+/// If all threads are busy and one has been for this long, they are drawn as stuck.
+const STUCK: Span = Span::from_ms(400);
 
 /// A number as people read it: `1,548`.
 pub fn grouped(number: u64) -> String {
@@ -125,19 +129,26 @@ pub fn threads<M: Mechanism>(
     }
     let all = counted(threads, "thread", "threads");
     let mut text = match (busy, nobody) {
-        _ if part.is_none() => "no threads".into(),
-        (0, _) => format!("{all}, all free"),
-        (busy, 0) if busy >= threads => format!("{all}, all busy"),
+        _ if part.is_none() => "No threads".into(),
+        (0, _) => format!("{all} free"),
+        (1, 0) if threads == 1 => format!("{all} busy"),
+        (busy, 0) if busy >= threads => format!("All {all} busy"),
         (busy, nobody) if busy >= threads && nobody == busy => {
-            format!("{all}, all busy with abandoned calls")
+            format!("{all} busy with abandoned calls")
         }
-        (busy, 0) => format!("{all}, {busy} busy"),
-        (busy, nobody) => format!("{all}, {busy} busy, {nobody} with abandoned calls"),
+        (busy, _) => format!("{busy} of {all} busy"),
     };
     if each > 1 {
         text.push_str(&format!(" (1 place = {each})"));
     }
-    let tone = if busy >= threads { Tone::Bad } else { Tone::Plain };
+    let now = world.clock(id).unwrap_or_default();
+    let jobs = part.into_iter().flat_map(|part| part.jobs.values()).filter(|job| job.pool == place);
+    let is_stuck = jobs.filter_map(|job| job.began).any(|began| now.since(began) >= STUCK);
+    let tone = match busy >= threads {
+        true if is_stuck || threads == 0 => Tone::Bad,
+        true => Tone::Special,
+        false => Tone::Good,
+    };
     let places = Places {
         kind: PlaceKind::Slots,
         dots,
@@ -178,8 +189,8 @@ pub fn waiting<M: Mechanism>(
         rank += 1;
     }
     let mut text = match total {
-        0 => "no calls wait".to_string(),
-        total => counted(total, "call waits", "calls wait"),
+        0 => "Queue: no calls wait".to_string(),
+        total => format!("Queue: {}", counted(total, "call waits", "calls wait")),
     };
     if abandoned > 0 {
         text = match abandoned == total {
@@ -192,10 +203,14 @@ pub fn waiting<M: Mechanism>(
     }
     let full = wall.is_some_and(|most| total >= most);
     if full {
-        text.push_str(": full");
+        text = text.replacen("Queue", "Queue is full", 1);
     }
     let limit = wall.map(|most| (most, String::new()));
-    let tone = if abandoned > 0 || full { Tone::Bad } else { Tone::Plain };
+    let tone = match (abandoned, total) {
+        (1.., _) => Tone::Bad,
+        (0, 1..) => Tone::Doubt,
+        (0, 0) => Tone::Plain,
+    };
     let places = Places {
         kind: PlaceKind::Queue,
         dots,
@@ -210,16 +225,26 @@ pub fn waiting<M: Mechanism>(
     Shown::new(Key("queue", Key::node(id).1 << 8 | place as u64), What::Places(places))
 }
 
-/// A server with its threads and its queue.
+/// Returns a server's card with these parts in it.
 pub fn server<M: Mechanism>(
     world: &World<Part<M>>,
     id: NodeId,
     title: &str,
     inside: Vec<Shown>,
 ) -> Shown {
-    let (note, tone) = state(world, id);
-    let machine = Machine { title: format!("{title} {id}"), note, tone, inside };
-    Shown::new(Key::node(id), What::Machine(machine)).touch(Touch::Node(id))
+    housed(world, id, Unit::card(format!("{title} {id}")).inside(inside))
+}
+
+/// Returns the unit as a node's part. If something is wrong with the node, the unit says so.
+pub fn housed<M: Mechanism>(world: &World<Part<M>>, id: NodeId, unit: Unit) -> Shown {
+    let (state, tone) = state(world, id);
+    let note = match world.node(id).map(|part| &part.health) {
+        Some(health) if state == "slow" => format!("Slow: {} more per call", health.slow),
+        _ => capitalized(&does(&state)),
+    };
+    let sign = (state != "paused").then_some(Sign::Fault);
+    if tone == Tone::Plain { unit } else { unit.tone(Tone::Bad).note(note, Tone::Bad).sign(sign) }
+        .node(id)
 }
 
 /// How a server is, in a word or two.
@@ -250,20 +275,82 @@ pub fn does(state: &str) -> String {
 /// Work that takes so much longer is never done in time.
 pub const HANGS: Span = Span::from_secs(5);
 
-/// The users of the client, with how many calls they make, and the way to whom they call.
+/// Returns the users, and the lane from them to the node that they call. Refused calls come back on it.
 pub fn users<M: Mechanism>(world: &World<Part<M>>, last: Counts, to: NodeId) -> [Shown; 2] {
     let client = NodeId::client(1);
-    let people = What::Users { text: "Users".into(), note: String::new() };
-    let streams = vec![Stream {
+    let arriving = Stream {
         look: Look::Waits,
         a_second: last.offered,
         back: false,
-        text: format!("{}/s", counted(last.offered, "call", "calls")),
-    }];
+        text: "Calls arrive".into(),
+    };
+    let (look, text) = match last.refused * 2 > last.bad {
+        true => (Look::Rejected, format!("{} turned away", grouped(last.refused))),
+        false if last.bad > 0 => (Look::Failed, format!("{} failed", grouped(last.bad))),
+        false => (Look::Served, format!("{} served", grouped(last.good))),
+    };
+    let a_second = if last.bad > 0 { last.bad } else { last.good };
     [
-        Shown::new(Key::node(client), people).touch(Touch::Node(client)),
-        way(world, client, to, streams),
+        crowd(last),
+        way(world, client, to, vec![arriving, Stream { look, a_second, back: true, text }]),
     ]
+}
+
+/// Returns the users of client c1, with their rate.
+pub fn crowd(last: Counts) -> Shown {
+    let rate = format!("{}/s", counted(last.offered, "call", "calls"));
+    Figure::new(Shape::Crowd)
+        .title("Users", Tone::Plain)
+        .note(rate, Tone::Quiet)
+        .node(NodeId::client(1))
+}
+
+/// Returns up to `most` outcomes in the proportion of `good` to `bad`, with the exact numbers above them.
+pub fn outcomes(key: Key, (good, bad): (u64, u64), most: u64) -> Shown {
+    let (all, shown) = (good + bad, (good + bad).min(most));
+    let looks = (0..shown)
+        .map(|rank| if (rank + 1) * all <= good * shown { Look::Served } else { Look::Failed });
+    let text = if all == 0 {
+        "No answers yet".into()
+    } else {
+        format!("{} of {} served", grouped(good), grouped(all))
+    };
+    let mut part = Places::outcomes(key, looks, text);
+    if let What::Places(places) = &mut part.what {
+        (places.places, places.tone) = (Some(most), if bad > 0 { Tone::Bad } else { Tone::Good });
+    }
+    part
+}
+
+/// Returns a part and a whole over the run, each averaged over the `window` before each point.
+pub fn history(
+    flow: &Flow,
+    now: Time,
+    window: Span,
+    names: [&'static str; 2],
+    of: fn(&Counts) -> [u64; 2],
+) -> Plot {
+    let (width, counts) = flow.over_time();
+    let (points, reach) =
+        ((now.0 / width.us()) as usize, window.us().div_ceil(width.us()).max(1) as usize);
+    let bar = |point: usize| {
+        let first = (point + 1).saturating_sub(reach);
+        let sum = (first..=point)
+            .filter_map(|index| counts.get(index))
+            .map(of)
+            .fold([0, 0], |sum, next| [sum[0] + next[0], sum[1] + next[1]]);
+        let [low, all] = sum.map(|count| count * 100 / (point + 1 - first) as u64);
+        [low, all.saturating_sub(low)]
+    };
+    let ends = ("start".into(), "now".into());
+    Plot {
+        bars: (0..points).map(bar).collect(),
+        tones: [Tone::Good, Tone::Bad],
+        names,
+        mark: None,
+        ends,
+        dotted: false,
+    }
 }
 
 /// A way between two nodes.
@@ -278,38 +365,9 @@ pub fn way<M: Mechanism>(
     Shown::new(Key("way", Key::node(from).1 << 16 | Key::node(to).1), What::Lane(lane))
 }
 
-/// How the users of the last second fared: ten of them stand for all, and the exact figures below.
-pub fn fates(last: Counts, now: Time) -> Shown {
-    let Counts { good, bad, refused, .. } = last;
-    let (all, key) = (good + bad, |number| Key("user", number));
-    let mut dots = Vec::new();
-    // Each of the ten is whoever has this rank among all; so the shares are as true as ten can be.
-    for rank in 0..all.min(10) {
-        let at = (rank * 2 + 1) * all / (2 * all.min(10));
-        let look = match at {
-            at if at < good => Look::Served,
-            at if at < good + refused => Look::Rejected,
-            _ => Look::Failed,
-        };
-        dots.push(Dot { key: key(rank), look, letter: None, touch: None, place: rank as u32 });
-    }
-    let head = if all > 10 { "Users, in tenths" } else { "Users in the last second" };
-    let tone = if bad * 10 > all { Tone::Bad } else { Tone::Good };
-    let figure = match (all, last.offered) {
-        (0, 0) => "no requests".into(),
-        (0, _) => "no answer yet".into(),
-        _ => format!("{} of {}", grouped(good), grouped(all)),
-    };
-    let size = if all == 0 { Size::Normal } else { Size::Large };
-    let mut parts = vec![
-        Shown::new(Key("users", 1), What::Places(Places { across: 5, ..Places::bare(dots, head) })),
-        Shown::text(Key("users", 2), figure, size, if all == 0 { Tone::Quiet } else { tone }),
-    ];
-    if all > 0 {
-        let since = if now.0 < 1_000_000 { "served so far" } else { "served last second" };
-        parts.push(Shown::text(Key("users", 3), since, Size::Small, Tone::Quiet));
-    }
-    Shown::column(Key("users", 0), parts)
+/// Returns the outcomes of the last second.
+pub fn fates(last: Counts, _now: Time) -> Shown {
+    outcomes(Key("users", 0), (last.good, last.bad), 10)
 }
 
 /// What helps a server that is not well, most thorough first; nothing if it is.

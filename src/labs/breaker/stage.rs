@@ -5,7 +5,7 @@ use faultline_kit::path::{Part, stage};
 use faultline_sim::panel::Lever;
 use faultline_sim::stage::{
     Act, Dot, Key, Look, Part as Shown, Phases, Places, Saying, Size, Stage, Stream, Tank, Tone,
-    Weight, What,
+    Weight, What, When,
 };
 use faultline_sim::{Input, NodeId, Span, World};
 
@@ -15,48 +15,73 @@ use super::printed::Word;
 
 /// The parts of the stage: users, the gateway with its threads, the lever, and the services behind it.
 pub fn stage(world: &World<Part<Guard>>, last: Counts) -> Stage {
-    let Some(gateway) = world.node(GATEWAY) else { return Stage::default() };
+    let gateway = world.node(GATEWAY);
     let settings = &world.config().settings();
-    let [people, mut way] = stage::users(world, last, GATEWAY);
-    if let What::Lane(lane) = &mut way.what {
-        lane.streams.push(Stream {
-            look: Look::Rejected,
-            a_second: last.refused,
-            back: true,
-            text: format!("{} rejected at once", last.refused),
-        });
-    }
+    let [people, way] = stage::users(world, last, GATEWAY);
     let threads = stage::threads(world, GATEWAY, 0, stage::plain);
     let mut row = vec![people, way, stage::server(world, GATEWAY, "Gateway", vec![threads])];
-    row.push(Shown::new(Key("breaker", 0), lever(gateway)));
+    row.extend(gateway.and_then(lever).map(|lever| Shown::new(Key("breaker", 0), lever)));
+    let has_breaker = row.len() > 3;
+    row.extend(
+        (!has_breaker).then(|| service_lane(world, GATEWAY, SERVICE, last.reached, "No breaker")),
+    );
     let (mut next, mut last_service) = (Some(SERVICE), SERVICE);
     while let Some(service) = next {
-        let inside = vec![
-            stage::threads(world, service, 0, stage::plain),
-            stage::waiting(world, service, 0, stage::plain),
-        ];
-        row.push(stage::server(world, service, "Service", inside));
-        last_service = service;
+        let threads = stage::threads(world, service, 0, stage::plain);
+        let queue = stage::waiting(world, service, 0, stage::plain);
         next = world.config().behind(service);
+        row.push(match next {
+            None => stage::server(
+                world,
+                service,
+                "Service",
+                vec![
+                    Shown::stacked(vec![threads, queue]).only(When::Wide),
+                    queue_only(world, service),
+                ],
+            ),
+            Some(_) => stage::server(world, service, "Service", Vec::new()),
+        });
+        row.extend(next.map(|next| service_lane(world, service, next, last.reached, "")));
+        last_service = service;
     }
-    let mut parts = vec![Shown::row(Key("all", 0), row)];
-    let below = [
-        judged(gateway, settings).map(|calls| evidence(gateway, calls)),
-        outlook(gateway, settings, world),
-    ];
-    parts.push(Shown::row(Key("below", 0), below.into_iter().flatten().collect()));
+    let mut parts = vec![Shown::along(row)];
+    if let Some(gateway) = gateway {
+        let evidence = judged(gateway, settings).map(|calls| evidence(gateway, calls));
+        let below = evidence.into_iter().chain(outlook(gateway, settings, world)).collect();
+        parts.push(Shown::along(below).only(When::Wide));
+    }
     let (acts, sayings) = (acts(world, last_service), sayings(world, last, last_service));
     Stage { parts, acts, sayings }
 }
 
-fn lever(gateway: &Part<Guard>) -> What {
-    let (position, text) = match gateway.mech.word() {
-        None => return stage::no_lever("No breaker: calls go through"),
-        Some(Word::Closed) => (Lever::Closed, "Breaker is closed: Calls go through"),
-        Some(Word::HalfOpen) => (Lever::HalfOpen, "Breaker is half-open: Trial calls go through"),
-        Some(Word::Open) => (Lever::Open, "Breaker is open: No call gets through"),
+/// Returns a service's queue, which is all that an upright picture has room for.
+fn queue_only(world: &World<Part<Guard>>, service: NodeId) -> Shown {
+    stage::waiting(world, service, 0, stage::plain).only(When::Upright)
+}
+
+fn service_lane(
+    world: &World<Part<Guard>>,
+    from: NodeId,
+    to: NodeId,
+    a_second: u64,
+    text: &str,
+) -> Shown {
+    stage::way(
+        world,
+        from,
+        to,
+        vec![Stream { look: Look::Waits, a_second, back: false, text: text.into() }],
+    )
+}
+
+fn lever(gateway: &Part<Guard>) -> Option<What> {
+    let (position, text) = match gateway.mech.word()? {
+        Word::Closed => (Lever::Closed, "Breaker is closed: Calls go through"),
+        Word::HalfOpen => (Lever::HalfOpen, "Breaker is half-open: Trial calls go through"),
+        Word::Open => (Lever::Open, "Breaker is open: No call gets through"),
     };
-    What::Lever(position, text.into())
+    Some(What::Lever(position, text.into()))
 }
 
 /// Returns the calls that the breaker judges, under a heading.
@@ -187,7 +212,9 @@ fn judged(gateway: &Part<Guard>, settings: &Settings) -> Option<Shown> {
 }
 
 fn acts(world: &World<Part<Guard>>, service: NodeId) -> Vec<Act> {
-    let mut acts: Vec<Act> = stage::cure(world, service, "the service").into_iter().collect();
+    let cures = [(GATEWAY, "the gateway"), (service, "the service")];
+    let mut acts: Vec<Act> =
+        cures.into_iter().filter_map(|(node, name)| stage::cure(world, node, name)).collect();
     let well = acts.is_empty();
     if well {
         acts.push(stage::hang(service, "the service"));

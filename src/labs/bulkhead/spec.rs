@@ -182,7 +182,7 @@ impl Spec<Part<Gate>> for BulkheadSpec {
     }
 
     fn stage(&self, world: &Path) -> Stage {
-        stage::stage(world, &self.shares)
+        stage::stage(world, &self.shares, self.flow.last_second(world.now()))
     }
 
     fn panels(&self, world: &Path) -> Vec<Panel> {

@@ -1,9 +1,10 @@
-//! The stage: the gateway's threads with the walls between them, the three services, and how their users fared.
+//! The picture: the gateway's threads with the walls between them, and the three services with their outcomes.
 
+use faultline_kit::path::flow::Counts;
 use faultline_kit::path::shares::Shares;
 use faultline_kit::path::{Part, stage};
 use faultline_sim::stage::{
-    Act, Dot, Key, Look, Part as Shown, Places, Saying, Stage, Stream, Tone, Weight, What,
+    Act, Key, Part as Shown, Saying, Sign, Stage, Tone, Unit, Weight, What, When, Wire,
 };
 use faultline_sim::{Input, NodeId, World};
 
@@ -15,28 +16,70 @@ type Path = World<Part<Gate>>;
 /// How the users of one service fared in the last second: served, and not.
 type Fates = [(u64, u64); DEPENDENCIES];
 
-pub fn stage(world: &Path, shares: &Shares) -> Stage {
+pub fn stage(world: &Path, shares: &Shares, last: Counts) -> Stage {
     let fates: Fates =
         std::array::from_fn(|which| shares.last_second(world.now(), which..which + 1));
-    let mut inside = Vec::new();
-    for place in 0..world.node(GATEWAY).map_or(0, |gateway| gateway.pools.len()) {
-        if place > 0 {
-            inside.push(Shown::new(Key("wall", place as u64), What::Wall));
+    let pools = if world.config().walls == Walls::Pools { DEPENDENCIES } else { 1 };
+    let wall = |index: usize| Shown::new(Key("wall", index as u64), What::Wall);
+    let inside = (0..pools).flat_map(|index| [wall(index), pool(world, index, pools)]).skip(1);
+    let note = match world.config().walls {
+        Walls::Shared => "All services share its threads",
+        Walls::Pools => "One pool of threads for each service",
+        Walls::Semaphores => "Limits the calls to each service",
+    };
+    let gateway = stage::housed(
+        world,
+        GATEWAY,
+        Unit::card("Gateway").note(note, Tone::Quiet).inside(inside.collect()),
+    );
+    let services =
+        Shown::across((0..DEPENDENCIES).map(|which| service(world, which, fates[which])).collect());
+    let mut parts = vec![Shown::along(vec![
+        stage::crowd(last),
+        Shown::space().only(When::Wide),
+        gateway,
+        services,
+    ])];
+    let client = NodeId::client(1);
+    parts.push(
+        Wire::track(client, GATEWAY, last.offered).link(client, GATEWAY).part().only(When::Upright),
+    );
+    for (which, (good, _)) in fates.into_iter().enumerate() {
+        let (pool, service) = (Key("pool", which.min(pools - 1) as u64), worker(world, which));
+        let out = |from: Key| {
+            Wire::track(from, service, good).link(GATEWAY, NodeId::new('s', which as u8 + 1)).part()
+        };
+        parts.extend([out(pool).only(When::Wide), out(Key::node(GATEWAY)).only(When::Upright)]);
+        if which < pools {
+            parts.push(
+                Wire::track(client, pool, last.offered / pools as u64)
+                    .link(client, GATEWAY)
+                    .part()
+                    .only(When::Wide),
+            );
         }
-        let room = vec![
-            stage::waiting(world, GATEWAY, place, letter),
-            stage::threads(world, GATEWAY, place, letter),
-        ];
-        inside.push(Shown::row(Key("room", place as u64), room));
     }
-    let rows = (0..DEPENDENCIES).map(|which| dependency(world, which, fates[which])).collect();
-    let heads = vec!["", "", "Users in the last second"];
-    let row = vec![
-        stage::server(world, GATEWAY, "Gateway", inside),
-        Shown::new(Key("services", 0), What::Table { heads, rows }),
-    ];
-    let sayings = sayings(world, &fates).into_iter().collect();
-    Stage { parts: vec![Shown::row(Key("all", 0), row)], acts: acts(world), sayings }
+    Stage { parts, acts: acts(world), sayings: sayings(world, &fates).into_iter().collect() }
+}
+
+/// Returns a pool's queue and threads. It is tinted while all threads are stuck.
+fn pool(world: &Path, index: usize, pools: usize) -> Shown {
+    let mut threads = stage::threads(world, GATEWAY, index, letter);
+    let mut tone = Tone::Plain;
+    if let What::Places(places) = &mut threads.what {
+        tone = places.tone;
+        places.text = if pools > 1 {
+            format!("{}: {}", NAMES[index], places.text)
+        } else {
+            places.text.clone()
+        };
+    }
+    let queue = stage::waiting(world, GATEWAY, index, letter).only(When::Wide);
+    let unit = Unit::band(
+        if tone == Tone::Bad { Tone::Bad } else { Tone::Plain },
+        vec![Shown::beside(vec![queue, threads])],
+    );
+    unit.part(Key("pool", index as u64))
 }
 
 fn letter(class: u8) -> Option<char> {
@@ -52,33 +95,18 @@ fn worker(world: &Path, which: usize) -> NodeId {
     service
 }
 
-/// The way to a service, the service, and its users.
-fn dependency(world: &Path, which: usize, (good, bad): (u64, u64)) -> Vec<Shown> {
-    let first = NodeId::new('s', which as u8 + 1);
-    let text = String::new();
-    let stream = Stream { look: Look::Waits, a_second: good, back: false, text };
-    let title = format!("Service {}", NAMES[which]);
-    let look = |rank| {
-        if rank * (good + bad) < good * (good + bad).min(8) { Look::Served } else { Look::Failed }
-    };
-    let dots = (0..(good + bad).min(8)).map(|rank| Dot {
-        key: Key("user", (which as u64) << 8 | rank),
-        look: look(rank),
-        letter: None,
-        place: rank as u32,
-        touch: None,
-    });
-    let figure = match good + bad {
-        0 => "no answer yet".to_string(),
-        all => format!("{good} of {all} served"),
-    };
-    let mut users = Places::bare(dots.collect(), figure);
-    users.tone = if bad > good { Tone::Bad } else { Tone::Good };
-    vec![
-        stage::way(world, GATEWAY, first, vec![stream]),
-        stage::server(world, worker(world, which), &title, Vec::new()),
-        Shown::new(Key("users of", which as u64), What::Places(users)),
-    ]
+fn service(world: &Path, which: usize, fate: (u64, u64)) -> Shown {
+    let key = Key("outcomes", which as u64);
+    let inside = vec![
+        stage::outcomes(key, fate, 8).only(When::Wide),
+        stage::outcomes(key, fate, 4).only(When::Upright),
+    ];
+    let sign = if fate.1 > 0 { Sign::Wrong } else { Sign::Right };
+    stage::housed(
+        world,
+        worker(world, which),
+        Unit::card(format!("Service {}", NAMES[which])).sign(sign).inside(inside),
+    )
 }
 
 fn acts(world: &Path) -> Vec<Act> {
@@ -89,7 +117,7 @@ fn acts(world: &Path) -> Vec<Act> {
     let first = NodeId::new('s', 1);
     if world.is_cut(GATEWAY, first) {
         let heal = vec![Input::Heal(GATEWAY, first), Input::Heal(first, GATEWAY)];
-        return vec![Act::new("Mend the link to service A", heal)];
+        return vec![Act::new("Repair the link to service A", heal)];
     }
     let cut = vec![Input::Cut(GATEWAY, first), Input::Cut(first, GATEWAY)];
     vec![stage::hang(service, "service A"), Act::new("Cut the link to service A", cut)]

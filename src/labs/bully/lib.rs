@@ -153,7 +153,6 @@ pub static LAB: Lab = Lab {
         "two-bosses" from "523e26e";
     },
     notes: include_str!("notes.md"),
-    ring_only: true,
     start,
     ..Lab::EMPTY
 };

@@ -1,6 +1,7 @@
 //! What is checked of a run, from outside: invariants, goals, selectors, and how the nodes fare.
 
 mod elections;
+mod picture;
 
 use std::borrow::Cow;
 
@@ -332,13 +333,14 @@ impl<P: Elector> Spec<P> for BullySpec {
 
     /// The printed nodes wait until somebody starts an election.
     fn stage(&self, world: &World<P>) -> Stage {
+        let parts = picture::parts(world, self.elections.last());
         let nobody_will = up(world).all(|(_, node)| !node.waits() && node.followed().is_none());
         let Some((first, _)) = up(world).next().filter(|_| nobody_will) else {
-            return Stage::default();
+            return Stage { parts, ..Stage::default() };
         };
         let start = vec![Input::Command(first, "election".into())];
         Stage {
-            parts: Vec::new(),
+            parts,
             acts: vec![Act::new(format!("Let {first} start an election"), start)],
             sayings: vec![Saying::new(
                 Weight::Failing,

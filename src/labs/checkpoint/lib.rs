@@ -50,7 +50,6 @@
 mod bank;
 mod config;
 mod disk;
-mod life;
 mod message;
 mod node;
 mod rules;

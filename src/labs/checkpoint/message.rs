@@ -4,6 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use faultline_sim::{Message, Span};
+use faultline_sim::{MessageLabel, Topic};
 
 use super::bank::Letter;
 
@@ -33,6 +34,20 @@ impl fmt::Display for Msg {
 impl Message for Msg {
     const KINDS: &'static [&'static str] =
         &["RESULT", "MONEY", "MARKER", "SAVED", "BACK", "HEARD", "HELP"];
+
+    fn label(&self) -> Option<MessageLabel> {
+        Some(match self {
+            Msg::Result(piece) => MessageLabel::request(Topic::Work, format!("Result {piece}")),
+            Msg::Letter { letter, .. } => match letter {
+                Letter::Money(amount) => MessageLabel::request(Topic::Work, format!("${amount}")),
+                Letter::Marker { .. } => MessageLabel::request(Topic::Election, "Marker"),
+                Letter::Saved(_) => MessageLabel::reply(Topic::Election, "Saved"),
+                Letter::GoBack(_) => MessageLabel::request(Topic::Election, "Roll back"),
+            },
+            Msg::Heard { .. } => MessageLabel::reply(Topic::Routine, "OK"),
+            Msg::Help { .. } => MessageLabel::request(Topic::Election, "I lost memory"),
+        })
+    }
 
     fn kind(&self) -> &'static str {
         match self {

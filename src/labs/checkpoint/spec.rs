@@ -14,7 +14,6 @@ use faultline_sim::world::Happening;
 
 use super::bank::{self, judge};
 use super::config::System;
-use super::life::Life;
 use super::node::{Customer, Part};
 use super::stage;
 use super::worker::{CUSTOMER, Deed, Worker};
@@ -69,10 +68,12 @@ pub struct CheckpointSpec {
     number: u64,
     /// How many pieces were done again.
     again: u64,
-    /// What became of the worker's time.
-    pub life: Life,
+    /// Whether the process is writing a checkpoint; `None` without a process.
+    is_saving: Option<bool>,
+    /// Whether it was when it last failed.
+    pub died_saving: bool,
     /// The newest result that the customer has got, and how many before it never arrived.
-    delivered: u64,
+    pub delivered: u64,
     skipped: u64,
 }
 
@@ -84,13 +85,11 @@ impl Spec<Part> for CheckpointSpec {
     fn observe(&mut self, world: &World<Part>) -> Result<(), Broken> {
         let result = self.watch(world);
         if world.last().node == Some(WORKER) {
-            let worker = worker(world);
-            let process = worker.and_then(|worker| worker.process);
-            let restored = worker.and_then(|worker| match worker.deed {
-                Deed::Restored { done, .. } if has_acted(world) => Some(done),
-                Deed::Restored { .. } | Deed::Other | Deed::Saved { .. } => None,
-            });
-            self.life.observe(world.now(), process, restored, self.saved);
+            let process = worker(world).and_then(|worker| worker.process);
+            if process.is_none() && self.is_saving.is_some() {
+                self.died_saving = self.is_saving == Some(true);
+            }
+            self.is_saving = process.map(|process| process.writing.is_some());
         }
         result
     }

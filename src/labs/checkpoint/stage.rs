@@ -1,159 +1,127 @@
-//! The stage of the worker: its time, what the disk has of its checkpoints, and what each interval costs. The branches
-//! of a bank stand in a ring.
+//! The pictures: the worker's pieces of work with its disk and its customer, or the branches of a bank with their snapshot.
 
 use faultline_sim::stage::{
-    Act, Card, Cell, Column, Grid, GridRow, Key, Part as Shown, Plot, Post, Saying, Sign, Stage,
-    Stretch, Timeline, Tone, Touch, Weight, What,
+    Act, Cell, Cells, Coins, Emblem, Figure, Key, Part as Shown, Pieces, Plot, Route, Saying,
+    Scale, Shape, Side, Sign, Size, Stage, Stroke, Tone, Unit, Weight, What, When, Wire,
 };
-use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
+use faultline_sim::{Condition, Input, NodeId, Span, World};
 
 use super::bank::{self, judge};
 use super::config::Config;
-use super::disk::Name;
-use super::life::{self, What as Fate};
-use super::node::Part;
+use super::disk::{Block, Disk, Name};
+use super::node::{Durable, Part};
 use super::spec::{CheckpointSpec, WORKER};
-use super::worker::Worker;
+use super::worker::{CUSTOMER, Worker};
 use super::writer::{BLOCKS, newest_file, whole};
 
-/// So much time is always shown.
-const SHOWN_LEAST: Span = Span::from_secs(20);
+/// Maximum number of files that are shown.
+const FILES: usize = 3;
 
-/// Of more files the newest are shown.
-const FILES: usize = 6;
+const DISK: Key = Key("disk", 0);
 
 // ---- the worker ----
 
 pub fn worker(spec: &CheckpointSpec, world: &World<Part>, worker: Option<&Worker>) -> Stage {
     let config = world.config();
-    let mut parts = vec![Shown::row(Key("life", 0), vec![process(worker), time(spec, world)])];
-    if let Some(worker) = worker {
-        parts.push(files(worker, config));
-    }
-    parts.extend(costs(config));
+    let process = worker.and_then(|worker| worker.process);
+    let machine = match world.durable(WORKER) {
+        Some(Durable::Machine(machine)) => Some(machine),
+        _ => None,
+    };
+    let disk = worker.map(|worker| &worker.machine).or(machine).map(|machine| &machine.disk);
+    let saved = disk.and_then(newest_file).map_or(0, |(_, found)| found.done);
+    let pieces =
+        Pieces { saved, done: process.map_or(saved, |process| process.done), most: spec.most };
+    let is_repeating = process.is_some_and(|process| process.done < spec.most);
+    let (disk, unit, customer) =
+        (files(disk, config), self::process(worker, is_repeating), customer(world, spec));
+    let wide = vec![disk.clone(), Shown::space(), unit.clone(), Shown::space(), customer.clone()];
+    let mut parts = vec![
+        Shown::new(Key("pieces", 0), What::Pieces(pieces)),
+        Shown::along(wide).only(When::Wide),
+    ];
+    parts.extend([unit, Shown::beside(vec![disk, customer])].map(|part| part.only(When::Upright)));
+    let storage = match process {
+        Some(process) if process.writing.is_some() => {
+            Wire::new(WORKER, DISK, Stroke::Arrow, Tone::Special).label("Saves")
+        }
+        _ if is_repeating && saved > 0 => {
+            Wire::new(DISK, WORKER, Stroke::Arrow, Tone::Good).label("Restored")
+        }
+        _ => Wire::new(WORKER, DISK, Stroke::Dashed, Tone::Quiet),
+    };
+    let works = process.is_some_and(|process| process.writing.is_none());
+    let results = Wire::track(WORKER, CUSTOMER, if works { 5 } else { 0 }).link(WORKER, CUSTOMER);
+    parts.extend([storage, results].map(|wire| wire.route(Route::Level).part().only(When::Wide)));
+    parts.extend(costs(config).map(|costs| costs.only(When::Revealed)));
     let sayings = saying(spec, world, worker).into_iter().collect();
     Stage { parts, acts: acts(world, worker), sayings }
 }
 
-/// The process, which a click kills.
-fn process(worker: Option<&Worker>) -> Shown {
-    let card = |head: &str, line: String, tone| {
-        What::Card(Card { sign: None, head: head.into(), lines: vec![line], tone })
+fn process(worker: Option<&Worker>, is_repeating: bool) -> Shown {
+    let unit = Unit::card("Worker");
+    let Some(process) = worker.and_then(|worker| worker.process) else {
+        let note = if worker.is_some() { "The process has died" } else { "Has no power" };
+        return unit.note(note, Tone::Bad).tone(Tone::Bad).sign(Sign::Fault).node(WORKER);
     };
-    let (what, input) = match worker.map(|worker| worker.process) {
-        None => {
-            (card("No power", "click to restart w1".into(), Tone::Gone), Input::Restart(WORKER))
-        }
-        Some(None) => {
-            let line = "restarting".into();
-            return Shown::new(Key::node(WORKER), card("No process", line, Tone::Bad));
-        }
-        Some(Some(process)) => {
-            let doing =
-                if process.writing.is_some() { "Worker w1 saves" } else { "Worker w1 works" };
-            let line = format!("{} pieces done; click to kill it", process.done);
-            (card(doing, line, Tone::Special), Input::Fault(WORKER, "die".into()))
-        }
+    let unit = match () {
+        () if process.writing.is_some() => unit.note("Stops to save", Tone::Special),
+        () if is_repeating => unit.note("Restarted, and repeating work", Tone::Doubt),
+        () => unit.note("Works", Tone::Quiet),
     };
-    Shown::new(Key::node(WORKER), what).touch(Touch::Do(input))
+    let piece = Shown::text(Key::NONE, format!("Piece {}", process.done), Size::Large, Tone::Plain);
+    unit.corner(piece.clone().only(When::Upright)).inside(vec![piece.only(When::Wide)]).node(WORKER)
 }
 
-/// Some rounds of working and saving up to now; at first all there was, as large as it can be.
-fn time(spec: &CheckpointSpec, world: &World<Part>) -> Shown {
-    let config = world.config();
-    let round = config.interval.us() + config.save.us();
-    let shown = Span(round * 7 / 2).max(SHOWN_LEAST);
-    let until = world.now().max(Time::ZERO + SHOWN_LEAST);
-    let from = Time(until.0.saturating_sub(shown.us()));
-    let stretch = |it: life::Stretch| {
-        let (text, tone) = match it.what {
-            Fate::Work => ("not saved yet", Tone::Pending),
-            Fate::Saved => ("saved", Tone::Special),
-            Fate::Lost => ("lost", Tone::Bad),
-            Fate::Saving => ("", Tone::Quiet),
-            Fate::Down => ("", Tone::Gone),
-        };
-        Stretch { from: it.from.max(from), until: it.until, text: text.into(), tone }
-    };
-    let life = || spec.life.stretches(world.now()).filter(|it| it.until > from);
-    let crash =
-        |it: life::Stretch| Post { at: it.from, sign: Some(Sign::Fault), text: "crash".into() };
-    let crashes =
-        life().filter(|it| it.what == Fate::Down && it.from >= from && it.from > Time::ZERO);
-    let timeline = Timeline {
-        from,
-        until,
-        stretches: life().map(stretch).collect(),
-        posts: crashes.map(crash).collect(),
-    };
-    Shown::new(Key("time", 0), What::Timeline(timeline))
+fn customer(world: &World<Part>, spec: &CheckpointSpec) -> Shown {
+    let figure = Figure::person().title("Customer", Tone::Plain);
+    match world.node(CUSTOMER) {
+        _ if world.ledger().service().is_some_and(|service| service.failed) => {
+            figure.note("gets no new results", Tone::Bad).sign(Sign::Wrong)
+        }
+        Some(Part::Customer(customer)) if customer.repeated > 0 => {
+            figure.note(format!("ignored {} duplicates", customer.repeated), Tone::Quiet)
+        }
+        _ => figure.note(format!("has result {}", spec.delivered), Tone::Quiet),
+    }
+    .node(CUSTOMER)
 }
 
-/// What the disk has of each checkpoint: a dashed block may be gone after a power failure.
-fn files(worker: &Worker, config: &Config) -> Shown {
-    let disk = &worker.machine.disk;
-    let found = disk.files();
+/// Returns the disk with its newest files. The one that a restart would load is blue.
+fn files(disk: Option<&Disk>, config: &Config) -> Shown {
+    let found = disk.map(Disk::files).unwrap_or_default();
     let found = &found[found.len().saturating_sub(FILES)..];
-    // As printed, the newest is taken, whatever is in it.
+    // As printed, the newest is loaded, whatever is in it.
     let next = match config.is_printed() {
         true => found.last().map(|(name, _)| *name),
-        false => newest_file(disk).map(|(name, _)| name),
+        false => disk.and_then(newest_file).map(|(name, _)| name),
     };
-    let column = |(place, (name, blocks)): (usize, &(Name, &[Option<super::disk::Block>]))| {
-        let (_, named) = disk.certain(*name);
-        let (note, tone) = match whole(blocks) {
-            _ if *name == Name::Temporary => ("temporary", Tone::Pending),
-            _ if !named => ("name not on disk", Tone::Pending),
-            None => ("incomplete", Tone::Bad),
-            Some(_) if next == Some(*name) => ("loads next", Tone::Good),
-            Some(_) => ("complete", Tone::Plain),
+    let cell = |(index, (name, blocks)): (usize, &(Name, &[Option<Block>]))| {
+        let is_certain = disk.is_some_and(|disk| matches!(disk.certain(*name), (BLOCKS.., true)));
+        let (value, tone, sign) = match whole(blocks) {
+            None if *name == Name::Temporary => (String::new(), Tone::Pending, None),
+            None => (String::new(), Tone::Gone, Some(Sign::Wrong)),
+            Some(file) if !is_certain => (file.done.to_string(), Tone::Pending, None),
+            Some(file) => (
+                file.done.to_string(),
+                if next == Some(*name) { Tone::Special } else { Tone::Plain },
+                None,
+            ),
         };
-        Column {
-            key: Key("file", place as u64),
-            head: name.to_string(),
-            note: note.into(),
-            tone,
-            framed: true,
-            touch: None,
-        }
+        Cell { sign, ..Cell::new(Key("file", index as u64), value, tone) }
     };
-    let row = |block: usize| {
-        let cell = |(place, (name, blocks)): (usize, &(Name, &[Option<super::disk::Block>]))| {
-            let (synced, _) = disk.certain(*name);
-            let (value, tone, sign) = match blocks.get(block) {
-                None => (String::new(), Tone::Pending, None),
-                Some(None) => (String::new(), Tone::Bad, Some(Sign::Wrong)),
-                Some(Some(kept)) => {
-                    let tone = if block < synced { Tone::Plain } else { Tone::Pending };
-                    (kept.version.read(kept.done).to_string(), tone, None)
-                }
-            };
-            let key = Key("block", (place * BLOCKS + block) as u64);
-            Cell { key, value, computed: false, tone, sign, touch: None }
-        };
-        GridRow {
-            text: format!("block {}", block + 1),
-            cells: found.iter().enumerate().map(cell).collect(),
-            does: String::new(),
-            note: String::new(),
-            sign: None,
-            lit: false,
-        }
+    let mut cells: Vec<Cell> = found.iter().enumerate().map(cell).collect();
+    let (note, tone) = match cells.last().map(|cell| (cell.tone, cell.value.is_empty())) {
+        None => ("No checkpoint yet", Tone::Quiet),
+        Some((Tone::Gone, _)) => ("The newest file is incomplete", Tone::Bad),
+        Some((Tone::Pending, true)) => ("A temporary file is incomplete", Tone::Doubt),
+        Some((Tone::Pending, false)) => ("The newest file is not synced", Tone::Doubt),
+        Some(_) => ("Holds the checkpoints", Tone::Quiet),
     };
-    if found.is_empty() {
-        let card = Card {
-            sign: None,
-            head: "The disk is empty".into(),
-            lines: vec!["There is no checkpoint yet.".into()],
-            tone: Tone::Pending,
-        };
-        return Shown::new(Key("files", 0), What::Card(card));
-    }
-    let grid = Grid {
-        columns: found.iter().enumerate().map(column).collect(),
-        rows: (0..BLOCKS).map(row).collect(),
-    };
-    Shown::new(Key("files", 0), What::Grid(grid))
+    cells.extend(
+        (cells.len()..FILES).map(|index| Cell::new(Key("file", index as u64), "", Tone::Pending)),
+    );
+    Unit::drum("Disk").note(note, tone).inside(vec![Cells::part(Key("files", 0), cells)]).part(DISK)
 }
 
 /// The time that is lost at each interval, if the process fails now and then.
@@ -177,8 +145,8 @@ fn costs(config: &Config) -> Option<Shown> {
     let plot = Plot {
         bars: bars.collect(),
         tones: [Tone::Plain, Tone::Bad],
-        names: ["saving", "repeated work"],
-        mark: Some((at, format!("now {now} s; optimum √(2·C·M) = {best} s"))),
+        names: ["Time spent saving", "Repeated work"],
+        mark: Some((at, format!("| Now {now} s; best √(2·C·M) = {best} s"))),
         ends: ("too often".into(), "too rarely".into()),
         dotted: false,
     };
@@ -224,7 +192,7 @@ fn saying(spec: &CheckpointSpec, world: &World<Part>, worker: Option<&Worker>) -
     if process.done < spec.most {
         let text = match newest_file(&worker.machine.disk) {
             None => "There was no checkpoint, so the worker starts from scratch",
-            Some(_) if spec.life.died_saving() => {
+            Some(_) if spec.died_saving => {
                 "It failed while saving. That file is incomplete, so the one before it is used"
             }
             Some(_) => "It continues from its last checkpoint and repeats the work since then",
@@ -252,10 +220,71 @@ pub fn bank(world: &World<Part>) -> Stage {
         vec![Input::Command(bank::FIRST, "save".into())],
     );
     let acts = match down {
-        Some(id) => vec![Act::new(format!("Start {id} again"), vec![Input::Restart(*id)])],
+        Some(id) => vec![Act::new(format!("Restart {id}"), vec![Input::Restart(*id)])],
         None => vec![save, Act::new(format!("Crash {last}"), vec![Input::Crash(last)])],
     };
-    Stage { parts: Vec::new(), acts, sayings: last_cut(world).into_iter().collect() }
+    let mut parts =
+        vec![Shown::of(What::Ranks(branches.iter().map(|id| branch(world, *id)).collect()))];
+    for (index, &one) in branches.iter().enumerate() {
+        let routes = [Route::Level, Route::Over, Route::Under, Route::Over];
+        parts.extend(
+            branches[index + 1..]
+                .iter()
+                .zip(routes)
+                .map(|(other, route)| Wire::between(one, *other).route(route).part()),
+        );
+    }
+    parts.push(snapshot(world));
+    Stage { parts, acts, sayings: last_cut(world).into_iter().collect() }
+}
+
+fn branch(world: &World<Part>, id: NodeId) -> Shown {
+    let unit = Unit::card(format!("Branch {id}"));
+    let Some(branch) = judge::branch(world, id) else {
+        return unit.note("Is down", Tone::Bad).node(id);
+    };
+    let Some(live) = &branch.live else {
+        return unit.note("Lost its memory", Tone::Bad).sign(Sign::Alert).node(id);
+    };
+    let unit = match (&live.recording, branch.kept.shares.last()) {
+        (Some(recording), _) => unit
+            .note(format!("Saved ${}; waits for markers", recording.share.money), Tone::Doubt)
+            .tone(Tone::Doubt),
+        (None, Some(share)) => unit.note(format!("Last saved ${}", share.money), Tone::Quiet),
+        (None, None) => unit,
+    };
+    let money = Shown::text(Key::NONE, format!("${}", live.money), Size::Large, Tone::Plain);
+    let coins = Coins {
+        ids: (0..live.money / 10).map(|coin| u64::from(id.number()) << 16 | coin).collect(),
+        absent: 0,
+        value: 10,
+        tone: Tone::Special,
+    };
+    let is_roomy = world.roster().all('b').len() <= 3;
+    unit.corner(money)
+        .inside(
+            is_roomy.then(|| Shown::of(What::Coins(coins)).only(When::Wide)).into_iter().collect(),
+        )
+        .node(id)
+}
+
+/// Returns the sum of the last complete snapshot.
+fn snapshot(world: &World<Part>) -> Shown {
+    let cut = judge::branch(world, bank::FIRST).map_or(0, |branch| branch.kept.complete);
+    let flag =
+        Figure::new(Shape::Emblem).emblem(Emblem::Flag).scale(Scale::Small).side(Side::Right);
+    let Some(shares) = judge::shares(world, cut).filter(|_| cut > 0) else {
+        return flag.tone(Tone::Quiet).title("No snapshot yet", Tone::Quiet).into();
+    };
+    let (all, total) = (judge::money(&shares), judge::total(world));
+    let saved: u64 = shares.iter().map(|(_, share)| share.money).sum();
+    let title = format!("Snapshot {cut}: ${all} of ${total}");
+    let note = format!("${saved} saved, ${} in transit", all - saved);
+    Shown::from(
+        flag.title(title, if all == total { Tone::Good } else { Tone::Bad })
+            .note(note, Tone::Quiet),
+    )
+    .only(When::Revealed)
 }
 
 /// What the last common checkpoint has, beside what there is.

@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use faultline_kit::Claim;
 use faultline_kit::detection::beat::Beat;
 use faultline_kit::detection::pairs::{self, Pairs, Verdict};
+use faultline_kit::detection::stage::Beats;
 use faultline_sim::panel::{Curve, Mark, Scale, moment};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::Happening;
@@ -14,6 +15,7 @@ use faultline_sim::{
 
 use super::config::Config;
 use super::judges::{JUDGES, Kind, SETTINGS, patience_max, place};
+use super::message::Msg;
 use super::node::{MONITOR, Part};
 use super::rules::Rule;
 use super::stage;
@@ -59,6 +61,8 @@ pub struct DetectorsSpec {
     probes: u64,
     /// How many long outages there were.
     crashes: u64,
+    /// The latest heartbeats, for the picture.
+    trace: Beats,
     /// The setting of the one that speaks, and its stated time to detection.
     bound: (usize, Span),
 }
@@ -106,6 +110,7 @@ impl Spec<Part> for DetectorsSpec {
             beats: 0,
             probes: 0,
             crashes: 0,
+            trace: Beats::default(),
             bound: (world.config().setting(), bound(world.config())),
         }
     }
@@ -113,7 +118,13 @@ impl Spec<Part> for DetectorsSpec {
     fn observe(&mut self, world: &World<Part>) -> Result<(), Broken> {
         self.follow_truth(world);
         self.score(world);
+        let heard = self.beats;
         self.count_messages(world);
+        // The answers to probes are not heartbeats.
+        if self.beats > heard || world.last_sent().any(|(_, msg)| matches!(msg, Msg::Heartbeat(_)))
+        {
+            self.trace.observe(world, MONITOR, 'n');
+        }
         let config = world.config();
         let verdict = |part: &Part, of: NodeId| verdict(part, of, config);
         if self.bound.0 != config.setting() {
@@ -197,7 +208,7 @@ impl Spec<Part> for DetectorsSpec {
             let (false_alarms, noticed) = (score.false_alarms, score.mean());
             stage::Record { kind, false_alarms, noticed, late }
         };
-        stage::stage(world, Kind::ALL.map(record).into())
+        stage::stage(world, Kind::ALL.map(record).into(), &self.trace)
     }
 
     fn panels(&self, world: &World<Part>) -> Vec<Panel> {
@@ -283,10 +294,10 @@ impl DetectorsSpec {
     fn count_messages(&mut self, world: &World<Part>) {
         for (_, msg) in world.last_sent() {
             match msg {
-                super::message::Msg::Heartbeat(_) => self.beats += 1,
-                super::message::Msg::Ping { .. }
-                | super::message::Msg::Ack { .. }
-                | super::message::Msg::PingReq { .. } => self.probes += 1,
+                Msg::Heartbeat(_) => self.beats += 1,
+                Msg::Ping { .. }
+                | Msg::Ack { .. }
+                | Msg::PingReq { .. } => self.probes += 1,
             }
         }
     }

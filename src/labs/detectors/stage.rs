@@ -1,17 +1,14 @@
-//! The stage: seven detectors hear the same heartbeats. On the left how often each was wrong, on the right how
-//! long it took to notice a crash.
+//! The picture: seven detectors hear the same heartbeats. Their false alarms are on the left, and their time to notice a
+//! crash is on the right.
 
-use faultline_kit::detection::stage;
+use faultline_kit::detection::stage::{self, Beats};
 use faultline_sim::stage::{
-    Act, Dot, Key, Look, Part as Shown, Places, Saying, Size, Stage, Tank, Tone, Weight, What,
+    Act, Key, Part as Shown, Race, Runner, Saying, Scale, Side, Stage, Weight, What,
 };
 use faultline_sim::{Condition, Input, LinkSettings, Ppm, Span, World};
 
 use super::judges::Kind;
 use super::node::{MONITOR, Part};
-
-/// More crosses than this are told by their number.
-const CROSSES: u64 = 12;
 
 /// What one detector has come to so far, at the chosen setting.
 #[derive(Clone, Copy, Debug)]
@@ -24,15 +21,32 @@ pub struct Record {
     pub late: Option<Span>,
 }
 
-pub fn stage(world: &World<Part>, mut records: Vec<Record>) -> Stage {
+pub fn stage(world: &World<Part>, mut records: Vec<Record>, beats: &Beats) -> Stage {
     // The fastest first; who has noticed nothing yet comes last, in a fixed order.
     records.sort_by_key(|record| (record.noticed.is_none(), record.noticed, record.kind as usize));
-    let longest = records.iter().filter_map(|it| it.noticed.max(it.late)).max().unwrap_or_default();
-    let most = longest.us().div_ceil(500_000).max(1) * 500_000;
-    let rows = records.iter().map(|record| row(record, most)).collect();
-    let heads = vec!["Detector", "False alarms", "Detection time"];
+    let nodes = world.roster().all('n');
+    let watched = nodes
+        .iter()
+        .copied()
+        .find(|node| stage::truth(world, *node, MONITOR) != "works")
+        .unwrap_or(nodes[0]);
+    let interval = world.config().interval;
+    let mut ticks = beats.ticks(watched, world.now(), interval, interval);
+    if let What::Ticks(ticks) = &mut ticks {
+        // Each detector has a limit of its own.
+        (ticks.limit, ticks.span) = (None, Span(interval.us() * 24));
+    }
+    let node =
+        stage::figure(world, watched, MONITOR).scale(Scale::Small).side(Side::Left).node(watched);
+    let race = Race {
+        heads: ("False alarms".into(), "Time to notice a crash".into()),
+        runners: records.iter().map(runner).collect(),
+    };
     Stage {
-        parts: vec![Shown::new(Key("detectors", 0), What::Table { heads, rows })],
+        parts: vec![
+            Shown::beside(vec![node, Shown::new(Key("beats", 0), ticks)]),
+            Shown::new(Key("detectors", 0), What::Race(race)),
+        ],
         acts: acts(world),
         sayings: saying(&records, loses(world)).into_iter().collect(),
     }
@@ -50,34 +64,20 @@ fn name(kind: Kind) -> &'static str {
     }
 }
 
-fn row(record: &Record, most: u64) -> Vec<Shown> {
-    let number = record.kind as u64;
-    let alarms = record.false_alarms;
-    let crosses = (0..alarms.min(CROSSES)).map(|place| Dot {
-        key: Key("false alarm", number << 16 | place),
-        look: Look::Failed,
-        letter: None,
-        place: place as u32,
-        touch: None,
-    });
-    let wrong = match alarms {
-        0 => Shown::text(Key("alarms", number), "none", Size::Small, Tone::Good),
-        1..=CROSSES => {
-            Shown::new(Key("alarms", number), What::Places(Places::bare(crosses.collect(), "")))
-        }
-        _ => Shown::text(Key("alarms", number), format!("{alarms} times"), Size::Normal, Tone::Bad),
-    };
-    let (value, text, tone) = match (record.noticed, record.late) {
-        (_, Some(late)) => (late, format!("not yet, after {}", stage::brief(late)), Tone::Bad),
-        (Some(noticed), None) => (noticed, format!("{} ms", noticed.us() / 1_000), Tone::Plain),
-        (None, None) => (Span::ZERO, "–".into(), Tone::Quiet),
-    };
-    let tank = Tank { value: value.us(), max: most, limit: None, text, tone, upright: false };
-    vec![
-        Shown::text(Key("detector", number), name(record.kind), Size::Normal, Tone::Plain),
-        wrong,
-        Shown::new(Key("noticed", number), What::Tank(tank)),
-    ]
+fn runner(record: &Record) -> Runner {
+    let time = record.late.or(record.noticed);
+    Runner {
+        id: record.kind as u64,
+        name: name(record.kind).into(),
+        mistakes: record.false_alarms,
+        time: time.unwrap_or_default(),
+        time_text: match (record.late, record.noticed) {
+            (Some(_), _) => "not yet".into(),
+            (None, Some(time)) if time < Span::from_secs(10) => format!("{} ms", time.us() / 1_000),
+            (None, noticed) => noticed.map(stage::brief).unwrap_or_default(),
+        },
+        has_finished: record.late.is_none() && record.noticed.is_some(),
+    }
 }
 
 /// Whether heartbeats get lost: links with settings of their own are faults that last until they are mended.

@@ -1,11 +1,11 @@
-//! The stage: one record bit by bit, what the code makes of it, and what is so.
+//! The picture: one record bit by bit, the checks that cover them, and what the code concludes.
 
 use std::ops::Range;
 
 use faultline_kit::records::Number;
 use faultline_sim::stage::{
-    Act, Card, Cell, Cells, Column, Grid, GridRow, Key, Part as Drawn, Saying, Sign, Size, Stage,
-    Tone, Touch, Weight, What,
+    Act, Cell, Cells, Column, Figure, Grid, GridRow, Key, Part as Drawn, Saying, Scale, Shape,
+    Sign, Stage, Stroke, Tone, Touch, Unit, Weight, What, When, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
@@ -19,8 +19,10 @@ use super::spec::{EccSpec, Found, Record};
 
 const CLIENT: NodeId = NodeId::client(1);
 
-/// A record that is longer is shown as it is now, and not also as it was written.
-const SHORT: usize = 20;
+/// Maximum number of bits for which each check is drawn.
+const SHORT: usize = 22;
+const BITS: Key = Key("bits", 0);
+const VERDICT: Key = Key("verdict", 0);
 
 pub fn stage(spec: &EccSpec, world: &World<Part>, records: &[Kept]) -> Stage {
     let config = world.config();
@@ -28,18 +30,28 @@ pub fn stage(spec: &EccSpec, world: &World<Part>, records: &[Kept]) -> Stage {
     let record = &spec.records[spec.focus];
     let Kept { bits: now, write, .. } = &records[spec.focus];
     let shown = Shown { number, record, config, now, write: *write };
-    let title = format!("Record {number}, {}", config.code_in_words());
-    let title = Drawn::text(Key("title", 0), title, Size::Normal, Tone::Plain);
-    let mut beside = vec![shown.verdict()];
-    beside.extend(others(spec, config, records));
-    let top = vec![
-        Drawn::new(Key("bits", 0), What::Grid(shown.grid())),
-        Drawn::column(Key("beside", 0), beside),
-    ];
-    let parts = vec![title, Drawn::row(Key("all", 0), top), shown.checks()];
+    let title = Drawn::heading(format!("Record {number}, {}", config.code_in_words()));
+    let grid = shown.grid();
+    let odd = grid.rows.iter().enumerate().filter(|(_, row)| row.lit);
+    let wire = |(index, _)| {
+        Wire::new(Grid::row_key(BITS, index), VERDICT, Stroke::Line, Tone::Seen)
+            .part()
+            .only(When::Wide)
+    };
+    let mut parts: Vec<Drawn> = odd.map(wire).collect();
+    let legend = Drawn::note(
+        "Squares are data, circles are check bits. Press a bit to flip it.",
+        Tone::Quiet,
+    );
+    let bits =
+        Drawn::stacked(vec![title, Drawn::new(BITS, What::Grid(grid)), legend.only(When::Wide)]);
+    let beside = [shown.values(), shown.verdict()]
+        .into_iter()
+        .chain(others(spec, config, records).map(|it| it.only(When::Wide)));
+    parts.insert(0, Drawn::along(vec![bits, Drawn::across(beside.collect())]));
     let acts = match world.condition(SERVER) {
         Some(Condition::Down) => {
-            vec![Act::new("Start the server again", vec![Input::Restart(SERVER)])]
+            vec![Act::new("Restart the server", vec![Input::Restart(SERVER)])]
         }
         Some(Condition::Paused) => vec![Act::new("Resume the server", vec![Input::Resume(SERVER)])],
         Some(Condition::Up) | None => shown.acts(),
@@ -69,131 +81,159 @@ impl Shown<'_> {
         bits.chain((data..length).step_by(8).map(|place| place..place + 8)).collect()
     }
 
-    /// A row with these bits. `sign` marks those that are not as they were written.
-    fn row(&self, name: &'static str, bits: &Bits, sign: Option<Sign>) -> GridRow {
-        let cell = |(place, columns): (usize, Range<usize>)| {
+    /// Returns the bits as the last read found them, or else as they are.
+    fn read(&self) -> &Bits {
+        self.record.found.as_ref().map_or(self.now, |found| &found.bits)
+    }
+
+    /// Returns a row of bits. Those that differ from what was written are red.
+    fn row(&self, name: &'static str, bits: &Bits) -> GridRow {
+        let cell = |(index, columns): (usize, Range<usize>)| {
             let value = bits.number(columns.start, columns.end);
-            let long = columns.len() > 1;
-            let right = value == self.record.bits.number(columns.start, columns.end);
+            let tone = if value == self.record.bits.number(columns.start, columns.end) {
+                Tone::Plain
+            } else {
+                Tone::Bad
+            };
+            let text = if columns.len() > 1 { format!("{value:02x}") } else { value.to_string() };
+            let touch = (bits == self.now).then(|| Touch::Do(self.flip(columns.start)));
             Cell {
-                key: Key(name, place as u64),
-                value: if long { format!("{value:02x}") } else { value.to_string() },
                 computed: self.config.is_check(columns.start),
-                tone: if right || sign.is_none() { Tone::Plain } else { Tone::Bad },
-                sign: sign.filter(|_| !right),
-                touch: None,
+                touch,
+                ..Cell::new(Key(name, index as u64), text, tone)
             }
         };
         let cells = self.columns().into_iter().enumerate().map(cell).collect();
-        let note = format!("= {}", self.config.value(bits));
-        let text = name.to_string();
-        GridRow { text, cells, does: String::new(), note, sign: None, lit: false }
+        GridRow {
+            text: name.into(),
+            cells,
+            does: "Flip bit".into(),
+            note: String::new(),
+            sign: None,
+            lit: false,
+        }
     }
 
-    /// As it was written, as it was read, and as it was "corrected". What is in memory now can be flipped.
+    /// Returns the bits that a check covers. Check 0 covers all.
+    fn check(&self, check: usize) -> GridRow {
+        let bits = self.read();
+        let covers = |place: &usize| check == 0 || place & check != 0;
+        let bit = |place: usize| bits.number(place, place + 1);
+        let is_odd = (0..bits.len()).filter(covers).map(bit).sum::<u64>() % 2 == 1;
+        let cell = |place: usize| {
+            let (value, tone) = match (covers(&place), bit(place)) {
+                (false, _) => ("", Tone::Quiet),
+                (true, 0) => ("0", Tone::Plain),
+                (true, _) => ("1", if is_odd && check > 0 { Tone::Seen } else { Tone::Quiet }),
+            };
+            Cell::new(Key("check", (check << 8 | place) as u64), value, tone)
+        };
+        let (note, sign) = if is_odd { ("odd", Sign::Seen) } else { ("even", Sign::Right) };
+        GridRow {
+            text: if check == 0 { "All bits".into() } else { format!("Check {check}") },
+            cells: (0..bits.len()).map(cell).collect(),
+            does: String::new(),
+            note: note.into(),
+            sign: Some(sign),
+            lit: is_odd && check > 0,
+        }
+    }
+
+    /// Returns the bits, their checks, and the bits after a correction. The bit that the checks point at is outlined.
     fn grid(&self) -> Grid {
-        let column = |(place, bits): (usize, Range<usize>)| Column {
-            key: Key("place", place as u64),
+        let (read, corrects) = (self.read(), self.config.corrects());
+        let suspect = (corrects && read.is_odd()).then(|| hamming::syndrome(read));
+        let column = |(index, bits): (usize, Range<usize>)| Column {
+            key: Key("place", index as u64),
             head: bits.start.to_string(),
             note: String::new(),
-            tone: Tone::Quiet,
+            tone: if suspect == Some(bits.start) { Tone::Bad } else { Tone::Quiet },
             framed: false,
             touch: None,
         };
-        let columns = self.columns();
-        let mut rows = Vec::new();
-        if self.now.len() <= SHORT {
-            rows.push(self.row("written", &self.record.bits, None));
+        let mut rows = vec![self.row(if read == self.now { "Stored" } else { "Read" }, read)];
+        if corrects && read.len() <= SHORT {
+            rows.extend(
+                (1..read.len())
+                    .filter(|place| hamming::is_check(*place))
+                    .chain([0])
+                    .map(|check| self.check(check)),
+            );
+        } else if read.len() <= SHORT {
+            rows.insert(0, self.row("Written", &self.record.bits));
+            rows[0].cells.iter_mut().for_each(|cell| cell.touch = None);
         }
-        match &self.record.found {
-            Some(Found { bits, .. }) if bits != self.now => {
-                rows.push(self.row("read", bits, Some(Sign::Fault)));
-                rows.push(self.row("corrected", self.now, Some(Sign::Wrong)));
-            }
-            Some(_) | None => rows.push(self.row("in memory", self.now, Some(Sign::Fault))),
-        }
-        let memory = rows.last_mut().expect("memory has its row");
-        memory.does = "Flip bit".into();
-        for (cell, bits) in memory.cells.iter_mut().zip(&columns) {
-            cell.touch = Some(Touch::Do(self.flip(bits.start)));
-        }
-        Grid { columns: columns.into_iter().enumerate().map(column).collect(), rows }
+        rows.extend((read != self.now).then(|| self.row("Repaired", self.now)));
+        Grid { columns: self.columns().into_iter().enumerate().map(column).collect(), rows }
     }
 
     fn flip(&self, bit: usize) -> Input {
         Input::Fault(SERVER, format!("flip {} {bit}", self.number))
     }
 
-    /// What the code says, beside what is so.
-    fn verdict(&self) -> Drawn {
-        let Record { value, wrong, found, .. } = self.record;
-        let key = Key("verdict", 0);
-        let Some(found) = found else {
-            let (sign, head, line) = match wrong {
-                0 => (Sign::Right, "Unchanged", format!("Its value is {value}.")),
-                _ => (
-                    Sign::Unknown,
-                    "Not read since the error",
-                    format!("The correct value is {value}."),
-                ),
-            };
-            let card =
-                Card { sign: Some(sign), head: head.into(), lines: vec![line], tone: Tone::Plain };
-            return Drawn::new(key, What::Card(card));
+    /// Returns the value that was written, and what the reader gets.
+    fn values(&self) -> Drawn {
+        let Record { value, found, .. } = self.record;
+        let (got, tone, note) = match found.as_ref().map(|found| found.reading.value()) {
+            None => ("?".into(), Tone::Pending, "not read yet"),
+            Some(None) => ("error".into(), Tone::Seen, "read refused"),
+            Some(Some(got)) if got == *value => (got.to_string(), Tone::Good, "read correctly"),
+            Some(Some(got)) => (got.to_string(), Tone::Bad, "wrong value read"),
         };
-        let says = match found.reading {
-            Reading::Clean(_) => "The code says: no error",
-            Reading::Corrected(..) => "The code says: 1 bit corrected",
-            Reading::Damaged => "The code says: damaged",
+        let tile = |name: String, tone, note: &str| {
+            Drawn::from(Figure::new(Shape::Tile).name(name).tone(tone).note(note, tone))
         };
-        let (truth, right) = match found.reading.value() {
-            None => (format!("the correct value was {value}"), true),
-            Some(told) if told == *value => (format!("correct: it is {value}"), true),
-            Some(told) => (format!("wrong: {value} became {told}"), false),
-        };
-        Drawn::new(key, What::Says { says: says.into(), truth, right })
+        Drawn::beside(vec![
+            tile(value.to_string(), Tone::Plain, "written"),
+            tile(got, tone, note).for_node(CLIENT),
+        ])
     }
 
-    /// How the code comes to its verdict.
-    fn checks(&self) -> Drawn {
-        let bits = self.record.found.as_ref().map_or(self.now, |found| &found.bits);
-        if !self.config.corrects() {
-            let label = Label { record: self.number as u8, write: self.write };
-            let text = self.config.reckoning(bits, label);
-            return Drawn::text(Key("sum", 0), text, Size::Normal, Tone::Plain);
-        }
-        let syndrome = hamming::syndrome(bits);
-        let odd: Vec<usize> =
-            (0..usize::BITS).map(|it| 1 << it).filter(|it| syndrome & it != 0).collect();
-        let cell = |number: usize, name: String, odd: bool| Cell {
-            key: Key("check", number as u64),
-            value: format!("{name}: {}", if odd { "odd" } else { "even" }),
-            computed: true,
-            tone: if odd { Tone::Bad } else { Tone::Plain },
-            sign: None,
-            touch: None,
-        };
-        let places = (1..bits.len()).filter(|place| hamming::is_check(*place));
-        let mut cells: Vec<Cell> =
-            places.map(|place| cell(place, place.to_string(), odd.contains(&place))).collect();
-        cells.push(cell(0, "all".into(), bits.is_odd()));
-        let sum = odd.iter().map(usize::to_string).collect::<Vec<_>>().join(" + ");
-        let text = match (bits.is_odd(), syndrome) {
-            (false, 0) => "Every check is even: no error detected.".to_string(),
-            (true, 0) => "Only the check of all bits is odd: the code flips bit 0.".into(),
-            (true, place) if place >= bits.len() => {
-                format!("{sum} = {place}, but there is no such bit.")
+    /// Returns what the code concludes from the bits.
+    fn verdict(&self) -> Drawn {
+        let bits = self.read();
+        let (title, note, tone) = match self.config.corrects() {
+            true => self.hamming_verdict(bits),
+            false => {
+                let note = self
+                    .config
+                    .reckoning(bits, Label { record: self.number as u8, write: self.write });
+                match self.record.found.as_ref().map(|found| found.reading) {
+                    Some(Reading::Damaged) => ("Mismatch".into(), note, Tone::Seen),
+                    Some(_) => ("Checksum matches".into(), note, Tone::Plain),
+                    None => ("Checksum".into(), note, Tone::Plain),
+                }
             }
-            (true, place) if odd.len() == 1 => format!("Check {place} is odd: the code flips bit {place}."),
-            (true, place) => format!("{sum} = {place}: the code flips bit {place}."),
-            (false, _) => "Checks are odd, but all bits together are even: two bits are wrong, and the code cannot locate them.".into(),
         };
-        let cells = Cells { cells, across: 0, text: "Checks of the bits read".into() };
-        let text = Drawn::text(Key("sum", 0), text, Size::Normal, Tone::Plain);
-        Drawn::row(
-            Key("reckoning", 0),
-            vec![Drawn::new(Key("checks", 0), What::Cells(cells)), text],
-        )
+        let text = Figure::label(title, tone).note(note, Tone::Plain).scale(Scale::Large);
+        Unit::default().tone(tone).inside(vec![text.into()]).part(VERDICT)
+    }
+
+    fn hamming_verdict(&self, bits: &Bits) -> (String, String, Tone) {
+        let syndrome = hamming::syndrome(bits);
+        let odd: Vec<String> = (0..usize::BITS)
+            .map(|it| 1_usize << it)
+            .filter(|it| syndrome & it != 0)
+            .map(|it| it.to_string())
+            .collect();
+        let sum = if odd.len() > 1 {
+            format!("{} = {syndrome}", odd.join(" + "))
+        } else {
+            format!("Check {syndrome}")
+        };
+        match (bits.is_odd(), syndrome) {
+            (false, 0) => ("All even".into(), "No error detected".into(), Tone::Plain),
+            (false, _) => (
+                "Two flips".into(),
+                "Checks are odd, but all bits together are even".into(),
+                Tone::Seen,
+            ),
+            (true, 0) => ("Only “all bits”".into(), "Flip bit 0 back".into(), Tone::Seen),
+            (true, place) if place >= bits.len() => {
+                (sum, "There is no such bit".into(), Tone::Seen)
+            }
+            (true, place) => (sum, format!("Flip bit {place} back"), Tone::Seen),
+        }
     }
 
     fn acts(&self) -> Vec<Act> {

@@ -1,10 +1,9 @@
-//! The stage: what each general has told each other one, and what they make of it. Whatever a general says can be
-//! changed with a click: then it lies.
+//! The picture: the generals, what they tell each other, and what they do. Pressing a message turns it into a lie.
 
-use faultline_kit::words::listed;
+use faultline_kit::words::{capitalized, listed};
 use faultline_sim::stage::{
-    Act, Card, Cell, Cells, Column, Grid, GridRow, Key, Part, Saying, Sign, Stage, Tone, Touch,
-    Weight, What,
+    Act, Cell, Cells, Emblem, Figure, Key, Part, Route, Saying, Scale, Shape, Side, Sign, Size,
+    Stage, Stroke, Tone, Touch, Unit, Weight, What, When, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
@@ -13,74 +12,107 @@ use super::lies::{AllLies, Tried, astray};
 use super::node::General;
 use super::spec::{GeneralsSpec, generals, place};
 
+const CITY: Key = Key("city", 0);
 /// With more lies than this, each of them is no longer drawn.
 const LIES_DRAWN: usize = 64;
 
 pub fn stage(world: &World<General>, spec: &GeneralsSpec) -> Stage {
-    let said = Part::new(Key("said", 0), What::Grid(grid(world, spec)));
-    let beside: Vec<Part> = verdict(spec).into_iter().chain(tried(spec)).collect();
-    let beside = Part::column(Key("beside", 0), beside);
-    Stage {
-        parts: vec![Part::row(Key("all", 0), vec![said, beside])],
-        acts: acts(world, spec),
-        sayings: sayings(world, spec),
-    }
-}
-
-/// A column for each general, and a row for what each of them says to the others.
-fn grid(world: &World<General>, spec: &GeneralsSpec) -> Grid {
     let all: Vec<NodeId> = world.config().plan(0).all().collect();
+    let lied_to = |hearer: &&NodeId| {
+        generals(world).any(|it| it.lies.to(**hearer).is_some()) && !liars(world).contains(hearer)
+    };
+    let focus = spec.torn.or(all[1..].iter().find(lied_to).copied()).unwrap_or(all[1]);
+    let (heard, city) = (heard_by(world, focus, &all), city(spec));
+    let results = Part::stacked(
+        [city.clone().scale(Scale::Large).part(CITY)].into_iter().chain(tried(spec)).collect(),
+    );
+    let wide =
+        vec![heard.clone(), Part::space(), council(world, spec, &all), Part::space(), results];
+    let upright = [city.side(Side::Right).part(CITY), council(world, spec, &all), heard];
+    let mut parts = vec![Part::beside(wide).only(When::Wide)];
+    parts.extend(upright.map(|part| part.only(When::Upright)));
+    for (speaker, hearer) in
+        all.iter().flat_map(|speaker| all[1..].iter().map(move |hearer| (*speaker, *hearer)))
+    {
+        let lies = world.node(speaker).is_some_and(|it| it.lies.to(hearer).is_some());
+        // Of many reports only the lies are drawn, and what one general hears.
+        let is_report = speaker != hearer
+            && world.config().reports > 0
+            && (all.len() == 3 || hearer == focus || lies);
+        parts.extend((speaker == COMMANDER || is_report).then(|| message(world, speaker, hearer)));
+    }
+    Stage { parts, acts: acts(world, spec), sayings: sayings(world, spec) }
+}
+
+/// Returns the generals in a circle, with the commander at the top.
+fn council(world: &World<General>, spec: &GeneralsSpec, all: &[NodeId]) -> Part {
     let astray = astray(&spec.decided);
-    let columns = all.iter().map(|id| column(world, *id, astray.contains(id))).collect();
-    let says = |speaker: &NodeId| {
-        let lies = world.node(*speaker).is_some_and(|it| !it.lies.is_empty());
-        GridRow {
-            text: match (is_crowded(world), lies) {
-                (true, _) => speaker.to_string(),
-                (false, true) => format!("{speaker} lies"),
-                (false, false) => format!("{speaker} says"),
-            },
-            cells: all.iter().map(|hearer| cell(world, *speaker, *hearer)).collect(),
-            does: format!("Let {speaker} say something else to"),
-            note: String::new(),
-            sign: None,
-            lit: false,
-        }
+    let seat =
+        |id: NodeId, side| general(world, id, astray.contains(&id), all.len()).side(side).node(id);
+    let (gap, none) = (Part::space, || Part::stacked(Vec::new()));
+    let mut rows = vec![vec![none(), seat(COMMANDER, Side::Above), none()]];
+    let lieutenants = &all[1..];
+    for index in 0..lieutenants.len() / 2 {
+        let (left, right) = (lieutenants[index], lieutenants[lieutenants.len() - 1 - index]);
+        rows.extend((all.len() <= 4).then(|| vec![none(), gap(), none()]));
+        rows.push(vec![seat(left, Side::Below), gap(), seat(right, Side::Below)]);
+    }
+    if lieutenants.len() % 2 == 1 {
+        rows.push(vec![none(), seat(lieutenants[lieutenants.len() / 2], Side::Below), none()]);
+    }
+    Part::of(What::Table { heads: Vec::new(), rows })
+}
+
+/// Returns the orders that one general has heard.
+fn heard_by(world: &World<General>, hearer: NodeId, all: &[NodeId]) -> Part {
+    let speakers =
+        all.iter().filter(|it| **it != hearer && (**it == COMMANDER || world.config().reports > 0));
+    let line = |&speaker: &NodeId| match heard(world, speaker, hearer) {
+        Some(order) => Part::text(
+            Key::NONE,
+            format!("{speaker}: {}", order.word()),
+            Size::Normal,
+            tone_of(order),
+        ),
+        None => Part::text(Key::NONE, format!("{speaker}: nothing"), Size::Normal, Tone::Quiet),
     };
-    let speaks = |speaker: &&NodeId| **speaker == COMMANDER || world.config().reports > 0;
-    Grid { columns, rows: all.iter().filter(speaks).map(says).collect() }
+    let lines: Vec<Part> = speakers.map(line).collect();
+    let inside = vec![
+        Part::stacked(lines.clone()).only(When::Wide),
+        Part::beside(lines).only(When::Upright),
+    ];
+    Unit::card(format!("What {hearer} has heard"))
+        .note("A tie means retreat", Tone::Quiet)
+        .inside(inside)
+        .part(Key("heard", 0))
 }
 
-/// Whether there are so many generals that there is room for their names only.
-fn is_crowded(world: &World<General>) -> bool {
-    world.config().generals > 4
+fn tone_of(order: Order) -> Tone {
+    if order == Order::Attack { Tone::Special } else { Tone::Doubt }
 }
 
-fn column(world: &World<General>, id: NodeId, is_astray: bool) -> Column {
+fn general(world: &World<General>, id: NodeId, is_astray: bool, count: usize) -> Figure {
     let general = world.node(id);
-    let does = general.and_then(|it| it.does);
-    let is_up = world.condition(id) == Some(Condition::Up);
-    let is_loyal = general.is_some_and(|it| it.lies.is_empty());
-    let (note, tone) = match (is_up, is_loyal, does) {
-        (false, _, _) => ("is silent", Tone::Gone),
-        (true, false, _) => ("traitor", Tone::Special),
-        (true, true, None) => ("waits", Tone::Plain),
-        (true, true, Some(order)) => {
-            (acts_so(order), if is_astray { Tone::Bad } else { Tone::Plain })
+    let scale = match count {
+        3 => Scale::Large,
+        4 | 5 => Scale::Medium,
+        _ => Scale::Small,
+    };
+    let (disc, has_emblem) = (Figure::process(id).scale(scale), scale != Scale::Small);
+    let emblem = |emblem| has_emblem.then_some(emblem);
+    let disc = match id {
+        COMMANDER => disc.tone(Tone::Special).emblem(emblem(Emblem::Crown)),
+        _ => disc.emblem(emblem(Emblem::Person)),
+    };
+    match general.map(|it| (it.lies.is_empty(), it.does)) {
+        None => disc.title(format!("{id} is down"), Tone::Bad),
+        Some((false, _)) => {
+            disc.tone(Tone::Bad).emblem(emblem(Emblem::Mask)).title("Traitor", Tone::Bad)
         }
-    };
-    let head = match (is_crowded(world), id == COMMANDER) {
-        (true, _) => id.to_string(),
-        (false, true) => format!("Commander {id}"),
-        (false, false) => format!("General {id}"),
-    };
-    Column {
-        key: Key::node(id),
-        head,
-        note: note.into(),
-        tone,
-        framed: true,
-        touch: Some((Touch::Node(id), format!("Select general {id}"))),
+        Some((true, None)) => disc.title("Waits", Tone::Quiet),
+        Some((true, Some(order))) => disc
+            .title(capitalized(acts_so(order)), tone_of(order))
+            .sign(is_astray.then_some(Sign::Wrong)),
     }
 }
 
@@ -91,37 +123,40 @@ fn acts_so(order: Order) -> &'static str {
     }
 }
 
-/// What one general has said to another in this battle, or, of a liar, what it is going to say.
-fn cell(world: &World<General>, speaker: NodeId, hearer: NodeId) -> Cell {
-    let key = Key("word", (place(speaker) * 10 + place(hearer)) as u64);
-    let none = Cell {
-        key,
-        value: String::new(),
-        computed: false,
-        tone: Tone::Pending,
-        sign: None,
-        touch: None,
-    };
-    if (speaker, hearer) == (COMMANDER, COMMANDER) {
-        let value = world.config().order.word().into();
-        return Cell { value, computed: true, tone: Tone::Plain, ..none };
-    }
-    if speaker == hearer || hearer == COMMANDER {
-        return none;
-    }
+/// Returns what one general has said to another in this battle, or what a liar is going to say.
+fn message(world: &World<General>, speaker: NodeId, hearer: NodeId) -> Part {
     let lie = world.node(speaker).and_then(|it| it.lies.to(hearer));
-    let heard = heard(world, speaker, hearer);
-    let (value, other) = match (lie, heard) {
-        (Some(Lie::Nothing), _) => ("nothing", Order::Attack),
-        (Some(Lie::Order(order)), _) | (None, Some(order)) => (order.word(), order.opposite()),
-        (None, None) => ("…", world.config().order.opposite()),
+    let order = match lie {
+        Some(Lie::Nothing) => None,
+        Some(Lie::Order(order)) => Some(order),
+        None => heard(world, speaker, hearer),
     };
-    let touch = world.node(speaker).map(|_| Touch::Do(tell(speaker, hearer, other)));
-    let (tone, sign) = match lie {
-        Some(_) => (Tone::Special, Some(Sign::Liar)),
-        None => (Tone::Plain, None),
+    let wire = match order {
+        None => Wire::new(
+            speaker,
+            hearer,
+            Stroke::Dashed,
+            if lie.is_some() { Tone::Bad } else { Tone::Quiet },
+        ),
+        Some(order) => {
+            let label = match speaker == COMMANDER || world.config().generals > 3 {
+                true => capitalized(order.word()),
+                false => format!("{COMMANDER} said {}", order.word()),
+            };
+            Wire::new(
+                speaker,
+                hearer,
+                Stroke::Arrow,
+                if lie.is_some() { Tone::Bad } else { tone_of(order) },
+            )
+            .label(label)
+        }
     };
-    Cell { value: value.into(), tone, sign, touch, ..none }
+    let part = wire.route(Route::Straight).link(speaker, hearer).part();
+    match (world.node(speaker), order) {
+        (Some(_), Some(order)) => part.touch(Touch::Do(tell(speaker, hearer, order.opposite()))),
+        _ => part,
+    }
 }
 
 /// After the last round of reports, what the others have said of the speaker counts, too.
@@ -139,20 +174,19 @@ fn tell(liar: NodeId, to: NodeId, order: Order) -> Input {
     Input::Fault(liar, format!("tell {to} {}", order.word()))
 }
 
-/// What the loyal generals do: `n1 attacks, n2 and n4 retreat`.
-fn verdict(spec: &GeneralsSpec) -> Option<Part> {
-    let (_, first) = spec.decided.first()?;
-    let is_split = !astray(&spec.decided).is_empty();
-    let (sign, tone, line) = match is_split {
-        true => (Sign::Wrong, Tone::Bad, "The battle is lost."),
-        false => (Sign::Right, Tone::Good, "The loyal generals act together."),
-    };
-    let head = match is_split {
-        true => split(spec),
-        false => format!("{} {}", names(spec, *first), does(spec, *first)),
-    };
-    let card = Card { sign: Some(sign), head, lines: vec![line.into()], tone };
-    Some(Part::new(Key("verdict", 0), What::Card(card)))
+/// Returns the city with the outcome of the last battle.
+fn city(spec: &GeneralsSpec) -> Figure {
+    let city = Figure::new(Shape::Emblem).emblem(Emblem::City).tone(Tone::Quiet);
+    match spec.decided.first() {
+        None => city.title("The city", Tone::Plain).note("no battle yet", Tone::Quiet),
+        Some(_) if !astray(&spec.decided).is_empty() => {
+            city.title("Battle lost", Tone::Bad).note(split(spec), Tone::Quiet).sign(Sign::Wrong)
+        }
+        Some((_, order)) => city
+            .title("They act together", Tone::Good)
+            .note(format!("All loyal generals {}", order.word()), Tone::Quiet)
+            .sign(Sign::Right),
+    }
 }
 
 fn those(spec: &GeneralsSpec, order: Order) -> Vec<NodeId> {
@@ -184,14 +218,14 @@ fn tried(spec: &GeneralsSpec) -> Option<Part> {
         value: String::new(),
         computed: false,
         tone: if *lost { Tone::Bad } else { Tone::Good },
-        sign: None,
+        sign: lost.then_some(Sign::Wrong),
         touch: None,
     };
     let cells = match tried.lost.len() {
         0..=LIES_DRAWN => tried.lost.iter().enumerate().map(cell).collect(),
         _ => Vec::new(),
     };
-    let cells = Cells { cells, across: 16, text: outcome(tried) };
+    let cells = Cells { cells, across: 9, text: outcome(tried) };
     Some(Part::new(Key("tried", 0), What::Cells(cells)))
 }
 
@@ -212,7 +246,7 @@ fn acts(world: &World<General>, spec: &GeneralsSpec) -> Vec<Act> {
     let all: Vec<NodeId> = config.plan(0).all().collect();
     let is_down = |node: &&NodeId| world.condition(**node) == Some(Condition::Down);
     if let Some(down) = all.iter().find(is_down) {
-        return vec![Act::new(format!("Start {down} again"), vec![Input::Restart(*down)])];
+        return vec![Act::new(format!("Restart {down}"), vec![Input::Restart(*down)])];
     }
     let liars = liars(world);
     let ask = |node: NodeId, what: &str| Input::Command(node, what.into());

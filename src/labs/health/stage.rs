@@ -1,12 +1,17 @@
-//! The stage: users, the balancer, a gate for each server, and the database that the checks ask for.
+//! The picture: users, the balancer, a lever for each server, and the database that deep checks ask.
 
-use faultline_kit::path::{flow::Counts, stage::fates};
+use faultline_kit::path::flow::Counts;
+use faultline_kit::words::capitalized;
 use faultline_sim::stage::{
-    Act, Card, Key, Machine, Part as Shown, Saying, Sign, Size, Stage, Tone, Touch, Weight, What,
+    Act, Figure, Key, Lane, Look, Part as Shown, Places, Saying, Scale, Shape, Side, Sign, Stage,
+    Stream, Stroke, Tone, Unit, Weight, What, When, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
 use super::node::{BALANCER, CLIENT, DATABASE, Part};
+
+/// The latest results of a server's readiness check, oldest first.
+pub type Checks = [Option<bool>; 6];
 
 /// What the stage needs to know of one server.
 #[derive(Clone, Copy, Debug)]
@@ -18,88 +23,107 @@ pub struct Server {
     pub wrong: Option<&'static str>,
     /// Whether the balancer takes it for live, and for ready.
     pub verdicts: [bool; 2],
+    pub checks: Checks,
 }
 
 /// `last` are the pages of the last second; `database` is whether the database answers.
 pub fn stage(world: &World<Part>, servers: &[Server], last: Counts, database: bool) -> Stage {
-    let inside = servers.iter().filter(|server| server.inside).count();
-    let balancer = Machine {
-        title: format!("Load balancer {BALANCER}"),
-        note: if world.node(BALANCER).is_some() { String::new() } else { "crashed".into() },
-        tone: if world.node(BALANCER).is_some() { Tone::Plain } else { Tone::Gone },
-        inside: vec![
-            Shown::text(
-                Key("in rotation", 0),
-                format!("{inside} of {}", servers.len()),
-                Size::Large,
-                if inside < servers.len() { Tone::Bad } else { Tone::Good },
-            ),
-            Shown::text(Key("in rotation", 1), "servers get requests", Size::Small, Tone::Quiet),
-        ],
-    };
+    let (inside, all) = (servers.iter().filter(|server| server.inside).count(), servers.len());
     let deep = world.config().deep || world.config().deep_live;
-    let rows = servers.iter().map(|server| row(server, deep, database)).collect();
-    let heads = vec!["Gate", "Server", "Check"];
-    let text = format!("{} pages/s", last.offered);
-    let people = Shown::new(Key::node(CLIENT), What::Users { text, note: String::new() });
-    let people = vec![people.touch(Touch::Node(CLIENT)), fates(last, world.now())];
-    let row = vec![
-        Shown::column(Key("people", 0), people),
-        Shown::new(Key::node(BALANCER), What::Machine(balancer)).touch(Touch::Node(BALANCER)),
-        Shown::new(Key("servers", 0), What::Table { heads, rows }),
-        store(world, database),
+    let tone = if inside < all { Tone::Bad } else { Tone::Good };
+    let balancer =
+        Unit::card("Balancer").note(format!("Uses {inside} of {all} servers"), tone).node(BALANCER);
+    let users = Figure::new(Shape::Crowd)
+        .title("Users", Tone::Plain)
+        .note(format!("{} pages/s", last.offered), Tone::Quiet);
+    let (look, a_second, text) = match last.bad {
+        0 => (Look::Served, last.good, format!("{} served", last.good)),
+        bad if inside == 0 => (Look::Rejected, bad, format!("{bad} turned away")),
+        bad => (Look::Failed, bad, format!("{bad} failed")),
+    };
+    let arriving =
+        Stream { look: Look::Waits, a_second: last.offered, back: false, text: String::new() };
+    let lane = Lane {
+        between: Some((CLIENT, BALANCER)),
+        streams: vec![arriving, Stream { look, a_second, back: true, text }],
+        cut: false,
+    };
+    let rows = Shown::across(servers.iter().map(|server| row(server, all)).collect());
+    let path = vec![
+        users.node(CLIENT),
+        Shown::new(Key("lane", 0), What::Lane(lane)),
+        balancer,
+        rows,
+        store(world, database, deep),
     ];
-    let sayings = saying(servers, last, database, deep).into_iter().collect();
-    Stage {
-        parts: vec![Shown::row(Key("all", 0), row)],
-        acts: acts(world, servers, database),
-        sayings,
+    let mut parts = vec![Shown::along(path)];
+    for server in servers {
+        parts.push(
+            Wire::new(BALANCER, gate_key(server), Stroke::Line, Tone::Plain)
+                .link(BALANCER, server.node)
+                .part(),
+        );
+        let fails = deep && !database && server.wrong.is_none() && server.verdicts != [true; 2];
+        let query = Wire::new(server.node, DATABASE, Stroke::Dashed, Tone::Quiet)
+            .link(server.node, DATABASE);
+        parts.push(query.sign(fails.then_some(Sign::Wrong)).part());
     }
+    let sayings = saying(servers, last, database, deep).into_iter().collect();
+    Stage { parts, acts: acts(world, servers, database), sayings }
 }
 
-fn row(server: &Server, deep: bool, database: bool) -> Vec<Shown> {
-    let number = Key::node(server.node).1;
-    let gate =
-        What::Gate { open: server.inside, text: if server.inside { "in" } else { "out" }.into() };
-    let (sign, tone) = match server.wrong {
-        None => (Sign::Right, Tone::Plain),
-        Some("down") => (Sign::Fault, Tone::Gone),
-        Some(_) => (Sign::Fault, Tone::Plain),
-    };
-    let word = match server.wrong {
-        None => "works",
-        Some("down") => "crashed",
-        Some(word) => word,
-    };
-    let head = format!("{}: {word}", server.node);
-    let card = Card { sign: Some(sign), head, lines: Vec::new(), tone };
-    let passes = server.verdicts == [true; 2];
-    let check = match (passes, deep, database) {
-        (true, _, _) => ("passes", Tone::Good),
-        (false, true, false) if server.wrong.is_none() => ("no database", Tone::Bad),
-        (false, _, _) => ("fails", Tone::Bad),
-    };
-    vec![
-        Shown::new(Key("gate", number), gate),
-        Shown::new(Key::node(server.node), What::Card(card)).touch(Touch::Node(server.node)),
-        Shown::text(Key("check", number), check.0, Size::Small, check.1),
-    ]
+fn gate_key(server: &Server) -> Key {
+    Key("gate", server.node.number().into())
 }
 
-fn store(world: &World<Part>, answers: bool) -> Shown {
+/// Returns a server behind its lever. Of `all` servers each has less room.
+fn row(server: &Server, all: usize) -> Shown {
+    let node = server.node;
+    let text = if server.inside || all > 5 { "" } else { "Taken out" };
+    let gate = Shown::new(gate_key(server), What::Gate { open: server.inside, text: text.into() });
+    let (state, tone, sign) = match server.wrong {
+        None => ("Works".into(), Tone::Good, Sign::Right),
+        Some("down") => ("Crashed".into(), Tone::Bad, Sign::Fault),
+        Some(word) => (capitalized(word), Tone::Bad, Sign::Fault),
+    };
+    let looks = server
+        .checks
+        .into_iter()
+        .flatten()
+        .map(|is_good| if is_good { Look::Served } else { Look::Failed });
+    let mut checks = Places::outcomes(
+        Key("checks", node.number().into()),
+        looks,
+        if all > 5 { "" } else { "Checks" },
+    );
+    if let What::Places(places) = &mut checks.what {
+        places.places = Some(server.checks.len() as u64);
+    }
+    let disc = Figure::process(node).scale(Scale::Small).sign(sign).node(node);
+    let wide = match all {
+        ..=5 => Unit::card(format!("Server {node}"))
+            .note(state, tone)
+            .sign(sign)
+            .corner(checks)
+            .node(node),
+        _ => Shown::beside(vec![disc.clone(), checks]),
+    };
+    Shown::along(vec![gate, wide.only(When::Wide), disc.only(When::Upright)])
+}
+
+fn store(world: &World<Part>, answers: bool, is_checked: bool) -> Shown {
     let (note, tone) = match world.condition(DATABASE) {
-        Some(Condition::Up) if answers => ("works", Tone::Plain),
-        Some(Condition::Up) => ("refuses", Tone::Bad),
-        Some(Condition::Paused) => ("paused", Tone::Bad),
-        Some(Condition::Down) | None => ("crashed", Tone::Gone),
+        Some(Condition::Up) if answers && is_checked => ("Deep checks ask it", Tone::Plain),
+        Some(Condition::Up) if answers => ("Checks do not ask it", Tone::Plain),
+        Some(Condition::Up) => ("Refuses connections", Tone::Bad),
+        Some(Condition::Paused) => ("Is paused", Tone::Bad),
+        Some(Condition::Down) | None => ("Has crashed", Tone::Bad),
     };
-    let machine = Machine {
-        title: format!("Database {DATABASE}"),
-        note: note.into(),
-        tone,
-        inside: Vec::new(),
-    };
-    Shown::new(Key::node(DATABASE), What::Machine(machine)).touch(Touch::Node(DATABASE))
+    let drum = Figure::new(Shape::Drum).tone(tone).title("Database", Tone::Plain).note(note, tone);
+    let drum = drum.sign((!answers).then_some(Sign::Fault));
+    let upright =
+        drum.clone().scale(Scale::Small).side(Side::Right).node(DATABASE).only(When::Upright);
+    Shown::stacked(vec![drum.scale(Scale::Large).node(DATABASE).only(When::Wide), upright])
 }
 
 fn acts(world: &World<Part>, servers: &[Server], database: bool) -> Vec<Act> {
@@ -122,7 +146,7 @@ fn acts(world: &World<Part>, servers: &[Server], database: bool) -> Vec<Act> {
             Some(Condition::Down) => ("Restart the database", Input::Restart(DATABASE)),
             Some(Condition::Paused) => ("Resume the database", Input::Resume(DATABASE)),
             Some(Condition::Up) | None => {
-                ("Mend the database", Input::Command(DATABASE, "mend".into()))
+                ("Repair the database", Input::Command(DATABASE, "mend".into()))
             }
         };
         acts.push(Act::new(label, vec![mend]));

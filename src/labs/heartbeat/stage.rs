@@ -1,9 +1,11 @@
-//! The stage: for each node what is true, what the monitor hears, and what it believes.
+//! The picture: for each node what is true, what the monitor hears, and its verdict.
 
 use faultline_kit::detection::pairs::Verdict;
 use faultline_kit::detection::stage::{self, Beats};
-use faultline_kit::words::listed;
-use faultline_sim::stage::{Act, Key, Part as Shown, Saying, Size, Stage, Tone, Weight, What};
+use faultline_sim::stage::{
+    Act, Figure, Key, Part as Shown, Route, Rows, Saying, Side, Stage, Stroke, Tone, Weight, What,
+    When, Wire,
+};
 use faultline_sim::{Condition, Input, NodeId, World};
 
 use super::node::Part;
@@ -24,37 +26,40 @@ pub fn stage(
         let monitor = world.node(MONITOR)?;
         verdict(monitor, node).map(|verdict| verdict.suspected)
     };
+    let trace = |node: NodeId| Key("beats", node.number().into());
     let row = |&node: &NodeId| {
-        let truth = stage::truth(world, node, MONITOR);
-        let ticks = beats.ticks(node, world.now(), interval, patience);
-        let opinion = match suspected(node) {
-            Some(suspected) => stage::belief(node, suspected, truth),
-            None => Shown::text(
-                Key("belief", Key::node(node).1),
-                "no opinion",
-                Size::Normal,
-                Tone::Quiet,
-            ),
+        let mut verdict = match suspected(node) {
+            Some(suspected) => stage::belief(node, suspected, stage::truth(world, node, MONITOR)),
+            None => Shown::note("No verdict", Tone::Quiet),
         };
-        vec![
-            stage::node(world, node, MONITOR),
-            Shown::new(Key("beats", Key::node(node).1), ticks),
-            opinion,
-        ]
+        if let What::Figure(figure) = &mut verdict.what
+            && taken_over.contains(&node)
+        {
+            figure.note.0 = if figure.note.0.is_empty() {
+                "A spare took over"
+            } else {
+                "Works, but a spare took over"
+            }
+            .into();
+        }
+        let ticks = Shown::new(trace(node), beats.ticks(node, world.now(), interval, patience));
+        vec![stage::node(world, node, MONITOR), ticks, verdict]
     };
-    let heads = vec!["Actual state", "Heartbeats that monitor m1 hears", "What m1 believes"];
-    let rows = nodes.iter().map(row).collect();
-    let mut parts = vec![Shown::new(Key("nodes", 0), What::Table { heads, rows })];
-    let limit = format!(
-        "The line is the limit: a node is suspected after {} without a heartbeat.",
-        stage::brief(patience)
-    );
-    parts.push(Shown::text(Key("limit", 0), limit, Size::Small, Tone::Quiet));
-    if !taken_over.is_empty() {
-        let names = listed(taken_over);
-        let text = format!("The spare node r1 has taken over the data of {names}.");
-        parts.push(Shown::text(Key("limit", 1), text, Size::Small, Tone::Plain));
-    }
+    let rule = format!("Suspects after {} of silence", stage::brief(patience));
+    let monitor = Figure::label("Monitor m1", Tone::Plain)
+        .note(rule, Tone::Quiet)
+        .side(Side::Right)
+        .node(MONITOR);
+    let heads = vec![Shown::heading("What is true"), monitor, Shown::heading("Its verdict")];
+    let card = 1..heads.len();
+    let table = Rows { heads, rows: nodes.iter().map(row).collect(), cards: vec![card] };
+    let link = |&node: &NodeId| {
+        Wire::new(node, trace(node), Stroke::Line, Tone::Quiet)
+            .link(node, MONITOR)
+            .route(Route::Level)
+    };
+    let links = nodes.iter().map(|node| link(node).part().only(When::Wide));
+    let parts = [Shown::of(What::Rows(table))].into_iter().chain(links).collect();
     let silent: Vec<NodeId> =
         nodes.iter().copied().filter(|node| suspected(*node) == Some(true)).collect();
     Stage {

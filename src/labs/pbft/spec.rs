@@ -74,7 +74,7 @@ pub struct PbftSpec {
     /// Since when each client waits.
     waits: [Option<Time>; 2],
     /// Whether the last result that each client has believed is a lie.
-    deceived: [bool; 2],
+    pub deceived: [bool; 2],
     believed: u64,
     /// The latest view that has begun.
     pub view: u64,

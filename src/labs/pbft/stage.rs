@@ -1,10 +1,10 @@
-//! The stage: for the newest number, what each replica has heard from each other, in both rounds of votes. A liar is a
-//! column that does not fit the others.
+//! The picture: the replicas, and the votes that each has heard for the newest request. Pressing a vote changes what
+//! its sender says next.
 
 use faultline_kit::words::listed;
 use faultline_sim::stage::{
-    Act, Cell, Column, Grid, GridRow, Key, Part as Shown, Saying, Sign, Size, Stage, Tone, Touch,
-    Weight, What,
+    Act, Cell, Cells, Emblem, Figure, Key, Part as Shown, Phases, Route, Saying, Scale, Side, Sign,
+    Size, Stage, Stroke, Tone, Touch, Weight, What, When, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
@@ -17,12 +17,7 @@ use super::spec::{PbftSpec, is_sound, replicas};
 pub fn stage(spec: &PbftSpec, world: &World<Part>) -> Stage {
     let number = shown(spec, world);
     let view = View { spec, world, all: world.roster().all('n'), number };
-    let rounds = view.rounds().iter().map(|round| view.round(*round)).collect();
-    Stage {
-        parts: vec![Shown::row(Key("rounds", 0), rounds)],
-        acts: view.acts(),
-        sayings: view.sayings(),
-    }
+    Stage { parts: view.picture(), acts: view.acts(), sayings: view.sayings() }
 }
 
 /// The number on which honest replicas differ, while they remember it, or else the newest that one has heard of.
@@ -72,50 +67,6 @@ impl View<'_> {
 
     // ---- the picture ----
 
-    /// The rounds that there is room for: of many replicas only the one that is under way.
-    fn rounds(&self) -> &'static [Round] {
-        let commits = || self.all.iter().any(|node| !self.heard(*node, Round::Commit).is_empty());
-        match self.all.len() {
-            ..=4 => &[Round::Prepare, Round::Commit],
-            _ if commits() => &[Round::Commit],
-            _ => &[Round::Prepare],
-        }
-    }
-
-    fn round(&self, round: Round) -> Shown {
-        let (name, title) = match round {
-            Round::Prepare => ("PREPARE", format!("Number {}: PREPAREs (P: primary)", self.number)),
-            Round::Commit => {
-                ("COMMIT", format!("COMMITs: {} equal ones decide", self.world.config().quorum()))
-            }
-        };
-        let columns = self.all.iter().map(|node| self.column(name, *node));
-        let rows = self.all.iter().map(|node| self.row(name, *node, round));
-        let grid = Grid { columns: columns.collect(), rows: rows.collect() };
-        let head = Shown::text(Key("head", round as u64), title, Size::Small, Tone::Plain);
-        let grid = Shown::new(Key(name, 0), What::Grid(grid));
-        Shown::column(Key("round", round as u64), vec![head, grid])
-    }
-
-    fn column(&self, name: &'static str, node: NodeId) -> Column {
-        let leads = self.replica(node).is_some_and(|replica| replica.leads);
-        let (note, tone) = match self.world.condition(node) {
-            Some(Condition::Down) => ("off", Tone::Gone),
-            Some(Condition::Paused) => ("halt", Tone::Gone),
-            _ if self.lies(node) => ("lies", Tone::Bad),
-            _ if leads => ("P", Tone::Plain),
-            _ => ("", Tone::Plain),
-        };
-        Column {
-            key: Key(name, 1_000 + u64::from(node.number())),
-            head: node.to_string(),
-            note: note.into(),
-            tone,
-            framed: false,
-            touch: Some((Touch::Node(node), format!("Select {node}"))),
-        }
-    }
-
     /// What one replica has heard of the number.
     fn heard(&self, node: NodeId, round: Round) -> Vec<(NodeId, Digest)> {
         let Some(replica) = self.replica(node) else { return Vec::new() };
@@ -134,62 +85,194 @@ impl View<'_> {
         }
     }
 
-    fn row(&self, name: &'static str, node: NodeId, round: Round) -> GridRow {
-        let heard = self.heard(node, round);
-        let equal =
-            heard.iter().map(|(_, it)| heard.iter().filter(|(_, other)| other == it).count());
-        let equal = equal.max().unwrap_or_default();
-        let is_done = self.replica(node).is_some_and(|replica| {
-            replica.memory.stable.number >= self.number
-                || round == Round::Commit && replica.memory.executed >= self.number
-        });
-        let sign = match is_done || equal >= self.world.config().quorum() {
-            true => Sign::Right,
-            false => Sign::Unknown,
-        };
-        GridRow {
-            text: node.to_string(),
-            cells: self.all.iter().map(|voter| self.cell(name, node, *voter, &heard)).collect(),
-            does: format!("Change what {node} hears from"),
-            note: match is_done && heard.is_empty() {
-                true => "done".into(),
-                false => format!("{equal} of {}", self.all.len()),
-            },
-            sign: self.replica(node).map(|_| sign),
-            lit: false,
+    fn picture(&self) -> Vec<Shown> {
+        let has = |round| self.all.iter().any(|node| !self.heard(*node, round).is_empty());
+        let round = if has(Round::Commit) { Round::Commit } else { Round::Prepare };
+        let (gap, none) = (Shown::space, || Shown::stacked(Vec::new()));
+        let (mut wide, mut upright) = (Vec::new(), Vec::new());
+        for (index, pair) in self.all.chunks(2).enumerate() {
+            let both = |part: &dyn Fn(NodeId) -> Shown| {
+                [0, 1].map(|side| pair.get(side).map_or_else(none, |node| part(*node)))
+            };
+            let ([left, right], [left_votes, right_votes]) =
+                (both(&|node| self.figure(node)), both(&|node| self.votes(node, round)));
+            if index > 0 && self.all.len() == 4 {
+                wide.push(vec![none(), none(), gap()]);
+                upright.push(vec![gap(), none()]);
+            }
+            wide.push(vec![
+                left_votes.clone(),
+                left.clone(),
+                gap(),
+                right.clone(),
+                right_votes.clone(),
+            ]);
+            let rows = [vec![left_votes, right_votes], vec![left, right]];
+            if index == 0 { upright.extend(rows) } else { upright.extend(rows.into_iter().rev()) }
         }
+        let table = |rows| Shown::of(What::Table { heads: Vec::new(), rows });
+        let clients = self.world.roster().all('c').iter().map(|client| self.client(*client));
+        let (beside, above): (Vec<Shown>, Vec<Shown>) = clients
+            .map(|(figure, id)| {
+                (figure.clone().node(id), figure.scale(Scale::Small).side(Side::Right).node(id))
+            })
+            .unzip();
+        let mut parts = vec![
+            Shown::along(vec![Shown::across(beside), table(wide)]).only(When::Wide),
+            Shown::beside(above).only(When::Upright),
+            table(upright).only(When::Upright),
+            self.phases(round, has(Round::Prepare)),
+        ];
+        for (index, &one) in self.all.iter().enumerate() {
+            parts.extend(
+                self.all[index + 1..].iter().filter_map(|other| self.link(one, *other, round)),
+            );
+        }
+        parts
+    }
+
+    fn figure(&self, node: NodeId) -> Shown {
+        let disc = Figure::process(node).scale(if self.all.len() == 4 {
+            Scale::Large
+        } else {
+            Scale::Medium
+        });
+        match self.replica(node) {
+            Some(_) if self.lies(node) => disc.tone(Tone::Bad).emblem(Emblem::Mask),
+            Some(replica) if replica.memory.changing => disc.tone(Tone::Doubt),
+            Some(replica) if replica.leads => disc.tone(Tone::Special).emblem(Emblem::Crown),
+            _ => disc,
+        }
+        .node(node)
+    }
+
+    fn client(&self, id: NodeId) -> (Figure, NodeId) {
+        let figure = Figure::person().title(format!("Client {id}"), Tone::Plain);
+        let Some(Part::Client(client)) = self.world.node(id) else { return (figure, id) };
+        let figure = match client.request {
+            _ if self.spec.deceived[usize::from(id.number()) - 1] => {
+                figure.note("believes a lie", Tone::Bad).sign(Sign::Wrong)
+            }
+            Some(_) if client.waits && client.asked > 1 => {
+                figure.note("gets no answer", Tone::Bad).sign(Sign::Wrong)
+            }
+            Some(request) if client.waits => {
+                figure.note(format!("asks to add {}", request.amount), Tone::Quiet)
+            }
+            Some(request) => figure
+                .note(format!("added {}, got {}", request.amount, client.result), Tone::Good)
+                .sign(Sign::Right),
+            None => figure,
+        };
+        (figure, id)
+    }
+
+    fn phases(&self, round: Round, has_proposal: bool) -> Shown {
+        let is_done = replicas(self.world).any(|(node, it)| {
+            !self.lies(node) && it.memory.executed >= self.number && self.number > 0
+        });
+        let current = match round {
+            _ if is_done => 3,
+            Round::Commit => 2,
+            Round::Prepare => usize::from(has_proposal),
+        };
+        let names = ["Propose", "Prepare", "Commit", "Reply"].map(String::from).into();
+        Shown::new(Key("phases", 0), What::Phases(Phases { names, current, is_normal: true }))
+    }
+
+    /// Returns a replica's role, and the votes that it has heard.
+    fn votes(&self, node: NodeId, round: Round) -> Shown {
+        let Some(replica) = self.replica(node) else {
+            return Figure::label(format!("{node} is down"), Tone::Bad).into();
+        };
+        let role = if replica.leads { "Primary" } else { "Backup" };
+        if self.lies(node) {
+            return Figure::label(if replica.leads { "Lying primary" } else { "Liar" }, Tone::Bad)
+                .into();
+        }
+        let (heard, quorum) = (self.heard(node, round), self.world.config().quorum());
+        let equal = heard
+            .iter()
+            .map(|(_, it)| heard.iter().filter(|(_, other)| other == it).count())
+            .max()
+            .unwrap_or_default();
+        let (note, tone) = match () {
+            () if replica.memory.changing => ("wants a new primary".into(), Tone::Doubt),
+            () if equal >= quorum => (format!("{equal} equal votes"), Tone::Good),
+            () if heard.is_empty() => ("no votes".into(), Tone::Quiet),
+            () => (format!("{equal} of {quorum} equal votes"), Tone::Doubt),
+        };
+        let is_split = self.spec.split.is_some_and(|(_, one, other)| node == one || node == other);
+        let title = Shown::text(
+            Key::NONE,
+            format!("{role}, balance {}", replica.memory.account.balance),
+            Size::Normal,
+            if is_split { Tone::Bad } else { Tone::Plain },
+        );
+        let cells = Cells::part(
+            Key("votes", node.number().into()),
+            self.all.iter().map(|voter| self.cell(node, *voter, &heard)).collect(),
+        );
+        Shown::stacked(vec![title.only(When::Wide), cells, Shown::note(note, tone)])
+    }
+
+    /// Returns the link between two replicas. A false vote on it is a red arrow.
+    fn link(&self, one: NodeId, other: NodeId, round: Round) -> Option<Shown> {
+        let vote = |voter: NodeId, hearer: NodeId| {
+            let heard = self.heard(hearer, round);
+            (!self.lies(hearer) && heard.iter().any(|(from, _)| *from == voter))
+                .then(|| self.cell(hearer, voter, &heard))
+        };
+        let is_false =
+            |voter, hearer| vote(voter, hearer).is_some_and(|cell| cell.tone == Tone::Bad);
+        let wire = match [(one, other), (other, one)]
+            .into_iter()
+            .find(|(voter, hearer)| self.lies(*voter) && is_false(*voter, *hearer))
+        {
+            Some((liar, hearer)) => {
+                Wire::new(liar, hearer, Stroke::Arrow, Tone::Bad).label("False vote")
+            }
+            // In a larger cluster it would pass through the replicas in between.
+            None if other.number() - one.number() > 3
+                && (other.number() - one.number()).is_multiple_of(2) =>
+            {
+                return None;
+            }
+            None if self.all.len() == 4
+                && vote(one, other).is_some()
+                && vote(other, one).is_some() =>
+            {
+                Wire::new(one, other, Stroke::Line, Tone::Special)
+            }
+            None => Wire::between(one, other),
+        };
+        let link = if wire.from == Key::node(one) { (one, other) } else { (other, one) };
+        Some(wire.link(link.0, link.1).route(Route::Straight).part())
     }
 
     /// What `node` has heard from `voter`. A click changes what it hears next.
-    fn cell(
-        &self,
-        name: &'static str,
-        node: NodeId,
-        voter: NodeId,
-        heard: &[(NodeId, Digest)],
-    ) -> Cell {
+    fn cell(&self, node: NodeId, voter: NodeId, heard: &[(NodeId, Digest)]) -> Cell {
         let said = heard.iter().find(|(other, _)| *other == voter).map(|(_, digest)| *digest);
         let most = |digest: &Digest| heard.iter().filter(|(_, other)| other == digest).count();
         let usual = heard.iter().map(|(_, digest)| most(digest)).max().unwrap_or_default();
         let is_odd = said.is_some_and(|said| most(&said) < usual);
         let (tone, sign) = match said {
-            _ if self.replica(node).is_none() => (Tone::Gone, None),
             None => (Tone::Pending, None),
+            Some(Digest::Forged) => (Tone::Bad, Some(Sign::Liar)),
             Some(_) if is_odd => (Tone::Bad, self.lies(voter).then_some(Sign::Liar)),
-            Some(_) => (Tone::Plain, None),
+            Some(_) => (Tone::Special, None),
         };
         let value = match said {
             Some(Digest::Of(request)) => format!("+{}", request.amount),
             Some(Digest::Null) => "0".into(),
-            Some(Digest::Forged) => "??".into(),
-            None => String::new(),
+            Some(Digest::Forged) | None => String::new(),
         };
         let next = self.replica(voter).map(|replica| replica.lies.to(node).next_word());
         let input = next
             .filter(|_| node != voter)
             .map(|next| Touch::Do(Input::Fault(voter, format!("tell {node} {next}"))));
         let place = u64::from(node.number()) << 8 | u64::from(voter.number());
-        Cell { key: Key(name, place << 8), value, computed: false, tone, sign, touch: input }
+        Cell { key: Key("vote", place), value, computed: false, tone, sign, touch: input }
     }
 
     // ---- what to do ----
@@ -201,7 +284,7 @@ impl View<'_> {
         let primary = config.primary(self.spec.view);
         let down = self.all.iter().find(|it| self.world.condition(**it) == Some(Condition::Down));
         if let Some(down) = down {
-            acts.push(Act::new(format!("Start {down} again"), vec![Input::Restart(*down)]));
+            acts.push(Act::new(format!("Restart {down}"), vec![Input::Restart(*down)]));
         }
         let is_next = |node: &&NodeId| is_sound(self.world, **node) && **node != primary;
         // Who joins a liar that agrees with everybody does the same, or they would contradict each other.

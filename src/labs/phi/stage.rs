@@ -1,20 +1,17 @@
-//! The stage: for each node its earlier silences, the present one, and how suspicious that makes it.
+//! The picture: the nodes, and the monitor's suspicion of the most suspicious one as a curve over its silence.
 
 use faultline_kit::detection::stage;
 use faultline_sim::stage::{
-    Act, Card, Key, Part as Shown, Plot, Saying, Size, Stage, Tank, Tone, Touch, Weight, What,
+    Act, Curve, Key, Part as Shown, Route, Saying, Scale, Side, Sign, Stage, Tone, Unit, Weight,
+    What, When, Wire,
 };
 use faultline_sim::{Condition, Input, Latency, LinkSettings, NodeId, Span, World};
 
 use super::node::{Monitor, Part, Watched};
-use super::panels::digits;
 use super::spec::MONITOR;
 
-/// Of more nodes than this, those are shown that something is wrong with.
-const ROWS: usize = 3;
-
-/// So many columns of dots has a node.
-const BARS: u64 = 60;
+/// The number of segments of the curve.
+const SEGMENTS: u64 = 80;
 
 /// What the monitor knows of one node now.
 struct Known<'a> {
@@ -25,47 +22,48 @@ struct Known<'a> {
 
 pub fn stage(world: &World<Part>) -> Stage {
     let nodes = world.roster().all('n');
-    let monitor = world.node(MONITOR);
-    let Some(Part::Monitor(monitor)) = monitor else {
-        let text = match monitor {
-            Some(_) => "The monitor as printed: it computes phi from time stamps, not intervals",
-            None => "The monitor is down: no node is monitored",
-        };
-        let card = Card { sign: None, head: text.into(), lines: Vec::new(), tone: Tone::Plain };
-        let parts =
-            vec![Shown::new(Key::node(MONITOR), What::Card(card)).touch(Touch::Node(MONITOR))];
-        return Stage { parts, acts: acts(world, nodes), sayings: Vec::new() };
+    let (known, note) = match world.node(MONITOR) {
+        Some(Part::Monitor(monitor)) => (known(world, monitor), "Has heard no heartbeat yet"),
+        Some(_) => (Vec::new(), "As printed, it computes phi from time stamps, not from intervals"),
+        None => (Vec::new(), "Has crashed: no node is monitored"),
     };
-    let known = known(world, monitor);
-    let settings = world.config().phi_settings();
-    let threshold = world.config().threshold;
-    // All nodes have one scale: the longest of what was, is, and may be.
-    let longest = known.iter().map(|it| {
-        let before = it.watched.phi.intervals().max().unwrap_or(0);
-        before.max(it.silence.us()).max(it.watched.phi.patience(threshold, &settings).us())
-    });
-    // In steps, so that the picture stands still while a silence grows.
-    let step = world.config().interval.us().max(1);
-    let end = (longest.max().unwrap_or(step).min(20 * step) / step + 1) * step;
-    let telling = |it: &&Known<'_>| {
-        it.watched.suspected || stage::truth(world, it.watched.node, MONITOR) != "works"
+    let figure = |&node: &NodeId| {
+        let mut figure = stage::figure(world, node, MONITOR);
+        if let Some(it) = known.iter().find(|it| it.watched.node == node) {
+            let tone = if it.watched.suspected { Tone::Seen } else { Tone::Quiet };
+            figure = figure
+                .note(phi_text(it.phi), tone)
+                .sign(it.watched.suspected.then_some(Sign::Seen));
+        }
+        let compact = figure.clone().scale(Scale::Small).title("", Tone::Plain).node(node);
+        [figure.side(Side::Left).node(node).only(When::Wide), compact.only(When::Upright)]
     };
-    let others = known.iter().filter(|it| !telling(it));
-    let shown = known.iter().filter(telling).chain(others).take(ROWS);
-    let shown: Vec<NodeId> = shown.map(|it| it.watched.node).collect();
-    let its = known.iter().filter(|it| shown.contains(&it.watched.node));
-    let rows = its.map(|it| row(world, it, end, threshold)).collect();
-    let heads = vec![
-        "Actual state",
-        "Earlier intervals between heartbeats (one dot each)",
-        "Phi (suspicion)",
-    ];
-    let mut parts = vec![Shown::new(Key("nodes", 0), What::Table { heads, rows })];
-    if let more @ 1.. = known.len() - shown.len() {
-        let text = format!("{more} more of {} nodes: select Nodes to see each.", known.len());
-        parts.push(Shown::text(Key("more", 0), text, Size::Small, Tone::Quiet));
-    }
+    let trouble = |it: &&Known<'_>| {
+        let Watched { node, suspected, twin_suspects, .. } = *it.watched;
+        (
+            stage::truth(world, node, MONITOR) != "works",
+            suspected,
+            twin_suspects,
+            it.watched.phi.deviation_us() as u64 / 100_000,
+        )
+    };
+    let monitor = Unit::card("Monitor m1");
+    let monitor = match known.iter().rev().max_by_key(trouble) {
+        Some(it) => monitor
+            .note(format!("How much it suspects {}", it.watched.node), Tone::Quiet)
+            .inside(vec![curve(world, it)]),
+        None => monitor.note(note, Tone::Quiet),
+    };
+    let mut parts = vec![Shown::along(vec![
+        Shown::across(nodes.iter().flat_map(figure).collect()),
+        monitor.node(MONITOR),
+    ])];
+    parts.extend(nodes.iter().map(|node| Wire::between(*node, MONITOR).route(Route::Level).part()));
     Stage { parts, acts: acts(world, nodes), sayings: sayings(world, &known).into_iter().collect() }
+}
+
+fn phi_text(phi: f64) -> String {
+    if phi >= 100.0 { "phi over 100".into() } else { format!("phi {phi:.1}") }
 }
 
 fn known<'a>(world: &World<Part>, monitor: &'a Monitor) -> Vec<Known<'a>> {
@@ -77,43 +75,39 @@ fn known<'a>(world: &World<Part>, monitor: &'a Monitor) -> Vec<Known<'a>> {
     monitor.watched.iter().filter(|watched| watched.phi.last().is_some()).map(of).collect()
 }
 
-fn row(world: &World<Part>, it: &Known<'_>, end: u64, threshold: f64) -> Vec<Shown> {
-    let node = it.watched.node;
-    let number = Key::node(node).1;
-    let mut bars = vec![[0, 0]; BARS as usize];
-    for interval in it.watched.phi.intervals() {
-        bars[(interval * BARS / end).min(BARS - 1) as usize][0] += 1;
-    }
-    let now = (
-        it.silence.us().min(end) * BARS * 100 / end,
-        format!("silent for {} now", stage::brief(it.silence)),
-    );
-    let plot = Plot {
-        bars,
-        tones: [Tone::Plain, Tone::Plain],
-        names: ["", ""],
-        mark: Some(now),
-        ends: ("0 s".into(), Span(end).to_string()),
-        dotted: true,
-    };
+fn curve(world: &World<Part>, it: &Known<'_>) -> Shown {
+    let (config, phi) = (world.config(), &it.watched.phi);
+    let (settings, threshold) = (config.phi_settings(), config.threshold);
     let hundredths = |phi: f64| (phi.clamp(0.0, 1e6) * 100.0) as u64;
-    let word = if it.watched.suspected { "suspected" } else { "trusted" };
-    let tank = Tank {
-        value: hundredths(it.phi),
-        max: hundredths(threshold) * 2,
-        limit: Some((hundredths(threshold), format!("suspected at {threshold}"))),
-        text: match it.phi {
-            phi if phi >= 100.0 => format!("over 100: {word}"),
-            phi => format!("{}: {word}", digits(phi)),
-        },
-        tone: if it.watched.suspected { Tone::Bad } else { Tone::Good },
-        upright: false,
+    // The axis grows in steps, so that it stands still from one heartbeat to the next.
+    let step = (config.interval.us() / 2).max(1);
+    let longest = phi
+        .intervals()
+        .max()
+        .unwrap_or(0)
+        .max(phi.patience(threshold, &settings).us())
+        .max(config.fixed.us());
+    let until = Span((longest.min(40 * step) * 21 / 20 / step + 1) * step);
+    let value =
+        |segment| hundredths(phi.phi_after(Span(until.us() * segment / SEGMENTS), &settings));
+    let lower = [(1.0, "1 heartbeat in 10 is this late"), (3.0, "1 in 1,000")]
+        .into_iter()
+        .filter(|(level, _)| *level < threshold * 0.8);
+    let levels = lower.chain([(threshold, "Suspected from here")]);
+    let verdict = if it.watched.twin_suspects { "suspects" } else { "trusts" };
+    let curve = Curve {
+        until,
+        values: (0..=SEGMENTS).map(value).collect(),
+        levels: levels
+            .map(|(level, meaning)| (hundredths(level), format!("phi {level}"), meaning.into()))
+            .collect(),
+        now: (it.silence, hundredths(it.phi)),
+        now_text: (format!("Silent for {}", stage::brief(it.silence)), phi_text(it.phi)),
+        intervals: phi.intervals().map(Span).collect(),
+        intervals_text: format!("Its last {} intervals", phi.intervals().count()),
+        timeout: Some((config.fixed, format!("{} timeout: {verdict}", config.fixed))),
     };
-    vec![
-        stage::node(world, node, MONITOR),
-        Shown::new(Key("silences", number), What::Plot(plot)),
-        Shown::new(Key("phi", number), What::Tank(tank)),
-    ]
+    Shown::new(Key("curve", 0), What::Curve(curve))
 }
 
 fn acts(world: &World<Part>, nodes: &[NodeId]) -> Vec<Act> {

@@ -1,13 +1,13 @@
-//! The stage: the barriers on the way of a change, the hundred users who have the old or the new version, and what the
-//! gate can know of both.
+//! The picture: a new version passes barriers on its way to the canary and to all other users. Below them is what the
+//! gate knows.
 
 use faultline_sim::stage::{
-    Act, Cell, Cells, Chain, Key, Part as Shown, Range, Ranges, Saying, Sign, Size, Stage, Step,
-    Tone, Touch, Way, Weight, What,
+    Act, Figure, Key, Part as Shown, People, Range, Ranges, Saying, Scale, Shape, Side, Sign, Size,
+    Stage, Stroke, Tone, Touch, Unit, Weight, What, When, Wire,
 };
 use faultline_sim::{Condition, Input, World};
 
-use super::change::{Barrier, Build, Flag};
+use super::change::{Barrier, Build, Change, Flag};
 use super::gate::Count;
 use super::node::{Part, RELEASE, ROUTER, SERVERS, USERS};
 use super::release::{Phase, Release};
@@ -16,98 +16,148 @@ use super::spec::{release, router};
 /// The axis of the ranges ends here, in hundredths of a percent.
 const AXIS: u64 = 2_000;
 
-/// `hurt`: how many requests have failed with a bad version.
+const VERSION: Key = Key("version", 0);
+const BARRIERS: [Key; 2] = [Key("validation", 0), Key("review", 0)];
+const CANARY: Key = Key("canary", 0);
+
+/// `hurt` is the number of requests that have failed with a bad version.
 pub fn stage(world: &World<Part>, hurt: u64) -> Stage {
     let Some(release) = release(world) else {
-        return Stage { acts: acts(world, Phase::Idle), ..Stage::default() };
+        let parts = vec![
+            Figure::new(Shape::Tile)
+                .title("The release system is down", Tone::Bad)
+                .scale(Scale::Large)
+                .node(RELEASE),
+        ];
+        return Stage { parts, acts: acts(world, Phase::Idle), sayings: Vec::new() };
     };
-    let phase = release.plan.phase;
+    let (phase, build, config) = (release.plan.phase, release.plan.new_build(), world.config());
     let percent = router(world).map_or(0, |it| it.share.of_servers()[release.plan.new_place()]);
-    let figures = Shown::column(Key("figures", 0), figures(release, hurt));
-    let below = Shown::row(Key("below", 0), vec![users(release, percent), figures]);
-    Stage {
-        parts: vec![rail(world, phase, percent), below],
-        acts: acts(world, phase),
-        sayings: saying(world, release).into_iter().collect(),
-    }
-}
-
-/// What a change meets, in order.
-fn rail(world: &World<Part>, phase: Phase, percent: u64) -> Shown {
-    let config = world.config();
-    // How many of the four are behind it, whether it is at the next one, and the one that has stopped it.
-    let (passed, is_there, stopped) = match phase {
-        Phase::Idle => (0, false, None),
-        Phase::Validating => (0, true, None),
-        Phase::Reviewing => (1, true, None),
-        Phase::Installing | Phase::Canary => (2, true, None),
-        Phase::Everybody | Phase::Redeploying => (4, false, None),
-        Phase::Leaving(by) | Phase::Out(by) => match by {
-            Barrier::Validation => (0, false, Some(0)),
-            Barrier::Review => (1, false, Some(1)),
-            Barrier::Canary => (2, false, Some(2)),
-            Barrier::Hand => (0, false, None),
-        },
+    // The number of barriers that the version has passed, and whether the next one has stopped it.
+    let (passed, is_stopped) = match phase {
+        Phase::Idle
+        | Phase::Validating
+        | Phase::Leaving(Barrier::Hand)
+        | Phase::Out(Barrier::Hand) => (0, false),
+        Phase::Reviewing => (1, false),
+        Phase::Installing | Phase::Canary => (2, false),
+        Phase::Everybody | Phase::Redeploying => (3, false),
+        Phase::Leaving(by) | Phase::Out(by) => (by as usize, true),
     };
-    let step = |place: usize, head: &str, inside: Shown, stands: bool| {
-        let (sign, tone) = match () {
-            () if stopped == Some(place) => (Some(Sign::Wrong), Tone::Bad),
-            () if !stands => (None, Tone::Gone),
-            () if place < passed => (Some(Sign::Right), Tone::Plain),
-            () if place == passed && is_there => (Some(Sign::Unknown), Tone::Special),
-            () => (None, Tone::Pending),
+    let is_bad = build.change != Change::Sound && phase != Phase::Idle;
+    let mut row = vec![version(release, is_bad)];
+    for (index, (title, param, is_on)) in
+        [("Validation", "validation", config.validation), ("Review", "review", config.review)]
+            .into_iter()
+            .enumerate()
+    {
+        let stops = is_stopped && passed == index;
+        let note = match () {
+            () if !is_on => ("turned off", Tone::Quiet),
+            () if stops => ("stopped it", Tone::Seen),
+            () if passed > index => (if is_bad { "missed it" } else { "passed" }, Tone::Quiet),
+            () if matches!(phase, Phase::Validating | Phase::Reviewing) && passed == index => {
+                ("is checking", Tone::Doubt)
+            }
+            () => ("ready", Tone::Quiet),
         };
-        Step {
-            key: Key("gate", place as u64),
-            sign,
-            head: head.into(),
-            tone,
-            inside: vec![inside],
-            way: if place <= passed { Way::Taken } else { Way::Open },
-            touch: None,
-        }
-    };
-    let switch = |place: u64, on: bool, text: &str, param: &str| {
-        let toggle = What::Toggle { on, text: text.into(), note: String::new() };
-        Shown::new(Key("switch", place), toggle).touch(Touch::Do(set(param, u64::from(!on))))
-    };
-    let note =
-        |place, text: String| Shown::text(Key("note", place), text, Size::Small, Tone::Quiet);
-    let canary = match phase {
-        Phase::Canary => format!("{percent} % of the users now"),
-        _ => format!("Steps of {} %, {} each", config.step, config.bake),
-    };
-    let back = format!("A rollback takes {}", config.redeploy);
-    let steps = vec![
-        step(
-            0,
-            "Validation",
-            switch(0, config.validation, "Is it valid?", "validation"),
-            config.validation,
-        ),
-        step(1, "Review", switch(1, config.review, "Is it right?", "review"), config.review),
-        step(2, "Canary", note(2, canary), true),
-        step(3, "All users", note(3, back), true),
-    ];
-    Shown::new(Key("rail", 0), What::Chain(Chain { steps, back: false }))
+        let barrier = wall(
+            title,
+            note,
+            (!stops).then_some([30, 72][index]),
+            if is_on { Tone::Plain } else { Tone::Pending },
+        );
+        row.push(
+            Shown::new(BARRIERS[index], barrier).touch(Touch::Do(set(param, u64::from(!is_on)))),
+        );
+    }
+    row.extend(audience(world, release, percent, is_stopped && passed == 2));
+    let mut parts = vec![Shown::along(row)];
+    let stops = [VERSION, BARRIERS[0], BARRIERS[1], CANARY];
+    let reached = if phase == Phase::Idle { 0 } else { (passed + 1).min(3) };
+    for (index, pair) in stops.windows(2).enumerate().take(reached) {
+        let stroke = if index == 2 { Stroke::Arrow } else { Stroke::Line };
+        parts.push(
+            Wire::new(pair[0], pair[1], stroke, if is_bad { Tone::Bad } else { Tone::Special })
+                .part(),
+        );
+    }
+    parts.push(Shown::along(figures(release, hurt)));
+    Stage { parts, acts: acts(world, phase), sayings: saying(world, release).into_iter().collect() }
 }
 
-/// The users in the order in which they get a new version.
-fn users(release: &Release, percent: u64) -> Shown {
-    let cell = |user| Cell {
-        key: Key("user", user),
-        value: String::new(),
-        computed: false,
-        tone: if user < percent { Tone::Special } else { Tone::Plain },
-        sign: None,
-        touch: None,
+fn version(release: &Release, is_bad: bool) -> Shown {
+    let build = release.plan.new_build();
+    let note = match build.change {
+        _ if release.plan.phase == Phase::Idle => "is running",
+        Change::Sound => "is sound",
+        Change::Typo => "has a syntax error",
+        Change::WrongValue => "has a wrong value",
+        Change::Bug | Change::LoadBug => "has a bug",
     };
-    let text = match release.plan.phase {
-        Phase::Idle => "100 users have the same version".to_string(),
-        _ => format!("{percent} of 100 users have version {}", release.plan.new_build().version),
+    let tile = Figure::new(Shape::Tile)
+        .name(format!("v{}", build.version))
+        .sign(is_bad.then_some(Sign::Fault));
+    let tile = tile
+        .title(format!("Version {}", build.version), Tone::Plain)
+        .note(note, if is_bad { Tone::Bad } else { Tone::Quiet });
+    let upright =
+        tile.clone().scale(Scale::Small).side(Side::Right).part(VERSION).only(When::Upright);
+    Shown::stacked(vec![tile.scale(Scale::Large).part(VERSION).only(When::Wide), upright])
+}
+
+/// Returns a barrier. One without a gap has detected something.
+fn wall(title: &str, (note, note_tone): (&str, Tone), gap: Option<u8>, tone: Tone) -> What {
+    let sign = (note_tone == Tone::Seen).then_some(Sign::Seen);
+    What::Barrier(faultline_sim::stage::Barrier {
+        gap,
+        tone,
+        sign,
+        title: title.into(),
+        note: (note.into(), note_tone),
+    })
+}
+
+/// Returns the canary, the gate and the other users. `percent` of all users have the new version.
+fn audience(world: &World<Part>, release: &Release, percent: u64, has_stopped: bool) -> [Shown; 3] {
+    let (phase, step) = (release.plan.phase, world.config().step.clamp(1, 99));
+    let is_everywhere = matches!(phase, Phase::Everybody | Phase::Redeploying);
+    let canary = if phase == Phase::Canary { percent.clamp(1, 99) } else { step };
+    let is_failing = world.ledger().service().is_some_and(|service| service.failed);
+    let group = |count: u64, has_it: bool, title: &str, note: String| {
+        let Count { all, bad } = release.new;
+        let failing = if has_it && is_failing { (count * bad).div_ceil(all.max(1)) } else { 0 };
+        let each = (0..count)
+            .map(|index| {
+                (index * failing / count != (index + 1) * failing / count).then_some(Sign::Wrong)
+            })
+            .collect();
+        let people = Shown::of(What::People(People { each, rows: 5, is_quiet: !has_it }));
+        let tone = if has_it { Tone::Doubt } else { Tone::Plain };
+        Unit { title: title.into(), ..Unit::band(tone, vec![people]) }
+            .note(note, tone)
+            .sign((has_it && is_failing).then_some(Sign::Wrong))
     };
-    let cells = Cells { cells: (0..100).map(cell).collect(), across: 20, text };
-    Shown::new(Key::node(ROUTER), What::Cells(cells)).touch(Touch::Node(ROUTER))
+    let users = |count: u64| format!("{count} {}", if count == 1 { "user" } else { "users" });
+    let rest = if is_everywhere { "have the new version too" } else { "keep the old version" };
+    let gate = match phase {
+        _ if has_stopped => wall("Gate", ("shut", Tone::Seen), None, Tone::Plain),
+        _ if is_everywhere => wall("Gate", ("open", Tone::Quiet), Some(50), Tone::Plain),
+        Phase::Canary => wall("Gate", ("watches", Tone::Doubt), None, Tone::Plain),
+        _ => wall("Gate", ("ready", Tone::Quiet), None, Tone::Plain),
+    };
+    [
+        group(canary, phase == Phase::Canary || is_everywhere, "Canary", users(canary))
+            .part(CANARY),
+        Shown::new(Key("gate", 0), gate),
+        group(
+            100 - canary,
+            is_everywhere,
+            "Everybody else",
+            format!("{} {rest}", users(100 - canary)),
+        )
+        .part(Key("others", 0)),
+    ]
 }
 
 /// What is known of both versions, the flag of the new one, and what it has cost so far.
@@ -129,7 +179,14 @@ fn figures(release: &Release, hurt: u64) -> Vec<Shown> {
     let mut parts = Vec::new();
     if let Some((old, new)) = counts.filter(|(old, new)| old.all > 0 && new.all > 0) {
         let ranges = Ranges {
-            ranges: vec![range(before, old, Tone::Plain), range(version, new, Tone::Special)],
+            ranges: vec![
+                range(before, old, Tone::Plain),
+                range(
+                    version,
+                    new,
+                    if new.range().0 > old.range().2 { Tone::Bad } else { Tone::Doubt },
+                ),
+            ],
             max: AXIS,
             ends: ("0 %".into(), format!("{} % fail", AXIS / 100)),
         };
@@ -145,7 +202,7 @@ fn figures(release: &Release, hurt: u64) -> Vec<Shown> {
     if hurt > 0 {
         let requests = if hurt == 1 { "request" } else { "requests" };
         let text = format!("{hurt} {requests} failed with a bad version");
-        parts.push(Shown::text(Key("hurt", 0), text, Size::Small, Tone::Bad));
+        parts.push(Shown::text(Key("hurt", 0), text, Size::Small, Tone::Bad).only(When::Wide));
     }
     parts
 }
@@ -162,7 +219,7 @@ fn acts(world: &World<Part>, phase: Phase) -> Vec<Act> {
     let is_down = |node: &_| world.condition(*node) == Some(Condition::Down);
     let nodes = [RELEASE, ROUTER, SERVERS[0], SERVERS[1], USERS];
     if let Some(down) = nodes.into_iter().find(is_down) {
-        return vec![Act::new(format!("Start {down} again"), vec![Input::Restart(down)])];
+        return vec![Act::new(format!("Restart {down}"), vec![Input::Restart(down)])];
     }
     let config = world.config();
     let change = |label: &str, fault: &str| {

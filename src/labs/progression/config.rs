@@ -7,7 +7,7 @@ use faultline_sim::Span;
 use super::variants::Flaw;
 
 /// How many visits a second there are at night, and on the day of a sale.
-pub const NIGHT: u64 = 4;
+const NIGHT: u64 = 4;
 pub const SALE: u64 = 40;
 
 params! {

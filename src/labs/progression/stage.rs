@@ -1,18 +1,23 @@
-//! The stage: the four links of the chain from fault to failure, and where each can be cut. When the order service
-//! fails, a second chain begins below: that failure is the fault of the website.
+//! The picture: orders pass a fault in the order service, its error fills a tank, and the failure reaches people
+//! through the website.
 
 use faultline_sim::stage::{
-    Act, Card, Chain, Dot, Key, Look, Part as Shown, Places, Saying, Sign, Size, Stage, Step, Tank,
-    Tone, Touch, Way, Weight, What,
+    Act, Dot, Figure, Key, Lane, Look, Part as Shown, People, PlaceKind, Places, Route, Saying,
+    Scale, Shape, Side, Sign, Stage, Stream, Stroke, Tank, Tone, Unit, Weight, What, When, Wire,
 };
 use faultline_sim::{Condition as Up, Input, World};
 
-use super::config::{NIGHT, SALE};
+use super::config::SALE;
 use super::faults::{Condition, Effect, KINDS, Kind};
-use super::node::{Part, SERVICE, SPARE, WEBSITE};
+use super::node::{PEOPLE, Part, SERVICE, SPARE, WEBSITE};
 use super::service::Defect;
 use super::spec::{people, service, waiting};
 use super::website::THREADS;
+
+const FAULT: Key = Key("fault", 0);
+const TANK: Key = Key("tank", 0);
+const ERROR: Key = Key("error", 0);
+const FAILURE: Key = Key("failure", 0);
 
 /// How far the fault has come that has come farthest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,7 +37,6 @@ struct View {
     failing: usize,
     /// How many threads of the website wait for an answer, if the service gives none.
     stuck: usize,
-    spare: bool,
     rate: u64,
     unusual: u64,
 }
@@ -62,7 +66,7 @@ impl View {
             reached,
             failing,
             stuck: if stops { waiting(world) } else { 0 },
-            spare: config.spare,
+
             rate: config.rate,
             unusual: config.unusual,
         }
@@ -80,47 +84,172 @@ impl View {
 
 pub fn stage(world: &World<Part>) -> Stage {
     let view = View::of(world);
-    let steps = vec![fault(&view), activated(&view), error(&view), failure(world, &view)];
-    let mut parts = vec![Shown::new(Key("chain", 0), What::Chain(Chain { steps, back: false }))];
-    if view.stuck > 0 {
-        parts.push(next_chain(&view));
+    let users = Shown::stacked(vec![website(world, &view), failure(&view), crowd(world, &view)]);
+    let mut parts = vec![Shown::along(vec![order_service(world, &view), users])];
+    let is_harming =
+        view.defect.is_some_and(|it| it.awake && !it.fixed) && view.reached < Reached::Failure;
+    let drops = Wire::new(FAULT, TANK, Stroke::Track, Tone::Doubt)
+        .stream(Look::Waits, if is_harming { 64 } else { 0 });
+    parts.push(drops.route(Route::Level).part().only(When::Wide));
+    let orders = if view.stuck > 0 { 0 } else { view.rate / 2 };
+    parts.push(
+        Wire::track(SERVICE, WEBSITE, orders).link(SERVICE, WEBSITE).route(Route::Level).part(),
+    );
+    if view.reached >= Reached::Error {
+        let stroke = if view.reached == Reached::Failure {
+            (Stroke::Arrow, Tone::Bad)
+        } else {
+            (Stroke::Dashed, Tone::Quiet)
+        };
+        parts.push(Wire::new(ERROR, FAILURE, stroke.0, stroke.1).part().only(When::Wide));
     }
     let up = world.condition(SERVICE) == Some(Up::Up);
     let sayings = if up { saying(&view).into_iter().collect() } else { Vec::new() };
     Stage { parts, acts: acts(world, &view), sayings }
 }
 
-/// One link. It is dashed until it is `reached`.
-fn step(view: &View, link: Reached, head: &str, inside: Vec<Shown>) -> Step {
-    let reached = view.reached >= link;
-    let sign = match (reached, link) {
-        (true, Reached::Nothing | Reached::Fault | Reached::Activated) => Some(Sign::Fault),
-        (true, Reached::Error | Reached::Failure) => Some(Sign::Wrong),
-        (false, _) => None,
+fn order_service(world: &World<Part>, view: &View) -> Shown {
+    let orders = view.rate / 2;
+    let lane = |look, a_second, text: String| {
+        Shown::of(What::Lane(Lane {
+            between: None,
+            streams: vec![Stream { look, a_second, back: false, text }],
+            cut: false,
+        }))
     };
-    Step {
-        key: Key("link", link as u64),
-        sign,
-        head: head.into(),
-        tone: if reached { Tone::Plain } else { Tone::Pending },
-        inside,
-        way: if reached { Way::Taken } else { Way::Open },
-        touch: None,
+    let unusual =
+        if view.unusual > 0 { format!(", {} % unusual", view.unusual) } else { String::new() };
+    let arriving = lane(Look::Waits, orders, format!("{orders} orders/s{unusual}"));
+    let leaving = match view.kind().map(|kind| kind.effect) {
+        _ if world.node(SERVICE).is_none() => lane(Look::Failed, 0, "No answers".into()),
+        Some(Effect::Hangs) if view.reached == Reached::Failure => {
+            lane(Look::Failed, 0, "No answers".into())
+        }
+        Some(Effect::SellsTwice) if view.reached == Reached::Failure => {
+            lane(Look::Failed, orders, "Sold twice".into())
+        }
+        Some(_) if view.reached == Reached::Failure => {
+            lane(Look::Failed, orders, "Orders refused".into())
+        }
+        _ => lane(Look::Served, orders, "All confirmed".into()),
+    };
+    let (fault, error) = (fault(view), error(view));
+    let remark = Shown::from(
+        Figure::label("", Tone::Plain).note(view.kind().map_or("", |kind| kind.what), Tone::Quiet),
+    );
+    let wide = [
+        Shown::along(vec![arriving, fault.clone().side(Side::Above).part(FAULT), leaving]),
+        Shown::space(),
+        Shown::along(vec![remark, tank(view), error.clone().part(ERROR)]),
+    ];
+    let compact = |figure: Figure| Shown::from(figure.scale(Scale::Medium).side(Side::Right));
+    let upright = [Shown::beside(vec![compact(fault), compact(error)]), tank(view)];
+    let inside = wide
+        .map(|part| part.only(When::Wide))
+        .into_iter()
+        .chain(upright.map(|part| part.only(When::Upright)));
+    Unit::card("Order service").inside(inside.collect()).node(SERVICE)
+}
+
+/// Returns a link of the chain. It is dashed until it has been reached.
+fn link(view: &View, link: Reached, (title, sign, tone): (&str, Sign, Tone), note: &str) -> Figure {
+    let figure = Figure::new(Shape::Sign)
+        .sign(sign)
+        .scale(Scale::Large)
+        .side(Side::Right)
+        .note(note, Tone::Quiet);
+    if view.reached >= link {
+        figure.title(title, tone)
+    } else {
+        figure.title(title, Tone::Quiet).tone(Tone::Pending)
     }
 }
 
-fn small(number: u64, text: impl Into<String>) -> Shown {
-    Shown::text(Key("small", number), text, Size::Small, Tone::Quiet)
+fn fault(view: &View) -> Figure {
+    let note = match (view.defect, view.kind()) {
+        (Some(defect), Some(kind)) if defect.fixed => format!("{}, fixed", kind.title),
+        (Some(defect), Some(kind)) => {
+            format!("{}, {}", kind.title, if defect.awake { "active" } else { "dormant" })
+        }
+        _ => "None".into(),
+    };
+    link(view, Reached::Fault, ("Fault", Sign::Fault, Tone::Bad), &note)
 }
 
-fn figure(number: u64, text: impl Into<String>) -> Shown {
-    Shown::text(Key("figure", number), text, Size::Normal, Tone::Plain)
+fn error(view: &View) -> Figure {
+    let note = if view.reached >= Reached::Error { "The state is wrong" } else { "None" };
+    link(view, Reached::Error, ("Error", Sign::Alert, Tone::Doubt), note)
 }
 
-/// A place where the chain can be cut.
-fn cut(number: u64, head: &str, input: Input) -> Shown {
-    let card = Card { sign: None, head: head.into(), lines: Vec::new(), tone: Tone::Plain };
-    Shown::new(Key("cut", number), What::Card(card)).touch(Touch::Do(input))
+fn failure(view: &View) -> Shown {
+    let note = match view.reached {
+        Reached::Failure if view.is_masked() => "Masked by the second server",
+        Reached::Failure => "Users notice it",
+        Reached::Nothing => "None",
+        _ => "Not yet",
+    };
+    link(view, Reached::Failure, ("Failure", Sign::Wrong, Tone::Bad), note).part(FAILURE)
+}
+
+/// Returns the damage against what the service can bear.
+fn tank(view: &View) -> Shown {
+    let (kind, damage) =
+        view.kind().zip(view.defect.map(|defect| defect.damage)).unwrap_or((&KINDS[0], 0));
+    let text = match kind.condition {
+        Condition::Restart if damage > 0 => "Loaded at the last start".into(),
+        Condition::Restart => "Harmless until the next restart".into(),
+        _ => kind.reading(damage),
+    };
+    let tone = if view.reached >= Reached::Error { Tone::Doubt } else { Tone::Plain };
+    let (value, max) = (kind.usual + damage / 1_000, kind.usual + kind.limit);
+    Shown::new(TANK, What::Tank(Tank { value, max, limit: None, text, tone, upright: true }))
+}
+
+fn website(world: &World<Part>, view: &View) -> Shown {
+    let busy = waiting(world);
+    let dot = |place| Dot {
+        key: Key("thread", place),
+        look: Look::Waits,
+        letter: None,
+        place: place as u32,
+        touch: None,
+    };
+    let (note, tone) = match view.stuck {
+        0 => (format!("{} of {THREADS} threads are free", THREADS - busy), Tone::Good),
+        stuck => (format!("{stuck} of {THREADS} threads wait for the service"), Tone::Bad),
+    };
+    let dots = Places::bare((0..busy as u64).map(dot).collect(), "");
+    let threads = Places {
+        kind: PlaceKind::Slots,
+        places: Some(THREADS as u64),
+        tone,
+        across: THREADS,
+        ..dots
+    };
+    let unit = Unit::card("Website").note(note, tone).sign((view.stuck > 0).then_some(Sign::Fault));
+    unit.inside(vec![Shown::new(Key("threads", 0), What::Places(threads))]).node(WEBSITE)
+}
+
+fn crowd(world: &World<Part>, view: &View) -> Shown {
+    let signs = people(world)
+        .into_iter()
+        .flat_map(|people| people.each)
+        .map(|person| Some(if person.served { Sign::Right } else { Sign::Wrong }));
+    let each: Vec<Option<Sign>> = signs.collect();
+    let caption = match view.failing {
+        _ if each.is_empty() => {
+            return Figure::new(Shape::Crowd).title("People", Tone::Plain).node(PEOPLE);
+        }
+        0 => Shown::note(format!("All {} people get their page", each.len()), Tone::Good),
+        failing => {
+            Shown::note(format!("{failing} of {} people get no page", each.len()), Tone::Bad)
+        }
+    };
+    Shown::stacked(vec![
+        Shown::of(What::People(People { each, rows: 2, is_quiet: false })),
+        caption,
+    ])
+    .for_node(PEOPLE)
 }
 
 fn set(param: &str, value: u64) -> Input {
@@ -131,159 +260,20 @@ fn command(text: impl Into<String>) -> Input {
     Input::Command(SERVICE, text.into())
 }
 
-fn fault(view: &View) -> Step {
-    let mut inside = Vec::new();
-    match (view.defect, view.kind()) {
-        (Some(defect), Some(kind)) => {
-            inside.push(figure(0, kind.title));
-            if defect.fixed {
-                inside.push(small(0, "Fixed. Its damage remains."));
-            } else {
-                inside.push(small(0, kind.what));
-                inside.push(cut(0, "Fix it", command(format!("fix {}", kind.name))));
-            }
-        }
-        _ => inside.push(small(0, "The order service has none.")),
-    }
-    step(view, Reached::Fault, "Fault", inside)
-}
-
-fn activated(view: &View) -> Step {
-    let mut inside = Vec::new();
-    let orders = view.rate / 2;
-    match view.kind().map(|kind| (kind, kind.condition)) {
-        None => inside.push(small(1, "A fault waits for its condition.")),
-        Some((kind, condition @ (Condition::ManyOrders | Condition::OrdersAtOnce))) => {
-            inside.push(figure(1, format!("{orders} orders per second")));
-            inside.push(small(
-                1,
-                match condition {
-                    Condition::OrdersAtOnce => "Harmless if they arrive one by one.".to_string(),
-                    _ => format!("Harmless up to {}.", kind.back / kind.each),
-                },
-            ));
-            inside.push(match view.rate > NIGHT {
-                true => cut(1, "Fewer visits", set("rate", NIGHT)),
-                false => cut(1, "Begin the sale", set("rate", SALE)),
-            });
-        }
-        Some((_, Condition::UnusualOrder)) => {
-            inside.push(figure(1, format!("{} % unusual orders", view.unusual)));
-            inside.push(small(1, "Harmless until one comes."));
-            inside.push(match view.unusual > 0 {
-                true => cut(1, "Stop them", set("unusual_percent", 0)),
-                false => cut(1, "Send some", set("unusual_percent", 10)),
-            });
-        }
-        Some((_, Condition::Restart)) => {
-            let started = view.reached >= Reached::Activated;
-            inside.push(figure(1, if started { "It was restarted" } else { "No restart so far" }));
-            inside.push(small(1, "Harmless until the next restart."));
-            if !started {
-                inside.push(cut(1, "Restart it", command("restart")));
-            }
-        }
-    }
-    step(view, Reached::Activated, "Activated", inside)
-}
-
-fn error(view: &View) -> Step {
-    let mut inside = Vec::new();
-    match (view.defect, view.kind()) {
-        (Some(defect), Some(kind)) if kind.condition != Condition::Restart => {
-            let wrong = defect.is_error();
-            let tank = Tank {
-                value: kind.usual + defect.damage / 1_000,
-                max: kind.usual + kind.limit,
-                limit: Some((kind.usual + kind.limit, String::new())),
-                text: kind.reading(defect.damage),
-                tone: if wrong { Tone::Bad } else { Tone::Plain },
-                upright: false,
-            };
-            inside.push(Shown::new(Key("damage", 0), What::Tank(tank)));
-        }
-        (Some(defect), Some(kind)) if defect.is_error() => inside.push(small(2, kind.gauge)),
-        _ => inside.push(small(2, "Nothing is wrong inside.")),
-    }
-    if view.reached >= Reached::Error {
-        inside.push(cut(2, "Restart it", command("restart")));
-    }
-    step(view, Reached::Error, "Error", inside)
-}
-
-fn failure(world: &World<Part>, view: &View) -> Step {
-    let look = |served: bool| if served { Look::Served } else { Look::Failed };
-    let dot = |(place, served)| Dot {
-        key: Key("person", place as u64),
-        look: look(served),
-        letter: None,
-        place: place as u32,
-        touch: None,
-    };
-    let each = people(world).map(|people| people.each.map(|person| person.served));
-    let dots: Vec<Dot> = each.into_iter().flatten().enumerate().map(dot).collect();
-    let text = format!("{} of {} people served", dots.len() - view.failing, dots.len());
-    let mut places = Places::bare(dots, text);
-    places.across = 5;
-    let mut inside = vec![Shown::new(Key("people", 0), What::Places(places))];
-    if view.reached >= Reached::Error || view.spare {
-        inside.push(match view.spare {
-            false => cut(3, "Second server", set("spare", 1)),
-            true => cut(3, "One server only", set("spare", 0)),
-        });
-    }
-    let mut step = step(view, Reached::Failure, "Failure", inside);
-    if view.reached == Reached::Failure && view.is_masked() {
-        step.head = "Failure, masked".into();
-    }
-    step
-}
-
-/// The chain of the website, which waits for the order service.
-fn next_chain(view: &View) -> Shown {
-    let full = view.stuck == THREADS;
-    let step = |place: u64, head: &str, reached: bool, sign, text: String| Step {
-        key: Key("next link", place),
-        sign: reached.then_some(sign),
-        head: head.into(),
-        tone: if reached { Tone::Plain } else { Tone::Pending },
-        inside: vec![Shown::text(Key("next", place), text, Size::Small, Tone::Quiet)],
-        way: if reached { Way::Taken } else { Way::Open },
-        touch: None,
-    };
-    let threads = format!("{} of {THREADS} threads wait.", view.stuck);
-    let steps = vec![
-        step(0, "Website: fault", true, Sign::Fault, format!("{SERVICE} gives no answer.")),
-        step(1, "Activated", true, Sign::Fault, "An order arrives.".into()),
-        step(2, "Error", view.stuck * 2 > THREADS, Sign::Wrong, threads),
-        step(
-            3,
-            "Failure",
-            full,
-            Sign::Wrong,
-            match full {
-                true => "No visitor gets a page.".into(),
-                false => "Other visits still work.".into(),
-            },
-        ),
-    ];
-    Shown::new(Key("chain", 1), What::Chain(Chain { steps, back: false }))
-}
-
 fn acts(world: &World<Part>, view: &View) -> Vec<Act> {
-    if let Some(down) = [SERVICE, WEBSITE, SPARE, super::node::PEOPLE]
+    if let Some(down) = [SERVICE, WEBSITE, SPARE, PEOPLE]
         .into_iter()
         .find(|node| world.condition(*node) == Some(Up::Down))
     {
-        return vec![Act::new(format!("Start {down} again"), vec![Input::Restart(down)])];
+        return vec![Act::new(format!("Restart {down}"), vec![Input::Restart(down)])];
     }
     let put = |kind: &Kind| Input::Fault(SERVICE, kind.name.into());
     let clean = || Act::new("Fix everything and restart", vec![command("mend")]);
     let mut acts = Vec::new();
     match (view.reached, view.kind().map(|kind| kind.condition)) {
         (Reached::Nothing, _) | (_, None) => {
-            acts.push(Act::new("Put a memory leak into the code", vec![put(&KINDS[0])]));
-            acts.push(Act::new("Put in all 12 faults", KINDS.iter().map(put).collect()));
+            acts.push(Act::new("Add a memory leak", vec![put(&KINDS[0])]));
+            acts.push(Act::new("Add all 12 faults", KINDS.iter().map(put).collect()));
         }
         (Reached::Fault, Some(condition)) => {
             acts.push(match condition {
@@ -295,10 +285,11 @@ fn acts(world: &World<Part>, view: &View) -> Vec<Act> {
                 }
                 Condition::Restart => Act::new("Restart the service", vec![command("restart")]),
             });
-            acts.push(Act::new("Put in all 12 faults", KINDS.iter().map(put).collect()));
+            acts.push(Act::new("Add all 12 faults", KINDS.iter().map(put).collect()));
         }
         (Reached::Activated | Reached::Error | Reached::Failure, Some(_)) => {
             acts.push(clean());
+            acts.push(Act::new("Restart the service", vec![command("restart")]));
             if view.stuck > 0 && world.config().timeout.us() > 250_000 {
                 let wait = vec![set("timeout_ms", 250)];
                 acts.push(Act::new("Let the website wait only 0.25 s", wait));

@@ -65,6 +65,11 @@ impl Code {
         self.rows[0].len()
     }
 
+    /// Returns the factor of each block in a chunk.
+    pub fn factors(&self, chunk: usize) -> &[u8] {
+        &self.rows[chunk]
+    }
+
     /// How many chunks a stripe has.
     pub fn chunks(&self) -> usize {
         self.rows.len()

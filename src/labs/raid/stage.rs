@@ -1,9 +1,10 @@
-//! The stage: disks with their blocks, the equation that was solved last, and how users fare beside the rebuild.
+//! The picture: the disks with their chunks, what the array computes from them, and its client. Letters stand for blocks.
 
+use faultline_kit::detection::stage::brief;
 use faultline_kit::words::listed;
 use faultline_sim::stage::{
-    Act, Cell, Column, Grid, GridRow, Key, Part as Shown, Saying, Sign, Size, Stage, Tank, Tone,
-    Touch, Weight, What,
+    Act, Cell, Cells, Column, Figure, Grid, GridRow, Key, Part as Shown, Route, Saying, Scale,
+    Shape, Sign, Stage, Stroke, Tone, Touch, Unit, Weight, What, When, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, World};
 
@@ -11,10 +12,11 @@ use super::array::{Kept, Solved};
 use super::code::Code;
 use super::config::Scheme;
 use super::disk::Slot;
-use super::message::{ARRAY, Stripe, bytes};
+use super::message::{ARRAY, Stripe};
 use super::node::{Durable, Part};
 use super::spec::RaidSpec;
 
+const DISKS: Key = Key("disks", 0);
 /// An equation is lit for so long after it was solved.
 const LIT: Span = Span::from_ms(800);
 
@@ -23,10 +25,22 @@ const PAIRS_OF: usize = 4;
 
 pub fn stage(spec: &RaidSpec, world: &World<Part>, kept: &Kept) -> Stage {
     let view = View { spec, world, kept, disks: world.roster().all('d') };
-    let mut parts = vec![Shown::new(Key("disks", 0), What::Grid(view.grid()))];
-    let work = view.work().into_iter().chain(view.equation()).collect();
-    parts.push(Shown::row(Key("work", 0), work));
-    parts.extend(view.pairs());
+    let client = NodeId::client(1);
+    let reader =
+        Shown::beside(vec![view.array(), Shown::space().only(When::Wide), view.client(client)]);
+    let pairs = view.pairs().map(|pairs| pairs.only(When::Wide).only(When::Revealed));
+    let beside = Shown::stacked([reader].into_iter().chain(pairs).collect());
+    let mut parts = vec![Shown::along(vec![Shown::new(DISKS, What::Grid(view.grid())), beside])];
+    parts.push(
+        Wire::new(ARRAY, client, Stroke::Arrow, Tone::Special)
+            .link(ARRAY, client)
+            .route(Route::Level)
+            .part(),
+    );
+    let read = |solved: &Solved| {
+        Wire::new(Grid::row_key(DISKS, solved.stripe.into()), ARRAY, Stroke::Arrow, Tone::Special)
+    };
+    parts.extend(view.lit().map(|solved| read(solved).part().only(When::Wide)));
     Stage { parts, acts: view.acts(), sayings: view.sayings() }
 }
 
@@ -113,25 +127,39 @@ impl View<'_> {
     fn column(&self, disk: NodeId) -> Column {
         let known = &self.kept.disks[usize::from(disk.number()) - 1];
         let (note, tone) = match self.condition(disk) {
-            Condition::Down => ("failed".to_string(), Tone::Gone),
-            Condition::Paused => ("paused".into(), Tone::Gone),
-            Condition::Up if !known.up => ("timed out".into(), Tone::Bad),
-            Condition::Up if known.stale.contains(&true) => ("rebuilding".into(), Tone::Pending),
-            Condition::Up => (format!("rack {}", self.world.config().rack(disk)), Tone::Special),
+            Condition::Down => ("is down".to_string(), Tone::Bad),
+            Condition::Paused => ("is paused".into(), Tone::Bad),
+            Condition::Up if !known.up => ("too slow".into(), Tone::Bad),
+            Condition::Up if known.stale.contains(&true) => ("rebuilds".into(), Tone::Doubt),
+            Condition::Up => (format!("rack {}", self.world.config().rack(disk)), Tone::Plain),
         };
-        let (input, does) = match self.condition(disk) {
-            Condition::Down => (Input::Restart(disk), "Restart"),
-            Condition::Paused => (Input::Resume(disk), "Resume"),
-            Condition::Up => (Input::Crash(disk), "Kill"),
-        };
-        Column {
-            key: Key::node(disk),
-            head: format!("disk {disk}"),
-            note,
-            tone,
-            framed: true,
-            touch: Some((Touch::Do(input), format!("{does} disk {disk}"))),
+        let note = if self.disks.len() > 6 && tone == Tone::Plain { String::new() } else { note };
+        let touch = Some((Touch::Node(disk), format!("Disk {disk}, {note}")));
+        Column { key: Key::node(disk), head: disk.to_string(), note, tone, framed: true, touch }
+    }
+
+    /// Returns the name of a block: a letter, or a letter and its stripe if there are too few letters.
+    fn block(&self, stripe: Stripe, block: usize) -> String {
+        let config = self.world.config();
+        match config.records() {
+            ..=26 => {
+                char::from(b'A' + (usize::from(stripe) * config.code().data() + block) as u8).into()
+            }
+            _ => format!("{}{}", char::from(b'A' + block as u8), stripe + 1),
         }
+    }
+
+    /// Returns what a disk keeps of a stripe: `A`, `3A+2B`, or `P1` for a longer sum.
+    fn formula(&self, stripe: Stripe, disk: NodeId) -> String {
+        let (code, chunk) = (self.world.config().code(), self.world.config().chunk(stripe, disk));
+        let term = |(block, factor): (usize, &u8)| match factor {
+            0 => None,
+            1 => Some(self.block(stripe, block)),
+            _ => Some(format!("{factor}{}", self.block(stripe, block))),
+        };
+        let sum =
+            code.factors(chunk).iter().enumerate().filter_map(term).collect::<Vec<_>>().join("+");
+        if sum.len() > 5 { format!("P{}", chunk + 1 - code.data()) } else { sum }
     }
 
     /// The equation that was solved last, while it is new.
@@ -143,11 +171,11 @@ impl View<'_> {
     fn row(&self, stripe: Stripe) -> GridRow {
         let (sign, note) = match self.safety(stripe) {
             Safety::Safe => (Sign::Right, "safe"),
-            Safety::Open => (Sign::Fault, "at risk"),
+            Safety::Open => (Sign::Alert, "at risk"),
             Safety::Unreadable => (Sign::Wrong, "unreadable"),
         };
         GridRow {
-            text: format!("stripe {}", stripe + 1),
+            text: String::new(),
             cells: self.disks.iter().map(|disk| self.cell(*disk, stripe)).collect(),
             does: format!("Flip a bit of stripe {} on", stripe + 1),
             note: note.into(),
@@ -166,12 +194,19 @@ impl View<'_> {
             _ if self.is_behind(disk, stripe) => (Tone::Pending, None),
             None => (Tone::Bad, Some(Sign::Fault)),
             Some(_) if !fits => (Tone::Bad, Some(Sign::Fault)),
+            Some(_)
+                if self.lit().is_some_and(|it| {
+                    it.stripe == stripe && it.terms.iter().any(|term| term.1 == disk)
+                }) =>
+            {
+                (Tone::Special, None)
+            }
             Some(_) => (Tone::Plain, None),
         };
         let input = Input::Fault(disk, format!("flip {} 3", stripe + 1));
         Cell {
             key: Key("chunk", u64::from(disk.number()) << 8 | u64::from(stripe)),
-            value: sector.map_or_else(String::new, |sector| bytes(sector.chunk)),
+            value: self.formula(stripe, disk),
             computed: config.code().is_computed(config.chunk(stripe, disk)),
             tone,
             sign,
@@ -179,33 +214,54 @@ impl View<'_> {
         }
     }
 
-    fn equation(&self) -> Option<Shown> {
-        let solved = self.lit()?;
-        let text = format!("{}: {}", solved.disk, solved.in_bytes());
-        Some(Shown::text(Key("equation", 0), text, Size::Normal, Tone::Plain))
+    fn array(&self) -> Shown {
+        let (note, tone, cell) = match self.lit() {
+            Some(solved) => {
+                let sources: Vec<NodeId> = solved.terms.iter().map(|term| term.1).collect();
+                let cell = Cell::new(
+                    Key("solved", 0),
+                    self.formula(solved.stripe, solved.disk),
+                    Tone::Good,
+                );
+                (
+                    format!(
+                        "Computes it from {}",
+                        if sources.len() > 3 { "the others".into() } else { listed(&sources) }
+                    ),
+                    Tone::Special,
+                    cell,
+                )
+            }
+            None if self.worst() == Safety::Unreadable => (
+                "Too few chunks are left".into(),
+                Tone::Bad,
+                Cell::new(Key("solved", 0), "?", Tone::Gone),
+            ),
+            None => (
+                "Nothing to compute".into(),
+                Tone::Quiet,
+                Cell::new(Key("solved", 0), "", Tone::Pending),
+            ),
+        };
+        let cell = Cells::part(Key("result", 0), vec![cell]);
+        let unit = Unit::card("Array").note(note, tone).corner(cell.clone().only(When::Upright));
+        unit.inside(vec![cell.only(When::Wide)]).node(ARRAY)
     }
 
-    /// Users, and how far the disks are.
-    fn work(&self) -> Vec<Shown> {
-        let took = match self.spec.took {
-            Some(took) => format!("answered after {took}"),
-            None => "not answered yet".into(),
-        };
-        let reads = format!("read every {}", self.world.config().read);
-        let people = Shown::new(Key("users", 0), What::Users { text: reads, note: took });
-        let (disks, stripes) = (self.disks.len() as u64, self.world.config().stripes);
-        let stripe = |disk: &NodeId| (0..stripes).filter(|it| self.is_good(*disk, *it)).count();
-        let good: usize = self.disks.iter().map(stripe).sum();
-        let (value, max) = (good as u64, disks * u64::from(stripes));
-        let tank = Tank {
-            value,
-            max,
-            limit: None,
-            text: format!("{value} of {max} chunks available"),
-            tone: if value == max { Tone::Good } else { Tone::Plain },
-            upright: false,
-        };
-        vec![people, Shown::new(Key("rebuilt", 0), What::Tank(tank))]
+    fn client(&self, client: NodeId) -> Shown {
+        let (note, tone, sign) =
+            match (self.world.ledger().service().filter(|it| it.failed), self.spec.took) {
+                (Some(service), _) => (
+                    format!("{} of {} records fail", service.failing, service.total),
+                    Tone::Bad,
+                    Some(Sign::Wrong),
+                ),
+                (None, Some(took)) => {
+                    (format!("answered in {}", brief(took)), Tone::Good, Some(Sign::Right))
+                }
+                (None, None) => ("waits".into(), Tone::Quiet, None),
+            };
+        Figure::person().title("Client", Tone::Plain).note(note, tone).sign(sign).node(client)
     }
 
     /// What the loss of each pair of disks would do, with this code and with two copies on as many disks.
@@ -219,44 +275,30 @@ impl View<'_> {
             .flat_map(|a| (a + 1..self.disks.len()).map(move |b| [a, b]))
             .map(|pair| pair.map(|place| self.disks[place]))
             .collect();
-        let row = |name: &'static str, code: &Code| {
-            let cell = |(place, pair): (usize, &[NodeId; 2])| {
-                let survives = config.survives(code, pair);
-                Cell {
-                    key: Key(name, place as u64),
-                    value: if survives { "safe" } else { "lost" }.into(),
-                    computed: false,
-                    tone: if survives { Tone::Good } else { Tone::Bad },
-                    sign: None,
-                    touch: None,
-                }
+        let row = |name: &str, code: &Code| {
+            let sign = |pair: &[NodeId; 2]| {
+                if config.survives(code, pair) { Sign::Right } else { Sign::Wrong }
             };
-            let cells = pairs.iter().enumerate().map(cell).collect();
-            GridRow {
-                text: format!("{name}, if both fail"),
-                cells,
-                does: String::new(),
-                note: String::new(),
-                sign: None,
-                lit: false,
-            }
+            let signs = pairs
+                .iter()
+                .map(|pair| Figure::new(Shape::Sign).scale(Scale::Small).sign(sign(pair)).into());
+            [Shown::note(name, Tone::Plain)].into_iter().chain(signs).collect()
         };
-        let mut rows = vec![row("this code", code)];
+        let names = pairs
+            .iter()
+            .map(|[a, b]| Shown::note(format!("{},{}", a.number(), b.number()), Tone::Quiet));
+        let mut rows = vec![
+            [Shown::note("Disks", Tone::Quiet)].into_iter().chain(names).collect(),
+            row("This code", code),
+        ];
         let copies = Code::copies(code.data(), 2);
         if config.scheme != Scheme::Raid10 && copies.chunks() == code.chunks() {
-            rows.push(row("two copies", &copies));
+            rows.push(row("Two copies", &copies));
         }
-        let column = |(place, [a, b]): (usize, &[NodeId; 2])| Column {
-            key: Key("pair", place as u64),
-            head: format!("{a} + {b}"),
-            note: String::new(),
-            tone: Tone::Quiet,
-            framed: false,
-            touch: None,
-        };
-        let columns = pairs.iter().enumerate().map(column).collect();
-        let grid = Shown::new(Key("pairs", 0), What::Grid(Grid { columns, rows }));
-        Some(grid)
+        Some(Shown::stacked(vec![
+            Shown::heading("If two disks fail"),
+            Shown::new(Key("pairs", 0), What::Table { heads: Vec::new(), rows }),
+        ]))
     }
 
     fn acts(&self) -> Vec<Act> {
@@ -267,7 +309,7 @@ impl View<'_> {
             (in_state(Condition::Up).collect(), in_state(Condition::Down).collect());
         let mut acts = Vec::new();
         if self.condition(ARRAY) == Condition::Down {
-            acts.push(Act::new("Start the array again", vec![Input::Restart(ARRAY)]));
+            acts.push(Act::new("Restart the array", vec![Input::Restart(ARRAY)]));
         }
         if let Some(paused) = in_state(Condition::Paused).next() {
             acts.push(Act::new(format!("Resume disk {paused}"), vec![Input::Resume(paused)]));

@@ -1,8 +1,8 @@
-//! The stage: three tanks that fill when one of them is gone, or two servers that both believe that they are primary.
+//! The picture: servers whose queues fill when one of them is gone, or a pair in which both may believe they are primary.
 
 use faultline_sim::stage::{
-    Act, Card, Key, Lane, Look, Machine, Part as Shown, Saying, Sign, Size, Stage, Stream, Tank,
-    Tone, Touch, Weight, What,
+    Act, Dot, Emblem, Figure, Key, Look, Part as Shown, PlaceKind, Places, Route, Saying, Scale,
+    Shape, Side, Sign, Stage, Stroke, Tank, Tone, Touch, Unit, Weight, What, When, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, World};
 
@@ -23,65 +23,30 @@ pub fn stage(world: &World<Part>, lost: u64) -> Stage {
     }
 }
 
-/// Something small to press.
-fn button(key: Key, head: &str, input: Input) -> Shown {
-    let card = Card { sign: None, head: head.into(), lines: Vec::new(), tone: Tone::Plain };
-    Shown::new(key, What::Card(card)).touch(Touch::Do(input))
-}
-
 fn set(param: &str, value: u64) -> Input {
     Input::Set(param.into(), value)
 }
 
-/// The users, and how their requests of the last second have ended.
-fn users(world: &World<Part>) -> Shown {
-    let Outcome { all, failed } = outcome(world);
-    let text = format!("{} requests a second", world.config().rate);
-    let tone = if failed > 0 { Tone::Bad } else { Tone::Quiet };
-    let people = What::Users { text, note: String::new() };
-    let ended = format!("{} of {all} answered", all - failed);
-    Shown::column(
-        Key("people", 0),
-        vec![
-            Shown::new(Key::node(USERS), people).touch(Touch::Node(USERS)),
-            Shown::text(Key("answered", 0), ended, Size::Small, tone),
-        ],
-    )
-}
-
-/// What a click on a server's button does.
-fn power(world: &World<Part>, node: NodeId) -> Shown {
-    let key = Key("power", u64::from(node.number()));
-    match world.condition(node) {
-        Some(Condition::Down) => button(key, "Start it", Input::Restart(node)),
-        Some(Condition::Paused) => button(key, "Wake it", Input::Resume(node)),
-        Some(Condition::Up) | None => button(key, "Kill it", Input::Crash(node)),
-    }
-}
-
-/// A node with its title, and how it is if it is up.
-fn machine(
-    world: &World<Part>,
-    node: NodeId,
-    (title, note, tone): (&str, &str, Tone),
-    inside: Vec<Shown>,
-) -> Shown {
-    let (note, tone) = match world.condition(node) {
-        Some(Condition::Down) => ("dead", Tone::Gone),
-        Some(Condition::Paused) => ("stands still", Tone::Bad),
-        Some(Condition::Up) | None => (note, tone),
+/// Returns the users, the balancer and the lane between them.
+fn entrance(world: &World<Part>, note: String) -> ([Shown; 3], Shown) {
+    let (Outcome { all, failed }, rate) = (outcome(world), world.config().rate);
+    let users = Figure::new(Shape::Crowd).title("Users", Tone::Plain);
+    let users = match failed {
+        0 => users.note(format!("{rate} requests/s"), Tone::Quiet),
+        _ => users.note(format!("{failed} of {all} fail"), Tone::Bad),
     };
-    let machine = Machine { title: format!("{title} {node}"), note: note.into(), tone, inside };
-    Shown::new(Key::node(node), What::Machine(machine)).touch(Touch::Node(node))
+    let balancer = Unit::card("Balancer").note(note, Tone::Quiet).node(BALANCER);
+    (
+        [users.node(USERS), balancer, Shown::space()],
+        Wire::track(USERS, BALANCER, rate).link(USERS, BALANCER).part(),
+    )
 }
 
 /// Brings back the first of these nodes that does not work.
 fn cure(world: &World<Part>, nodes: &[NodeId]) -> Option<Act> {
     nodes.iter().find_map(|&node| match world.condition(node)? {
-        Condition::Down => {
-            Some(Act::new(format!("Start {node} again"), vec![Input::Restart(node)]))
-        }
-        Condition::Paused => Some(Act::new(format!("Wake {node}"), vec![Input::Resume(node)])),
+        Condition::Down => Some(Act::new(format!("Restart {node}"), vec![Input::Restart(node)])),
+        Condition::Paused => Some(Act::new(format!("Resume {node}"), vec![Input::Resume(node)])),
         Condition::Up => None,
     })
 }
@@ -95,45 +60,91 @@ fn servers_in_use(world: &World<Part>) -> u64 {
 }
 
 fn shared(world: &World<Part>) -> Stage {
-    let servers = (1..=world.config().size()).map(|number| worker(world, server(number)));
-    let used = servers_in_use(world);
-    let note = format!("uses {used} of {}", world.config().size());
-    let mut row =
-        vec![users(world), machine(world, BALANCER, ("Balancer", &note, Tone::Plain), Vec::new())];
-    row.extend(servers);
+    let servers = || (1..=world.config().size()).map(server);
+    let (entrance, lane) =
+        entrance(world, format!("Uses {} of {}", servers_in_use(world), world.config().size()));
+    let row = entrance
+        .into_iter()
+        .chain([Shown::across(servers().map(|node| worker(world, node)).collect())]);
+    let lanes = servers()
+        .map(|node| Wire::track(BALANCER, node, load(world, node)).link(BALANCER, node).part());
     Stage {
-        parts: vec![Shown::row(Key("all", 0), row)],
+        parts: [Shown::along(row.collect()), lane].into_iter().chain(lanes).collect(),
         acts: acts_of_shared(world),
         sayings: saying_of_shared(world).into_iter().collect(),
     }
 }
 
+/// Returns the requests per second that the balancer sends to a server.
+fn load(world: &World<Part>, node: NodeId) -> u64 {
+    let is_used = balancer(world).is_some_and(|it| it.uses(node));
+    world.config().rate.checked_div(servers_in_use(world)).filter(|_| is_used).unwrap_or(0)
+}
+
 fn worker(world: &World<Part>, node: NodeId) -> Shown {
-    let capacity = world.config().capacity;
-    let worker = workers(world).find(|(id, _)| *id == node).map(|(_, worker)| worker);
-    let used = balancer(world).is_some_and(|it| it.uses(node)) && worker.is_some();
-    let share = world.config().rate.checked_div(servers_in_use(world));
-    let value = share.filter(|_| used).unwrap_or(0);
-    let limit = worker.map_or(capacity, |worker| worker.speed(capacity));
-    let over = value.saturating_sub(limit);
-    let tank = Tank {
-        value,
-        max: capacity * 3 / 2,
-        limit: Some((limit, format!("can do {limit}"))),
-        text: if used { format!("{value} a second") } else { "gets nothing".into() },
-        tone: if over > 0 { Tone::Bad } else { Tone::Plain },
-        upright: true,
+    const DOTS_MAX: u64 = 60;
+    let (capacity, is_crowded) = (world.config().capacity, world.config().size() > 3);
+    let unit = Unit::card(format!("Server {node}"));
+    let Some((_, worker)) = workers(world).find(|(id, _)| *id == node) else {
+        return unit.note("Is down", Tone::Bad).node(node);
     };
-    let note = match worker {
-        Some(worker) if worker.starts => "out of memory".into(),
-        Some(_) if over > 0 => format!("{over} too many"),
-        Some(worker) if worker.half_speed => "half speed".into(),
-        Some(_) | None => "works".into(),
+    let (value, speed, waiting) = (load(world, node), worker.speed(capacity), worker.waiting);
+    let meter = |value, max, limit, text, tone| {
+        Shown::of(What::Tank(Tank { value, max, limit: Some(limit), text, tone, upright: false }))
     };
-    let tone = if note == "works" { Tone::Plain } else { Tone::Bad };
-    let number = u64::from(node.number());
-    let inside = vec![Shown::new(Key("load", number), What::Tank(tank)), power(world, node)];
-    machine(world, node, ("Server", &note, tone), inside)
+    let tone = if value > speed { Tone::Bad } else { Tone::Special };
+    let load =
+        |text: String, limit: String| meter(value, capacity * 3 / 2, (speed, limit), text, tone);
+    let backlog = meter(
+        waiting,
+        capacity,
+        (capacity, String::new()),
+        format!("{waiting} waiting"),
+        Tone::Doubt,
+    );
+    let each = capacity.div_ceil(DOTS_MAX);
+    let dot = |place: u64| Dot {
+        key: Key("waiting", u64::from(node.number()) << 16 | place),
+        look: Look::Waits,
+        letter: None,
+        place: place as u32,
+        touch: None,
+    };
+    let dots = Places::bare(
+        (0..waiting / each).map(dot).collect(),
+        format!("{waiting} waiting; it crashes above {capacity}"),
+    );
+    let (places, limit) = (Some(capacity), Some((capacity, String::new())));
+    let queue = Places {
+        kind: PlaceKind::Queue,
+        places,
+        limit,
+        each,
+        across: 17,
+        tone: Tone::Doubt,
+        ..dots
+    };
+    let wide = match is_crowded {
+        true => vec![load(format!("Gets {value} of {speed}/s"), String::new()), backlog.clone()],
+        false => vec![
+            load(format!("Gets {value} requests/s"), format!("can answer {speed}/s")),
+            Shown::of(What::Places(queue)),
+        ],
+    };
+    let upright = Shown::stacked(vec![load(format!("{value}/s"), String::new()), backlog])
+        .only(When::Upright);
+    let unit = match () {
+        () if worker.starts => {
+            unit.note("Out of memory", Tone::Bad).tone(Tone::Bad).sign(Sign::Wrong)
+        }
+        () if worker.half_speed => unit.note("Half speed", Tone::Bad).sign(Sign::Fault),
+        () => unit.sign(if value > speed || worker.behind { Sign::Alert } else { Sign::Right }),
+    };
+    match is_crowded {
+        true => unit.corner(Shown::beside(wide).only(When::Wide)).inside(vec![upright]),
+        false => unit.inside(vec![Shown::beside(wide).only(When::Wide), upright]),
+    }
+    .node(node)
 }
 
 fn acts_of_shared(world: &World<Part>) -> Vec<Act> {
@@ -158,7 +169,7 @@ fn acts_of_shared(world: &World<Part>) -> Vec<Act> {
     if let Some((slow, _)) = workers(world).find(|(_, worker)| worker.half_speed) {
         acts.push(Act::new(format!("Kill the slow server {slow}"), vec![Input::Crash(slow)]));
         acts.push(Act::new(
-            format!("Mend server {slow}"),
+            format!("Repair server {slow}"),
             vec![Input::Command(slow, "mend".into())],
         ));
         return acts;
@@ -226,86 +237,86 @@ fn cut() -> Input {
 
 fn pair(world: &World<Part>, lost: u64) -> Stage {
     let [one, other] = PAIR.map(|node| member(world, node));
-    let above = vec![users(world), one, heartbeats(world), other];
-    let mut below = vec![store(world, lost)];
+    let (entrance, lane) = entrance(world, String::new());
+    let servers = Shown::across(vec![one, Shown::space(), other]);
+    let row = entrance.into_iter().chain([servers, Shown::space(), store(world, lost)]);
+    let mut parts = vec![Shown::along(row.collect()), lane, heartbeats(world)];
+    for node in PAIR {
+        let leader = leaders(world).find(|(id, _)| *id == node).map(|(_, member)| member);
+        let rate = leader.map_or(0, |_| world.config().rate / leaders(world).count() as u64);
+        parts.push(Wire::track(BALANCER, node, rate).link(BALANCER, node).part());
+        let is_stale = |epoch| storage(world).is_some_and(|storage| storage.disk.epoch > epoch);
+        parts.push(
+            match leader.map(|member| member.epoch) {
+                Some(epoch) => Wire::new(
+                    node,
+                    STORAGE,
+                    Stroke::Arrow,
+                    if is_stale(epoch) { Tone::Bad } else { Tone::Special },
+                )
+                .label(format!("Epoch {epoch}"))
+                .link(node, STORAGE),
+                None => Wire::between(node, STORAGE),
+            }
+            .part(),
+        );
+    }
     // The course's drawing has neither.
     if !world.config().is_printed() {
         let toggle = |number, on, text: &str, param| {
             let what = What::Toggle { on, text: text.into(), note: String::new() };
             Shown::new(Key("toggle", number), what).touch(Touch::Do(set(param, u64::from(!on))))
         };
-        below.push(Shown::column(
-            Key("toggles", 0),
-            vec![
-                toggle(0, world.config().fencing, "Storage checks the epoch", "fencing"),
-                toggle(1, world.config().vote, "Storage has a vote", "vote"),
-            ],
-        ));
+        parts.push(Shown::beside(vec![
+            toggle(0, world.config().fencing, "Storage checks the epoch", "fencing"),
+            toggle(1, world.config().vote, "Storage has a vote", "vote"),
+        ]));
     }
     Stage {
-        parts: vec![Shown::row(Key("servers", 0), above), Shown::row(Key("storage", 0), below)],
+        parts,
         acts: acts_of_pair(world),
         sayings: saying_of_pair(world, lost).into_iter().collect(),
     }
 }
 
 fn member(world: &World<Part>, node: NodeId) -> Shown {
-    let member = members(world).find(|(id, _)| *id == node).map(|(_, member)| member);
-    let leads = member.is_some_and(|member| member.leads);
-    let number = u64::from(node.number());
-    let epoch = match member {
-        Some(member) if leads => format!("writes with epoch {}", member.epoch),
-        Some(member) if member.epoch > 0 => format!("knows epoch {}", member.epoch),
-        Some(_) | None => "knows no epoch".into(),
-    };
-    let inside = vec![
-        Shown::text(Key("epoch", number), epoch, Size::Normal, Tone::Plain),
-        power(world, node),
-    ];
-    let (note, tone) = if leads { ("primary", Tone::Special) } else { ("standby", Tone::Plain) };
-    machine(world, node, ("Server", note, tone), inside)
+    let disc = Figure::process(node).side(if node == PAIR[0] { Side::Above } else { Side::Below });
+    match members(world).find(|(id, _)| *id == node).map(|(_, member)| member) {
+        None => disc.title(format!("{node} is down"), Tone::Bad),
+        Some(member) if member.leads => {
+            disc.tone(Tone::Special).emblem(Emblem::Crown).title("Primary", Tone::Special)
+        }
+        Some(_) => disc.title("Standby", Tone::Plain),
+    }
+    .node(node)
 }
 
-/// What the primary sends to the standby.
+/// Returns the link on which the primary sends its heartbeats.
 fn heartbeats(world: &World<Part>) -> Shown {
-    let [one, other] = PAIR;
-    let sends = leaders(world).find(|(node, _)| world.condition(*node) == Some(Condition::Up));
-    let cut_off = is_cut(world);
-    let a_second = 1_000_000 / world.config().heartbeat.us().max(1);
-    let text = match sends {
-        _ if cut_off => "link is cut",
-        Some(_) => "heartbeats",
-        None => "no heartbeats",
-    };
-    let stream = Stream {
-        look: Look::Waits,
-        a_second: if sends.is_some() && !cut_off { a_second.max(1) } else { 0 },
-        back: sends.is_some_and(|(node, _)| node == other),
-        text: text.into(),
-    };
-    let lane = Lane { between: Some((one, other)), streams: vec![stream], cut: cut_off };
-    let (head, input) = if cut_off { ("Join it", Input::HealAll) } else { ("Cut it", cut()) };
-    let parts =
-        vec![Shown::new(Key("link", 0), What::Lane(lane)), button(Key("scissors", 0), head, input)];
-    Shown::column(Key("between", 0), parts)
+    let sender = leaders(world)
+        .map(|(node, _)| node)
+        .find(|node| world.condition(*node) == Some(Condition::Up));
+    let [from, to] = if sender == Some(PAIR[1]) { [PAIR[1], PAIR[0]] } else { PAIR };
+    let per_second =
+        sender.map_or(0, |_| (1_000_000 / world.config().heartbeat.us().max(1)).max(1));
+    Wire::between(from, to).route(Route::Straight).stream(Look::Waits, per_second).part()
 }
 
 fn store(world: &World<Part>, lost: u64) -> Shown {
-    let mut inside = Vec::new();
-    let mut news = |head: String| {
-        let card = Card { sign: Some(Sign::Wrong), head, lines: Vec::new(), tone: Tone::Plain };
-        inside.push(Shown::new(Key("news", inside.len() as u64), What::Card(card)));
-    };
     let storage = storage(world);
-    if let Some(Refusal { from, epoch, .. }) = storage.and_then(|storage| storage.refused) {
-        news(format!("refused {from}: epoch {epoch} is old"));
+    let name = storage.map_or(String::new(), |storage| format!("Epoch {}", storage.disk.epoch));
+    let drum =
+        Figure::new(Shape::Drum).scale(Scale::Large).name(name).title("Storage", Tone::Plain);
+    match storage.and_then(|storage| storage.refused) {
+        _ if lost > 0 => {
+            drum.note(format!("{lost} requests overwritten"), Tone::Bad).sign(Sign::Wrong)
+        }
+        Some(Refusal { from, epoch, .. }) => {
+            drum.note(format!("Refused {from}: epoch {epoch} is old"), Tone::Seen).sign(Sign::Seen)
+        }
+        None => drum,
     }
-    if lost > 0 {
-        news(format!("{lost} requests overwritten"));
-    }
-    let note =
-        storage.map_or(String::new(), |storage| format!("has seen epoch {}", storage.disk.epoch));
-    machine(world, STORAGE, ("Storage", &note, Tone::Plain), inside)
+    .node(STORAGE)
 }
 
 fn acts_of_pair(world: &World<Part>) -> Vec<Act> {
@@ -318,7 +329,7 @@ fn acts_of_pair(world: &World<Part>) -> Vec<Act> {
         acts.push(Act::new("Check the epoch again", vec![set("fencing", 1)]));
     }
     if is_cut(world) {
-        acts.push(Act::new("Join the link", vec![Input::HealAll]));
+        acts.push(Act::new("Repair the link", vec![Input::HealAll]));
     } else {
         acts.insert(0, Act::new("Cut the link between the servers", vec![cut()]));
         if world.config().is_fenced() {

@@ -1,9 +1,10 @@
-//! The replicas with what they have, who has confirmed the last write, and who has answered the last read.
+//! The picture: the replicas with their newest write. Without a primary, bands show who confirmed the last write and
+//! who answered the last read.
 
-use faultline_kit::words::listed;
+use faultline_kit::words::capitalized;
 use faultline_sim::stage::{
-    Act, Bracket, Cell, Cells, Column, Grid, GridRow, Key, Machine, Part as Shown, Saying, Size,
-    Stage, Tone, Touch, Weight, What,
+    Act, Bracket, Figure, Key, Part as Shown, Route, Saying, Scale, Shape, Side, Sign, Size, Stage,
+    Stroke, Tone, Weight, What, When, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, World};
 
@@ -16,18 +17,12 @@ use super::spec::{LastRead, Missed, ReplicationSpec, leading, replica};
 /// How long a read that missed a write is shown.
 const TOLD_FOR: Span = Span::from_secs(3);
 
-/// How many replicas have room beside each other on every screen.
-const SIDE_BY_SIDE: usize = 5;
+/// With more replicas than this, each is drawn small.
+const LARGE_MAX: usize = 5;
 
 pub fn stage(spec: &ReplicationSpec, world: &World<Part>) -> Stage {
     let view = View { spec, world, config: world.config(), replicas: world.roster().all('n') };
-    let parts = match world.config().primary {
-        true => vec![Shown::new(Key("replicas", 0), What::Grid(view.grid())), view.style()],
-        false if view.replicas.len() > SIDE_BY_SIDE => {
-            vec![Shown::new(Key("replicas", 0), What::Grid(view.grid())), view.clients()]
-        }
-        false => vec![Shown::row(Key("all", 0), vec![view.clients(), view.groups()])],
-    };
+    let parts = if world.config().primary { view.primary_and_replicas() } else { view.quorums() };
     Stage { parts, acts: view.acts(), sayings: view.sayings() }
 }
 
@@ -63,28 +58,6 @@ impl View<'_> {
         self.confirm() + self.config.reads_from() > self.replicas.len()
     }
 
-    /// How a replica is, and how that is drawn.
-    fn state(&self, id: NodeId) -> (&'static str, Tone) {
-        let leads = replica(self.world, id).is_some_and(|replica| replica.leads.is_some());
-        match self.condition(id) {
-            Condition::Down => ("dead", Tone::Gone),
-            Condition::Paused => ("paused", Tone::Gone),
-            Condition::Up if leads && self.spec.epochs.leads(id) => ("primary", Tone::Special),
-            Condition::Up if leads => ("old primary", Tone::Bad),
-            Condition::Up => ("", Tone::Plain),
-        }
-    }
-
-    /// What a click on a replica does.
-    fn touch(&self, id: NodeId) -> (Touch, String) {
-        let (input, does) = match self.condition(id) {
-            Condition::Down => (Input::Restart(id), "Start"),
-            Condition::Paused => (Input::Resume(id), "Resume"),
-            Condition::Up => (Input::Crash(id), "Crash"),
-        };
-        (Touch::Do(input), format!("{does} replica {id}"))
-    }
-
     // ---- without a primary: who has confirmed the last write, and who has answered the last read ----
 
     /// The last read that missed a write, with what had been written, as long as it is told.
@@ -101,164 +74,159 @@ impl View<'_> {
         self.missed().map_or(&self.spec.written, |missed| &missed.written)
     }
 
-    fn clients(&self) -> Shown {
-        let user = |number, text: &str, note: String| {
-            Shown::new(Key("client", number), What::Users { text: text.into(), note })
-        };
-        let (written, _) = self.written();
-        let reads = match self.read() {
-            Some(read) => format!("{} has read {}", read.client, read.result),
-            None => "nobody has read yet".into(),
-        };
-        let writes = format!("c{} writes", written.by.max(1));
-        let writer = user(1, &writes, format!("confirmed: {}", written.number));
-        Shown::column(Key("clients", 0), vec![writer, user(2, "c1 and c2 read", reads)])
+    /// Returns a replica with its newest write. It is blue if that is the newest of all.
+    fn drum(&self, id: NodeId) -> Figure {
+        let name =
+            self.newest_of(id).map_or_else(String::new, |version| format!("#{}", version.number));
+        let tone = if self.spec.is_behind(id, self.world) { Tone::Plain } else { Tone::Special };
+        let title = if self.condition(id) == Condition::Down { Tone::Bad } else { Tone::Plain };
+        Figure::new(Shape::Drum).name(name).tone(tone).title(id.to_string(), title)
     }
 
-    fn groups(&self) -> Shown {
-        let machine = |id: &NodeId| {
-            let (note, tone) = self.state(*id);
-            let inside = Shown::new(Key("kept", id.number().into()), What::Cells(self.kept(*id)));
-            let machine =
-                Machine { title: id.to_string(), note: note.into(), tone, inside: vec![inside] };
-            Shown::new(Key::node(*id), What::Machine(machine)).touch(self.touch(*id).0)
-        };
-        let parts = self.replicas.iter().map(machine).collect();
-        let brackets = self.confirmation().into_iter().chain(self.answers()).collect();
-        Shown::new(Key("groups", 0), What::Bracketed { parts, brackets })
-    }
-
-    fn kept(&self, id: NodeId) -> Cells {
-        let newest = self.newest_of(id);
-        let tone = match newest {
-            None => Tone::Gone,
-            Some(_) if self.spec.is_behind(id, self.world) => Tone::Plain,
-            Some(_) => Tone::Special,
-        };
-        let value = newest.map_or_else(String::new, |version| version.to_string());
-        let key = Key("version", id.number().into());
-        let cell = Cell { key, value, computed: false, tone, sign: None, touch: None };
-        Cells { cells: vec![cell], across: 1, text: String::new() }
-    }
-
-    fn bracket(&self, members: &[NodeId], text: String, tone: Tone, below: bool) -> Bracket {
-        let over =
-            (0..self.replicas.len()).filter(|place| members.contains(&self.replicas[*place]));
-        Bracket { over: over.collect(), text, below, tone }
-    }
-
-    /// Some of the replicas in few words: "n1, n2 and n3", "all but n4".
-    fn named(&self, some: &[NodeId]) -> String {
-        let names = |is_in: bool| -> Vec<String> {
-            let those = self.replicas.iter().filter(|id| some.contains(id) == is_in);
-            those.map(NodeId::to_string).collect()
-        };
-        match (&names(true)[..], &names(false)[..]) {
-            ([only], _) => only.clone(),
-            (_, []) => "all".into(),
-            (_, [missing]) if some.len() > 2 => format!("all but {missing}"),
-            ([], _) => "nobody".into(),
-            (those, _) => listed(those),
+    fn client(&self, number: u8) -> Figure {
+        let client = NodeId::client(number);
+        let figure = Figure::person().title(format!("Client {client}"), Tone::Plain);
+        match self.read().filter(|read| read.client == client) {
+            Some(read) if read.result.rank() < read.newest.rank() => figure
+                .note(
+                    format!("read #{} after #{}", read.result.number, read.newest.number),
+                    Tone::Bad,
+                )
+                .sign(Sign::Wrong),
+            Some(read) => figure.note(format!("read #{}", read.result.number), Tone::Quiet),
+            None => figure,
         }
     }
 
-    fn confirmation(&self) -> Option<Bracket> {
-        let (version, by) = self.written();
-        let text = format!("{} confirmed write {}", self.named(by), version.number);
-        (!by.is_empty()).then(|| self.bracket(by, text, Tone::Plain, false))
-    }
-
-    fn answers(&self) -> Option<Bracket> {
-        let read = self.read()?;
-        let asked: Vec<NodeId> = read.answers.iter().map(|(replica, _)| *replica).collect();
-        let (found, tone) = match read.result.rank() < read.newest.rank() {
-            true => ("outdated", Tone::Bad),
-            false => ("newest", Tone::Plain),
+    fn quorums(&self) -> Vec<Shown> {
+        let members = |nodes: &[NodeId]| {
+            (0..self.replicas.len())
+                .filter(|index| nodes.contains(&self.replicas[*index]))
+                .collect()
         };
-        let (client, number) = (read.client, read.result.number);
-        let text = format!("{client} asked {}: {number}, {found}", self.named(&asked));
-        Some(self.bracket(&asked, text, tone, true))
-    }
-
-    // ---- as a table: with a primary, or with many replicas ----
-
-    fn grid(&self) -> Grid {
-        let column = |id: &NodeId| {
-            let (note, tone) = self.state(*id);
-            let note = if note.is_empty() { "replica" } else { note };
-            let (head, note) = (id.to_string(), note.to_string());
-            Column {
-                key: Key::node(*id),
-                head,
-                note,
-                tone,
-                framed: true,
-                touch: Some(self.touch(*id)),
-            }
-        };
-        Grid {
-            columns: self.replicas.iter().map(column).collect(),
-            rows: match self.config.primary {
-                true => vec![self.versions(), self.losses()],
-                false => vec![self.versions(), self.confirmed(), self.answered()],
-            },
+        let (mut brackets, mut wires) = (Vec::new(), Vec::new());
+        let (written, confirmed) = self.written();
+        if !confirmed.is_empty() {
+            let text = format!(
+                "Write #{} waited for {}: Then it was confirmed",
+                written.number,
+                replicas(confirmed.len())
+            );
+            brackets.push(Bracket {
+                over: members(confirmed),
+                text,
+                below: true,
+                tone: Tone::Special,
+            });
+            let wire = Wire::new(
+                NodeId::client(written.by.max(1)),
+                Bracket::key(0),
+                Stroke::Arrow,
+                Tone::Special,
+            );
+            wires.push(wire.label(format!("Store #{}", written.number)));
         }
-    }
-
-    fn row(
-        &self,
-        name: &'static str,
-        text: &str,
-        value: impl Fn(NodeId) -> Option<(u64, Tone)>,
-    ) -> GridRow {
-        let cell = |id: &NodeId| {
-            let (value, tone) = match value(*id) {
-                Some((value, tone)) => (value.to_string(), tone),
-                None if self.condition(*id) == Condition::Down => (String::new(), Tone::Gone),
-                None => (String::new(), Tone::Quiet),
+        if let Some(read) = self.read() {
+            let asked: Vec<NodeId> = read.answers.iter().map(|(replica, _)| *replica).collect();
+            let overlap = match asked.iter().filter(|id| confirmed.contains(id)).count() {
+                0 => "No overlap with the write".into(),
+                both => format!("{both} of them confirmed the write"),
             };
-            let key = Key(name, id.number().into());
-            Cell { key, value, computed: false, tone, sign: None, touch: None }
-        };
-        GridRow {
-            text: text.into(),
-            cells: self.replicas.iter().map(cell).collect(),
-            does: String::new(),
-            note: String::new(),
-            sign: None,
-            lit: false,
+            let wire =
+                Wire::new(Bracket::key(brackets.len()), read.client, Stroke::Arrow, Tone::Doubt);
+            wires.push(wire.reply(format!("Newest is #{}", read.result.number)));
+            let text = format!("The read asked {}: {overlap}", replicas(asked.len()));
+            brackets.push(Bracket { over: members(&asked), text, below: true, tone: Tone::Doubt });
         }
+        let scales = if self.replicas.len() > LARGE_MAX {
+            [Scale::Medium, Scale::Small]
+        } else {
+            [Scale::Large, Scale::Medium]
+        };
+        let drums = |id: &NodeId| {
+            [(scales[0], When::Wide), (scales[1], When::Upright)]
+                .map(|(scale, when)| self.drum(*id).scale(scale).node(*id).only(when))
+        };
+        let parts = self.replicas.iter().map(|id| Shown::stacked(drums(id).into())).collect();
+        let [one, other] = [(1, Side::Left), (2, Side::Right)]
+            .map(|(number, side)| self.client(number).side(side).node(NodeId::client(number)));
+        let clients = Shown::beside(vec![one, Shown::space().only(When::Wide), other]);
+        let wires = wires.into_iter().map(|wire| wire.route(Route::Fall).part());
+        [
+            clients,
+            Shown::space(),
+            Shown::new(Key("quorums", 0), What::Bracketed { parts, brackets }),
+        ]
+        .into_iter()
+        .chain(wires)
+        .collect()
     }
 
-    fn versions(&self) -> GridRow {
-        let value = |id| Some((self.newest_of(id)?.number, Tone::Plain));
-        self.row("version", "has writes", value)
-    }
+    // ---- with a primary ----
 
-    /// How many confirmed writes would be lost if that replica were the primary from now on.
-    fn losses(&self) -> GridRow {
-        self.row("losses", "missing", |id| {
-            let lost = self.spec.epochs.would_lose(&replica(self.world, id)?.kept.log);
-            Some((lost, if lost > 0 { Tone::Bad } else { Tone::Good }))
-        })
-    }
-
-    /// Who has confirmed the last write.
-    fn confirmed(&self) -> GridRow {
-        let (version, by) = self.written();
-        self.row("confirmed", "confirmed", |id| {
-            by.contains(&id).then_some((version.number, Tone::Good))
-        })
-    }
-
-    /// Who has answered the last read.
-    fn answered(&self) -> GridRow {
-        self.row("answered", "answered", |id| {
-            let read = self.read()?;
-            let (_, version) = read.answers.iter().find(|(replica, _)| *replica == id)?;
-            let is_old = version.rank() < read.newest.rank();
-            Some((version.number, if is_old { Tone::Bad } else { Tone::Good }))
-        })
+    fn primary_and_replicas(&self) -> Vec<Shown> {
+        let leaders: Vec<NodeId> = leading(self.world).collect();
+        let leader = |&id: &NodeId| {
+            let (role, tone) = if self.spec.epochs.leads(id) {
+                ("Primary", Tone::Special)
+            } else {
+                ("Old primary", Tone::Bad)
+            };
+            let drum = self.drum(id).tone(tone).title(format!("{role} {id}"), tone);
+            drum.scale(if leaders.len() > 1 { Scale::Medium } else { Scale::Large }).node(id)
+        };
+        let follower = |&id: &NodeId| {
+            let drum = self.drum(id).scale(Scale::Small);
+            let (note, tone) = match replica(self.world, id)
+                .map(|replica| self.spec.epochs.would_lose(&replica.kept.log))
+            {
+                None => ("is down".into(), Tone::Bad),
+                Some(0) => ("has every confirmed write".into(), Tone::Good),
+                Some(missing) => (format!("lacks {missing} confirmed"), Tone::Doubt),
+            };
+            [
+                drum.clone().note(note, tone).side(Side::Right).node(id).only(When::Wide),
+                drum.node(id).only(When::Upright),
+            ]
+        };
+        let followers: Vec<NodeId> =
+            self.replicas.iter().copied().filter(|id| !leaders.contains(id)).collect();
+        let mut middle: Vec<Shown> = leaders.iter().map(leader).collect();
+        if middle.is_empty() {
+            middle.push(
+                Figure::new(Shape::Drum).tone(Tone::Pending).title("No primary", Tone::Bad).into(),
+            );
+        }
+        let clients = [1, 2].map(|number| self.client(number).node(NodeId::client(number)));
+        let rest = Shown::across(followers.iter().flat_map(follower).collect());
+        let row = vec![
+            Shown::across(clients.into()),
+            Shown::space().only(When::Wide),
+            Shown::across(middle),
+            Shown::space(),
+            rest,
+        ];
+        let mut parts = vec![Shown::along(row), self.style()];
+        for &leader in &leaders {
+            let reached = |node: &NodeId| leaders.len() == 1 || !self.world.is_cut(leader, *node);
+            let copy = |to: NodeId| {
+                Wire::new(leader, to, Stroke::Arrow, Tone::Special).link(leader, to).part()
+            };
+            parts.extend(followers.iter().copied().filter(reached).map(copy));
+            parts.extend(
+                [1, 2]
+                    .map(NodeId::client)
+                    .into_iter()
+                    .filter(reached)
+                    .map(|client| Wire::between(client, leader).part()),
+            );
+        }
+        if self.spec.lost > 0 {
+            parts.push(
+                Figure::label(capitalized(&self.spec.loss()), Tone::Bad).sign(Sign::Wrong).into(),
+            );
+        }
+        parts
     }
 
     fn style(&self) -> Shown {
@@ -269,7 +237,7 @@ impl View<'_> {
             2 => "Semi-synchronous: a write is confirmed when one other replica has it".into(),
             _ => format!("A write is confirmed when {w} of {n} have it"),
         };
-        Shown::text(Key("style", 0), text, Size::Normal, Tone::Quiet)
+        Shown::text(Key("style", 0), text, Size::Small, Tone::Quiet)
     }
 
     // ---- what to do ----
@@ -287,9 +255,7 @@ impl View<'_> {
             {
                 acts.push(Act::new("Crash the primary", vec![Input::Crash(primary)]));
             }
-            acts.extend(
-                down.map(|id| Act::new(format!("Start {id} again"), vec![Input::Restart(id)])),
-            );
+            acts.extend(down.map(|id| Act::new(format!("Restart {id}"), vec![Input::Restart(id)])));
             acts.push(match self.config.writes_to() {
                 1 => self.set("Let writes wait for another replica", "write_quorum", 2),
                 _ => self.set("Let writes wait for nobody", "write_quorum", 1),
@@ -297,7 +263,7 @@ impl View<'_> {
             acts.extend(self.cut());
             return acts;
         }
-        acts.extend(down.map(|id| Act::new(format!("Start {id} again"), vec![Input::Restart(id)])));
+        acts.extend(down.map(|id| Act::new(format!("Restart {id}"), vec![Input::Restart(id)])));
         let r = self.config.reads_from();
         let outdated = self.most_outdated(r).iter().map(|id| format!(" {id}")).collect::<String>();
         let read = Input::Command(NodeId::client(2), format!("read{outdated}"));
@@ -326,7 +292,7 @@ impl View<'_> {
     fn cut(&self) -> Option<Act> {
         let apart = |id: &NodeId| self.world.is_cut(MANAGER, *id);
         if self.replicas.iter().any(apart) {
-            return Some(Act::new("Mend the network", vec![Input::HealAll]));
+            return Some(Act::new("Repair the network", vec![Input::HealAll]));
         }
         let alone = vec![self.primary()?, NodeId::client(1)];
         let all = self.world.roster().ids().iter().copied();
@@ -435,4 +401,8 @@ impl View<'_> {
             (None, _) | (_, None) => Vec::new(),
         }
     }
+}
+
+fn replicas(count: usize) -> String {
+    format!("{count} {}", if count == 1 { "replica" } else { "replicas" })
 }

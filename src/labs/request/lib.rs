@@ -48,6 +48,7 @@ mod config;
 mod node;
 mod rules;
 mod spec;
+mod stage;
 mod variants;
 
 use faultline_kit::{Claim, Lab, Run, Running, Scenario, Setup};

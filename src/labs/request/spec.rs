@@ -3,12 +3,14 @@
 use std::borrow::Cow;
 
 use faultline_kit::Claim;
+use faultline_sim::stage::Stage;
 use faultline_sim::{
     Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, World,
 };
 
 use super::node::{CLIENT, Client, PATIENCE, Part};
 use super::rules::Rule;
+use super::stage::{self, Payment};
 
 pub static INVARIANTS: &[Claim] = &[
     Claim {
@@ -40,14 +42,22 @@ pub struct RequestSpec {
     charges: u64,
     confirmed: u64,
     repeated: u64,
+    payment: Payment,
 }
 
 impl Spec<Part> for RequestSpec {
     fn new(_: &World<Part>) -> RequestSpec {
-        RequestSpec { payments: 0, charges: 0, confirmed: 0, repeated: 0 }
+        RequestSpec {
+            payments: 0,
+            charges: 0,
+            confirmed: 0,
+            repeated: 0,
+            payment: Payment::default(),
+        }
     }
 
     fn observe(&mut self, world: &World<Part>) -> Result<(), Broken> {
+        self.payment.observe(world);
         for rule in world.fired() {
             match rule {
                 Rule::Pay => self.payments += 1,
@@ -135,6 +145,10 @@ impl Spec<Part> for RequestSpec {
                 _ => format!("the card was charged {charges} times"),
             },
         }]
+    }
+
+    fn stage(&self, world: &World<Part>) -> Stage {
+        stage::stage(world, &self.payment, client(world))
     }
 
     fn metrics(&self, _: &World<Part>) -> Vec<Metric> {

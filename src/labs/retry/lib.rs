@@ -84,6 +84,7 @@
 
 mod backoff;
 mod budget;
+mod call_tree;
 mod config;
 mod mechanism;
 mod message;

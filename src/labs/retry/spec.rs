@@ -14,6 +14,7 @@ use faultline_sim::{
 
 use super::backoff::Jitter;
 use super::budget::{Budget, Kind};
+use super::call_tree::CallTree;
 use super::config::{Config, DATABASE, is_database};
 use super::mechanism::{hopeless, unknown};
 use super::retrier::{Decision, End, Retrier};
@@ -90,6 +91,7 @@ pub struct RetrySpec {
     /// The budget of each caller by its slot, as its deeds leave it.
     purses: Vec<Budget>,
     called: Vec<(u64, u64)>,
+    tree: CallTree,
 }
 
 type Path = World<Part<Retrier>>;
@@ -104,12 +106,14 @@ impl Spec<Part<Retrier>> for RetrySpec {
             reached: 0,
             purses: vec![Budget::new(Kind::None, 0); count],
             called: vec![(0, 0); count],
+            tree: CallTree::default(),
         }
     }
 
     fn observe(&mut self, world: &Path) -> Result<(), Broken> {
         self.flow.observe(world);
         self.count(world);
+        self.tree.observe(world, self.flow.total.offered, self.flow.waiting());
         let Some((id, part)) = flow::acting(world) else { return Ok(()) };
         if world.last().happening == Happening::Start {
             let slot = world.roster().slot(id).expect("it is on the roster");
@@ -198,7 +202,7 @@ impl Spec<Part<Retrier>> for RetrySpec {
     }
 
     fn stage(&self, world: &Path) -> Stage {
-        stage::stage(world, &self.flow, self.recent(world.now()).1)
+        stage::stage(world, &self.flow, self.recent(world.now()).1, &self.tree)
     }
 
     fn panels(&self, world: &Path) -> Vec<Panel> {

@@ -1,12 +1,14 @@
-//! The stage: users and their retries on the way to the database, who waits there, and how users fared.
+//! The picture: users and their retries on the way to the database. A single request is drawn as a fan of its calls.
 
 use faultline_kit::path::flow::{Counts, Flow};
 use faultline_kit::path::{CLIENT, Config as _, Job, Part, stage};
 use faultline_sim::stage::{
-    Act, Key, Look, Part as Shown, Plot, Saying, Size, Stage, Stream, Tone, Weight, What,
+    Act, Dot, Key, Look, Part as Shown, PlaceKind, Places, Plot, Saying, Stage, Stream, Tone, Unit,
+    Weight, What, When,
 };
-use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
+use faultline_sim::{Condition, Input, NodeId, Span, World};
 
+use super::call_tree::CallTree;
 use super::config::DATABASE;
 use super::retrier::{PATIENT, Retrier};
 
@@ -15,62 +17,106 @@ type Path = World<Part<Retrier>>;
 /// An alarm that rings in time may take so long to be heard.
 const SLACK: Span = Span::from_ms(100);
 
-/// `again` is how many calls of the last second were retries.
-pub fn stage(world: &Path, flow: &Flow, again: u64) -> Stage {
-    let (now, last) = (world.now(), flow.last_second(world.now()));
-    let services = world.roster().all('s');
-    let first = services.first().copied().unwrap_or(DATABASE);
-    let [people, mut way] = stage::users(world, last, first);
-    if let What::Lane(lane) = &mut way.what {
-        let text = format!("+ {}", stage::counted(again, "retry", "retries"));
-        lane.streams.push(Stream { look: Look::Failed, a_second: again, back: false, text });
-    }
-    let mut row = vec![people, way];
-    for &service in services {
-        let inside = vec![stage::threads(world, service, 0, stage::plain)];
-        row.push(stage::server(world, service, "Service", inside));
-    }
-    for &database in world.roster().all('d') {
-        let able = capacity(world, database);
-        let inside = vec![
-            Shown::text(Key("able", database.number().into()), able, Size::Small, Tone::Quiet),
-            Shown::row(
-                Key("room", database.number().into()),
-                vec![
-                    stage::waiting(world, database, 0, stage::plain),
-                    stage::threads(world, database, 0, stage::plain),
-                ],
-            ),
-        ];
-        row.push(stage::server(world, database, "Database", inside));
-    }
-    let parts = vec![Shown::row(Key("all", 0), row), over_time(world, flow, now)];
-    let sayings = sayings(world, last).into_iter().chain(overdue(world)).collect();
+/// `again` is the number of retries in the last second.
+pub fn stage(world: &Path, flow: &Flow, again: u64, tree: &CallTree) -> Stage {
+    let last = flow.last_second(world.now());
+    let parts = match tree.fan(world) {
+        Some(fan) => vec![Shown::new(Key("fan", 0), What::Fan(fan))],
+        None => vec![path(world, last, again), history(world, flow)],
+    };
+    let sayings =
+        sayings(world, last).into_iter().chain(overdue(world)).chain(tree.saying()).collect();
     Stage { parts, acts: acts(world, last), sayings }
+}
+
+fn path(world: &Path, last: Counts, again: u64) -> Shown {
+    let (client, services) = (NodeId::client(1), world.roster().all('s'));
+    let stream = |look, a_second, text| Stream { look, a_second, back: false, text };
+    let first =
+        stream(Look::Waits, last.offered, stage::counted(last.offered, "first try", "first tries"));
+    let retries = stream(Look::Failed, again, stage::counted(again, "retry", "retries"));
+    let mut row = vec![stage::crowd(last)];
+    row.extend(backing_off(world));
+    let mut from = client;
+    for &service in services {
+        row.push(stage::way(
+            world,
+            from,
+            service,
+            vec![stream(Look::Waits, last.offered, String::new())],
+        ));
+        let threads = stage::threads(world, service, 0, stage::plain).only(When::Wide);
+        row.push(stage::server(
+            world,
+            service,
+            "Service",
+            (services.len() == 1).then_some(threads).into_iter().collect(),
+        ));
+        from = service;
+    }
+    row.push(stage::way(world, from, DATABASE, vec![first, retries]));
+    let databases = world.roster().all('d').iter().map(|&database| {
+        let room = vec![
+            stage::waiting(world, database, 0, stage::plain),
+            stage::threads(world, database, 0, stage::plain).only(When::Wide),
+        ];
+        let unit =
+            Unit::drum(format!("Database {database}")).note(capacity(world, database), Tone::Quiet);
+        stage::housed(
+            world,
+            database,
+            unit.inside(if database == DATABASE { room } else { Vec::new() }),
+        )
+    });
+    row.push(Shown::across(databases.collect()));
+    Shown::along(row)
+}
+
+/// Returns the users who wait for their next attempt. Under a steady load, the lane of retries shows them instead.
+fn backing_off(world: &Path) -> Option<Shown> {
+    const DOTS_MAX: u64 = 100;
+    let client = world.node(NodeId::client(1)).filter(|_| world.roster().all('s').is_empty())?;
+    let count = client.jobs.values().filter(|job| job.calls > 0 && job.open == 0).count() as u64;
+    let each = count.div_ceil(DOTS_MAX).max(1);
+    let dot = |place| Dot {
+        key: Key("backing off", place),
+        look: Look::Waits,
+        letter: None,
+        place: place as u32,
+        touch: None,
+    };
+    let text = format!("{} to retry", stage::counted(count, "user waits", "users wait"));
+    let dots = Places::bare((0..count.div_ceil(each)).map(dot).collect(), text);
+    let places = Places {
+        kind: PlaceKind::Queue,
+        each,
+        places: Some((count / each).max(50) * each),
+        tone: Tone::Doubt,
+        ..dots
+    };
+    Some(Shown::new(Key("backoff", 0), What::Places(places)))
 }
 
 fn capacity(world: &Path, database: NodeId) -> String {
     let threads = u64::from(world.config().pool(database, 0).threads);
     let work = world.config().work(database).1.us().max(1);
-    format!("capacity: {} calls/s", stage::grouped(threads * 1_000_000 / work))
+    format!("Can serve {} calls/s", stage::grouped(threads * 1_000_000 / work))
 }
 
-/// Users who were served and who were not, over the whole run.
-fn over_time(world: &Path, flow: &Flow, now: Time) -> Shown {
-    let (width, counts) = flow.over_time();
-    let whole = (now.0 / width.us()).max(1) as usize;
-    let bars = (0..whole).map(|place| counts.get(place).map_or([0, 0], |it| [it.good, it.bad]));
+/// Returns the calls that reached the database over the whole run, and those of them that served a user.
+fn history(world: &Path, flow: &Flow) -> Shown {
+    let (width, _) = flow.over_time();
     let ended = world.ledger().faults().filter_map(|fault| fault.ended).max();
-    let mark = ended.map(|time| (time.0 * 100 / width.us(), "the fault ended here".to_string()));
-    let plot = Plot {
-        bars: bars.collect(),
-        tones: [Tone::Good, Tone::Bad],
-        names: ["served", "not served"],
-        mark,
-        ends: ("0 s".into(), format!("{} s", now.0 / 1_000_000)),
-        dotted: false,
-    };
-    Shown::new(Key("fates", 0), What::Plot(plot))
+    let mark = ended.map(|time| (time.0 * 100 / width.us(), "| The fault ends".to_string()));
+    let window = if flow.total.offered > 200 { Span::from_ms(500) } else { Span::ZERO };
+    let plot = stage::history(
+        flow,
+        world.now(),
+        window,
+        ["Users served", "Calls at the database"],
+        |it| [it.good, it.reached],
+    );
+    Shown::new(Key("history", 0), What::Plot(Plot { mark, ..plot }))
 }
 
 fn acts(world: &Path, last: Counts) -> Vec<Act> {

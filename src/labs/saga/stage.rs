@@ -1,32 +1,63 @@
-//! The stage: the steps run to the right, their undoing to the left below them, and the purses always add up,
-//! "nowhere" included.
+//! The picture: the two banks with the coins that are in neither, and the steps of the transfer with their undoing.
 
 use faultline_sim::stage::{
-    Act, Chain, Key, Machine, Part as Shown, Saying, Sign, Size, Stage, Step as Box, Tone, Touch,
-    Way, Weight, What,
+    Act, Chain, Coins, Figure, Key, Part as Shown, Route, Saying, Scale, Side, Sign, Size, Stage,
+    Step, Stroke, Tone, Touch, Unit, Way, Weight, What, When, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
 use super::coordinator::{Journal, Phase};
-use super::message::{ANNA, BEN, Deed, Msg, STEPS, TRANSFERS, node_of};
+use super::message::{AMOUNT, ANNA, BEN, Deed, Msg, STEPS, TRANSFERS, node_of};
 use super::node::Part;
 use super::spec::{TOTAL, journal, missing, record};
-use super::step::State;
+use super::step::{Record, State};
+
+/// The value of a coin.
+const COIN: u64 = 10;
+const TRANSIT: Key = Key("transit", 0);
 
 pub fn stage(world: &World<Part>) -> Stage {
-    let journal = journal(world);
-    let steps = if world.config().is_printed() { 1..3 } else { 0..STEPS };
-    let chain = |back| {
-        let boxes = steps.clone().map(|step| one(world, journal, step, back));
-        What::Chain(Chain { steps: boxes.collect(), back })
+    let (journal, missing) = (journal(world), missing(world));
+    let numbers = if world.config().is_printed() { 1..3 } else { 0..STEPS };
+    let steps: Vec<Step> = numbers.clone().map(|number| step(world, journal, number)).collect();
+    let keys: Vec<Key> = steps.iter().map(|step| step.key).collect();
+    let (doing, tone) = match journal.phase {
+        _ if world.node(TRANSFERS).is_none() => ("is down", Tone::Bad),
+        Phase::Doing | Phase::Confirming => ("is transferring", Tone::Special),
+        Phase::Undoing => ("is undoing", Tone::Doubt),
+        Phase::Watching => ("only watches the steps", Tone::Quiet),
+        Phase::Undone | Phase::Kept => ("is idle", Tone::Quiet),
     };
-    let missing = missing(world);
+    let service = Figure::process(TRANSFERS)
+        .scale(Scale::Small)
+        .side(Side::Right)
+        .title("Transfer service", Tone::Plain)
+        .note(doing, tone);
+    let chain = Shown::new(Key("steps", 0), What::Chain(Chain { steps, back: false }));
+    let mut parts = money(world, journal, missing);
+    parts.extend([
+        Shown::beside(vec![service.node(TRANSFERS), chain]),
+        Shown::space().only(When::Wide),
+    ]);
+    for (number, pair) in numbers.zip(keys.windows(2)) {
+        let wire = |stroke, tone| Wire::new(pair[1], pair[0], stroke, tone).route(Route::Under);
+        let wire = match state(world, journal, number) {
+            State::Undone => wire(Stroke::Arrow, Tone::Good).reply("Undone"),
+            State::Done if journal.phase == Phase::Undoing && journal.step == number => {
+                match refuses(world, node_of(number, journal.transfer), true) {
+                    true => wire(Stroke::Arrow, Tone::Bad).label("Undo fails"),
+                    false => wire(Stroke::Arrow, Tone::Doubt).label("Undo now"),
+                }
+            }
+            State::Done if journal.phase == Phase::Undoing => {
+                wire(Stroke::Dashed, Tone::Quiet).label("Undo next")
+            }
+            _ => continue,
+        };
+        parts.push(wire.part());
+    }
     Stage {
-        parts: vec![
-            Shown::new(Key("steps", 0), chain(false)),
-            Shown::new(Key("steps", 1), chain(true)),
-            purses(world, journal.phase, missing),
-        ],
+        parts,
         acts: acts(world, journal),
         sayings: saying(world, journal, missing).into_iter().collect(),
     }
@@ -36,56 +67,34 @@ fn name(node: NodeId) -> &'static str {
     if node == ANNA { "Anna" } else { "Ben" }
 }
 
-/// A step, or what undoes it.
-fn one(world: &World<Part>, journal: Journal, step: usize, back: bool) -> Box {
-    let Journal { transfer, phase, step: asked } = journal;
-    let node = node_of(step, transfer);
-    let record = record(world, node);
-    let state = if record.transfer == transfer && transfer > 0 { record.state } else { State::Not };
-    let head = match (step, back) {
-        (0, false) => "Record the transfer".to_string(),
-        (0, true) => "Cancel the record".to_string(),
-        (1, false) => format!("Take 30 from {}", name(node)),
-        (1, true) => format!("Give {} 30 back", name(node)),
-        (2, false) => format!("Give 30 to {}", name(node)),
-        (2, true) => "Take the 30 back".to_string(),
-        (_, false) => "Notify both".to_string(),
-        (_, true) => "Report the failure".to_string(),
-    };
-    let is_asked = asked == step && phase == if back { Phase::Undoing } else { Phase::Doing };
-    let (sign, tone) = match (state, back) {
-        _ if is_asked => (Some(Sign::Unknown), Tone::Special),
-        (State::Done | State::Confirmed, false) => (Some(Sign::Right), Tone::Plain),
-        (State::Undone, false) => (None, Tone::Gone),
-        (State::Undone, true) => (Some(Sign::Right), Tone::Plain),
-        (State::Refused, false) => (Some(Sign::Wrong), Tone::Bad),
-        (State::Not | State::Refused, _) | (State::Done | State::Confirmed, true) => {
-            (None, Tone::Pending)
-        }
-    };
-    let note = match world.condition(node) {
-        Some(Condition::Down) => "crashed",
-        Some(Condition::Paused) => "paused",
-        _ if refuses(world, node, back) => "refuses",
-        _ => "",
-    };
-    let note = (!note.is_empty()).then(|| {
-        Shown::text(
-            Key(if back { "undo" } else { "do" }, step as u64),
-            note,
-            Size::Small,
-            Tone::Bad,
-        )
-    });
-    Box {
-        key: Key(if back { "undo step" } else { "step" }, step as u64),
-        sign,
-        head,
-        tone,
-        inside: note.into_iter().collect(),
-        way: if tone == Tone::Pending { Way::Open } else { Way::Taken },
-        touch: Some(Touch::Node(node)),
+fn state(world: &World<Part>, journal: Journal, step: usize) -> State {
+    let record = record(world, node_of(step, journal.transfer));
+    if record.transfer == journal.transfer && journal.transfer > 0 {
+        record.state
+    } else {
+        State::Not
     }
+}
+
+fn step(world: &World<Part>, journal: Journal, number: usize) -> Step {
+    let node = node_of(number, journal.transfer);
+    let (head, key) = match number {
+        0 => ("Record".to_string(), Key::node(node)),
+        1 => (format!("Take from {}", name(node)), Key("step", 1)),
+        2 => (format!("Give to {}", name(node)), Key("step", 2)),
+        _ => ("Notify".into(), Key::node(node)),
+    };
+    let (sign, tone) = match state(world, journal, number) {
+        State::Not if journal.step == number && journal.phase == Phase::Doing => {
+            (Some(Sign::Unknown), Tone::Special)
+        }
+        State::Not => (None, Tone::Pending),
+        State::Done | State::Confirmed => (Some(Sign::Right), Tone::Plain),
+        State::Undone => (Some(Sign::Retry), Tone::Plain),
+        State::Refused => (Some(Sign::Wrong), Tone::Bad),
+    };
+    let way = if tone == Tone::Pending { Way::Open } else { Way::Taken };
+    Step { key, sign, head, tone, inside: Vec::new(), way, touch: Some(Touch::Node(node)) }
 }
 
 fn refuses(world: &World<Part>, node: NodeId, back: bool) -> bool {
@@ -96,39 +105,69 @@ fn refuses(world: &World<Part>, node: NodeId, back: bool) -> bool {
     }
 }
 
-fn purses(world: &World<Part>, phase: Phase, missing: i64) -> Shown {
-    let purse = |number: u64, title: String, note: String, amount: String, tone| {
-        let amount = Shown::text(Key("amount", number), amount, Size::Large, Tone::Plain);
-        let machine = Machine { title, note, tone, inside: vec![amount] };
-        Shown::new(Key("purse", number), What::Machine(machine))
+/// Returns the banks and the money between them. The coins are numbered from Anna's side to Ben's, so each one moves.
+fn money(world: &World<Part>, journal: Journal, missing: i64) -> Vec<Shown> {
+    let [anna, ben] = [ANNA, BEN].map(|node| record(world, node).money / COIN);
+    let between = missing.max(0) as u64 / COIN;
+    let bank = |node: NodeId, ids: Vec<u64>| {
+        let Record { money, spent, .. } = record(world, node);
+        let unit = Unit::card(format!("{}’s bank", name(node))).corner(Shown::text(
+            Key::NONE,
+            format!("${money}"),
+            Size::Large,
+            Tone::Plain,
+        ));
+        let unit = match () {
+            () if refuses(world, node, false) => {
+                unit.note("Refuses its step", Tone::Bad).tone(Tone::Bad).sign(Sign::Fault)
+            }
+            () if refuses(world, node, true) => {
+                unit.note("Refuses to undo", Tone::Bad).tone(Tone::Bad).sign(Sign::Fault)
+            }
+            () if spent > 0 => unit.note(format!("${spent} spent"), Tone::Doubt),
+            () => unit,
+        };
+        let coins = Coins {
+            absent: 10_u64.saturating_sub(ids.len() as u64),
+            ids,
+            value: COIN,
+            tone: Tone::Special,
+        };
+        unit.inside(vec![Shown::of(What::Coins(coins))]).node(node)
     };
-    let account = |node: NodeId| {
-        let record = record(world, node);
-        let note = if record.spent > 0 { format!("{} spent", record.spent) } else { String::new() };
-        let number = node.number().into();
-        purse(number, name(node).into(), note, record.money.to_string(), Tone::Plain)
-    };
-    let sign =
-        |number: u64, text: &str| Shown::text(Key("sign", number), text, Size::Large, Tone::Quiet);
     let (title, tone) = match missing {
-        0 => ("In transfer", Tone::Pending),
-        1.. if phase.is_over() => ("Lost", Tone::Bad),
-        1.. => ("Missing", Tone::Bad),
-        _ => ("Too much", Tone::Bad),
+        0 => ("No money is in transit".into(), Tone::Quiet),
+        1.. if journal.phase.is_over() => (format!("${missing} is lost"), Tone::Bad),
+        1.. => (format!("${missing} is in neither account"), Tone::Plain),
+        _ => (format!("${} came from nowhere", -missing), Tone::Bad),
     };
-    let nowhere = purse(0, title.into(), String::new(), missing.to_string(), tone);
-    let seen = (TOTAL as i64 - missing).to_string();
-    let sum = purse(9, "Both accounts".into(), String::new(), seen, Tone::Pending);
-    let parts = vec![
-        account(ANNA),
-        sign(0, "+"),
-        account(BEN),
-        sign(1, "="),
-        sum,
-        Shown::text(Key("total", 0), format!("of {TOTAL}"), Size::Normal, Tone::Quiet),
-        nowhere,
+    let sum =
+        Shown::note(format!("Others see ${} of ${TOTAL}", TOTAL as i64 - missing), Tone::Quiet)
+            .only(When::Revealed);
+    let coins = Coins {
+        ids: (anna..anna + between).collect(),
+        absent: (AMOUNT / COIN).saturating_sub(between),
+        value: COIN,
+        tone: Tone::Doubt,
+    };
+    let inside =
+        vec![Shown::text(Key::NONE, title, Size::Normal, tone), Shown::of(What::Coins(coins)), sum];
+    let all = anna + between + ben;
+    let row = vec![
+        bank(ANNA, (0..anna).collect()),
+        Unit::band(Tone::Plain, inside).part(TRANSIT),
+        bank(BEN, (all - ben..all).rev().collect()),
     ];
-    Shown::row(Key("purses", 0), parts)
+    let (payer, payee) = (node_of(1, journal.transfer), node_of(2, journal.transfer));
+    let arrow = match journal.phase {
+        _ if between == 0 || journal.phase.is_over() => None,
+        Phase::Undoing => Some(Wire::new(TRANSIT, payer, Stroke::Arrow, Tone::Doubt)),
+        _ => Some(Wire::new(TRANSIT, payee, Stroke::Arrow, Tone::Special)),
+    };
+    [Shown::along(row)]
+        .into_iter()
+        .chain(arrow.map(|wire| wire.route(Route::Level).part()))
+        .collect()
 }
 
 fn acts(world: &World<Part>, journal: Journal) -> Vec<Act> {
@@ -137,7 +176,7 @@ fn acts(world: &World<Part>, journal: Journal) -> Vec<Act> {
     if let Some(down) = down {
         let what =
             if down == TRANSFERS { "the transfer service".into() } else { format!("{down}") };
-        return vec![Act::new(format!("Start {what} again"), vec![Input::Restart(down)])];
+        return vec![Act::new(format!("Restart {what}"), vec![Input::Restart(down)])];
     }
     let mut acts = Vec::new();
     let ill = nodes().find(|node| refuses(world, *node, false) || refuses(world, *node, true));
@@ -180,33 +219,33 @@ fn saying(world: &World<Part>, journal: Journal, missing: i64) -> Option<Saying>
     let (weight, text, more) = match journal.phase {
         phase if phase.is_over() && missing > 0 && up => (
             Weight::Point,
-            format!("The transfer is over, and {missing} are lost forever"),
-            format!("Both accounts have {sum} together, and no service looks for the rest."),
+            format!("The transfer is over, and ${missing} is lost forever"),
+            format!("Both accounts have ${sum} together, and no service looks for the rest."),
         ),
         phase if phase.is_over() && missing < 0 && up => (
             Weight::Point,
-            format!("The transfer is over, and {} have appeared from nowhere", -missing),
-            format!("Both accounts have {sum} together."),
+            format!("The transfer is over, and ${} has appeared from nowhere", -missing),
+            format!("Both accounts have ${sum} together."),
         ),
         _ if !up && missing != 0 => (
             Weight::Point,
-            "The transfer service has crashed while 30 were in neither account".into(),
+            "The transfer service has crashed while $30 was in neither account".into(),
             "After a restart, it resumes the transfer from its disk.".to_string(),
         ),
         Phase::Undoing if stuck => (
             Weight::Point,
             "The undo fails and is retried until it works".into(),
-            format!("Until then both accounts have only {sum} together."),
+            format!("Until then both accounts have only ${sum} together."),
         ),
         Phase::Undoing => (
             Weight::Point,
             "The transfer cannot be completed: its steps are undone, the last one first".into(),
-            format!("Both accounts have {sum} together at this moment."),
+            format!("Both accounts have ${sum} together at this moment."),
         ),
         _ if missing > 0 => (
             Weight::Notable,
-            format!("{missing} are in neither account at this moment, and others can see that"),
-            format!("Both accounts have {sum} together."),
+            format!("${missing} is in neither account at this moment, and others can see that"),
+            format!("Both accounts have ${sum} together."),
         ),
         _ => return None,
     };

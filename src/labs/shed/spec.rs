@@ -208,7 +208,7 @@ impl Spec<Part<Shedder>> for ShedSpec {
     }
 
     fn stage(&self, world: &Path) -> Stage {
-        stage::stage(world, self.flow.last_second(world.now()))
+        stage::stage(world, &self.flow)
     }
 
     fn panels(&self, world: &Path) -> Vec<Panel> {

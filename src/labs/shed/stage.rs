@@ -1,48 +1,76 @@
-//! The stage: users, the service with its queue and its threads, and how ten users fared.
+//! The picture: users, the service with its queue and threads, and what the queue costs.
 
-use faultline_kit::path::flow::Counts;
+use faultline_kit::detection::stage::brief;
+use faultline_kit::path::flow::{Counts, Flow};
 use faultline_kit::path::{Part, stage};
 use faultline_sim::stage::{
-    Act, Key, Look, Part as Shown, Saying, Size, Stage, Stream, Tone, Weight, What,
+    Act, Key, Lane, Look, Part as Shown, Saying, Stage, Stream, Tank, Tone, Unit, Weight, What,
+    When,
 };
-use faultline_sim::{NodeId, World};
+use faultline_sim::{NodeId, Span, World};
 
 use super::config::Policy;
 use super::shedder::{SERVICE, Shedder};
 
 type Path = World<Part<Shedder>>;
 
-pub fn stage(world: &Path, last: Counts) -> Stage {
-    let [people, mut way] = stage::users(world, last, SERVICE);
-    if let What::Lane(lane) = &mut way.what {
-        let text = format!("{} rejected at once", last.refused);
-        lane.streams.push(Stream {
-            look: Look::Rejected,
-            a_second: last.refused,
-            back: true,
-            text,
-        });
-    }
-    let mut row = vec![people, way];
+pub fn stage(world: &Path, flow: &Flow) -> Stage {
+    let (last, config) = (flow.last_second(world.now()), world.config());
+    let mut row: Vec<Shown> = stage::users(world, last, SERVICE).into();
+    let capacity = format!("Can serve {} calls/s", stage::grouped(config.capacity()));
     for &service in world.roster().all(SERVICE.letter()) {
-        let number = service.number().into();
-        let able =
-            format!("capacity: {} calls/s on average", stage::grouped(world.config().capacity()));
-        let inside = vec![
-            Shown::text(Key("able", number), able, Size::Small, Tone::Quiet),
-            Shown::row(
-                Key("room", number),
-                vec![
-                    stage::waiting(world, service, 0, stage::plain),
-                    stage::threads(world, service, 0, stage::plain),
-                ],
-            ),
+        let room = vec![
+            stage::waiting(world, service, 0, stage::plain),
+            stage::threads(world, service, 0, stage::plain),
         ];
-        row.push(stage::server(world, service, "Service", inside));
+        let inside = if config.layers == 1 { Shown::beside(room) } else { Shown::stacked(room) };
+        let unit = Unit::card(format!("Service {service}"))
+            .note(&capacity, Tone::Quiet)
+            .inside(vec![inside]);
+        row.push(stage::housed(world, service, unit));
     }
-    row.push(stage::fates(last, world.now()));
+    let served = Stream {
+        look: Look::Served,
+        a_second: last.good,
+        back: false,
+        text: format!("{} served in time", last.good),
+    };
+    let lane = Lane { between: None, streams: vec![served], cut: false };
+    row.extend(
+        (config.layers == 1)
+            .then(|| Shown::new(Key("served", 0), What::Lane(lane)).only(When::Wide)),
+    );
+    let rates = stage::history(
+        flow,
+        world.now(),
+        Span::from_secs(1),
+        ["Calls served in time", "Calls that arrive"],
+        |it| [it.good, it.offered],
+    );
+    let below = vec![Shown::new(Key("rates", 0), What::Plot(rates)).only(When::Wide), wait(world)];
     let sayings = sayings(world, last).into_iter().collect();
-    Stage { parts: vec![Shown::row(Key("all", 0), row)], acts: acts(world, last), sayings }
+    Stage { parts: vec![Shown::along(row), Shown::along(below)], acts: acts(world, last), sayings }
+}
+
+/// Returns how long the queue takes to drain, against the patience of the users.
+fn wait(world: &Path) -> Shown {
+    let (config, patience) = (world.config(), world.config().patience);
+    let waiting = world
+        .roster()
+        .all(SERVICE.letter())
+        .iter()
+        .map(|id| stage::room(world, *id, 0).waiting)
+        .sum::<u64>();
+    let wait = Span(waiting * 1_000_000 / config.capacity().max(1));
+    let tank = Tank {
+        value: wait.us(),
+        max: patience.us() * 5 / 4,
+        limit: Some((patience.us(), format!("Users give up after {patience}"))),
+        text: format!("The queue holds {} of work", brief(wait)),
+        tone: if wait > patience { Tone::Bad } else { Tone::Good },
+        upright: false,
+    };
+    Shown::new(Key("wait", 0), What::Tank(tank))
 }
 
 fn acts(world: &Path, last: Counts) -> Vec<Act> {

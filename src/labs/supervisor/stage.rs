@@ -1,17 +1,16 @@
-//! The stage: what each process did in the last seconds, the restarts that count, and the operator.
+//! The picture: the supervisor's waits and restarts in the latest outage, its processes, and the operator.
 
+use faultline_kit::detection::stage::brief;
 use faultline_sim::stage::{
-    Act, Card, Dot, Key, Look, Part as Shown, PlaceKind, Places, Post, Saying, Sign, Size, Stage,
-    Stretch, Timeline, Tone, Touch, Weight, What,
+    Act, Figure, Key, Part as Shown, Post, Route, Saying, Scale, Sign, Stage, Stretch, Stroke,
+    Timeline, Tone, Unit, Weight, What, When, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
 
+use super::host::State;
 use super::message::Life;
-use super::node::{Part, SUPERVISOR};
+use super::node::{OPERATOR, Part, SUPERVISOR};
 use super::supervision::Doing;
-
-/// So much time is shown.
-const SHOWN: Span = Span::from_secs(6);
 
 /// What the stage needs to know of a process: whenever it became ready, with its life; and whenever it was no
 /// longer, with 0.
@@ -34,115 +33,183 @@ pub struct Deeds<'a> {
 }
 
 pub fn stage(world: &World<Part>, processes: &[Process<'_>], deeds: Deeds<'_>) -> Stage {
-    let row = |process: &Process<'_>| {
-        let number = Key::node(process.node).1;
-        let name = Shown::text(
-            Key("name", number),
-            format!("Process {}", process.node),
-            Size::Normal,
-            Tone::Plain,
-        );
-        let line = What::Timeline(timeline(world, process, deeds));
-        vec![name, Shown::new(Key::node(process.node), line).touch(Touch::Node(process.node))]
+    let (most, window) = (world.config().restarts_max, world.config().window);
+    let (note, tone) = match deeds.counted.min(most) {
+        _ if has_given_up(deeds) => (format!("Gave up after {most} restarts"), Tone::Bad),
+        used => (
+            format!("{used} of {most} restarts used in {window}"),
+            if used > 0 { Tone::Doubt } else { Tone::Quiet },
+        ),
     };
-    let rows = processes.iter().map(row).collect();
-    let heads = vec!["", "Last 6 seconds"];
-    let foot = vec![counted(world, deeds), operator(deeds)];
+    let outage = Shown::new(Key("outage", 0), What::Timeline(timeline(world, processes, deeds)));
+    let supervisor =
+        Unit::card("Supervisor").note(note, tone).inside(vec![outage]).node(SUPERVISOR);
+    let figures = processes
+        .iter()
+        .map(|it| process(world, it, processes.len(), deeds))
+        .flat_map(|figure| [Shown::space().only(When::Wide), figure]);
+    let figures = match processes.len() {
+        ..=3 => figures.skip(1).collect(),
+        _ => figures.skip(1).step_by(2).collect(),
+    };
+    let mut parts = vec![
+        Shown::along(vec![supervisor, operator(deeds).only(When::Wide)]),
+        Shown::space(),
+        Shown::beside(figures),
+    ];
+    parts.push(operator(deeds).only(When::Upright));
+    let page =
+        if deeds.calls > 0 { (Stroke::Arrow, Tone::Bad) } else { (Stroke::Dashed, Tone::Quiet) };
+    parts.push(
+        Wire::new(SUPERVISOR, OPERATOR, page.0, page.1)
+            .link(SUPERVISOR, OPERATOR)
+            .route(Route::Level)
+            .part()
+            .only(When::Wide),
+    );
+    parts.extend(processes.iter().map(|it| Wire::between(it.node, SUPERVISOR).part()));
     Stage {
-        parts: vec![
-            Shown::new(Key("processes", 0), What::Table { heads, rows }),
-            Shown::row(Key("foot", 0), foot),
-        ],
+        parts,
         acts: acts(world, processes, deeds),
         sayings: saying(world, processes, deeds).into_iter().collect(),
     }
+}
+
+/// Returns one of `count` processes. A ring shows the memory of one that leaks.
+fn process(world: &World<Part>, it: &Process<'_>, count: usize, deeds: Deeds<'_>) -> Shown {
+    let node = it.node;
+    let host = match world.node(node) {
+        Some(Part::Host(host)) => Some(host),
+        _ => None,
+    };
+    let (running, figure) = (host.and_then(|host| host.process.as_ref()), Figure::process(node));
+    let (figure, state, tone) = match running.map(|process| process.state) {
+        Some(State::Ready) => (figure.sign(Sign::Right), "works", Tone::Good),
+        Some(State::Starting) => (figure.tone(Tone::Pending), "starts", Tone::Doubt),
+        Some(State::Hangs) => (figure.sign(Sign::Fault), "hangs", Tone::Bad),
+        None if it.turns.is_empty() && host.is_some_and(|host| !host.failed) => {
+            (figure.tone(Tone::Pending), "waits", Tone::Quiet)
+        }
+        None if host.is_some_and(|host| !host.failed) || has_given_up(deeds) => {
+            (figure.tone(Tone::Pending), "is stopped", Tone::Bad)
+        }
+        None => (figure.tone(Tone::Gone), "is down", Tone::Bad),
+    };
+    let figure = figure.title(format!("{node} {state}"), tone).scale(if count > 3 {
+        Scale::Medium
+    } else {
+        Scale::Large
+    });
+    let figure = match (host, running) {
+        (Some(host), _) if host.bad_config => figure.note("bad configuration", Tone::Bad),
+        (Some(host), Some(process)) if host.leaks => {
+            let timer = Some(process.memory.min(100) as u8);
+            Figure {
+                timer,
+                ..figure
+                    .sign(Sign::Alert)
+                    .note(format!("leaks: memory {} %", process.memory), Tone::Doubt)
+            }
+        }
+        _ => figure,
+    };
+    figure.node(node)
 }
 
 fn has_given_up(deeds: Deeds<'_>) -> bool {
     matches!(deeds.doing, Some(Doing::GivenUp { .. }))
 }
 
-fn timeline(world: &World<Part>, process: &Process<'_>, deeds: Deeds<'_>) -> Timeline {
-    let until = world.now().max(Time::ZERO + SHOWN);
-    let (from, now) = (until - SHOWN, world.now());
-    let mut stretches = Vec::new();
-    let mut posts = Vec::new();
-    let (mut since, mut life) = (Time::ZERO, 0);
-    for (at, next) in process.turns.iter().copied().chain([(now, 0)]) {
-        let last = at == now;
-        if at > from && at > since {
-            let (text, tone) = match life {
-                0 if last && has_given_up(deeds) => ("stopped", Tone::Gone),
-                0 if process.turns.is_empty() || since == Time::ZERO => ("starts", Tone::Pending),
-                0 => ("does not serve", Tone::Pending),
-                _ => ("serves", Tone::Good),
-            };
-            stretches.push(Stretch { from: since.max(from), until: at, text: text.into(), tone });
-            if life == 0 {
-                // The last attempt before it was ready again has helped; the one that is under way may.
-                let own = deeds
-                    .attempts
-                    .iter()
-                    .copied()
-                    .filter(|it| *it >= since && *it < at && *it >= from);
-                let own: Vec<Time> = own.collect();
-                let failed = match last && has_given_up(deeds) {
-                    true => own.len(),
-                    false => own.len().saturating_sub(1),
-                };
-                let sign = |place: usize| match place < failed {
-                    true => Some(Sign::Wrong),
-                    false if last => Some(Sign::Unknown),
-                    false => Some(Sign::Right),
-                };
-                let post = |(place, at)| Post { at, sign: sign(place), text: "restart".into() };
-                posts.extend(own.into_iter().enumerate().map(post));
-            }
-        }
-        (since, life) = (at, next);
+/// Returns the latest outage, from the failure through each wait and restart.
+fn timeline(world: &World<Part>, processes: &[Process<'_>], deeds: Deeds<'_>) -> Timeline {
+    let now = world.now();
+    let outage = |it: &Process<'_>| {
+        let index = it.turns.iter().rposition(|(_, life)| *life == 0)?;
+        Some((it.turns.get(index + 1).map(|(at, _)| *at), it.turns[index].0, it.node))
+    };
+    // An outage that goes on comes first; of those that overlap, the one that began first.
+    let outages: Vec<_> = processes.iter().filter_map(outage).collect();
+    let latest = outages.iter().map(|(_, from, _)| *from).max().unwrap_or_default();
+    let current = outages
+        .iter()
+        .filter(|(end, ..)| end.is_none_or(|end| end >= latest))
+        .min_by_key(|(end, from, _)| (end.is_some(), *from));
+    let Some(&(ended, from, node)) = current else {
+        let stretch = Stretch {
+            from: Time::ZERO,
+            until: Time(1),
+            text: "No restart so far".into(),
+            tone: Tone::Good,
+        };
+        return Timeline {
+            from: Time::ZERO,
+            until: Time(1),
+            stretches: vec![stretch],
+            posts: Vec::new(),
+        };
+    };
+    let attempts: Vec<Time> = deeds
+        .attempts
+        .iter()
+        .copied()
+        .filter(|at| *at >= from && ended.is_none_or(|end| *at <= end))
+        .collect();
+    let mut posts = vec![Post { at: from, sign: Some(Sign::Fault), text: format!("{node} fails") }];
+    let (mut stretches, mut since) = (Vec::new(), from);
+    let is_trying = matches!(deeds.doing, Some(Doing::Starting { .. }));
+    for (index, &at) in attempts.iter().enumerate() {
+        stretches.push(Stretch {
+            from: since,
+            until: at,
+            text: brief(at.since(since)),
+            tone: Tone::Plain,
+        });
+        let (sign, outcome) = match index + 1 == attempts.len() {
+            true if ended.is_some() => (Sign::Right, " worked"),
+            true if is_trying => (Sign::Retry, ""),
+            _ => (Sign::Wrong, " failed"),
+        };
+        posts.push(Post { at, sign: Some(sign), text: format!("Restart {}{outcome}", index + 1) });
+        since = at;
     }
+    let mut stretch =
+        |from, until, text: String, tone| stretches.push(Stretch { from, until, text, tone });
+    let tail = since + Span(since.since(from).us() / 2).max(Span::from_ms(100));
+    let until = match (ended, deeds.doing) {
+        (None, Some(Doing::Waiting { until, .. })) if until > now => {
+            stretch(since, now, "Waiting".into(), Tone::Doubt);
+            stretch(now, until, format!("{} left", brief(until.since(now))), Tone::Pending);
+            posts.push(Post {
+                at: until,
+                sign: Some(Sign::Unknown),
+                text: format!("Restart {}", attempts.len() + 1),
+            });
+            until
+        }
+        _ => {
+            let (text, tone) = match ended {
+                Some(_) => ("Serves again", Tone::Good),
+                None if has_given_up(deeds) => ("Gave up", Tone::Bad),
+                None => ("Not ready", Tone::Quiet),
+            };
+            stretch(since, tail, text.into(), tone);
+            tail
+        }
+    };
     Timeline { from, until, stretches, posts }
 }
 
-/// The restarts that the limit counts, as places that fill.
-fn counted(world: &World<Part>, deeds: Deeds<'_>) -> Shown {
-    let (most, window) = (world.config().restarts_max, world.config().window);
-    // It gave up because all were used.
-    let taken = if has_given_up(deeds) { most } else { deeds.counted.min(most) };
-    let dots = (0..taken).map(|place| Dot {
-        key: Key("restart", place),
-        look: Look::Failed,
-        letter: None,
-        place: place as u32,
-        touch: None,
-    });
-    let full = taken == most;
-    let text = match has_given_up(deeds) {
-        true => format!("{most} of {most} restarts did not help"),
-        false => format!("{taken} of {most} restarts used in the last {window}"),
-    };
-    let places = Places {
-        kind: PlaceKind::Slots,
-        dots: dots.collect(),
-        places: Some(most),
-        lost: 0,
-        each: 1,
-        limit: None,
-        across: most as usize,
-        text,
-        tone: if full { Tone::Bad } else { Tone::Plain },
-    };
-    Shown::new(Key("restarts", 0), What::Places(places)).touch(Touch::Node(SUPERVISOR))
-}
-
 fn operator(deeds: Deeds<'_>) -> Shown {
-    let (line, tone) = match deeds.calls {
-        0 => ("not paged".to_string(), Tone::Plain),
-        1 => ("paged once".to_string(), Tone::Bad),
+    let (note, tone) = match deeds.calls {
+        0 => ("not paged".to_string(), Tone::Quiet),
+        1 => ("paged".to_string(), Tone::Bad),
         calls => (format!("paged {calls} times"), Tone::Bad),
     };
-    let card = Card { sign: None, head: "Operator".into(), lines: vec![line], tone };
-    Shown::new(Key("operator", 0), What::Card(card))
+    Figure::person()
+        .title("Operator", Tone::Plain)
+        .note(note, tone)
+        .sign((deeds.calls > 0).then_some(Sign::Alert))
+        .node(OPERATOR)
 }
 
 /// The process whose configuration is broken, if one is.
@@ -163,10 +230,13 @@ fn acts(world: &World<Part>, processes: &[Process<'_>], deeds: Deeds<'_>) -> Vec
                 Input::Command(node, "mend".into()),
                 Input::Command(SUPERVISOR, "reset".into()),
             ];
-            acts.push(Act::new(format!("Mend {node} and reset the supervisor"), mend));
+            acts.push(Act::new(format!("Repair {node} and reset the supervisor"), mend));
         }
         (Some(node), false) => {
-            acts.push(Act::new(format!("Mend {node}"), vec![Input::Command(node, "mend".into())]));
+            acts.push(Act::new(
+                format!("Repair {node}"),
+                vec![Input::Command(node, "mend".into())],
+            ));
         }
         (None, true) => {
             acts.push(Act::new(

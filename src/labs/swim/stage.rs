@@ -1,18 +1,20 @@
-//! The stage: who has heard the news, in the order in which it spread.
+//! The picture: how news of a member spreads, or else the latest probe that took a detour.
 
 use std::rc::Rc;
 
 use faultline_sim::stage::{
-    Act, Card, Cell, Cells, Key, Part, Saying, Sign, Size, Stage, Tone, Touch, Weight, What,
+    Act, Hop, Key, Part, Ripples, Route, Saying, Stage, Stroke, Tone, Weight, What, Wire,
 };
 use faultline_sim::world::Happening;
-use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
+use faultline_sim::{Condition, Input, NodeId, Time, World};
 
-use super::message::Status;
+use super::message::{Kind, Status};
 use super::node::Node;
 
-/// At most so many rounds have a row of their own.
-const ROUNDS: u64 = 5;
+/// The captions of the hops, after their number of members. Further hops count as the last.
+const HOPS: [&str; 4] = ["got no answer", "heard from them", "heard third-hand", "heard later"];
+/// The number of periods for which a probe through other members is shown.
+const DETOUR_PERIODS: u64 = 8;
 
 /// The last thing that happened to a member, and who has heard of it.
 #[derive(Clone, Debug, Default)]
@@ -20,6 +22,18 @@ pub struct News {
     about: Option<About>,
     /// In the order of hearing.
     heard: Rc<Vec<Heard>>,
+    detour: Option<Rc<Detour>>,
+}
+
+/// A probe that got no direct answer, and was repeated through other members.
+#[derive(Clone, Debug)]
+struct Detour {
+    asker: NodeId,
+    target: NodeId,
+    number: u64,
+    at: Time,
+    /// The members that were asked, and whether each has passed on an answer.
+    helpers: Vec<(NodeId, bool)>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -29,11 +43,12 @@ struct About {
     back: bool,
 }
 
-/// Who heard it, when, and from whom, if it did not notice by itself.
+/// Who heard it, and from whom, if it did not notice by itself.
 #[derive(Clone, Copy, Debug)]
 struct Heard {
     by: NodeId,
-    at: Time,
+    /// The number of members that the news passed through.
+    hop: usize,
     from: Option<NodeId>,
 }
 
@@ -42,10 +57,11 @@ impl News {
     pub fn observe(&mut self, world: &World<Node>) {
         let last = world.last();
         let Some(id) = last.node else { return };
+        self.follow_detour(world, id);
         let gone = world.condition(id) != Some(Condition::Up);
         let back = last.happening == Happening::Start && self.about.is_some_and(|it| it.node == id);
         if last.happening == Happening::Disturbed && gone || back {
-            *self = News { about: Some(About { node: id, back }), heard: Rc::default() };
+            *self = News { about: Some(About { node: id, back }), ..News::default() };
             return;
         }
         let Some(about) = self.about.filter(|about| about.node != id) else { return };
@@ -62,86 +78,134 @@ impl News {
                 Happening::Deliver { from, .. } => Some(from),
                 _ => None,
             };
-            Rc::make_mut(&mut self.heard).push(Heard { by: id, at: world.now(), from });
+            let teller = self.heard.iter().find(|heard| Some(heard.by) == from);
+            let hop = teller.map_or(0, |teller| (teller.hop + 1).min(HOPS.len() - 1));
+            Rc::make_mut(&mut self.heard).push(Heard { by: id, hop, from });
         }
     }
+
+    fn follow_detour(&mut self, world: &World<Node>, sender: NodeId) {
+        for (flight, msg) in world.last_sent() {
+            let current = self.detour.as_mut();
+            match msg.kind {
+                Kind::PingReq(number, target) => {
+                    // One detour stays for a while, so that it can be read.
+                    if current.is_none_or(|detour| !is_shown(world, detour)) {
+                        self.detour = Some(Rc::new(Detour {
+                            asker: sender,
+                            target,
+                            number,
+                            at: world.now(),
+                            helpers: Vec::new(),
+                        }));
+                    }
+                    let own =
+                        self.detour.as_mut().filter(|it| (it.asker, it.number) == (sender, number));
+                    own.into_iter()
+                        .for_each(|detour| Rc::make_mut(detour).helpers.push((flight.to, false)));
+                }
+                Kind::Ack(number) => {
+                    for detour in current
+                        .into_iter()
+                        .filter(|it| (it.asker, it.number) == (flight.to, number))
+                    {
+                        Rc::make_mut(detour)
+                            .helpers
+                            .iter_mut()
+                            .for_each(|(helper, has_answered)| *has_answered |= *helper == sender);
+                    }
+                }
+                Kind::Ping(_) | Kind::Heartbeat => {}
+            }
+        }
+    }
+}
+
+fn is_shown(world: &World<Node>, detour: &Detour) -> bool {
+    world.now().since(detour.at).us() < world.config().period.us() * DETOUR_PERIODS
 }
 
 pub fn stage(world: &World<Node>, news: &News) -> Stage {
     let ids = world.roster().ids();
-    let Some(about) = news.about else {
-        let cells = ids.iter().map(|id| cell(world, *id, Tone::Plain)).collect();
-        let text = format!("{} members. In each period, each of them probes one other.", ids.len());
-        let parts =
-            vec![Part::new(Key("members", 0), What::Cells(Cells { cells, across: 0, text }))];
-        return Stage { parts, acts: acts(world, None), sayings: Vec::new() };
-    };
-    let period = world.config().period;
-    let first = news.heard.first().map_or(Time::ZERO, |heard| heard.at);
-    let round = |heard: &Heard| (heard.at.since(first).us() / period.us().max(1)).min(ROUNDS - 1);
-    let mut rows = Vec::new();
-    let line = |number: u64, text: String, cells: Vec<Cell>| {
-        let words = Part::text(Key("when", number), text, Size::Normal, Tone::Plain);
-        let cells = Cells { cells, across: 0, text: String::new() };
-        vec![words, Part::new(Key("round", number), What::Cells(cells))]
-    };
-    let mut known = 0;
-    for number in 0..ROUNDS {
-        let own: Vec<&Heard> = news.heard.iter().filter(|heard| round(heard) == number).collect();
-        if own.is_empty() {
-            continue;
+    let is_split = ids.iter().any(|id| world.is_cut(ids[0], *id) || world.is_cut(*id, ids[0]));
+    let about = news.about.filter(|_| !(is_split && news.heard.len() + 1 == ids.len()));
+    let ripples = match about {
+        Some(about) => ripples(world, news, about),
+        None => {
+            let text = format!("{} members. In each period, each one probes one other.", ids.len());
+            Ripples { subject: None, hops: Vec::new(), rest: (ids.to_vec(), text) }
         }
-        known += own.len();
-        let text = match number {
-            0 => format!("at first: {known} know"),
-            number if number + 1 == ROUNDS => format!("later: {known} know"),
-            _ => format!("after {}: {known} know", Span(period.us() * number)),
+    };
+    let detour =
+        news.detour.as_deref().filter(|detour| news.heard.is_empty() && is_shown(world, detour));
+    let parts = [Part::new(Key("members", 0), What::Ripples(ripples))]
+        .into_iter()
+        .chain(detour.into_iter().flat_map(wires))
+        .collect();
+    let sayings =
+        about.and_then(|about| saying(world, news, about)).or(detour.and_then(detour_saying));
+    Stage { parts, acts: acts(world, news.about), sayings: sayings.into_iter().collect() }
+}
+
+fn ripples(world: &World<Node>, news: &News, About { node, back }: About) -> Ripples {
+    let hop = |(hop, title): (usize, &str)| {
+        let members: Vec<_> = news
+            .heard
+            .iter()
+            .filter(|heard| heard.hop == hop)
+            .map(|heard| (heard.by, heard.from))
+            .collect();
+        let title = match (hop, back) {
+            (0, true) => "heard from it",
+            _ => title,
         };
-        let cells = own.iter().map(|heard| cell(world, heard.by, Tone::Special)).collect();
-        rows.push(line(number, text, cells));
-    }
-    let waits =
-        |id: &&NodeId| **id != about.node && !news.heard.iter().any(|heard| heard.by == **id);
-    let cells: Vec<Cell> =
-        ids.iter().filter(waits).map(|id| cell(world, *id, Tone::Pending)).collect();
-    if !cells.is_empty() {
-        rows.push(line(ROUNDS, format!("{} do not know yet", cells.len()), cells));
-    }
-    let table = What::Table { heads: vec!["", ""], rows };
-    let parts = vec![subject(world, about), Part::new(Key("rounds", 0), table)];
-    let sayings = saying(world, news, about).into_iter().collect();
-    Stage { parts, acts: acts(world, Some(about)), sayings }
-}
-
-fn cell(world: &World<Node>, id: NodeId, tone: Tone) -> Cell {
-    let up = world.condition(id) == Some(Condition::Up);
-    Cell {
-        key: Key::node(id),
-        value: id.number().to_string(),
-        computed: true,
-        tone: if up { tone } else { Tone::Gone },
-        sign: (!up).then_some(Sign::Fault),
-        touch: Some(Touch::Node(id)),
-    }
-}
-
-fn subject(world: &World<Node>, About { node, .. }: About) -> Part {
-    let condition = world.condition(node);
-    let (word, tone, sign) = match condition {
-        Some(Condition::Up) => ("is up again", Tone::Plain, None),
-        Some(Condition::Paused) => {
-            ("is paused and does not answer", Tone::Plain, Some(Sign::Fault))
-        }
-        Some(Condition::Down) | None => ("has crashed", Tone::Gone, Some(Sign::Fault)),
+        (!members.is_empty()).then(|| Hop { title: format!("{} {title}", members.len()), members })
     };
-    let card = Card { sign, head: format!("Member {node}"), lines: vec![word.into()], tone };
-    let card = Part::new(Key::node(node), What::Card(card)).touch(Touch::Node(node));
-    let legend = "Blue members know about it. Each passes it on with the messages that it sends \
-                  anyway.";
-    Part::row(
-        Key("subject", 0),
-        vec![card, Part::text(Key("legend", 0), legend, Size::Small, Tone::Quiet)],
-    )
+    let mut hops: Vec<Hop> = HOPS.into_iter().enumerate().filter_map(hop).collect();
+    // Members stand in the order of those who told them, so that few arrows cross.
+    for index in 1..hops.len() {
+        let before = hops[index - 1].members.clone();
+        hops[index]
+            .members
+            .sort_by_key(|(_, from)| before.iter().position(|(teller, _)| Some(*teller) == *from));
+    }
+    let is_unaware = |id: &NodeId| *id != node && !news.heard.iter().any(|heard| heard.by == *id);
+    let rest: Vec<NodeId> = world.roster().ids().iter().copied().filter(is_unaware).collect();
+    let state = match world.condition(node) {
+        Some(Condition::Up) => "is back",
+        Some(Condition::Paused) => "is paused",
+        Some(Condition::Down) | None => "crashed",
+    };
+    let text =
+        format!("{} {} not know yet", rest.len(), if rest.len() == 1 { "does" } else { "do" });
+    Ripples { subject: Some((node, format!("{node} {state}"))), hops, rest: (rest, text) }
+}
+
+fn wires(Detour { asker, target, helpers, .. }: &Detour) -> Vec<Part> {
+    let mut wires = vec![
+        Wire::new(*asker, *target, Stroke::Dashed, Tone::Bad)
+            .reply("No answer")
+            .link(*asker, *target),
+    ];
+    for (index, &(helper, has_answered)) in helpers.iter().enumerate() {
+        let label = |text: String| if index == 0 { text } else { String::new() };
+        wires.push(
+            Wire::new(*asker, helper, Stroke::Arrow, Tone::Doubt)
+                .label(label(format!("Try {target} for me"))),
+        );
+        wires.push(match has_answered {
+            true => Wire::new(helper, *target, Stroke::Arrow, Tone::Good)
+                .label(label("It answers".into())),
+            false => Wire::new(helper, *target, Stroke::Dashed, Tone::Quiet),
+        });
+    }
+    wires.into_iter().map(|wire| wire.route(Route::Straight).part()).collect()
+}
+
+fn detour_saying(Detour { asker, target, helpers, .. }: &Detour) -> Option<Saying> {
+    let (helper, _) = helpers.iter().find(|(_, has_answered)| *has_answered)?;
+    let text = format!("{asker} gets no answer from {target}, but {helper} reaches it");
+    Some(Saying::new(Weight::Point, text, "A member asks others to probe before it suspects."))
 }
 
 fn saying(world: &World<Node>, news: &News, about: About) -> Option<Saying> {
@@ -173,7 +237,7 @@ fn acts(world: &World<Node>, about: Option<About>) -> Vec<Act> {
             Act::new(format!("Resume member {node}"), vec![Input::Resume(node)])
         }
         Some(Condition::Down) | None => {
-            Act::new(format!("Start member {node} again"), vec![Input::Restart(node)])
+            Act::new(format!("Restart member {node}"), vec![Input::Restart(node)])
         }
     }];
     let others: Vec<NodeId> = ids.iter().copied().filter(|id| *id != node).collect();

@@ -1,12 +1,14 @@
-//! The stage: the gateway's threads, the page with a switch for each feature, and how users fared.
+//! The picture: the gateway with a switch for each feature, and the page that users see.
 
 use faultline_kit::path::flow::Counts;
 use faultline_kit::path::{Part, stage};
-use faultline_sim::panel::{Form, Panel};
+use faultline_kit::words::capitalized;
+use faultline_sim::panel::{Block, Form, Panel};
 use faultline_sim::stage::{
-    Act, Key, Machine, Part as Shown, Saying, Size, Stage, Tank, Tone, Touch, Weight, What,
+    Act, Emblem, Figure, Key, Part as Shown, Route, Rows, Saying, Scale, Shape, Side, Sign, Stage,
+    Stroke, Tank, Tone, Touch, Unit, Weight, What, When, Wire,
 };
-use faultline_sim::{Input, World};
+use faultline_sim::{Input, NodeId, World};
 
 use super::feature::{ALL, Feature};
 use super::shop::{GATEWAY, Gateway, Shop};
@@ -14,67 +16,125 @@ use super::view;
 
 type Path = World<Part<Shop>>;
 
-/// `worth` is what the pages of the last second were worth to their users, and what they could have been.
+/// `worth` is what the pages of the last second were worth to their users, and what they could have been worth.
 pub fn stage(world: &Path, last: Counts, worth: (u64, u64)) -> Stage {
-    let Some(gateway) = world.node(GATEWAY) else { return Stage::default() };
+    let client = NodeId::client(1);
+    let (sign, tone) =
+        if last.bad > 0 { (Sign::Wrong, Tone::Bad) } else { (Sign::Right, Tone::Good) };
+    let value = (worth.0 * 100)
+        .checked_div(worth.1)
+        .map_or(String::new(), |value| format!(", value {} %", value.min(100)));
+    let served = format!("{} of {} served{value}", last.good, last.good + last.bad);
+    let page =
+        Figure::label("What users see", Tone::Plain).note(served, tone).sign(sign).node(client);
+    let Some(gateway) = world.node(GATEWAY) else {
+        let parts =
+            vec![Shown::along(vec![stage::server(world, GATEWAY, "Gateway", Vec::new()), page])];
+        return Stage { parts, acts: acts(world), sayings: Vec::new() };
+    };
     let shop = &gateway.mech.gateway;
-    let threads = vec![
-        stage::threads(world, GATEWAY, 0, stage::plain),
-        stage::waiting(world, GATEWAY, 0, stage::plain),
-    ];
-    let mut fates = vec![stage::fates(last, world.now())];
-    if let Some(of) = (worth.0 * 100).checked_div(worth.1) {
-        let of = of.min(100);
-        let text = format!("value: {of} of 100");
-        fates.push(Shown::text(Key("worth", 0), text, Size::Small, Tone::Plain));
+    let Panel::Page { blocks, .. } = view::page(shop) else { unreachable!("it is the page") };
+    let features = || ALL.into_iter().zip(&blocks);
+    let threads = stage::threads(world, GATEWAY, 0, stage::plain);
+    let room = stage::room(world, GATEWAY, 0);
+    let (note, tone) = match (room.lost, room.waiting) {
+        (0, 0) => (String::new(), Tone::Plain),
+        (0, waiting) => (stage::counted(waiting, "call waits", "calls wait"), Tone::Doubt),
+        (lost, _) => (format!("{lost} of {} threads gone", lost + room.threads), Tone::Bad),
+    };
+    let title = Figure::label("Gateway", Tone::Plain)
+        .note(note, tone)
+        .side(Side::Right)
+        .scale(Scale::Large)
+        .node(GATEWAY);
+
+    let row = |(feature, block)| {
+        vec![
+            switch(shop, feature, block),
+            cost(feature, block),
+            service(world, feature),
+            page_block(feature, block),
+        ]
+    };
+    let heads =
+        vec![title.clone(), threads.clone(), Shown::note("Service", Tone::Quiet), page.clone()];
+    let table = Rows { heads, rows: features().map(row).collect(), cards: vec![0..2, 3..4] };
+    let mut parts = vec![Shown::of(What::Rows(table)).only(When::Wide)];
+    for (feature, block) in features() {
+        let (stroke, tone) = if block.form == Form::Full {
+            (Stroke::Arrow, Tone::Special)
+        } else {
+            (Stroke::Dashed, Tone::Quiet)
+        };
+        let (service, number) = (feature.service(), feature.place() as u64);
+        let to_service =
+            Wire::new(Key("cost", number), service, stroke, tone).link(GATEWAY, service);
+        let wires = [to_service, Wire::new(service, Key("block", number), stroke, tone)];
+        parts.extend(wires.map(|wire| wire.route(Route::Level).part().only(When::Wide)));
     }
-    let row = vec![
-        stage::server(world, GATEWAY, "Gateway", threads),
-        page(world, shop),
-        Shown::column(Key("users and worth", 0), fates),
-    ];
-    let sayings = sayings(world, shop, last).into_iter().collect();
-    Stage { parts: vec![Shown::row(Key("all", 0), row)], acts: acts(world), sayings }
+
+    let band =
+        |(feature, block)| Unit::band(tone_of(block), vec![switch(shop, feature, block)]).into();
+    let upright =
+        [Shown::beside(vec![title, threads]), Shown::stacked(features().map(band).collect()), page];
+    parts.extend(upright.map(|part| part.only(When::Upright)));
+    Stage { parts, acts: acts(world), sayings: sayings(world, shop, last).into_iter().collect() }
 }
 
-/// A switch for each feature, with the time of a thread that it takes.
-fn page(world: &Path, shop: &Gateway) -> Shown {
-    let Panel::Page { blocks, .. } = view::page(shop) else { unreachable!("it is the page") };
-    let longest = ALL.into_iter().map(|feature| feature.cost().us()).max().unwrap_or(1);
-    let rows = ALL.into_iter().zip(blocks).map(|(feature, block)| {
-        let on = block.form == Form::Full;
-        let number = feature.place() as u64;
-        let wish = format!(
-            "{} {}",
-            if shop.wanted[feature.place()] { "off" } else { "on" },
-            feature.name()
-        );
-        let note =
-            if on { "in full".to_string() } else { format!("{} ({})", block.shows, block.why) };
-        let name = capital(feature.name());
-        let switch = Shown::new(Key("feature", number), What::Toggle { on, text: name, note })
-            .touch(Touch::Do(Input::Command(GATEWAY, wish)));
-        let cost = feature.cost();
-        let tank = Tank {
-            value: if on { cost.us() } else { 0 },
-            max: longest,
-            limit: None,
-            text: if on { cost.to_string() } else { format!("{cost} saved") },
-            tone: if on { Tone::Plain } else { Tone::Quiet },
-            upright: false,
-        };
-        vec![switch, Shown::new(Key("cost", number), What::Tank(tank))]
-    });
-    let heads = vec!["", "thread time needed"];
-    let table = Shown::new(Key("features", 0), What::Table { heads, rows: rows.collect() });
-    let machine = Machine {
-        title: "The page".into(),
-        note: String::new(),
-        tone: Tone::Plain,
-        inside: vec![table],
+fn tone_of(block: &Block) -> Tone {
+    match block.form {
+        Form::Full => Tone::Special,
+        Form::Simple => Tone::Doubt,
+        Form::Gone => Tone::Pending,
+    }
+}
+
+fn switch(shop: &Gateway, feature: Feature, block: &Block) -> Shown {
+    let on = block.form == Form::Full;
+    let wish =
+        format!("{} {}", if shop.wanted[feature.place()] { "off" } else { "on" }, feature.name());
+    let note = if on { String::new() } else { capitalized(&block.why) };
+    Shown::new(
+        Key("feature", feature.place() as u64),
+        What::Toggle { on, text: capitalized(feature.name()), note },
+    )
+    .touch(Touch::Do(Input::Command(GATEWAY, wish)))
+}
+
+/// Returns the thread time that a feature takes, or saves.
+fn cost(feature: Feature, block: &Block) -> Shown {
+    let (cost, max) =
+        (feature.cost(), ALL.into_iter().map(|feature| feature.cost().us()).max().unwrap_or(1));
+    let (text, tone) = match block.form {
+        Form::Full => (format!("{cost} of thread time"), Tone::Quiet),
+        Form::Simple | Form::Gone => (format!("{cost} saved"), Tone::Pending),
     };
-    let _ = world;
-    Shown::new(Key("page", 0), What::Machine(machine))
+    let tank = Tank { value: cost.us(), max, limit: None, text, tone, upright: false };
+    Shown::new(Key("cost", feature.place() as u64), What::Tank(tank))
+}
+
+fn service(world: &Path, feature: Feature) -> Shown {
+    let is_ill = stage::state(world, feature.service()).1 == Tone::Bad;
+    Figure::process(feature.service())
+        .scale(Scale::Small)
+        .sign(is_ill.then_some(Sign::Fault))
+        .node(feature.service())
+}
+
+fn page_block(feature: Feature, block: &Block) -> Shown {
+    let emblem = match feature {
+        Feature::Recommendations => Emblem::Headphones,
+        Feature::Reviews => Emblem::Star,
+        Feature::Delivery => Emblem::Truck,
+        Feature::Wallet => Emblem::Card,
+    };
+    let (tone, instead) = (tone_of(block), format!("instead of “{}”", feature.looks().0));
+    let figure =
+        Figure::new(Shape::Emblem).emblem(emblem).tone(tone).scale(Scale::Small).side(Side::Right);
+    let figure = figure
+        .title(capitalized(block.shows), tone)
+        .note(if block.form == Form::Full { "" } else { &instead }, tone);
+    Unit::band(tone, vec![figure.into()]).part(Key("block", feature.place() as u64))
 }
 
 fn acts(world: &Path) -> Vec<Act> {
@@ -146,9 +206,4 @@ fn spoken(feature: Feature) -> &'static str {
         Feature::Delivery => "delivery dates",
         Feature::Wallet => "one-click payment",
     }
-}
-
-fn capital(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }

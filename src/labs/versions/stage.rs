@@ -1,9 +1,10 @@
-//! The stage: what is asked, what each version makes of it, and what goes out beside what is right. When requests come
-//! too fast to be followed, the last hundred stand there instead.
+//! The picture: the input, each version's answer, the vote or the test, and what the user gets. When requests come too
+//! fast to follow, the last hundred outcomes are shown instead.
 
+use faultline_kit::words::capitalized;
 use faultline_sim::stage::{
-    Act, Card, Cell, Cells, Key, Part as Shown, Saying, Sign, Size, Stage, Tank, Tone, Touch,
-    Weight, What,
+    Act, Cell, Cells, Emblem, Figure, Key, Part as Shown, Route, Saying, Scale, Shape, Sign, Stage,
+    Stroke, Tank, Tone, Unit, Weight, What, When, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, World};
 
@@ -30,8 +31,11 @@ struct View<'a> {
 
 pub fn stage(world: &World<Part>, tally: &Tally) -> Stage {
     let Some(guard) = guard(world) else {
-        let cards = VERSIONS.iter().filter_map(|node| card(world, *node)).collect();
-        let parts = vec![Shown::row(Key("versions", 0), cards)];
+        let cards = Shown::across(VERSIONS.map(|node| card(world, node).node(node)).into());
+        let parts = vec![Shown::along(vec![
+            cards,
+            Figure::process(GUARD).title("The voter is down", Tone::Bad).node(GUARD),
+        ])];
         return Stage { parts, acts: restart(world).into_iter().collect(), sayings: Vec::new() };
     };
     let view = View { world, config: world.config(), guard, tally };
@@ -44,28 +48,18 @@ pub fn stage(world: &World<Part>, tally: &Tally) -> Stage {
 fn restart(world: &World<Part>) -> Option<Act> {
     let nodes = [GUARD, VERSIONS[0], VERSIONS[1], VERSIONS[2], USERS];
     let down = nodes.into_iter().find(|it| world.condition(*it) == Some(Condition::Down))?;
-    Some(Act::new(format!("Start {down} again"), vec![Input::Restart(down)]))
+    Some(Act::new(format!("Restart {down}"), vec![Input::Restart(down)]))
 }
 
-/// A version. A click gives it its mistakes, or takes them out.
-fn card(world: &World<Part>, node: NodeId) -> Option<Shown> {
-    let key = Key::node(node);
-    let Some(version) = version(world, node) else {
-        let (head, lines) = (format!("Version {node}"), vec!["is down".to_string()]);
-        let card = Card { sign: None, head, lines, tone: Tone::Gone };
-        return Some(Shown::new(key, What::Card(card)).touch(Touch::Node(node)));
-    };
-    let has_mistakes = version.mistakes.is_some();
-    let mut lines = vec![format!("sorts {}", version.program.way())];
-    lines.extend(has_mistakes.then(|| version.program.mistake().to_string()));
-    let card = Card {
-        sign: has_mistakes.then_some(Sign::Fault),
-        head: format!("Version {node}"),
-        lines,
-        tone: Tone::Plain,
-    };
-    let touch = if has_mistakes { mend(node) } else { give(node, node) };
-    Some(Shown::new(key, What::Card(card)).touch(Touch::Do(touch)))
+fn card(world: &World<Part>, node: NodeId) -> Unit {
+    let unit = Unit::card(format!("Version {node}"));
+    match version(world, node) {
+        None => unit.note("Is down", Tone::Bad),
+        Some(it) if it.mistakes.is_some() => {
+            unit.note(format!("Bug: {}", it.program.mistake()), Tone::Bad).sign(Sign::Fault)
+        }
+        Some(it) => unit.note(format!("Sorts {}", it.program.way()), Tone::Quiet),
+    }
 }
 
 fn set(param: &str, value: u64) -> Input {
@@ -80,10 +74,6 @@ fn ask(numbers: &str) -> Input {
 fn then_ask(label: impl Into<String>, mut inputs: Vec<Input>) -> Act {
     inputs.push(ask(TRIP_ONE));
     Act::new(label, inputs)
-}
-
-fn mend(node: NodeId) -> Input {
-    Input::Command(node, "mend".into())
 }
 
 /// Gives a version the program of another, or its own one, with its mistakes.
@@ -116,39 +106,106 @@ impl View<'_> {
     // ---- one request ----
 
     fn one(&self) -> Vec<Shown> {
-        let rows = VERSIONS.into_iter().filter_map(|node| {
-            let version = place(node);
-            let (numbers, tone, verdict) = self.verdict(version);
-            let verdict = Shown::text(Key("verdict", version as u64), verdict, Size::Small, tone);
-            let made = ["answer 1", "answer 2", "answer 3"][version];
-            let tone = if tone == Tone::Good { Tone::Special } else { Tone::Plain };
-            let answer = numbers.map_or_else(|| self.places(made), |it| cells(made, it, tone, ""));
-            let mut row = vec![card(self.world, node)?];
-            if !self.is_vote() {
-                let begun = ["begun 1", "begun 2", "begun 3"][version];
-                row.push(match self.guard.tries[version] {
-                    Try::NotAsked => self.places(begun),
-                    _ => cells(begun, &self.guard.begun[version], Tone::Plain, ""),
-                });
-            }
-            row.extend([answer, verdict]);
-            Some(row)
-        });
-        let rows = rows.collect();
         let asked = match self.guard.saved.as_slice() {
             [] => self.places("asked"),
             _ if self.config.votes_on_middle() => {
-                cells("asked", &self.guard.saved, Tone::Plain, "Their middle?")
+                cells("asked", &self.guard.saved, Tone::Plain, "Find the middle")
             }
             _ => cells("asked", &self.guard.saved, Tone::Plain, "To be sorted"),
         };
-        let (before, heads) = match self.is_vote() {
-            true => (Some(asked), vec!["", "Answer", "Vote"]),
-            false => (None, vec!["", "Begins with", "Answer", "Test"]),
+        let input = asked.key;
+        let (mut units, mut wires) = (Vec::new(), Vec::new());
+        for node in VERSIONS {
+            let (numbers, tone, verdict) = self.verdict(place(node));
+            let name = ["answer 1", "answer 2", "answer 3"][place(node)];
+            let answer = numbers.map_or_else(
+                || self.places(name),
+                |it| {
+                    cells(
+                        name,
+                        it,
+                        if tone == Tone::Good { Tone::Special } else { Tone::Plain },
+                        "",
+                    )
+                },
+            );
+            let mut unit = card(self.world, node).corner(answer).tone(if tone == Tone::Bad {
+                Tone::Bad
+            } else {
+                Tone::Plain
+            });
+            let is_asked = self.guard.tries[place(node)] != Try::NotAsked;
+            let begun = &self.guard.begun[place(node)];
+            if !self.is_vote() && is_asked && *begun != self.guard.saved {
+                unit.inside.push(Shown::note(format!("Got the damaged input {begun}"), Tone::Bad));
+            }
+            if tone == Tone::Bad {
+                unit.inside.push(
+                    Shown::note(capitalized(&verdict), Tone::Bad).only(if self.is_vote() {
+                        When::Upright
+                    } else {
+                        When::Revealed
+                    }),
+                );
+            }
+            units.push(unit.node(node));
+            let asking = if is_asked {
+                (Stroke::Line, Tone::Special)
+            } else {
+                (Stroke::Dashed, Tone::Quiet)
+            };
+            wires.push(Wire::new(input, node, asking.0, asking.1));
+            wires.push(
+                match tone {
+                    Tone::Good => Wire::new(node, GUARD, Stroke::Line, Tone::Special),
+                    Tone::Bad if self.is_vote() => {
+                        Wire::new(node, GUARD, Stroke::Dashed, Tone::Bad)
+                            .reply(capitalized(&verdict))
+                    }
+                    Tone::Bad => {
+                        Wire::new(node, GUARD, Stroke::Dashed, Tone::Bad).sign(Sign::Wrong)
+                    }
+                    _ => Wire::new(node, GUARD, Stroke::Dashed, Tone::Quiet),
+                }
+                .link(node, GUARD),
+            );
+        }
+        let (judge, result) = (self.judge(), self.outcome());
+        let end = Shown::beside(vec![judge.clone(), result.clone()]).only(When::Upright);
+        let wide = [Shown::space(), judge, result].map(|part| part.only(When::Wide));
+        let row = [asked, Shown::across(units)].into_iter().chain(wide).chain([end]).collect();
+        let out = Wire::new(GUARD, Key("result", 100), Stroke::Arrow, Tone::Special)
+            .route(Route::Level)
+            .part()
+            .only(When::Wide);
+        [Shown::along(row), out]
+            .into_iter()
+            .chain(wires.into_iter().map(|wire| wire.part().only(When::Wide)))
+            .collect()
+    }
+
+    /// Returns the voter or the acceptance test.
+    fn judge(&self) -> Shown {
+        let (name, tone) = match &self.guard.decision {
+            Decision::Open => ("?".into(), Tone::Plain),
+            Decision::Nothing => ("none".into(), Tone::Bad),
+            Decision::Answer(answer) if self.is_vote() => {
+                (format!("{} of 3", self.guard.votes(answer, self.config)), Tone::Special)
+            }
+            Decision::Answer(_) => ("OK".into(), Tone::Special),
         };
-        let table = Shown::new(Key("table", 0), What::Table { heads, rows });
-        let parts = before.into_iter().chain([table, self.outcome()]).collect();
-        vec![Shown::row(Key("all", 0), parts)]
+        let (title, note) = match self.is_vote() {
+            true => ("Voter", "takes the majority"),
+            false if self.config.is_printed() => ("No test", "only catches exceptions"),
+            false => ("Test", "takes the first that passes"),
+        };
+        Figure::new(Shape::Disc)
+            .name(name)
+            .tone(tone)
+            .scale(Scale::Large)
+            .title(title, Tone::Plain)
+            .note(note, Tone::Quiet)
+            .node(GUARD)
     }
 
     /// Room for as many numbers as were asked for.
@@ -205,28 +262,33 @@ impl View<'_> {
         (numbers, tone, text)
     }
 
-    /// What goes out, beside what is so.
+    /// Returns the user with the answer that went out.
     fn outcome(&self) -> Shown {
-        let key = Key("outcome", 0);
         let truth = match self.is_vote() && self.config.votes_on_middle() {
-            true => format!("right: any number {}", self.guard.saved.middle_in_words()),
-            false => format!("right: {}", self.guard.saved.sorted()),
+            true => format!("a number {}", self.guard.saved.middle_in_words()),
+            false => self.guard.saved.sorted().to_string(),
         };
-        match &self.guard.decision {
-            Decision::Open => Shown::text(key, "No answer yet", Size::Normal, Tone::Quiet),
-            Decision::Answer(answer) => Shown::new(
-                key,
-                What::Says {
-                    says: format!("Users get {answer}"),
-                    truth,
-                    right: self.is_right(answer),
-                },
+        let (answer, sign, note, tone) = match &self.guard.decision {
+            Decision::Open => (self.places("result"), None, "waits".into(), Tone::Quiet),
+            Decision::Nothing => {
+                (self.places("result"), Some(Sign::Wrong), "gets no answer".into(), Tone::Bad)
+            }
+            Decision::Answer(answer) if self.is_right(answer) => (
+                cells("result", answer, Tone::Special, ""),
+                Some(Sign::Right),
+                "gets the right answer".into(),
+                Tone::Good,
             ),
-            Decision::Nothing => Shown::new(
-                key,
-                What::Says { says: "Users get no answer".into(), truth, right: false },
+            Decision::Answer(answer) => (
+                cells("result", answer, Tone::Bad, ""),
+                Some(Sign::Wrong),
+                format!("should get {truth}"),
+                Tone::Bad,
             ),
-        }
+        };
+        let user = Figure::new(Shape::Emblem).emblem(Emblem::Person).sign(sign).node(USERS);
+        let caption = Figure::label("User", Tone::Plain).note(note, tone).into();
+        Unit::band(Tone::Plain, vec![user, answer, caption]).into()
     }
 
     // ---- many requests ----
@@ -234,15 +296,15 @@ impl View<'_> {
     fn many(&self) -> Vec<Shown> {
         let cell = |(place, got): (usize, &Option<Got>)| Cell {
             key: Key("recent", place as u64),
-            value: if *got == Some(Got::Wrong) { "×".into() } else { String::new() },
+            value: String::new(),
             computed: false,
             tone: match got {
                 None => Tone::Pending,
-                Some(Got::Right) => Tone::Plain,
+                Some(Got::Right) => Tone::Good,
                 Some(Got::Wrong) => Tone::Bad,
                 Some(Got::Nothing) => Tone::Gone,
             },
-            sign: None,
+            sign: got.filter(|got| *got != Got::Right).map(|_| Sign::Wrong),
             touch: None,
         };
         let cells = self.tally.recent.iter().enumerate().map(cell).collect();
@@ -251,10 +313,17 @@ impl View<'_> {
         let text =
             format!("The last {RECENT} requests: {wrong} wrong answers, {none} without an answer");
         let board = Shown::new(Key("board", 0), What::Cells(Cells { cells, across: 20, text }));
-        let cards = VERSIONS.iter().filter_map(|node| card(self.world, *node)).collect();
-        let below =
-            Shown::row(Key("below", 0), [board].into_iter().chain(self.figures()).collect());
-        vec![Shown::row(Key("versions", 0), cards), below]
+        let cards = Shown::across(VERSIONS.map(|node| card(self.world, node).node(node)).into());
+        let judge = Figure::process(GUARD)
+            .title(if self.is_vote() { "Voter" } else { "Test" }, Tone::Plain)
+            .node(GUARD)
+            .only(When::Wide);
+        let results = Shown::stacked([board].into_iter().chain(self.figures()).collect());
+        let lane = |node| Wire::track(node, GUARD, 40).link(node, GUARD).part().only(When::Wide);
+        [Shown::along(vec![cards, Shown::space().only(When::Wide), judge, results])]
+            .into_iter()
+            .chain(VERSIONS.map(lane))
+            .collect()
     }
 
     /// How often users get no right answer, against how often one version errs.

@@ -1,13 +1,22 @@
-//! What the stage of a lab shows, as plain data: the parts of its one large picture.
+//! A lab's picture at one moment, as plain data.
 //!
-//! The set is closed, so that a lab brings no drawing code, and adding a lab adds none to the page. A lab
-//! says which [`Part`]s there are at a moment; `faultline-draw` gives them places.
+//! The set of parts is closed, so a lab has no drawing code and adding a lab adds none to the page. A lab says which
+//! [`Part`]s there are; `faultline-draw` sizes, places and paints them.
 //!
-//! Some rules hold for all parts. A request is a dot whose [`Look`] tells its fate. What can run out is drawn
-//! as places, free ones too. A [`Sign`] has one meaning everywhere. A name such as `n1` says what it names
-//! ("server n1").
+//! A picture is either wide or, on a phone, upright. [`What::Along`] and [`What::Across`] turn with it, and
+//! [`What::Only`] covers the rest. [`Wire`]s connect parts by their keys.
+//!
+//! The part with the key [`Key::node`] stands for that node. It is drawn cracked, paused or cut off without the lab's
+//! help. Nodes without a part are listed under the picture.
 
+mod charts;
+mod figures;
+mod wire;
 mod words;
+
+pub use charts::*;
+pub use figures::*;
+pub use wire::*;
 
 use super::id::{MsgId, NodeId};
 use super::input::Input;
@@ -107,6 +116,10 @@ pub enum Tone {
     Gone,
     /// Not there yet, or only waiting.
     Pending,
+    /// Waiting, uncertain, or wrong inside without a failure.
+    Doubt,
+    /// Detected or suspected.
+    Seen,
 }
 
 /// The fate of a request.
@@ -122,7 +135,7 @@ pub enum Look {
     Rejected,
 }
 
-/// The five signs that carry all news.
+/// A small round badge. Each has one meaning in all labs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sign {
     /// A fault is here.
@@ -133,6 +146,15 @@ pub enum Sign {
     Unknown,
     /// It lies.
     Liar,
+    /// An error: something is wrong inside.
+    Alert,
+    /// Detected or suspected.
+    Seen,
+    /// Another attempt.
+    Retry,
+    Paused,
+    /// Cut off from some other nodes.
+    Cut,
 }
 
 /// The kinds of parts.
@@ -185,12 +207,54 @@ pub enum What {
     Plot(Plot),
     Ranges(Ranges),
     Phases(Phases),
+    /// Parts in the direction of the flow: left to right, or downwards in an upright picture.
+    Along(Vec<Part>),
+    /// Parallel parts: one below the other, or side by side in an upright picture.
+    Across(Vec<Part>),
+    /// Room for a labelled [`Wire`] between its neighbours.
+    Space,
+    /// A part that is not always shown.
+    Only(When, Box<Part>),
+    Rows(Rows),
+    /// [`Figure`]s whose size grows with their rank, with room for arcs on both sides.
+    Ranks(Vec<Part>),
+    Figure(Figure),
+    Unit(Unit),
+    Wire(Wire),
+    People(People),
+    Coins(Coins),
+    Barrier(Barrier),
+    Fan(Fan),
+    Ripples(Ripples),
+    Curve(Curve),
+    Race(Race),
+    Pieces(Pieces),
+    Exchange(Vec<Transmission>),
     /// What somebody says or believes, beside what is so.
     Says {
         says: String,
         truth: String,
         right: bool,
     },
+}
+
+/// The condition of [`What::Only`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum When {
+    Wide,
+    /// In an upright picture. It repeats what other parts say, so tables and screen readers omit it.
+    Upright,
+    /// Unless a lesson has an open question, which the part could answer.
+    Revealed,
+}
+
+/// A table whose columns may lie on cards. In an upright picture each row is a paragraph, without heads or cards.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Rows {
+    pub heads: Vec<Part>,
+    pub rows: Vec<Vec<Part>>,
+    /// The columns of each card. It stands for the same node as the head of its first column.
+    pub cards: Vec<std::ops::Range<usize>>,
 }
 
 /// A few words that stand for themselves.
@@ -477,6 +541,19 @@ pub struct Plot {
 }
 
 impl Stage {
+    /// Returns whether the picture is one of peers and their links, in which a partition can be seen.
+    pub fn shows_network(&self) -> bool {
+        matches!(
+            self.parts.first().map(|part| &part.what),
+            None | Some(What::Ranks(_) | What::Ripples(_))
+        )
+    }
+
+    /// Removes the parts that could answer a lesson's open question.
+    pub fn conceal(&mut self) {
+        conceal(&mut self.parts);
+    }
+
     /// The requests that can be seen one by one, each with its fate, in reading order.
     pub fn requests(&self) -> Vec<(Request, Look)> {
         let mut requests = Vec::new();
@@ -517,7 +594,7 @@ impl Part {
 
     /// The keys of this part and of all in it.
     pub fn keys(&self, keys: &mut Vec<Key>) {
-        keys.push(self.key);
+        keys.extend((self.key != Key::NONE).then_some(self.key));
         match &self.what {
             What::Places(places) => keys.extend(places.dots.iter().map(|dot| dot.key)),
             What::Cells(cells) => keys.extend(cells.cells.iter().map(|cell| cell.key)),
@@ -528,39 +605,30 @@ impl Part {
             }
             What::Chain(chain) => {
                 keys.extend(chain.steps.iter().map(|step| step.key));
-                self.inner().into_iter().for_each(|part| part.keys(keys));
+                self.inner(false).into_iter().for_each(|part| part.keys(keys));
             }
-            _ => self.inner().into_iter().for_each(|part| part.keys(keys)),
+            _ => self.inner(false).into_iter().for_each(|part| part.keys(keys)),
         }
     }
 
-    /// The parts that stand in this one.
-    fn inner(&self) -> Vec<&Part> {
+    /// Returns the parts that this one contains, for a wide or an upright picture.
+    pub fn inner(&self, is_upright: bool) -> Vec<&Part> {
         match &self.what {
-            What::Row(parts) | What::Column(parts) | What::Bracketed { parts, .. } => {
-                parts.iter().collect()
-            }
-            What::Machine(machine) => machine.inside.iter().collect(),
+            What::Row(parts)
+            | What::Column(parts)
+            | What::Along(parts)
+            | What::Across(parts)
+            | What::Ranks(parts)
+            | What::Bracketed { parts, .. }
+            | What::Machine(Machine { inside: parts, .. }) => parts.iter().collect(),
+            What::Unit(unit) => unit.corner.as_deref().into_iter().chain(&unit.inside).collect(),
+            What::Only(when, part) if when.holds(is_upright) => vec![part],
             What::Table { rows, .. } => rows.iter().flatten().collect(),
+            What::Rows(Rows { heads, rows, .. }) => {
+                heads.iter().chain(rows.iter().flatten()).collect()
+            }
             What::Chain(chain) => chain.steps.iter().flat_map(|step| &step.inside).collect(),
-            What::Places(_)
-            | What::Cells(_)
-            | What::Grid(_)
-            | What::Text(_)
-            | What::Users { .. }
-            | What::Lane(_)
-            | What::Lever(..)
-            | What::Wall
-            | What::Gate { .. }
-            | What::Toggle { .. }
-            | What::Tank(_)
-            | What::Card(_)
-            | What::Ticks(_)
-            | What::Timeline(_)
-            | What::Plot(_)
-            | What::Ranges(_)
-            | What::Phases(_)
-            | What::Says { .. } => Vec::new(),
+            _ => Vec::new(),
         }
     }
 
@@ -574,7 +642,7 @@ impl Part {
                 _ => None,
             }));
         }
-        self.inner().into_iter().for_each(|part| part.requests(requests));
+        self.inner(false).into_iter().for_each(|part| part.requests(requests));
     }
 
     pub fn row(key: Key, parts: Vec<Part>) -> Part {
@@ -585,12 +653,100 @@ impl Part {
         Part::new(key, What::Column(parts))
     }
 
+    /// Returns a part that nothing refers to.
+    pub fn of(what: What) -> Part {
+        Part::new(Key::NONE, what)
+    }
+
+    pub fn along(parts: Vec<Part>) -> Part {
+        Part::of(What::Along(parts))
+    }
+
+    pub fn across(parts: Vec<Part>) -> Part {
+        Part::of(What::Across(parts))
+    }
+
+    /// Returns the parts side by side.
+    pub fn beside(parts: Vec<Part>) -> Part {
+        Part::of(What::Row(parts))
+    }
+
+    /// Returns the parts one below the other.
+    pub fn stacked(parts: Vec<Part>) -> Part {
+        Part::of(What::Column(parts))
+    }
+
+    pub fn space() -> Part {
+        Part::of(What::Space)
+    }
+
+    /// Returns a heading.
+    pub fn heading(text: impl Into<String>) -> Part {
+        Part::text(Key::NONE, text, Size::Normal, Tone::Plain)
+    }
+
+    /// Returns a remark in small type.
+    pub fn note(text: impl Into<String>, tone: Tone) -> Part {
+        Part::text(Key::NONE, text, Size::Small, tone)
+    }
+
+    pub fn only(self, when: When) -> Part {
+        Part::of(What::Only(when, Box::new(self)))
+    }
+
+    /// Makes this part stand for a node. A click selects the node.
+    pub fn for_node(self, node: NodeId) -> Part {
+        Part { key: Key::node(node), ..self }.touch(Touch::Node(node))
+    }
+
     pub fn text(key: Key, text: impl Into<String>, size: Size, tone: Tone) -> Part {
         Part::new(key, What::Text(Text { text: text.into(), size, tone }))
     }
 }
 
+impl When {
+    /// Returns whether the part is drawn in a wide or an upright picture.
+    pub fn holds(self, is_upright: bool) -> bool {
+        match self {
+            When::Wide => !is_upright,
+            When::Upright => is_upright,
+            When::Revealed => true,
+        }
+    }
+}
+
+impl Grid {
+    /// Returns the key by which a [`Wire`] refers to a row of the grid with this key.
+    pub fn row_key(grid: Key, row: usize) -> Key {
+        Key(grid.0, (grid.1 + 1) << 16 | row as u64)
+    }
+}
+
+impl Bracket {
+    /// Returns the key by which a [`Wire`] refers to the bracket with this index.
+    pub fn key(index: usize) -> Key {
+        Key("bracket", index as u64)
+    }
+}
+
+impl Cell {
+    /// Returns a square cell without a sign or an action.
+    pub fn new(key: Key, value: impl Into<String>, tone: Tone) -> Cell {
+        Cell { key, value: value.into(), computed: false, tone, sign: None, touch: None }
+    }
+}
+
+impl Cells {
+    /// Returns a row of cells as a part.
+    pub fn part(key: Key, cells: Vec<Cell>) -> Part {
+        Part::new(key, What::Cells(Cells { cells, across: 0, text: String::new() }))
+    }
+}
+
 impl Key {
+    /// The key of parts that nothing refers to. Any number of parts may have it.
+    pub const NONE: Key = Key("", 0);
+
     /// The part that stands for a node.
     pub fn node(node: NodeId) -> Key {
         Key("node", u64::from(node.letter() as u32) << 8 | u64::from(node.number()))
@@ -610,6 +766,20 @@ impl Saying {
 }
 
 impl Places {
+    /// Returns a row of outcomes, oldest first, as a part.
+    pub fn outcomes(
+        key: Key,
+        looks: impl IntoIterator<Item = Look>,
+        text: impl Into<String>,
+    ) -> Part {
+        let dot = |(look, place): (Look, u32)| {
+            let key = Key(key.0, (key.1 + 1) << 16 | u64::from(place));
+            Dot { key, look, letter: None, place, touch: None }
+        };
+        let dots = looks.into_iter().zip(0..).map(dot).collect();
+        Part::new(key, What::Places(Places::bare(dots, text)))
+    }
+
     /// Dots with nothing around them.
     pub fn bare(dots: Vec<Dot>, text: impl Into<String>) -> Places {
         Places {
@@ -623,5 +793,21 @@ impl Places {
             text: text.into(),
             tone: Tone::Plain,
         }
+    }
+}
+
+fn conceal(parts: &mut Vec<Part>) {
+    parts.retain(|part| !matches!(part.what, What::Only(When::Revealed, _)));
+    parts.iter_mut().for_each(conceal_inside);
+}
+
+fn conceal_inside(part: &mut Part) {
+    match &mut part.what {
+        What::Row(parts) | What::Column(parts) | What::Along(parts) | What::Across(parts) => {
+            conceal(parts)
+        }
+        What::Unit(unit) => conceal(&mut unit.inside),
+        What::Only(_, part) => conceal_inside(part),
+        _ => {}
     }
 }

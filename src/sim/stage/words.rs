@@ -1,7 +1,8 @@
 //! The stage in words: for a screen reader, and for those who would rather read a table.
 
 use super::{
-    Cell, Cells, Grid, Lane, Look, Machine, Part, Places, Plot, Sign, Stage, Ticks, Timeline, What,
+    Cell, Cells, Figure, Grid, Lane, Look, Machine, Part, Pieces, Places, Plot, Ripples, Rows,
+    Shape, Sign, Stage, Ticks, Timeline, What,
 };
 
 impl Look {
@@ -27,6 +28,11 @@ impl Sign {
             Sign::Right => "right",
             Sign::Unknown => "not known yet",
             Sign::Liar => "lies",
+            Sign::Alert => "has an error",
+            Sign::Seen => "detected",
+            Sign::Retry => "tried again",
+            Sign::Paused => "paused",
+            Sign::Cut => "cut off",
         }
     }
 }
@@ -51,7 +57,60 @@ impl Part {
             | What::Table { .. }
             | What::Bracketed { .. }
             | What::Grid(_)
-            | What::Chain(_) => String::new(),
+            | What::Chain(_)
+            | What::Along(_)
+            | What::Across(_)
+            | What::Ranks(_)
+            | What::Rows(_)
+            | What::Space => String::new(),
+            What::Only(_, part) => part.words(),
+            What::Figure(figure) => {
+                let Figure { name, title: (title, _), note: (note, _), sign, shape, .. } = figure;
+                let name = if title.contains(name.as_str()) { "" } else { name };
+                let sign = sign.filter(|_| *shape == Shape::Sign).map_or("", Sign::word);
+                joined(&[name, title, note, sign])
+            }
+            What::Unit(unit) => joined(&[&unit.title, &unit.note.0]),
+            What::Wire(wire) => match wire.link {
+                Some((from, to)) if !wire.label.is_empty() => {
+                    format!("{from} to {to}: {}", wire.label)
+                }
+                _ => wire.label.clone(),
+            },
+            What::People(people) => {
+                match people.each.iter().filter(|it| **it == Some(Sign::Wrong)).count() {
+                    0 => format!("{} people", people.each.len()),
+                    failing => format!("{} people, {failing} not served", people.each.len()),
+                }
+            }
+            What::Coins(coins) => format!("{} coins of {}", coins.ids.len(), coins.value),
+            What::Barrier(barrier) => joined(&[&barrier.title, &barrier.note.0]),
+            What::Fan(fan) => listed(
+                fan.layers
+                    .iter()
+                    .map(|layer| format!("calls at {}: {}", layer.title, layer.calls.len())),
+            ),
+            What::Ripples(Ripples { subject, hops, rest }) => {
+                let subject = subject.iter().map(|(_, text)| text.clone());
+                listed(
+                    subject.chain(hops.iter().map(|hop| hop.title.clone())).chain([rest.1.clone()]),
+                )
+            }
+            What::Curve(curve) => {
+                let timeout = curve.timeout.as_ref().map_or("", |(_, text)| text);
+                joined(&[&curve.now_text.0, &curve.now_text.1, &curve.intervals_text, timeout])
+            }
+            What::Race(race) => listed(race.runners.iter().map(|it| {
+                format!("{}: {} false alarms {}", it.name, it.mistakes, it.time_text)
+                    .trim_end()
+                    .to_string()
+            })),
+            What::Pieces(Pieces { saved, done, most }) => {
+                format!("{done} pieces done, {saved} saved, {} lost", most.saturating_sub(*done))
+            }
+            What::Exchange(messages) => listed(
+                messages.iter().map(|it| it.loss.clone().unwrap_or_else(|| it.label.clone())),
+            ),
             What::Wall => "a wall".into(),
             What::Text(text) => text.text.clone(),
             What::Users { text, note } => joined(&["users", text, note]),
@@ -90,14 +149,26 @@ impl Part {
     /// `under` is the title of the machine or of the table's row that it stands in.
     fn rows(&self, under: &str, rows: &mut Vec<(String, String)>) {
         match &self.what {
-            What::Row(parts) | What::Column(parts) => {
-                parts.iter().for_each(|part| part.rows(under, rows));
+            What::Row(_)
+            | What::Column(_)
+            | What::Along(_)
+            | What::Across(_)
+            | What::Ranks(_)
+            | What::Only(..) => {
+                self.inner(false).into_iter().for_each(|part| part.rows(under, rows))
+            }
+            What::Unit(unit) => {
+                let title = if unit.title.is_empty() { under } else { &unit.title };
+                rows.extend(
+                    (!unit.title.is_empty()).then(|| (unit.title.clone(), unit.note.0.clone())),
+                );
+                self.inner(false).into_iter().for_each(|part| part.rows(title, rows));
             }
             What::Bracketed { parts, brackets } => {
                 parts.iter().for_each(|part| part.rows(under, rows));
                 rows.extend(brackets.iter().map(|it| (under.to_string(), it.text.clone())));
             }
-            What::Table { rows: lines, .. } => {
+            What::Table { rows: lines, .. } | What::Rows(Rows { rows: lines, .. }) => {
                 for line in lines {
                     let words = line.iter().map(Part::words).filter(|words| !words.is_empty());
                     let mut words = words.collect::<Vec<_>>();
@@ -234,4 +305,8 @@ impl Plot {
 fn joined(words: &[impl AsRef<str>]) -> String {
     let words = words.iter().map(AsRef::as_ref).filter(|words| !words.is_empty());
     words.collect::<Vec<&str>>().join(", ")
+}
+
+fn listed(items: impl Iterator<Item = String>) -> String {
+    joined(&items.collect::<Vec<_>>())
 }

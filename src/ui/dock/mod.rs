@@ -66,7 +66,7 @@ impl Dock {
 
     /// Returns the dock while nothing is selected. What has no room in it is in its menu.
     fn idle(&self) -> Html {
-        let is_ring = self.scene.stage.parts.is_empty();
+        let is_ring = self.scene.stage.shows_network();
         // Splitting the network is one of the main actions only where the picture shows the network.
         let (count, shows_split) = match self.room {
             Layout::Wide => (if is_ring { 3 } else { 2 }, is_ring),

@@ -121,6 +121,7 @@ impl Component for Hero {
                     playing,
                     lit: None,
                     alone: true,
+                    shows_nodes: true,
                     window: None,
                     protocol_names: false,
                     moments: Vec::new(),

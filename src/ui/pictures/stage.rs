@@ -5,7 +5,7 @@
 
 use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef, html};
 
-use faultline_draw::stage::{Mark, Picture, SHRINKS_TO, Target, Touch, svg};
+use faultline_draw::stage::{Ink, Mark, Picture, Target, Touch, svg};
 use faultline_draw::{Point, Rect};
 
 use crate::browser;
@@ -36,9 +36,8 @@ impl Piece for PartsStage {
             decimal(*height, 0),
             decimal(scale, 3)
         );
-        // On a phone the stage is at least as high as its picture at the smallest zoom, and the page scrolls.
-        let high =
-            format!("--high:{}px", decimal((needed_height * unit * SHRINKS_TO).ceil() + 2.0, 0));
+        // On a phone the stage is at least as high as its picture at the smallest scale, and the page scrolls.
+        let high = format!("--high:{}px", decimal((needed_height * unit).ceil() + 2.0, 0));
         let size = (decimal(*width, 0), decimal(*height, 0));
         let dispatch = self.dispatch.clone();
         let onclick = Callback::from(move |event: MouseEvent| {
@@ -52,7 +51,7 @@ impl Piece for PartsStage {
                 <div class="parts-sheet" ~style={sheet}>
                 <svg class="parts-picture" width={size.0.clone()} height={size.1.clone()}
                     viewBox={format!("0 0 {} {}", size.0, size.1)} aria-hidden="true">
-                    <defs ~innerHTML={svg::HATCH}></defs>
+
                     <>{ for marks.iter().map(|mark| keyed(name(mark), Shape(mark.clone()))) }</>
                 </svg>
                 <div class="controls">
@@ -143,14 +142,29 @@ fn name(mark: &Mark) -> String {
     format!("{}-{}-{number}", key.0, key.1)
 }
 
-/// One shape, drawn again only when it has changed.
+/// The kinds of marks that glide to a new place. Others, such as messages, already move with the simulated time.
+const GLIDING: [&str; 5] = ["node", "request", "coin", "knob", "runner"];
+
+/// One shape. It is drawn at the origin and moved from there, so moving it does not draw it again.
 #[derive(PartialEq)]
 struct Shape(Mark);
 
 impl Piece for Shape {
     fn html(&self) -> Html {
+        let Mark { key, at, mut ink } = self.0.clone();
+        let turn = match &mut ink {
+            Ink::Arm { degrees, .. } => Some(std::mem::take(degrees)),
+            _ => None,
+        };
+        let glides = turn.is_some() || GLIDING.contains(&key.0.0);
         let mut shape = String::new();
-        svg::mark(&mut shape, &self.0);
-        html! { <g ~innerHTML={shape}></g> }
+        svg::mark(&mut shape, &Mark { key, at: Point { x: 0.0, y: 0.0 }, ink });
+        let place = format!(
+            "translate({} {}) rotate({})",
+            decimal(at.x, 1),
+            decimal(at.y, 1),
+            decimal(turn.unwrap_or(0.0), 0)
+        );
+        html! { <g class={glides.then_some("glides")} transform={place} ~innerHTML={shape}></g> }
     }
 }

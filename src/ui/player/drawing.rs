@@ -9,10 +9,10 @@ use faultline_sim::Time;
 use crate::by_key::begin_of;
 use crate::chunk::Part;
 use crate::diagram::window_at;
-use crate::failed;
 use crate::route::script_hash;
 use crate::state::{Msg, Sheet, Show, Tab};
 use crate::timeline::Clock;
+use crate::{browser, failed};
 
 use super::inside::INSIDE;
 use super::reading::Wanted;
@@ -49,7 +49,9 @@ impl Player {
     pub fn draw_in_time(&mut self, now: f64, stepped: bool) -> Draw {
         self.pace.stale |= stepped;
         let flows = self.views.iter().any(|view| view.streams.is_some());
-        let soon = self.pace.stale && !flows;
+        // In a lab's own picture everything moves with the clock, so each frame draws it anew.
+        let is_animated = !self.shows_nodes(0) && !browser::prefers_less_motion();
+        let soon = is_animated || self.pace.stale && !flows;
         if !soon && now - self.pace.moving_at < STILL_MS {
             self.paint();
             return Draw::Nothing;
@@ -87,6 +89,8 @@ impl Player {
         let is_to_scale = self.panels.tab == Tab::Diagram && self.panels.is_to_scale;
         let is_on_paper = self.printed.is_some() || self.panels.sheet == Some(Sheet::Table);
         let shows_diagram = is_on_paper || self.panels.side_open && (is_to_scale || !alone);
+        let shows_nodes: Vec<bool> =
+            (0..self.views.len()).map(|side| self.shows_nodes(side)).collect();
         let reached_from = begin_of(self.choice.selection);
         for ((side, view), differs) in self.views.iter_mut().enumerate().zip(moments) {
             let from = self.playback.played_from.get(side).copied().unwrap_or_default();
@@ -94,6 +98,7 @@ impl Player {
                 playing: playing.map(|speed| (speed, from)),
                 lit: self.choice.lit_in(side),
                 alone,
+                shows_nodes: shows_nodes[side],
                 window: shows_diagram.then_some((self.playback.window, span)),
                 protocol_names: self.protocol_names,
                 moments: differs

@@ -71,6 +71,8 @@ pub struct Moment {
     pub lit: Option<StepIndex>,
     /// Whether the run has no others beside it.
     pub alone: bool,
+    /// Whether the stage shows nodes and links, which need the recent steps, and not the lab's own picture.
+    pub shows_nodes: bool,
     /// The beginning and length of the time that the diagram to scale shows, if it is in sight.
     pub window: Option<(Time, Span)>,
     /// Whether messages carry their names in the protocol.
@@ -168,6 +170,10 @@ impl View {
     /// The steps whose traces are to be seen on the stage.
     fn read_recent(&mut self, session: &mut Session, moment: &Moment) -> Vec<Rc<Step>> {
         if let Some((speed, played_from)) = moment.playing {
+            if !moment.shows_nodes {
+                self.streams = None;
+                return Vec::new();
+            }
             let mut steps = passing(session, speed, &mut self.streams);
             // What was over before time ran leaves no trace, but for the last event: it was to be seen.
             steps.retain(|step| step.index + 1 >= played_from);

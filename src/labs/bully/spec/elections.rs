@@ -38,6 +38,9 @@ pub struct Election {
     coordinator: u64,
     /// Who leads after it, if somebody does: the highest.
     leader: Option<NodeId>,
+    /// Who sent ELECTION to whom, and who COORDINATOR.
+    pub asked: Vec<(NodeId, NodeId)>,
+    pub announced: Vec<(NodeId, NodeId)>,
 }
 
 impl Elections {
@@ -69,13 +72,19 @@ impl Elections {
             return;
         }
         let election = Rc::make_mut(&mut self.newest).last_mut().expect("one is open");
-        for (_, msg) in world.last_sent() {
-            match msg.kind() {
-                "ELECTION" => election.election += 1,
-                "OK" => election.ok += 1,
-                "COORDINATOR" => election.coordinator += 1,
-                _ => {}
-            }
+        for (flight, msg) in world.last_sent() {
+            let (count, pairs) = match msg.kind() {
+                "ELECTION" => (&mut election.election, Some(&mut election.asked)),
+                "OK" => (&mut election.ok, None),
+                "COORDINATOR" => (&mut election.coordinator, Some(&mut election.announced)),
+                _ => continue,
+            };
+            *count += 1;
+            let pair = (flight.from, flight.to);
+            pairs
+                .into_iter()
+                .filter(|pairs| !pairs.contains(&pair))
+                .for_each(|pairs| pairs.push(pair));
         }
         if turned {
             election.settled = world.now();
@@ -100,6 +109,8 @@ impl Elections {
             ok: 0,
             coordinator: 0,
             leader: None,
+            asked: Vec::new(),
+            announced: Vec::new(),
         });
     }
 

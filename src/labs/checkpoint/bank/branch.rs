@@ -50,15 +50,15 @@ pub struct Live {
     pub money: u64,
     /// One for each branch; that to itself is not used.
     channels: Vec<Channel>,
-    recording: Option<Recording>,
+    pub recording: Option<Recording>,
     /// Of b1: who has yet to save the cut that is being made.
     missing: Vec<NodeId>,
 }
 
 /// A cut of which this branch has saved its balance, and not yet all that was on its way.
 #[derive(Clone, Debug, PartialEq)]
-struct Recording {
-    share: Share,
+pub struct Recording {
+    pub share: Share,
     /// The branches whose marker has not come yet.
     open: Vec<NodeId>,
 }

@@ -23,6 +23,10 @@ impl HealthSpec {
             }
             for (probe, good) in results(world, seen.node) {
                 seen.judged = now;
+                if probe == Probe::Ready {
+                    seen.checks.rotate_left(1);
+                    seen.checks[seen.checks.len() - 1] = Some(good);
+                }
                 let run = &mut seen.runs[probe as usize];
                 *run = if run.0 == good { (good, run.1 + 1) } else { (good, 1) };
             }

@@ -137,6 +137,7 @@ struct Seen {
     node: NodeId,
     /// For each of the two probes: the last result, and how often in a row it came.
     runs: [(bool, u64); 2],
+    checks: stage::Checks,
     /// The verdicts after the last step.
     verdicts: [bool; 2],
     /// When the last result came.
@@ -157,6 +158,7 @@ impl Spec<Part> for HealthSpec {
         let seen = |&node: &NodeId| Seen {
             node,
             runs: [(true, 0); 2],
+            checks: Default::default(),
             verdicts: [true; 2],
             judged: Time::ZERO,
             unwell: Time::ZERO,
@@ -325,6 +327,7 @@ impl Spec<Part> for HealthSpec {
             inside: out.as_ref().is_some_and(|out| !out.contains(&seen.node)),
             wrong: wrong_with(world, seen.node),
             verdicts: seen.verdicts,
+            checks: seen.checks,
         };
         let servers: Vec<stage::Server> = self.servers.iter().map(server).collect();
         let (good, offered) = self.lately();

@@ -31,16 +31,6 @@ impl fmt::Display for Solved {
     }
 }
 
-impl Solved {
-    /// The equation with what the disks had: `41 42 = 3·(45 4e) + 2·(47 48)`.
-    pub fn in_bytes(&self) -> String {
-        let terms = self.terms.iter().map(|(factor, _, chunk)| match factor {
-            1 => bytes(*chunk),
-            _ => times(*factor, format!("({})", bytes(*chunk))),
-        });
-        format!("{} = {}", bytes(self.result), terms.collect::<Vec<_>>().join(" + "))
-    }
-}
 
 fn times(factor: u8, chunk: String) -> String {
     if factor == 1 { chunk } else { format!("{factor}·{chunk}") }

@@ -117,7 +117,9 @@ pub struct QuestionRow {
 
 /// Returns each question that somebody answered, those with the largest share of wrong answers first.
 pub fn questions(rows: &[Row]) -> Vec<QuestionRow> {
-    let mut counts: BTreeMap<(&str, &str), (usize, BTreeMap<&str, usize>)> = BTreeMap::new();
+    /// The number of answers to a question, and how often each wrong one was given.
+    type Tally<'a> = (usize, BTreeMap<&'a str, usize>);
+    let mut counts: BTreeMap<(&str, &str), Tally<'_>> = BTreeMap::new();
     for (row, answer) in
         rows.iter().flat_map(|row| row.answers_given.iter().map(move |answer| (row, answer)))
     {

@@ -1,0 +1,209 @@
+//! Collects the marks of a picture.
+
+use std::collections::BTreeMap;
+
+use faultline_sim::NodeId;
+use faultline_sim::stage::{Key, Look, Sign, Touch, Wire};
+
+use super::glyphs::Glyph;
+use super::mark::{Anchor, Box, Ink, Mark, Outline, Target};
+use super::palette::Paint;
+use super::style::{Font, Style};
+use crate::{Point, Rect};
+
+/// A picture that is being painted.
+pub(super) struct Canvas<'a> {
+    pub style: Style<'a>,
+    /// The area inside the margins.
+    pub bounds: Rect,
+    /// The key of the part that is being painted.
+    pub key: Key,
+    pub marks: Vec<Mark>,
+    pub touches: Vec<Target>,
+    pub spots: Vec<Spot>,
+    /// The wires to be drawn once all parts have their place, and what a click on the label does.
+    pub wires: Vec<(Wire, Option<Touch>)>,
+    /// The cut links that the picture already shows.
+    pub shown_cuts: Vec<(NodeId, NodeId)>,
+    /// The areas of the texts, which labels must not cover.
+    pub taken: Vec<Rect>,
+    counts: BTreeMap<Key, u16>,
+}
+
+/// Where a part is.
+#[derive(Clone, Copy)]
+pub(super) struct Spot {
+    pub key: Key,
+    /// Its symbol, without the caption.
+    pub body: Rect,
+    pub whole: Rect,
+    pub is_round: bool,
+}
+
+/// How a line is drawn.
+#[derive(Clone, Copy)]
+pub(super) struct Pen {
+    pub paint: Paint,
+    pub thick: f64,
+    pub dashed: bool,
+}
+
+impl Pen {
+    pub const NONE: Pen = Pen::new(Paint::None, 0.0);
+
+    pub const fn new(paint: Paint, thick: f64) -> Pen {
+        Pen { paint, thick, dashed: false }
+    }
+
+    /// Returns the pen of ordinary outlines.
+    pub const fn thin(paint: Paint) -> Pen {
+        Pen::new(paint, 1.4)
+    }
+
+    pub const fn dashed(self, dashed: bool) -> Pen {
+        Pen { dashed, ..self }
+    }
+}
+
+impl<'a> Canvas<'a> {
+    pub fn new(style: Style<'a>, bounds: Rect) -> Canvas<'a> {
+        Canvas {
+            style,
+            bounds,
+            key: Key::NONE,
+            marks: Vec::new(),
+            touches: Vec::new(),
+            spots: Vec::new(),
+            wires: Vec::new(),
+            shown_cuts: Vec::new(),
+            taken: Vec::new(),
+            counts: BTreeMap::new(),
+        }
+    }
+
+    /// Returns a length at the picture's scale.
+    pub fn u(&self, length: f64) -> f64 {
+        self.style.u(length)
+    }
+
+    /// Gives the marks of `paint` this key.
+    pub fn within(&mut self, key: Key, paint: impl FnOnce(&mut Canvas<'a>)) {
+        let outer = std::mem::replace(&mut self.key, key);
+        paint(self);
+        self.key = outer;
+    }
+
+    /// Records the area of the current part.
+    pub fn add_spot(&mut self, area: Rect) {
+        self.spots.push(Spot { key: self.key, body: area, whole: area, is_round: false });
+    }
+
+    /// Records the area of the current part's symbol.
+    pub fn set_body(&mut self, body: Rect, is_round: bool) {
+        if let Some(spot) = self.spots.iter_mut().rfind(|spot| spot.key == self.key) {
+            (spot.body, spot.is_round) = (body, is_round);
+        }
+    }
+
+    pub fn spot(&self, key: Key) -> Option<Spot> {
+        self.spots.iter().find(|spot| spot.key == key).copied()
+    }
+
+    /// Makes an area of the current part clickable.
+    pub fn add_touch(&mut self, area: Rect, touch: &Touch, words: String) {
+        self.touches.push(Target::new(self.key, area, touch, words));
+    }
+
+    pub fn put(&mut self, at: Point, ink: Ink) {
+        let count = self.counts.entry(self.key).or_default();
+        self.marks.push(Mark { key: (self.key, *count), at, ink });
+        *count += 1;
+    }
+
+    /// Writes one line, centred on the height of `at`.
+    pub fn text(
+        &mut self,
+        at: Point,
+        text: &str,
+        Font { size, bold, paint }: Font,
+        anchor: Anchor,
+    ) {
+        if !text.is_empty() {
+            self.put(
+                at.moved(0.0, size * 0.35),
+                Ink::Text { text: text.into(), size, bold, paint, anchor },
+            );
+            self.taken.extend(self.marks.last().map(Mark::area));
+        }
+    }
+
+    /// Returns whether an area is inside the picture and covers no text.
+    pub fn is_free(&self, area: Rect) -> bool {
+        let Rect { left, top, right, bottom } = self.bounds.inset(-4.0);
+        let is_inside =
+            area.left >= left && area.top >= top && area.right <= right && area.bottom <= bottom;
+        is_inside && !self.taken.iter().any(|taken| taken.meets(&area))
+    }
+
+    /// Writes a line around `at`, moved sideways to stay within `limits`. It is left out if it would cover other text.
+    pub fn try_text(&mut self, at: Point, text: &str, font: Font, limits: Rect) -> bool {
+        let half = font.width(text) / 2.0;
+        let at = Point { x: at.x.min(limits.right - half).max(limits.left + half), ..at };
+        let fits = 2.0 * half <= limits.width() + 0.5
+            && self.is_free(Rect::centred(at, 2.0 * half + 6.0, font.size * 1.15));
+        if fits {
+            self.text(at, text, font, Anchor::Middle);
+        }
+        fits
+    }
+
+    pub fn rect(&mut self, area: Rect, round: f64, fill: Paint, pen: Pen) {
+        self.put(area.at(0.0, 0.0), Ink::Box(boxed(area, round, fill, pen)));
+    }
+
+    /// Draws rectangles of one size as one mark.
+    pub fn rects(&mut self, areas: &[Rect], round: f64, fill: Paint, pen: Pen) {
+        let Some(first) = areas.first() else { return };
+        let least = |of: fn(&Rect) -> f64| areas.iter().map(of).fold(f64::MAX, f64::min);
+        let origin = Point { x: least(|area| area.left), y: least(|area| area.top) };
+        let places =
+            areas.iter().map(|area| Point { x: area.left - origin.x, y: area.top - origin.y });
+        self.put(origin, Ink::Boxes(boxed(*first, round, fill, pen), places.collect()));
+    }
+
+    pub fn disc(&mut self, at: Point, radius: f64, fill: Paint, pen: Pen) {
+        self.rect(Rect::around(at, radius), radius, fill, pen);
+    }
+
+    pub fn line(&mut self, points: &[Point], pen: Pen) {
+        self.area(points, Paint::None, pen, 1.0);
+    }
+
+    pub fn area(&mut self, points: &[Point], fill: Paint, pen: Pen, opacity: f64) {
+        if points.len() < 2 {
+            return;
+        }
+        let least = |of: fn(&Point) -> f64| points.iter().map(of).fold(f64::MAX, f64::min);
+        let origin = Point { x: least(|point| point.x), y: least(|point| point.y) };
+        let points = points.iter().map(|point| point.moved(-origin.x, -origin.y)).collect();
+        let Pen { paint: edge, thick, dashed } = pen;
+        self.put(origin, Ink::Outline(Outline { points, fill, edge, thick, dashed, opacity }));
+    }
+
+    pub fn sign(&mut self, at: Point, size: f64, sign: Sign) {
+        self.put(at.moved(-size / 2.0, -size / 2.0), Ink::Sign { size, sign });
+    }
+
+    pub fn dot(&mut self, at: Point, size: f64, look: Look, letter: Option<char>) {
+        self.put(at.moved(-size / 2.0, -size / 2.0), Ink::Dot { size, look, letter });
+    }
+
+    pub fn glyph(&mut self, at: Point, size: f64, glyph: Glyph, paint: Paint) {
+        self.put(at.moved(-size / 2.0, -size / 2.0), Ink::Glyph { glyph, size, paint });
+    }
+}
+
+fn boxed(area: Rect, round: f64, fill: Paint, Pen { paint: edge, thick, dashed }: Pen) -> Box {
+    let (width, height) = (area.width().max(0.0), area.height().max(0.0));
+    Box { width, height, round, fill, edge, thick, dashed, hatched: false }
+}

@@ -1,0 +1,157 @@
+//! Chooses the orientation and the scale at which a picture fits its room.
+
+use faultline_sim::Scene;
+use faultline_sim::stage::{Part, What};
+
+use super::canvas::Canvas;
+use super::frame::{Align, Frame};
+use super::mark::Picture;
+use super::style::Style;
+use crate::Rect;
+
+/// The scales that are tried, largest first.
+const SCALES: [f64; 11] = [1.5, 1.35, 1.2, 1.1, 1.0, 0.92, 0.84, 0.76, 0.68, 0.6, 0.52];
+/// The width of a room for scale 1, wide and upright.
+const FULL_WIDTHS: (f64, f64) = (1_150.0, 420.0);
+/// Narrower rooms always get an upright picture, and from `WIDE_FROM` on never.
+const UPRIGHT_BELOW: f64 = 560.0;
+const WIDE_FROM: f64 = 800.0;
+/// The room at the edges for badges and outlines.
+const MARGIN: f64 = 10.0;
+/// The side of a place for one request at scale 1.
+const DOT: f64 = 24.0;
+
+/// The least zoom for a room in which even the smallest scale does not fit. What does not fit then is scrolled.
+pub const SHRINKS_TO: f64 = 0.7;
+
+/// The scale of a picture.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Grain {
+    /// The side of a place for one request, in CSS pixels.
+    pub dot: f64,
+    /// The ratio of the room's width to its height.
+    pub flat: f64,
+    /// Always 1: tables are no longer folded.
+    pub folds: usize,
+}
+
+/// Returns the picture of a paused scene in a room of this size, in CSS pixels. It is higher than the room if it must be.
+pub fn picture(scene: &Scene, width: f64, height: f64) -> Picture {
+    best(scene, (width, height), None).paint()
+}
+
+/// Returns the picture of a playing scene. It keeps the scale of the `last` one for as long as that fits.
+pub fn next_picture(scene: &Scene, last: &Picture, width: f64, height: f64) -> Picture {
+    best(scene, (width, height), Some(last)).paint()
+}
+
+/// Returns the picture for a room on the page, zoomed out if nothing else fits; see [`Picture::zoom`].
+///
+/// While the scene is playing, pass the `last` picture.
+pub fn filling(scene: &Scene, last: Option<&Picture>, (width, height): (f64, f64)) -> Picture {
+    let first = last
+        .filter(|last| last.room == (width / last.zoom, height / last.zoom))
+        .map_or(1.0, |last| last.zoom);
+    let at = |zoom: f64| (zoom, best(scene, (width / zoom, height / zoom), last));
+    let mut zooms = [1.0, 0.9, 0.8].into_iter().filter(|zoom| *zoom <= first).map(at);
+    let (zoom, layout) =
+        zooms.find(|(_, layout)| layout.excess() <= 1.0).unwrap_or_else(|| at(SHRINKS_TO));
+    let smallest = style(scene, width, SCALES[SCALES.len() - 1], width < UPRIGHT_BELOW, false);
+    Picture { zoom, needed_height: Layout::new(smallest, (width, height)).size.1, ..layout.paint() }
+}
+
+fn style(scene: &Scene, width: f64, scale: f64, is_upright: bool, is_playing: bool) -> Style<'_> {
+    Style { scene, scale, is_upright, width: (width - 2.0 * MARGIN).max(200.0), is_playing }
+}
+
+/// Returns the largest layout that fits, or else the one that exceeds the room least.
+fn best<'a>(scene: &'a Scene, room: (f64, f64), last: Option<&Picture>) -> Layout<'a> {
+    let (width, is_playing) = (room.0, last.is_some());
+    let last = last.filter(|last| last.room == room);
+    let orientations: &[bool] = match last {
+        Some(last) if last.is_upright => &[true],
+        _ if width < UPRIGHT_BELOW => &[true],
+        _ if width < WIDE_FROM => &[false, true],
+        _ => &[false],
+    };
+    let mut closest: Option<Layout<'a>> = None;
+    for &is_upright in orientations {
+        let full = if is_upright { FULL_WIDTHS.1 } else { FULL_WIDTHS.0 };
+        let most = last
+            .map_or((width / full).clamp(0.76, if is_upright { 1.0 } else { 1.5 }), |last| {
+                last.grain.dot / DOT
+            });
+        let most = most.min((width / 1_300.0).max(1.0));
+        for scale in SCALES.into_iter().filter(|scale| *scale <= most + 0.001) {
+            let layout = Layout::new(style(scene, width, scale, is_upright, is_playing), room);
+            // A smaller scale is better than text that wraps in every corner.
+            let is_squeezed =
+                !is_upright && scale > 0.7 && layout.frame.width.ideal > layout.style.width * 1.04;
+            if layout.excess() <= 1.0 && !is_squeezed {
+                return layout;
+            }
+            if closest.as_ref().is_none_or(|closest| layout.excess() < closest.excess()) {
+                closest = Some(layout);
+            }
+        }
+    }
+    closest.expect("the smallest scale is always tried")
+}
+
+/// The frames of a picture at one scale.
+struct Layout<'a> {
+    style: Style<'a>,
+    frame: Frame<'a>,
+    room: (f64, f64),
+    /// The width that it gets and the height that it needs, with the margins.
+    size: (f64, f64),
+}
+
+impl<'a> Layout<'a> {
+    fn new(style: Style<'a>, room: (f64, f64)) -> Layout<'a> {
+        let parts = style.spread(style.frames(&style.scene.stage.parts), style.either(18.0, 14.0));
+        let frame = Frame::column(
+            vec![parts.slack(super::frame::TALL / 100.0), style.other_nodes()],
+            style.u(14.0),
+        );
+        let width = style.width.max(frame.width.least);
+        let size = (width + 2.0 * MARGIN, frame.size(width).0 + 2.0 * MARGIN);
+        Layout { style, frame, room, size }
+    }
+
+    /// Returns how many times as large as the room it is. Too much width counts more, because it cannot be scrolled.
+    fn excess(&self) -> f64 {
+        (self.size.0 / (self.room.0 + 0.5)).powi(8).max(self.size.1 / (self.room.1 + 0.5))
+    }
+
+    fn paint(self) -> Picture {
+        let Layout { style, frame, room, size } = self;
+        let (width, height) = (size.0.max(room.0), size.1.max(room.1));
+        let bounds = Rect::sized(0.0, 0.0, width, height).inset(MARGIN);
+        let mut canvas = Canvas::new(style, bounds);
+        frame.paint_in(&mut canvas, bounds, Align::Middle);
+        style.scene.stage.parts.iter().for_each(|part| collect_wires(part, &mut canvas));
+        canvas.draw_wires();
+        canvas.mark_conditions();
+        canvas.mark_failure();
+        Picture {
+            width,
+            height,
+            areas: canvas.spots.iter().map(|spot| (spot.key, spot.whole)).collect(),
+            marks: canvas.marks,
+            touches: canvas.touches,
+            room,
+            grain: Grain { dot: style.u(DOT), flat: room.0 / room.1, folds: 1 },
+            needed_height: size.1,
+            zoom: 1.0,
+            is_upright: style.is_upright,
+        }
+    }
+}
+
+fn collect_wires(part: &Part, canvas: &mut Canvas<'_>) {
+    if let What::Wire(wire) = &part.what {
+        canvas.wires.push((wire.clone(), part.touch.clone()));
+    }
+    part.inner(canvas.style.is_upright).into_iter().for_each(|part| collect_wires(part, canvas));
+}

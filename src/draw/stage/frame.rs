@@ -1,0 +1,472 @@
+//! A small box layout: widths are shared from the outside in, and heights follow from the inside out.
+
+use std::ops::Range;
+
+use faultline_sim::stage::{Key, Touch};
+
+use super::canvas::Canvas;
+use super::letters;
+use super::mark::{Anchor, Target};
+use super::style::Font;
+use crate::{Point, Rect};
+
+type Painter<'a> = Box<dyn Fn(&mut Canvas<'_>, Rect) + 'a>;
+
+/// A rectangle with its content, and how it may be sized.
+#[derive(Default)]
+pub(super) struct Frame<'a> {
+    content: Content<'a>,
+    pub width: Width,
+    least_height: f64,
+    /// How much more height it can use than it needs.
+    slack: f64,
+    /// Top, right, bottom and left.
+    padding: [f64; 4],
+    align: Align,
+    /// Whether the first child of a column stays at the top when there is spare height.
+    pub is_headed: bool,
+    key: Option<Key>,
+    touch: Option<(Touch, String)>,
+    behind: Option<Painter<'a>>,
+}
+
+/// The widths that a frame can have.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Width {
+    pub least: f64,
+    /// The width at which nothing wraps.
+    pub ideal: f64,
+    /// Its weight when spare width is shared.
+    pub grow: f64,
+    /// How much more than `ideal` it can use.
+    spare: f64,
+}
+
+/// The position of the children across the direction of their row or column.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(super) enum Align {
+    Start,
+    #[default]
+    Middle,
+    Stretch,
+}
+
+#[derive(Default)]
+enum Content<'a> {
+    #[default]
+    Empty,
+    Text(String, Font, Anchor),
+    Tiles(Tiles),
+    Row(Vec<Frame<'a>>, f64),
+    Column(Vec<Frame<'a>>, f64),
+    Table(Table<'a>),
+}
+
+/// Equal cells that fill rows.
+#[derive(Clone, Copy)]
+pub(super) struct Tiles {
+    pub count: usize,
+    pub cell: (f64, f64),
+    pub gap: f64,
+    /// The preferred number of cells in a row.
+    pub across: usize,
+}
+
+/// Frames in rows and columns.
+pub(super) struct Table<'a> {
+    pub rows: Vec<Vec<Frame<'a>>>,
+    /// Between columns, and between rows.
+    pub gaps: (f64, f64),
+    /// Columns that lie on a card, and the key of that card.
+    pub cards: Vec<(Range<usize>, Key)>,
+}
+
+/// The slack of a frame that fills any height.
+pub(super) const TALL: f64 = 2_000.0;
+
+impl Tiles {
+    fn columns(&self, width: f64) -> usize {
+        let fit = ((width + self.gap + 0.01) / (self.cell.0 + self.gap)) as usize;
+        fit.min(self.across).min(self.count).max(1)
+    }
+
+    fn width_of(&self, columns: usize) -> f64 {
+        (columns as f64 * (self.cell.0 + self.gap) - self.gap).max(0.0)
+    }
+
+    /// Returns the number of columns and rows in this width.
+    pub fn shape(&self, width: f64) -> (usize, usize) {
+        let columns = self.columns(width);
+        (columns, self.count.div_ceil(columns))
+    }
+
+    /// Returns the cell with this index in reading order.
+    pub fn cell(&self, area: Rect, index: usize) -> Rect {
+        let columns = self.columns(area.width());
+        let (x, y) = ((index % columns) as f64, (index / columns) as f64);
+        let (width, height) = self.cell;
+        Rect::sized(
+            area.left + x * (width + self.gap),
+            area.top + y * (height + self.gap),
+            width,
+            height,
+        )
+    }
+}
+
+impl Width {
+    fn fixed(width: f64) -> Width {
+        Width { least: width, ideal: width, ..Width::default() }
+    }
+
+    /// Returns the width of things that are side by side.
+    fn sum(widths: impl Iterator<Item = Width>, gap: f64) -> Width {
+        let sum = widths.reduce(|sum, next| Width {
+            least: sum.least + gap + next.least,
+            ideal: sum.ideal + gap + next.ideal,
+            grow: sum.grow + next.grow,
+            spare: sum.spare + next.spare,
+        });
+        sum.unwrap_or_default()
+    }
+
+    /// Returns the width of things that are one below the other.
+    fn max(widths: impl Iterator<Item = Width>) -> Width {
+        widths.fold(Width::default(), |most, next| {
+            let ideal = most.ideal.max(next.ideal);
+            Width {
+                least: most.least.max(next.least),
+                ideal,
+                grow: most.grow.max(next.grow),
+                spare: (most.ideal + most.spare).max(next.ideal + next.spare) - ideal,
+            }
+        })
+    }
+}
+
+/// Divides `total` among things that are side by side.
+fn share(widths: &[Width], gap: f64, total: f64) -> Vec<f64> {
+    let sum = Width::sum(widths.iter().copied(), gap);
+    if total < sum.ideal {
+        let kept = ((total - sum.least) / (sum.ideal - sum.least).max(0.01)).max(0.0);
+        return widths.iter().map(|it| it.least + (it.ideal - it.least) * kept).collect();
+    }
+    let mut extras = vec![0.0; widths.len()];
+    // What one cannot use goes to the others in the next pass.
+    for _ in 0..3 {
+        let left = total - sum.ideal - extras.iter().sum::<f64>();
+        let open = widths.iter().zip(&extras).filter(|(it, extra)| **extra < it.spare);
+        let weight = open.map(|(it, _)| it.grow).sum::<f64>().max(0.01);
+        for (it, extra) in widths.iter().zip(&mut extras) {
+            *extra = (*extra + left * it.grow / weight).min(it.spare);
+        }
+    }
+    widths.iter().zip(extras).map(|(it, extra)| it.ideal + extra).collect()
+}
+
+/// Divides the spare height of an area among things one below the other, and returns the top and the height of each.
+fn stack(sizes: &[(f64, f64)], gap: f64, area: Rect) -> Vec<(f64, f64)> {
+    let needed = sizes.iter().map(|(height, _)| height + gap).sum::<f64>() - gap;
+    let (spare, slack) =
+        ((area.height() - needed).max(0.0), sizes.iter().map(|it| it.1).sum::<f64>());
+    let used = spare.min(slack);
+    let mut top = area.top + (spare - used) / 2.0;
+    let place = |(height, own): &(f64, f64)| {
+        let placed = (top, height + used * own / slack.max(0.01));
+        top += placed.1 + gap;
+        placed
+    };
+    sizes.iter().map(place).collect()
+}
+
+/// Returns the height and the slack of things that are side by side.
+fn tallest(sizes: impl Iterator<Item = (f64, f64)>) -> (f64, f64) {
+    let (height, most) = sizes.fold((0.0_f64, 0.0_f64), |(height, most), (own, slack)| {
+        (height.max(own), most.max(own + slack))
+    });
+    (height, most - height)
+}
+
+impl Table<'_> {
+    fn columns(&self) -> Vec<Width> {
+        let count = self.rows.iter().map(Vec::len).max().unwrap_or(0);
+        let column = |index: usize| {
+            Width::max(self.rows.iter().filter_map(|row| row.get(index)).map(|cell| cell.width))
+        };
+        (0..count).map(column).collect()
+    }
+
+    fn row_sizes(&self, widths: &[f64]) -> Vec<(f64, f64)> {
+        let size = |row: &Vec<Frame<'_>>| {
+            tallest(row.iter().zip(widths).map(|(cell, width)| cell.size(*width)))
+        };
+        self.rows.iter().map(size).collect()
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, area: Rect) {
+        let widths = share(&self.columns(), self.gaps.0, area.width());
+        let left = |column: usize| {
+            area.left + widths[..column].iter().map(|it| it + self.gaps.0).sum::<f64>()
+        };
+        let rows = stack(&self.row_sizes(&widths), self.gaps.1, area);
+        for (columns, key) in &self.cards {
+            let (left, right) = (left(columns.start), left(columns.end) - self.gaps.0);
+            let card = Rect { left, right, ..area }.inset(-canvas.style.u(16.0));
+            canvas.within(*key, |canvas| canvas.table_card(card));
+        }
+        for (row, (top, height)) in self.rows.iter().zip(rows) {
+            for (column, cell) in row.iter().enumerate() {
+                cell.paint_in(
+                    canvas,
+                    Rect::sized(left(column), top, widths[column], height),
+                    Align::Middle,
+                );
+            }
+        }
+    }
+}
+
+impl<'a> Frame<'a> {
+    /// Returns an empty frame of this size.
+    pub fn fixed(width: f64, height: f64) -> Frame<'a> {
+        Frame { width: Width::fixed(width), least_height: height, ..Frame::default() }
+    }
+
+    /// Returns a text that wraps between words.
+    pub fn text(text: &str, font: Font, anchor: Anchor) -> Frame<'a> {
+        if text.is_empty() {
+            return Frame::default();
+        }
+        let ideal = font.width(text);
+        let longest = text.split(' ').map(|word| font.width(word)).fold(0.0, f64::max);
+        // A narrower column of text would be too high to read.
+        let least = longest.max(ideal.min(font.size * 5.5));
+        let width = Width { least, ideal, ..Width::default() };
+        Frame { content: Content::Text(text.into(), font, anchor), width, ..Frame::default() }
+    }
+
+    /// Returns tiles that may wrap until only `fewest` are in a row.
+    pub fn tiles(tiles: Tiles, fewest: usize) -> Frame<'a> {
+        let across = tiles.across.min(tiles.count);
+        let (least, ideal) = (tiles.width_of(fewest.min(across)), tiles.width_of(across));
+        let width = Width { least, ideal, ..Width::default() };
+        Frame { content: Content::Tiles(tiles), width, ..Frame::default() }
+    }
+
+    pub fn row(mut children: Vec<Frame<'a>>, gap: f64) -> Frame<'a> {
+        children.retain(|child| !child.is_empty());
+        let width = Width::sum(children.iter().map(|child| child.width), gap);
+        Frame { content: Content::Row(children, gap), width, ..Frame::default() }
+    }
+
+    pub fn column(mut children: Vec<Frame<'a>>, gap: f64) -> Frame<'a> {
+        children.retain(|child| !child.is_empty());
+        let width = Width::max(children.iter().map(|child| child.width));
+        Frame { content: Content::Column(children, gap), width, ..Frame::default() }
+    }
+
+    pub fn table(table: Table<'a>) -> Frame<'a> {
+        let width = Width::sum(table.columns().into_iter(), table.gaps.0);
+        Frame { content: Content::Table(table), width, ..Frame::default() }
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.width.ideal + self.width.spare + self.least_height + self.slack == 0.0
+    }
+
+    /// Lets it take up to `spare` more width, with this weight.
+    pub fn grow(mut self, weight: f64, spare: f64) -> Frame<'a> {
+        (self.width.grow, self.width.spare) = (weight, spare);
+        self
+    }
+
+    /// Lets it take any width, with this weight.
+    pub fn fill(self, weight: f64) -> Frame<'a> {
+        self.grow(weight, 4_000.0)
+    }
+
+    /// Lets it take up to this much more height.
+    pub fn slack(self, slack: f64) -> Frame<'a> {
+        Frame { slack, ..self }
+    }
+
+    /// Sets its least height.
+    pub fn high(self, least_height: f64) -> Frame<'a> {
+        Frame { least_height, ..self }
+    }
+
+    /// Sets a lower bound for its ideal width.
+    pub fn prefer(mut self, width: f64) -> Frame<'a> {
+        self.width.ideal = self.width.ideal.max(width);
+        self
+    }
+
+    /// Makes it wrap at this width.
+    pub fn wrap_at(mut self, width: f64) -> Frame<'a> {
+        self.width.ideal = self.width.ideal.min(width).max(self.width.least);
+        self
+    }
+
+    /// Rounds its ideal width up to a multiple of `step`, so that a changing number does not move its neighbours.
+    pub fn steady(mut self, step: f64) -> Frame<'a> {
+        self.width.ideal = (self.width.ideal / step).ceil() * step;
+        self
+    }
+
+    /// Adds room at the top, right, bottom and left.
+    pub fn pad(mut self, padding: [f64; 4]) -> Frame<'a> {
+        self.width.least += padding[1] + padding[3];
+        self.width.ideal += padding[1] + padding[3];
+        self.padding = std::array::from_fn(|side| self.padding[side] + padding[side]);
+        self
+    }
+
+    pub fn align(self, align: Align) -> Frame<'a> {
+        Frame { align, ..self }
+    }
+
+    /// Sets the key of its marks, by which wires find it.
+    pub fn key(self, key: Key) -> Frame<'a> {
+        Frame { key: (key != Key::NONE).then_some(key).or(self.key), ..self }
+    }
+
+    pub fn touch(self, touch: Touch, words: String) -> Frame<'a> {
+        Frame { touch: Some((touch, words)), ..self }
+    }
+
+    /// Sets what is painted in its whole area, behind its content.
+    pub fn behind(self, painter: impl Fn(&mut Canvas<'_>, Rect) + 'a) -> Frame<'a> {
+        Frame { behind: Some(Box::new(painter)), ..self }
+    }
+
+    /// Returns the height that it needs at this width, and how much more it can use.
+    pub fn size(&self, width: f64) -> (f64, f64) {
+        let [top, right, bottom, left] = self.padding;
+        let width = width - left - right;
+        let total = |sizes: Vec<(f64, f64)>, gap: f64| {
+            let sum = sizes.into_iter().reduce(|sum, next| (sum.0 + gap + next.0, sum.1 + next.1));
+            sum.unwrap_or_default()
+        };
+        let (height, slack) = match &self.content {
+            Content::Empty => (0.0, 0.0),
+            Content::Text(text, font, _) => {
+                (lines(text, *font, width).len() as f64 * font.line_height(), 0.0)
+            }
+            Content::Tiles(tiles) => (
+                (tiles.shape(width).1 as f64 * (tiles.cell.1 + tiles.gap) - tiles.gap).max(0.0),
+                0.0,
+            ),
+            Content::Row(children, gap) => tallest(
+                children
+                    .iter()
+                    .zip(row_widths(children, *gap, width))
+                    .map(|(child, width)| child.size(width)),
+            ),
+            Content::Column(children, gap) => total(self.column_sizes(children, width), *gap),
+            Content::Table(table) => {
+                total(table.row_sizes(&share(&table.columns(), table.gaps.0, width)), table.gaps.1)
+            }
+        };
+        ((height + top + bottom).max(self.least_height), slack + self.slack)
+    }
+
+    fn column_sizes(&self, children: &[Frame<'_>], width: f64) -> Vec<(f64, f64)> {
+        children.iter().map(|child| child.size(self.width_of(child, width))).collect()
+    }
+
+    /// Returns the width of a child of this column.
+    fn width_of(&self, child: &Frame<'_>, width: f64) -> f64 {
+        match self.align {
+            Align::Stretch => width,
+            Align::Start | Align::Middle => width.min(child.width.ideal + child.width.spare),
+        }
+    }
+
+    /// Paints it in a slot that may be higher than it can use.
+    pub fn paint_in(&self, canvas: &mut Canvas<'_>, slot: Rect, align: Align) {
+        let (height, slack) = self.size(slot.width());
+        let height =
+            if align == Align::Stretch { slot.height() } else { slot.height().min(height + slack) };
+        let top =
+            slot.top + if align == Align::Start { 0.0 } else { (slot.height() - height) / 2.0 };
+        self.paint(canvas, Rect { top, bottom: top + height, ..slot });
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, area: Rect) {
+        canvas.within(self.key.unwrap_or(canvas.key), |canvas| {
+            if self.key.is_some() {
+                canvas.add_spot(area);
+            }
+            if let Some((touch, words)) = &self.touch {
+                canvas.touches.push(Target::new(canvas.key, area, touch, words.clone()));
+            }
+            if let Some(painter) = &self.behind {
+                painter(canvas, area);
+            }
+            let [top, right, bottom, left] = self.padding;
+            let inner = Rect {
+                left: area.left + left,
+                top: area.top + top,
+                right: area.right - right,
+                bottom: area.bottom - bottom,
+            };
+            self.paint_content(canvas, inner);
+        });
+    }
+
+    fn paint_content(&self, canvas: &mut Canvas<'_>, area: Rect) {
+        match &self.content {
+            Content::Empty | Content::Tiles(_) => {}
+            Content::Text(text, font, anchor) => {
+                let x = match anchor {
+                    Anchor::Start => area.left,
+                    Anchor::Middle => area.centre().x,
+                    Anchor::End => area.right,
+                };
+                let lines = lines(text, *font, area.width());
+                let first = area.centre().y - (lines.len() - 1) as f64 * font.line_height() / 2.0;
+                for (index, line) in lines.iter().enumerate() {
+                    canvas.text(
+                        Point { x, y: first + index as f64 * font.line_height() },
+                        line,
+                        *font,
+                        *anchor,
+                    );
+                }
+            }
+            Content::Row(children, gap) => {
+                let widths = row_widths(children, *gap, area.width());
+                let used = widths.iter().map(|width| width + gap).sum::<f64>() - gap;
+                let mut left = area.left + (area.width() - used) / 2.0;
+                for (child, width) in children.iter().zip(widths) {
+                    child.paint_in(canvas, Rect { left, right: left + width, ..area }, self.align);
+                    left += width + gap;
+                }
+            }
+            Content::Column(children, gap) => {
+                let mut places = stack(&self.column_sizes(children, area.width()), *gap, area);
+                if let Some((top, _)) = places.first_mut().filter(|_| self.is_headed) {
+                    *top = area.top;
+                }
+                for (child, (top, height)) in children.iter().zip(places) {
+                    let width = self.width_of(child, area.width());
+                    let indent = if self.align == Align::Middle {
+                        (area.width() - width) / 2.0
+                    } else {
+                        0.0
+                    };
+                    child.paint(canvas, Rect::sized(area.left + indent, top, width, height));
+                }
+            }
+            Content::Table(table) => table.paint(canvas, area),
+        }
+    }
+}
+
+fn row_widths(children: &[Frame<'_>], gap: f64, width: f64) -> Vec<f64> {
+    share(&children.iter().map(|child| child.width).collect::<Vec<_>>(), gap, width)
+}
+
+fn lines(text: &str, font: Font, width: f64) -> Vec<String> {
+    letters::lines(text, font.size, font.bold, width + 0.5)
+}

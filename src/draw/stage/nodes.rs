@@ -1,0 +1,141 @@
+//! Makes sure that every node is in the picture, and shows which are paused or cut off, and whether clients
+//! are failing.
+
+use faultline_play::words::groups_apart;
+use faultline_sim::stage::{Key, Look, Part, Sign, Tone, Touch, What};
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Condition, NodeId, Standing};
+
+use super::canvas::{Canvas, Spot};
+use super::frame::Frame;
+use super::mark::{Anchor, Ink, Mark};
+use crate::Rect;
+use super::style::Style;
+
+/// With more nodes than this in the list, they have no captions.
+const CAPTIONS_MAX: usize = 5;
+
+impl<'a> Style<'a> {
+    /// Returns the list of the nodes that no part stands for.
+    pub fn other_nodes(self) -> Frame<'a> {
+        let mut shown = Vec::new();
+        self.scene.stage.parts.iter().for_each(|part| self.collect_nodes(part, &mut shown));
+        let is_missing = |node: &&SceneNode| {
+            !shown.contains(&Key::node(node.id))
+                && (node.standing != Some(Standing::Outside) || node.condition != Condition::Up)
+        };
+        let missing: Vec<&SceneNode> = self.scene.nodes.iter().filter(is_missing).collect();
+        let has_captions = missing.len() <= self.either(CAPTIONS_MAX, 3);
+        self.wrapped(
+            missing.into_iter().map(|node| self.chip(node, has_captions)).collect(),
+            self.u(22.0),
+        )
+    }
+
+    fn collect_nodes(&self, part: &Part, keys: &mut Vec<Key>) {
+        keys.push(part.key);
+        match &part.what {
+            What::Grid(grid) => keys.extend(grid.columns.iter().map(|column| column.key)),
+            What::Chain(chain) => keys.extend(chain.steps.iter().map(|step| step.key)),
+            What::Fan(fan) => keys.extend(fan.layers.iter().map(|layer| Key::node(layer.node))),
+            What::Ripples(_) => keys.extend(self.scene.nodes.iter().map(|node| Key::node(node.id))),
+            What::Rows(table) if self.is_upright => {
+                return table.rows.iter().flatten().for_each(|part| self.collect_nodes(part, keys));
+            }
+            _ => {}
+        }
+        part.inner(self.is_upright).into_iter().for_each(|part| self.collect_nodes(part, keys));
+    }
+
+    fn chip(self, node: &'a SceneNode, has_caption: bool) -> Frame<'a> {
+        let (id, size) = (node.id, self.u(34.0).max(26.0));
+        let (role, tone) = match node.condition {
+            Condition::Up => {
+                (node.view.role.split(',').next().unwrap_or_default().to_string(), Tone::Quiet)
+            }
+            condition => (format!("{id} is {}", condition.word()), Tone::Bad),
+        };
+        let disc = Frame::fixed(size, size).behind(move |canvas, area| {
+            canvas.set_body(area, true);
+            canvas.process(area.centre(), size / 2.0, Tone::Plain);
+            if node.condition != Condition::Down {
+                let font = self.font(13.0, true, self.title(Tone::Plain).paint);
+                canvas.text(area.centre(), &id.to_string(), font, Anchor::Middle);
+            }
+        });
+        let caption =
+            if has_caption || node.condition == Condition::Down { role.as_str() } else { "" };
+        let font = self.font(14.0, false, self.note(tone).paint);
+        Frame::row(vec![disc, Frame::text(caption, font, Anchor::Start)], self.u(8.0))
+            .key(Key::node(id))
+            .touch(Touch::Node(id), format!("Node {id}, {role}"))
+    }
+}
+
+impl Canvas<'_> {
+    /// Puts a sign on each node that is paused, or is cut off in a way that no wire shows.
+    pub fn mark_conditions(&mut self) {
+        let scene = self.style.scene;
+        let groups = groups_apart(scene);
+        let size_of = |letter: char| groups.iter().filter(|(_, other)| *other == letter).count();
+        let largest =
+            groups.iter().map(|(_, letter)| *letter).max_by_key(|letter| size_of(*letter));
+        for node in &scene.nodes {
+            let is_cut_off = match groups.iter().find(|(id, _)| *id == node.id) {
+                Some((_, letter)) => Some(*letter) != largest,
+                None => self.has_hidden_cut(node.id),
+            };
+            let signs =
+                [(node.condition == Condition::Paused, Sign::Paused), (is_cut_off, Sign::Cut)];
+            let Some(spot) = self.spot(Key::node(node.id)) else { continue };
+            let (size, inset) = (
+                self.u(28.0).min(spot.body.width() * 0.55).max(15.0),
+                if spot.is_round { 0.14 } else { 0.0 },
+            );
+            for (index, (_, sign)) in signs.into_iter().filter(|(applies, _)| *applies).enumerate()
+            {
+                let at = spot.body.at(inset, inset).moved(3.0, 3.0 + index as f64 * size);
+                self.within(spot.key, |canvas| canvas.sign(at, size, sign));
+            }
+        }
+    }
+
+    /// Says that the service is failing, unless a cross already does.
+    pub fn mark_failure(&mut self) {
+        let service = &self.style.scene.service;
+        let is_cross = |mark: &Mark| matches!(mark.ink, Ink::Sign { sign: Sign::Wrong, .. } | Ink::Dot { look: Look::Failed | Look::Rejected, .. });
+        if !service.failed || self.marks.iter().any(is_cross) {
+            return;
+        }
+        let clients = self.style.scene.nodes.iter().filter(|node| node.id.letter() == 'c');
+        let spots: Vec<Spot> = clients.filter_map(|node| self.spot(Key::node(node.id))).collect();
+        if let [spot] = spots[..] {
+            return self.within(spot.key, |canvas| canvas.badge(spot.body, spot.is_round, Sign::Wrong));
+        }
+        let (text, font) = (format!("{} of {} not served", service.failing, service.total), self.style.label(Tone::Bad));
+        let (bounds, size) = (self.bounds, font.size * 1.4);
+        let (width, inner) = (size + 6.0 + font.width(&text), bounds.inset(size / 2.0));
+        let corners = [(0.0, 1.0), (1.0, 1.0), (1.0, 0.0), (0.0, 0.0)];
+        let areas = corners.map(|(x, y)| Rect::sized(bounds.left + x * (bounds.width() - width), inner.at(0.0, y).y - size / 2.0, width, size));
+        let free = areas.into_iter().find(|area| self.is_free(*area));
+        self.within(Key("failure note", 0), |canvas| {
+            let area = free.unwrap_or(areas[3]);
+            canvas.sign(area.at(0.0, 0.5).moved(size / 2.0, 0.0), size, Sign::Wrong);
+            if free.is_some() {
+                canvas.text(area.at(1.0, 0.5), &text, font, Anchor::End);
+            }
+        });
+    }
+
+    fn has_hidden_cut(&self, node: NodeId) -> bool {
+        let is_shown =
+            |a, b| self.shown_cuts.contains(&(a, b)) || self.shown_cuts.contains(&(b, a));
+        let own = self
+            .style
+            .scene
+            .links
+            .iter()
+            .filter(|link| link.cut && (link.from == node || link.to == node));
+        own.clone().next().is_some() && !own.clone().any(|link| is_shown(link.from, link.to))
+    }
+}

@@ -1,0 +1,107 @@
+//! Colours by their purpose, and the colours of each tone.
+
+use faultline_sim::stage::Tone;
+
+/// A colour by its purpose. The page's theme decides what it looks like.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Paint {
+    None,
+    Ink,
+    Soft,
+    Ground,
+    Surface,
+    Sunken,
+    Line,
+    /// Idle links, and the edge of a healthy machine.
+    Wire,
+    /// Traffic, leaders and work.
+    Blue,
+    /// Text on any solid colour except amber.
+    OnBlue,
+    /// Text on amber, which is bright in every theme.
+    OnBright,
+    PaleBlue,
+    /// A lighter blue.
+    Special,
+    Good,
+    GoodInk,
+    PaleGood,
+    Bad,
+    BadInk,
+    PaleBad,
+    Gone,
+    /// Amber: waiting, or in doubt.
+    Doubt,
+    DoubtInk,
+    DoubtLine,
+    /// Pale amber.
+    Lit,
+    /// Purple: detected or suspected.
+    Seen,
+    PaleSeen,
+}
+
+impl Paint {
+    /// Returns the page's variable, with the light theme's colour as its fallback.
+    pub fn css(self) -> &'static str {
+        match self {
+            Paint::None => "none",
+            Paint::Ink => "var(--ink,#171a21)",
+            Paint::Soft => "var(--ink-soft,#565b67)",
+            Paint::Ground => "var(--ground,#f8f7f4)",
+            Paint::Surface => "var(--surface,#fff)",
+            Paint::Sunken | Paint::Gone => "var(--sunken,#efede8)",
+            Paint::Line => "var(--edge,#828792)",
+            Paint::Wire => "var(--wire,#d3d1ca)",
+            Paint::Blue => "var(--work,#2450d8)",
+            Paint::OnBlue => "var(--on-solid,#fff)",
+            Paint::OnBright => "var(--on-doubt,#171a21)",
+            Paint::PaleBlue => "var(--work-soft,#e4ebfe)",
+            Paint::Special => "var(--work-bright,#a9bdf7)",
+            Paint::Good => "var(--good-bar,#2f9f78)",
+            Paint::GoodInk => "var(--good,#07734f)",
+            Paint::PaleGood => "var(--good-soft,#dff3e9)",
+            Paint::Bad => "var(--fault-fill,#d43c0c)",
+            Paint::BadInk => "var(--fault,#bd340c)",
+            Paint::PaleBad => "var(--fault-soft,#fdeae1)",
+            Paint::Doubt => "var(--doubt-fill,#f7bb3c)",
+            Paint::DoubtInk => "var(--doubt,#825400)",
+            Paint::DoubtLine => "var(--doubt-line,#b87c00)",
+            Paint::Lit => "var(--doubt-soft,#fdf1d0)",
+            Paint::Seen => "var(--seen,#7d3cb0)",
+            Paint::PaleSeen => "var(--seen-soft,#f1e8fa)",
+        }
+    }
+}
+
+/// The colours of a tone.
+#[derive(Clone, Copy)]
+pub(super) struct Palette {
+    pub text: Paint,
+    pub line: Paint,
+    /// A strong fill, and the text on it.
+    pub solid: Paint,
+    pub on_solid: Paint,
+    /// A pale fill.
+    pub tint: Paint,
+}
+
+pub(super) fn palette(tone: Tone) -> Palette {
+    use Paint::*;
+    let [text, line, solid, on_solid, tint] = match tone {
+        Tone::Plain => [Ink, Line, Surface, Ink, Sunken],
+        Tone::Quiet | Tone::Gone => [Soft, Line, Sunken, Soft, Sunken],
+        Tone::Pending => [Soft, Line, None, Soft, None],
+        Tone::Good => [GoodInk, GoodInk, GoodInk, OnBlue, PaleGood],
+        Tone::Bad => [BadInk, Bad, Bad, OnBlue, PaleBad],
+        Tone::Special => [Blue, Blue, Blue, OnBlue, PaleBlue],
+        Tone::Doubt => [DoubtInk, DoubtLine, Doubt, OnBright, Lit],
+        Tone::Seen => [Seen, Seen, Seen, OnBlue, PaleSeen],
+    };
+    Palette { text, line, solid, on_solid, tint }
+}
+
+/// Returns whether a tone has a colour of its own.
+pub(super) fn is_coloured(tone: Tone) -> bool {
+    !matches!(tone, Tone::Plain | Tone::Quiet | Tone::Gone | Tone::Pending)
+}

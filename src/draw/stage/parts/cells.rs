@@ -1,0 +1,150 @@
+//! Small things in rows: values, coins and people.
+
+use faultline_sim::stage::{Cell, Cells, Coins, Emblem, Key, People, Sign, Tone};
+
+use crate::Rect;
+use crate::stage::canvas::{Canvas, Pen};
+use crate::stage::frame::{Align, Frame, Tiles};
+use crate::stage::glyphs::{self, Glyph};
+use crate::stage::mark::Anchor;
+use crate::stage::palette::{Paint, palette};
+use crate::stage::style::Style;
+
+impl<'a> Style<'a> {
+    pub(super) fn cells(self, cells: &'a Cells) -> Frame<'a> {
+        let count = cells.cells.len();
+        let side = self.u(match count {
+            ..=2 => self.either(72.0, 52.0),
+            3..=5 => self.either(50.0, 40.0),
+            6..=10 => 36.0,
+            _ => 22.0,
+        });
+        let side =
+            side.max(if cells.cells.iter().any(|cell| cell.touch.is_some()) { 24.0 } else { 8.0 });
+        let font = self.font(side * 0.3 / self.scale, true, Paint::Ink);
+        let has_text = cells
+            .cells
+            .iter()
+            .any(|cell| cell.value.len() > 2 || count <= 10 && !cell.value.is_empty());
+        let side = if has_text { side.max(20.0) } else { side };
+        let width = cells
+            .cells
+            .iter()
+            .map(|cell| font.width(&cell.value) + side * 0.3)
+            .fold(side, f64::max);
+        let across = if cells.across == 0 { count } else { cells.across };
+        let tiles = Tiles { count, cell: (width, side), gap: side * 0.12, across };
+        let grid = Frame::tiles(tiles, if count <= 5 { count } else { across.div_ceil(2).min(10) })
+            .behind(move |canvas, area| {
+                for (index, cell) in cells.cells.iter().enumerate() {
+                    canvas.cell(cell, tiles.cell(area, index), &format!("Change {}", cell.value));
+                }
+            });
+        let text = Frame::text(&cells.text, self.label(Tone::Plain), Anchor::Start);
+        Frame::column(vec![text.wrap_at(grid.width.ideal.max(self.u(220.0))), grid], self.u(8.0))
+            .align(Align::Start)
+    }
+
+    pub(super) fn coins(self, coins: &'a Coins) -> Frame<'a> {
+        let count = coins.ids.len() + coins.absent as usize;
+        let side = self.u(if count > 15 { 30.0 } else { self.either(52.0, 36.0) });
+        let tiles = Tiles {
+            count,
+            cell: (side, side),
+            gap: side * 0.16,
+            across: if count > 15 { 10 } else { self.either(5, 8) },
+        };
+        Frame::tiles(tiles, 3).behind(move |canvas, area| {
+            let (colours, value) = (palette(coins.tone), coins.value.to_string());
+            let (fill, paint) = if coins.tone == Tone::Special {
+                (colours.tint, colours.text)
+            } else {
+                (colours.solid, colours.on_solid)
+            };
+            let absent: Vec<Rect> =
+                (coins.ids.len()..count).map(|index| tiles.cell(area, index)).collect();
+            canvas.rects(&absent, side, Paint::None, Pen::thin(Paint::Line).dashed(true));
+            for (index, id) in coins.ids.iter().enumerate() {
+                canvas.within(Key("coin", *id), |canvas| {
+                    let at = tiles.cell(area, index).centre();
+                    canvas.disc(at, side / 2.0, fill, Pen::new(colours.line, 1.7));
+                    if side >= 20.0 {
+                        canvas.text(
+                            at,
+                            &value,
+                            self.font(17.0, true, paint).within(&value, side * 0.6),
+                            Anchor::Middle,
+                        );
+                    }
+                });
+            }
+        })
+    }
+
+    pub(super) fn people(self, people: &'a People) -> Frame<'a> {
+        let count = people.each.len();
+        let side = self.u(if people.each.iter().all(Option::is_none) || count > 12 {
+            self.either(30.0, 19.0)
+        } else {
+            self.either(52.0, 40.0)
+        });
+        let across = if self.is_upright { count } else { count.div_ceil(people.rows.max(1)) };
+        let tiles =
+            Tiles { count, cell: (side, side * self.either(1.25, 1.0)), gap: side * 0.1, across };
+        Frame::tiles(tiles, self.either(across, 5)).behind(move |canvas, area| {
+            for (index, sign) in people.each.iter().enumerate() {
+                let at = tiles.cell(area, index).centre();
+                let paint = match sign {
+                    Some(Sign::Wrong) if count > 12 => Paint::Bad,
+                    _ if people.is_quiet => Paint::Line,
+                    _ => Paint::Ink,
+                };
+                canvas.glyph(at, side * 0.92, Glyph::Emblem(Emblem::Person), paint);
+                if let Some(sign) = sign.filter(|_| count <= 12) {
+                    canvas.sign(at.moved(side * 0.3, side * 0.32), side * 0.46, sign);
+                }
+            }
+        })
+    }
+}
+
+impl Canvas<'_> {
+    /// Draws a value. `words` say what a click on it does.
+    pub(super) fn cell(&mut self, cell: &Cell, area: Rect, words: &str) {
+        let (colours, side) = (palette(cell.tone), area.height());
+        let (fill, pen, paint) = match cell.tone {
+            Tone::Pending => (Paint::None, Pen::thin(Paint::Line).dashed(true), Paint::Soft),
+            Tone::Gone => (Paint::PaleBad, Pen::thin(Paint::Bad).dashed(true), Paint::BadInk),
+            Tone::Plain if cell.computed => (Paint::PaleBlue, Pen::thin(Paint::Blue), Paint::Blue),
+            Tone::Plain => (Paint::Surface, Pen::thin(Paint::Line), Paint::Ink),
+            Tone::Quiet => (Paint::Soft, Pen::NONE, Paint::OnBlue),
+            _ => (colours.solid, Pen::NONE, colours.on_solid),
+        };
+        self.within(cell.key, |canvas| {
+            canvas.add_spot(area);
+            canvas.rect(area, if cell.computed { side } else { side * 0.24 }, fill, pen);
+            let font = canvas
+                .style
+                .font(side * 0.44 / canvas.style.scale, true, paint)
+                .within(&cell.value, area.width() - side * 0.25);
+            match cell.sign {
+                Some(sign) if cell.value.is_empty() => {
+                    canvas.glyph(area.centre(), side * 0.62, glyphs::of_sign(sign).0, paint)
+                }
+                sign => {
+                    canvas.text(area.centre(), &cell.value, font, Anchor::Middle);
+                    sign.into_iter().for_each(|sign| {
+                        canvas.sign(
+                            area.at(1.0, 0.0).moved(-3.0, 3.0),
+                            (side * 0.4).clamp(12.0, 26.0),
+                            sign,
+                        )
+                    });
+                }
+            }
+            if let Some(touch) = &cell.touch {
+                canvas.add_touch(area, touch, words.into());
+            }
+        });
+    }
+}

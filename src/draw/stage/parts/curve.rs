@@ -1,0 +1,186 @@
+//! A suspicion that grows with a silence, above the intervals that were seen before.
+
+use faultline_sim::Span;
+use faultline_sim::stage::{Curve, Sign, Tone};
+
+use crate::stage::canvas::{Canvas, Pen};
+use crate::stage::frame::{Frame, TALL};
+use crate::stage::mark::Anchor;
+use crate::stage::palette::Paint;
+use crate::stage::style::Style;
+use crate::{Point, Rect};
+
+impl<'a> Style<'a> {
+    pub(super) fn curve(self, curve: &'a Curve) -> Frame<'a> {
+        let frame = Frame::fixed(self.u(self.either(500.0, 380.0)), self.u(300.0).max(190.0))
+            .fill(8.0)
+            .slack(TALL);
+        frame.behind(move |canvas, area| canvas.curve(curve, area))
+    }
+}
+
+impl Canvas<'_> {
+    fn curve(&mut self, curve: &Curve, area: Rect) {
+        let (note, label) = (self.style.note(Tone::Quiet), self.style.label(Tone::Plain));
+        let names = curve.levels.iter().map(|(_, name, _)| label.width(name)).fold(0.0, f64::max);
+        let axis = Rect {
+            left: area.left + names + self.u(10.0),
+            right: area.right - self.u(16.0),
+            bottom: area.bottom - label.size * 2.4,
+            ..area
+        };
+        let plot = Rect { top: area.top + self.u(40.0), bottom: axis.at(0.0, 0.68).y, ..axis };
+        let threshold = curve.levels.last().map_or(100, |(value, ..)| *value);
+        let x = |span: Span| {
+            axis.at((span.us() as f64 / curve.until.us().max(1) as f64).min(1.0), 0.0).x
+        };
+        let top = threshold as f64 * 1.12;
+        let y = |value: u64| plot.at(0.0, 1.0 - (value as f64 / top).min(1.0)).y;
+        let (now, is_suspected) =
+            (Point { x: x(curve.now.0), y: y(curve.now.1) }, curve.now.1 >= threshold);
+
+        let steps = curve.values.len().saturating_sub(1).max(1) as f64;
+        let shown = curve
+            .values
+            .iter()
+            .position(|value| *value as f64 >= top)
+            .map_or(curve.values.len(), |last| last + 1);
+        let line: Vec<Point> = curve.values[..shown]
+            .iter()
+            .enumerate()
+            .map(|(index, value)| Point { x: axis.at(index as f64 / steps, 0.0).x, y: y(*value) })
+            .collect();
+        let past: Vec<Point> =
+            line.iter().copied().filter(|point| point.x < now.x).chain([now]).collect();
+        self.area(
+            &[&past[..], &[Point { y: plot.bottom, ..now }]].concat(),
+            Paint::PaleSeen,
+            Pen::NONE,
+            1.0,
+        );
+        for value in [0].into_iter().chain(curve.levels.iter().map(|(value, ..)| *value)) {
+            let pen = if value == threshold {
+                Pen::new(Paint::Ink, 2.0).dashed(true)
+            } else {
+                Pen::new(Paint::Wire, 1.2)
+            };
+            self.line(&[axis.left, axis.right].map(|x| Point { x, y: y(value) }), pen);
+        }
+        self.line(&line, Pen::new(Paint::Seen, 1.4).dashed(true));
+        self.line(&past, Pen::new(Paint::Seen, self.u(3.6)));
+        self.line(&[axis.at(0.0, 1.0), axis.at(1.0, 1.0)], Pen::thin(Paint::Line));
+        let pulse = [(0.0, 0.0), (5.0, -34.0), (12.0, 14.0), (17.0, 0.0)]
+            .map(|(dx, dy)| axis.at(0.0, 1.0).moved(self.u(dx), self.u(dy)));
+        self.line(&pulse, Pen::new(Paint::Blue, 2.4));
+        let pile = self.pile(curve, Rect { top: plot.bottom + self.u(14.0), ..axis });
+        if let Some((timeout, _)) = &curve.timeout {
+            self.line(
+                &[plot.top, axis.bottom].map(|y| Point { x: x(*timeout), y }),
+                Pen::new(Paint::DoubtLine, 2.0).dashed(true),
+            );
+        }
+        self.line(&[now, Point { y: axis.bottom, ..now }], Pen::new(Paint::Seen, 2.0));
+        let size = self.u(34.0).max(18.0);
+        if is_suspected {
+            self.sign(now, size, Sign::Seen)
+        } else {
+            self.disc(now, size * 0.26, Paint::Seen, Pen::NONE)
+        }
+
+        // Labels in the order of their importance: a later one is left out if it would cover an earlier one.
+        let (silence, value) = &curve.now_text;
+        let half = self.pill_area(now, silence, false).width() / 2.0;
+        let below = Point {
+            x: now.x.min(area.right - half).max(area.left + half),
+            y: area.bottom - label.size,
+        };
+        self.pill(below, silence, (Tone::Seen, !is_suspected), None);
+        self.try_text(
+            now.moved(0.0, -size * 0.85),
+            value,
+            self.style.font(21.0, true, Paint::Seen),
+            axis,
+        );
+        for (value, name, meaning) in curve.levels.iter().rev() {
+            let font = if *value == threshold { label } else { note };
+            self.try_text(
+                Point { x: area.left + names - font.width(name) / 2.0, y: y(*value) },
+                name,
+                font,
+                area,
+            );
+            let crossing =
+                line.iter().find(|point| point.y <= y(*value)).map_or(axis.right, |point| point.x);
+            let end = crossing.min(now.x.max(crossing - 1.0)) - self.u(34.0);
+            self.try_text(
+                Point { x: end - font.width(meaning) / 2.0, y: y(*value) - font.size * 0.85 },
+                meaning,
+                font,
+                axis,
+            );
+        }
+        if let Some((timeout, text)) = &curve.timeout {
+            let font = self.style.label(Tone::Doubt);
+            let beside = |side: f64, y: f64| Point {
+                x: x(*timeout) + side * (font.width(text) / 2.0 + 8.0),
+                y,
+            };
+            let row = plot.bottom + font.size * 1.1;
+            let limits = [
+                Rect { left: x(*timeout) + 4.0, ..area },
+                Rect { right: x(*timeout) - 4.0, ..area },
+            ];
+            let _ = self.try_text(beside(1.0, row), text, font, limits[0])
+                || self.try_text(beside(-1.0, row), text, font, limits[1]);
+        }
+        let font = self.style.label(Tone::Special);
+        let at = Point {
+            x: pile - font.width(&curve.intervals_text) / 2.0 - self.u(14.0),
+            y: (plot.bottom + axis.bottom * 2.0) / 3.0,
+        };
+        self.try_text(
+            at,
+            &curve.intervals_text,
+            font,
+            Rect { left: axis.left + self.u(24.0), right: pile, ..axis },
+        );
+        if self.is_free(Rect::sized(
+            area.left,
+            below.y - 8.0,
+            note.width("Last heartbeat") + 6.0,
+            16.0,
+        )) {
+            self.text(Point { x: area.left, ..below }, "Last heartbeat", note, Anchor::Start);
+        }
+    }
+
+    /// Draws a dot for each interval, and returns the left edge of the pile.
+    fn pile(&mut self, curve: &Curve, area: Rect) -> f64 {
+        let size = self.u(14.0).max(6.0);
+        let mut bins = vec![0_u32; (area.width() / size) as usize + 1];
+        for interval in &curve.intervals {
+            let bin = (interval.us() as f64 / curve.until.us().max(1) as f64).min(1.0)
+                * area.width()
+                / size;
+            bins[bin as usize] += 1;
+        }
+        let step = ((area.height() - size)
+            / f64::from(bins.iter().copied().max().unwrap_or(1).max(1)))
+        .min(size);
+        let dot = |bin: usize, level: u32| {
+            Rect::sized(
+                area.left + bin as f64 * size,
+                area.bottom - size - f64::from(level) * step,
+                size * 0.9,
+                size * 0.9,
+            )
+        };
+        let dots: Vec<Rect> = bins
+            .iter()
+            .enumerate()
+            .flat_map(|(bin, count)| (0..*count).map(move |level| dot(bin, level)))
+            .collect();
+        self.rects(&dots, size, Paint::Blue, Pen::NONE);
+        dots.first().map_or(area.left, |dot| dot.left)
+    }
+}

@@ -1,0 +1,93 @@
+//! The latest messages between two parties, one row each.
+
+use faultline_sim::stage::{Key, Sign, Tone, Touch, Transmission};
+
+use crate::Rect;
+use crate::stage::canvas::{Canvas, Pen};
+use crate::stage::frame::{Frame, TALL};
+use crate::stage::palette::Paint;
+use crate::stage::style::Style;
+
+/// The number of rows that there is room for.
+const ROWS: usize = 4;
+
+impl<'a> Style<'a> {
+    pub(super) fn exchange(self, messages: &'a [Transmission]) -> Frame<'a> {
+        let row = (self.label(Tone::Plain).size * 4.0).max(self.u(70.0));
+        Frame::fixed(self.u(300.0).max(170.0), row * ROWS as f64).fill(8.0).slack(TALL).behind(
+            move |canvas, area| {
+                let height = area.height() / ROWS as f64;
+                for (index, message) in
+                    messages[messages.len().saturating_sub(ROWS)..].iter().enumerate()
+                {
+                    let strip = Rect::sized(
+                        area.left,
+                        area.top + index as f64 * height,
+                        area.width(),
+                        height,
+                    );
+                    canvas.within(Key("message", message.id.0), |canvas| {
+                        canvas.transmission(message, strip)
+                    });
+                }
+            },
+        )
+    }
+}
+
+impl Canvas<'_> {
+    fn transmission(&mut self, message: &Transmission, strip: Rect) {
+        let (scene, size) = (self.style.scene, self.u(36.0).max(20.0));
+        let (left, right) = (strip.at(0.0, 0.58), strip.at(1.0, 0.58).moved(-size * 1.1, 0.0));
+        let (from, to) = if message.is_reply { (right, left) } else { (left, right) };
+        let duration = message.arrives_at.since(message.sent_at).us().max(1) as f64;
+        let reach = if message.loss.is_some() { 0.66 } else { 1.0 };
+        let gone = (scene.time.since(message.sent_at).us() as f64 / duration).min(1.0);
+        let (tip, pen) =
+            (from.towards(to, gone * reach), Pen::new(Paint::Blue, self.u(2.8).max(1.8)));
+        self.line(&[tip, to], Pen::thin(Paint::Line).dashed(true));
+        let note = self.style.note(message.reason.1);
+        let above = left.moved(note.width(&message.reason.0) / 2.0, -note.size * 1.9);
+        self.try_text(above, &message.reason.0, note, strip);
+        match &message.loss {
+            _ if gone < 1.0 => self.line(&[from, tip], pen),
+            None => self.arrow(&[from, to], pen, self.u(9.0)),
+            Some(loss) => {
+                self.line(&[from, tip], pen);
+                self.sign(tip, size, Sign::Wrong);
+                self.try_text(
+                    tip.moved(0.0, -note.size * 1.9),
+                    loss,
+                    self.style.label(Tone::Bad),
+                    strip,
+                );
+            }
+        }
+        if let Some(sign) = message.result {
+            self.sign(right.moved(size * 0.6, 0.0), size * 0.9, sign);
+        }
+        // The label travels with the message, and comes to rest in the middle of what was covered.
+        let half = self.pill_area(from, &message.label, true).width() / 2.0 / from.distance(to);
+        let rest = if message.loss.is_some() { half.min(0.5) } else { 0.5 };
+        let at = from.towards(
+            to,
+            if gone < 1.0 {
+                (gone * reach).clamp(half.min(0.5), (1.0 - half).max(0.5))
+            } else {
+                rest
+            },
+        );
+        let direction = crate::Point { x: if message.is_reply { -1.0 } else { 1.0 }, y: 0.0 };
+        self.pill(at, &message.label, (Tone::Special, message.is_reply), Some(direction));
+        if let Some(flight) = scene.messages.iter().find(|flight| flight.message.id == message.id) {
+            let flight = &flight.message;
+            let words =
+                format!("{} from {} to {}: {}", flight.kind, flight.from, flight.to, flight.text);
+            self.add_touch(
+                self.pill_area(at, &message.label, true).inset(-1.0),
+                &Touch::Message(message.id),
+                words,
+            );
+        }
+    }
+}

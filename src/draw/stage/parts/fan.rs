@@ -1,0 +1,198 @@
+//! The calls that one request causes, as a tree through the layers.
+
+use faultline_sim::stage::{Call, Emblem, Fan, Key, Layer, Look, Sign, Tone, Touch};
+
+use crate::stage::canvas::{Canvas, Pen};
+use crate::stage::frame::{Frame, TALL};
+use crate::stage::glyphs::Glyph;
+use crate::stage::mark::Anchor;
+use crate::stage::palette::Paint;
+use crate::stage::shapes::s_curve;
+use crate::stage::style::Style;
+use crate::{Point, Rect};
+
+impl<'a> Style<'a> {
+    pub(super) fn fan(self, fan: &'a Fan) -> Frame<'a> {
+        let count = fan.layers.len() as f64;
+        let (width, height) = self.either(
+            (self.u(210.0) * count, self.u(340.0)),
+            (self.u(400.0), self.u(80.0) * count + 70.0),
+        );
+        Frame::fixed(width, height)
+            .fill(8.0)
+            .slack(TALL)
+            .behind(move |canvas, area| canvas.fan(fan, area))
+    }
+}
+
+impl Canvas<'_> {
+    fn fan(&mut self, fan: &Fan, area: Rect) {
+        let (is_upright, last) = (self.style.is_upright, fan.layers.len().saturating_sub(1));
+        // The store is nearly twice as large as a service, and the gaps are nearly as large as one.
+        let total = last as f64 * 1.8 + 1.9;
+        let (mut before, mut lines, mut dots): (Vec<Point>, Vec<_>, Vec<_>) = Default::default();
+        for (index, layer) in fan.layers.iter().enumerate() {
+            let (from, to) = (
+                index as f64 * 1.8 / total,
+                (index as f64 * 1.8 + if index == last { 1.9 } else { 1.1 }) / total,
+            );
+            let slot = match is_upright {
+                true => Rect { top: area.at(0.0, from).y, bottom: area.at(0.0, to).y, ..area },
+                false => Rect { left: area.at(from, 0.0).x, right: area.at(to, 0.0).x, ..area },
+            };
+            let mut inside = slot;
+            self.within(Key::node(layer.node), |canvas| {
+                inside = canvas.layer(layer, slot, (index == 0, index == last))
+            });
+            if let Some(calls) = index
+                .checked_sub(1)
+                .map(|before| fan.layers[before].calls.len())
+                .filter(|calls| *calls > 0 && layer.calls.len() > *calls)
+            {
+                let at = if is_upright {
+                    area.at(0.08, from - 0.35 / total)
+                } else {
+                    area.at(from - 0.35 / total, 0.0).moved(0.0, self.u(62.0))
+                };
+                self.pill(
+                    at,
+                    &format!("× {}", layer.calls.len().div_ceil(calls)),
+                    (Tone::Doubt, true),
+                    None,
+                );
+            }
+            let count = layer.calls.len().max(1) as f64;
+            let spread = |call: usize| (call as f64 + 0.5) / count;
+            let entry = |call: usize| match (is_upright, index == last) {
+                (true, false) => inside.at(spread(call), 0.5),
+                (true, true) => Point { y: slot.top, ..inside.at(spread(call), 0.0) },
+                (false, false) => inside.at(0.5, spread(call)),
+                (false, true) => Point { x: slot.left, ..inside.at(0.0, spread(call)) },
+            };
+            let thick = (self.u(9.0) / libm::sqrt(count)).clamp(0.8, self.u(4.5));
+            let from_parent = |(call, it): (usize, &Call)| {
+                Some((s_curve(*before.get(it.parent)?, entry(call), is_upright, 12), *it, thick))
+            };
+            lines.extend(layer.calls.iter().enumerate().filter_map(from_parent));
+            before = (0..layer.calls.len()).map(entry).collect();
+            match index {
+                0 => {}
+                _ if index == last => self.outcomes(&layer.calls, inside),
+                _ => {
+                    let size = (if is_upright { inside.width() } else { inside.height() } / count
+                        * 0.85)
+                        .min(self.u(if is_upright { 36.0 } else { 56.0 }));
+                    dots.extend(
+                        before
+                            .iter()
+                            .zip(&layer.calls)
+                            .map(|(at, call)| (*at, size, call.is_retry)),
+                    );
+                }
+            }
+        }
+        for (line, call, thick) in lines {
+            self.line(
+                &line,
+                Pen::new(if call.is_retry { Paint::Doubt } else { Paint::Blue }, thick),
+            );
+        }
+        for (at, size, is_retry) in dots {
+            if is_retry {
+                self.sign(at, size, Sign::Retry)
+            } else {
+                self.dot(at, size, Look::Waits, None)
+            }
+        }
+        if let Some(client) = fan.layers.first() {
+            self.within(Key::node(client.node), |canvas| canvas.fan_user(client));
+        }
+    }
+
+    /// Draws the housing and the caption of a layer, and returns the room for its calls.
+    fn layer(&mut self, layer: &Layer, slot: Rect, (is_client, is_store): (bool, bool)) -> Rect {
+        let tone = if layer.is_faulty { Tone::Bad } else { Tone::Plain };
+        self.add_spot(slot);
+        self.add_touch(slot, &Touch::Node(layer.node), format!("{} ({})", layer.title, layer.node));
+        match (is_client, is_store) {
+            (true, _) => {}
+            (_, true) => self.drum(slot, tone),
+            (_, false) => self.card(slot, tone),
+        }
+        if layer.is_faulty {
+            self.badge(slot, false, Sign::Fault);
+        }
+        let count = layer.calls.len();
+        let figure = format!(
+            "{count} {}{}",
+            if is_client { "request" } else { "call" },
+            if count == 1 { "" } else { "s" }
+        );
+        let (title, large) = (
+            self.style.title(Tone::Plain),
+            self.style.font(self.style.either(30.0, 22.0), true, self.style.title(tone).paint),
+        );
+        let height = title.line_height() + large.line_height();
+        let (at, inside) = match self.style.is_upright {
+            true => (
+                Point { x: slot.left + 48.0, y: slot.centre().y - height / 2.0 },
+                Rect { left: slot.left + 100.0, ..slot.inset(6.0) },
+            ),
+            false => {
+                let top = slot.top
+                    + if is_store { 2.0 * self.lid(slot) + self.u(4.0) } else { self.u(16.0) };
+                (
+                    Point { y: top, ..slot.centre() },
+                    Rect { top: slot.top + height + self.u(58.0), ..slot.inset(self.u(20.0)) },
+                )
+            }
+        };
+        self.text(at.moved(0.0, title.line_height() / 2.0), &layer.title, title, Anchor::Middle);
+        self.text(
+            at.moved(0.0, height - large.line_height() / 2.0),
+            &figure,
+            large,
+            Anchor::Middle,
+        );
+        if is_client {
+            self.set_body(
+                Rect::around(inside.centre(), self.u(self.style.either(42.0, 30.0))),
+                false,
+            );
+        }
+        if is_store && self.style.is_upright {
+            Rect { top: slot.top + 2.0 * self.lid(slot), ..inside }
+        } else {
+            inside
+        }
+    }
+
+    fn fan_user(&mut self, client: &Layer) {
+        let Some(body) = self.spot(self.key).map(|spot| spot.body) else { return };
+        if self.style.is_down(self.key) {
+            return self.cracked_disc(body.centre(), body.width() / 2.0);
+        }
+        self.rect(body, body.width() * 0.28, Paint::Surface, Pen::thin(Paint::Wire));
+        self.glyph(body.centre(), body.width() * 0.54, Glyph::Emblem(Emblem::Person), Paint::Ink);
+        match client.calls.first().map(|call| call.look) {
+            Some(Look::Served) => self.badge(body, false, Sign::Right),
+            Some(Look::Failed | Look::Rejected) => self.badge(body, false, Sign::Wrong),
+            Some(Look::Waits | Look::Abandoned) | None => {}
+        }
+    }
+
+    /// Fills an area with a dot for each call.
+    fn outcomes(&mut self, calls: &[Call], area: Rect) {
+        let count = calls.len().max(16) as f64;
+        let columns = libm::sqrt(count * area.width() / area.height().max(1.0)).ceil();
+        let rows = (count / columns).ceil();
+        let size = (area.width() / columns).min(area.height() / rows).min(self.u(40.0)) * 0.84;
+        for (index, call) in calls.iter().enumerate() {
+            let at = area.at(
+                (index as f64 % columns + 0.5) / columns,
+                ((index as f64 / columns).floor() + 0.5) / rows,
+            );
+            self.dot(at, size, call.look, None);
+        }
+    }
+}

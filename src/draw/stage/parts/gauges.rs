@@ -1,0 +1,299 @@
+//! Quantities and states: tanks, meters, ranges, plots, switches and phases.
+
+use std::f64::consts::{PI, TAU};
+
+use faultline_sim::stage::{Figure, Key, Phases, Plot, Ranges, Side, Tank, Tone};
+
+use crate::stage::canvas::{Canvas, Pen};
+use crate::stage::frame::{Align, Frame, Table};
+use crate::stage::mark::Anchor;
+use crate::stage::palette::{Paint, is_coloured, palette};
+use crate::stage::shapes::arc;
+use crate::stage::style::Style;
+use crate::{Point, Rect};
+
+fn fraction(value: u64, max: u64) -> f64 {
+    (value as f64 / max.max(1) as f64).min(1.0)
+}
+
+/// Returns the tone of a level, which is blue unless it has a colour of its own.
+fn level(tone: Tone) -> Tone {
+    if is_coloured(tone) { tone } else { Tone::Special }
+}
+
+impl<'a> Style<'a> {
+    pub(super) fn tank(self, tank: &'a Tank) -> Frame<'a> {
+        let limit = tank.limit.as_ref().map_or("", |(_, text)| text);
+        if tank.upright {
+            let vessel =
+                Frame::fixed(self.u(self.either(260.0, 220.0)), self.u(self.either(150.0, 96.0)))
+                    .grow(1.0, self.u(90.0));
+            let vessel =
+                vessel.slack(self.u(90.0)).behind(move |canvas, area| canvas.vessel(tank, area));
+            return Frame::column(
+                vec![vessel, Frame::text(limit, self.note(Tone::Quiet), Anchor::Middle)],
+                self.u(8.0),
+            );
+        }
+        let bar = Frame::fixed(self.u(90.0), self.u(22.0))
+            .prefer(self.u(150.0))
+            .behind(move |canvas, area| canvas.meter(tank, area));
+        let text = Frame::text(&tank.text, self.label(tank.tone), Anchor::Start);
+        let frames = vec![text, bar, Frame::text(limit, self.note(Tone::Quiet), Anchor::End)];
+        Frame::column(frames, self.u(9.0))
+            .align(Align::Stretch)
+            .steady(self.u(40.0))
+            .grow(2.0, self.u(300.0))
+    }
+
+    pub(super) fn ranges(self, ranges: &'a Ranges) -> Frame<'a> {
+        let rows = ranges.ranges.iter().map(|range| {
+            let bar =
+                Frame::fixed(self.u(160.0), self.u(24.0)).fill(4.0).behind(move |canvas, area| {
+                    let (colours, half) = (palette(level(range.tone)), area.height() / 2.0);
+                    let x = |value| {
+                        area.left + half + (area.width() - 2.0 * half) * fraction(value, ranges.max)
+                    };
+                    canvas.line(&[area.at(0.0, 0.5), area.at(1.0, 0.5)], Pen::thin(Paint::Wire));
+                    canvas.rect(
+                        Rect {
+                            left: x(range.least) - half,
+                            right: x(range.greatest) + half,
+                            ..area
+                        },
+                        half,
+                        colours.tint,
+                        Pen::thin(colours.line),
+                    );
+                    canvas.disc(
+                        Point { x: x(range.value), ..area.centre() },
+                        half * 0.6,
+                        colours.solid,
+                        Pen::NONE,
+                    );
+                });
+            vec![
+                Frame::text(&range.text, self.label(range.tone), Anchor::Start)
+                    .steady(self.u(60.0)),
+                bar,
+            ]
+        });
+        let rows = rows.chain([vec![Frame::default(), self.axis(&ranges.ends)]]);
+        match self.is_upright {
+            true => Frame::column(rows.flatten().collect(), self.u(4.0)).align(Align::Stretch),
+            false => Frame::table(Table {
+                rows: rows.collect(),
+                gaps: (self.u(24.0), self.u(10.0)),
+                cards: Vec::new(),
+            }),
+        }
+    }
+
+    /// Returns the labels at the two ends of an axis.
+    fn axis(self, (from, to): &(String, String)) -> Frame<'a> {
+        let text = |text, anchor| Frame::text(text, self.font(14.0, false, Paint::Soft), anchor);
+        Frame::row(
+            vec![
+                text(from, Anchor::Start),
+                Frame::fixed(8.0, 0.0).fill(1.0),
+                text(to, Anchor::End),
+            ],
+            0.0,
+        )
+    }
+
+    pub(super) fn plot(self, plot: &'a Plot) -> Frame<'a> {
+        let names = plot
+            .names
+            .into_iter()
+            .zip(plot.tones)
+            .map(|(name, tone)| Frame::text(name, self.label(level(tone)), Anchor::Start));
+        let mark = plot.mark.as_ref().map_or("", |(_, text)| text);
+        let legend =
+            names.chain([Frame::text(mark, self.label(Tone::Plain), Anchor::Start)]).collect();
+        let area = Frame::fixed(self.u(200.0), self.u(56.0))
+            .slack(self.u(70.0))
+            .behind(move |canvas, area| canvas.plot(plot, area));
+        let legend =
+            Frame::column(vec![self.wrapped(legend, self.u(22.0))], 0.0).align(Align::Start);
+        Frame::column(vec![legend, area, self.axis(&plot.ends)], self.u(5.0))
+            .align(Align::Stretch)
+            .fill(4.0)
+    }
+
+    pub(super) fn toggle(self, key: Key, is_on: bool, text: &str, note: &str) -> Frame<'a> {
+        let height = self.u(38.0).max(24.0);
+        let switch = Frame::fixed(height * 1.85, height).behind(move |canvas, area| {
+            canvas.rect(area, height, if is_on { Paint::Blue } else { Paint::Line }, Pen::NONE);
+            let at = Point {
+                x: if is_on { area.right - height / 2.0 } else { area.left + height / 2.0 },
+                ..area.centre()
+            };
+            canvas.within(Key("knob", key.1 << 8 | key.0.len() as u64), |canvas| {
+                canvas.disc(at, height * 0.39, Paint::Surface, Pen::NONE)
+            });
+        });
+        let caption = Figure::label(text, Tone::Plain)
+            .note(note, if is_on { Tone::Quiet } else { Tone::Doubt })
+            .side(Side::Right);
+        Frame::row(vec![switch, self.figure(&caption)], self.u(14.0))
+    }
+
+    pub(super) fn phases(self, phases: &'a Phases) -> Frame<'a> {
+        let font = self.label(Tone::Plain);
+        let pills = phases.names.iter().enumerate().flat_map(|(index, name)| {
+            let arrow =
+                Frame::fixed(self.u(self.either(44.0, 24.0)), 8.0).behind(|canvas, area| {
+                    canvas.arrow(
+                        &[area.at(0.2, 0.5), area.at(0.8, 0.5)],
+                        Pen::thin(Paint::Line),
+                        4.5,
+                    );
+                });
+            let pill = Frame::fixed(font.width(name) + font.size * 1.5, font.size * 2.1).behind(
+                move |canvas, area| {
+                    let colours =
+                        palette(if phases.is_normal { Tone::Special } else { Tone::Doubt });
+                    let (fill, pen, paint) = match index == phases.current {
+                        true => (colours.tint, Pen::new(colours.line, 1.8), Paint::Ink),
+                        false => (Paint::Sunken, Pen::NONE, Paint::Soft),
+                    };
+                    canvas.rect(area, area.height(), fill, pen);
+                    canvas.text(area.centre(), name, font.painted(paint), Anchor::Middle);
+                },
+            );
+            [arrow, pill]
+        });
+        self.wrapped(pills.skip(1).collect(), 0.0)
+    }
+}
+
+impl Canvas<'_> {
+    fn vessel(&mut self, tank: &Tank, area: Rect) {
+        self.set_body(area, false);
+        let (round, colours) = (self.u(20.0), palette(level(tank.tone)));
+        let corner = |x: f64, from: f64| {
+            arc(Point { x, y: area.bottom - round }, (round, round), from, from + PI / 2.0)
+        };
+        let floor = [corner(area.right - round, 0.0), corner(area.left + round, PI / 2.0)].concat();
+        let surface =
+            (area.bottom - area.height() * fraction(tank.value, tank.max)).min(area.bottom - round);
+        let phase = self.style.scene.time.0 as f64 / 1e6 * 2.0;
+        let wave = (0..=32).map(|step| {
+            let x = f64::from(step) / 32.0;
+            Point {
+                x: area.at(x, 0.0).x,
+                y: (surface + self.u(3.0) * libm::sin(x * 2.5 * TAU + phase)).max(area.top),
+            }
+        });
+        let fill = if tank.tone == Tone::Doubt { Paint::Doubt } else { colours.tint };
+        if tank.value > 0 {
+            self.area(&wave.chain(floor.iter().copied()).collect::<Vec<_>>(), fill, Pen::NONE, 1.0);
+        }
+        let pen =
+            Pen::new(if tank.tone == Tone::Bad { Paint::Bad } else { Paint::Ink }, self.u(4.0));
+        self.line(&[vec![area.at(1.0, 0.0)], floor, vec![area.at(0.0, 0.0)]].concat(), pen);
+        // The first word is the reading. It is written in the liquid if that is deep enough, or else above it.
+        let (figure, rest) = tank.text.split_once(' ').unwrap_or((&tank.text, ""));
+        let (large, small) =
+            (self.style.font(38.0, true, Paint::Ink), self.style.note(Tone::Plain));
+        let lines =
+            crate::stage::letters::lines(rest, small.size, false, area.width() - self.u(24.0));
+        let height = large.size * 1.15 + lines.len() as f64 * small.line_height();
+        let is_inside = area.bottom - surface > area.height() / 2.0;
+        let middle =
+            if is_inside { (surface + area.bottom) / 2.0 } else { (area.top + surface) / 2.0 };
+        let top = (middle - height / 2.0).clamp(area.top, (area.bottom - height).max(area.top));
+        let paint = if is_inside && fill == Paint::Doubt { Paint::OnBright } else { Paint::Ink };
+        let at = Point { x: area.centre().x, y: top + large.size * 0.55 };
+        self.text(at, figure, large.painted(paint), Anchor::Middle);
+        for (index, line) in lines.iter().enumerate() {
+            self.text(
+                at.moved(0.0, large.size * 0.6 + (index as f64 + 0.5) * small.line_height()),
+                line,
+                small.painted(paint),
+                Anchor::Middle,
+            );
+        }
+    }
+
+    /// Draws a bar. What exceeds the limit is red.
+    fn meter(&mut self, tank: &Tank, area: Rect) {
+        let x = |value| area.left + area.width() * fraction(value, tank.max);
+        let (limit, round) = (tank.limit.as_ref().map(|(at, _)| *at), area.height());
+        let is_over = limit.is_some_and(|limit| tank.value > limit);
+        match tank.tone {
+            Tone::Pending => {
+                return self.rect(
+                    Rect { right: x(tank.value), ..area },
+                    round,
+                    Paint::None,
+                    Pen::thin(Paint::DoubtLine).dashed(true),
+                );
+            }
+            _ => self.rect(area, round, Paint::Sunken, Pen::NONE),
+        }
+        let fill =
+            if tank.tone == Tone::Good { Paint::Good } else { palette(level(tank.tone)).solid };
+        self.rect(
+            Rect { right: x(tank.value), ..area },
+            round,
+            if is_over { Paint::Bad } else { fill },
+            Pen::NONE,
+        );
+        let Some(limit) = limit else { return };
+        if is_over {
+            self.rect(Rect { right: x(limit), ..area }, round, Paint::Blue, Pen::NONE);
+            self.rect(
+                Rect { left: area.left.max(x(limit) - round), right: x(limit), ..area },
+                0.0,
+                Paint::Blue,
+                Pen::NONE,
+            );
+        }
+        self.rect(
+            Rect::centred(
+                Point { x: x(limit), ..area.centre() },
+                3.0,
+                area.height() + self.u(14.0),
+            ),
+            1.5,
+            Paint::Ink,
+            Pen::NONE,
+        );
+    }
+
+    /// Draws two stacked series as steps.
+    fn plot(&mut self, plot: &Plot, area: Rect) {
+        let (count, most) = (
+            plot.bars.len().max(1) as f64,
+            plot.bars.iter().map(|[low, high]| low + high).max().unwrap_or(1),
+        );
+        let steps = |of: fn(&[u64; 2]) -> u64| -> Vec<Point> {
+            let step = |(index, bar): (usize, &[u64; 2])| {
+                [0.0, 1.0]
+                    .map(|end| area.at((index as f64 + end) / count, 1.0 - fraction(of(bar), most)))
+            };
+            plot.bars.iter().enumerate().flat_map(step).collect()
+        };
+        let series = [
+            (steps(|[low, high]| low + high), plot.tones[1]),
+            (steps(|[low, _]| *low), plot.tones[0]),
+        ];
+        for (line, tone) in series {
+            let colours = palette(level(tone));
+            self.area(
+                &[&line[..], &[area.at(1.0, 1.0), area.at(0.0, 1.0)]].concat(),
+                colours.tint,
+                Pen::NONE,
+                1.0,
+            );
+            self.line(&line, Pen::new(colours.line, 1.8));
+        }
+        self.line(&[area.at(0.0, 1.0), area.at(1.0, 1.0)], Pen::thin(Paint::Line));
+        if let Some((at, _)) = &plot.mark {
+            let x = (*at as f64 / 100.0 / count).min(1.0);
+            self.line(&[area.at(x, 0.0), area.at(x, 1.0)], Pen::new(Paint::Ink, 2.5));
+        }
+    }
+}

@@ -1,0 +1,276 @@
+//! Values in columns and rows: the bits of a word with their checks, or disks with their blocks.
+
+use std::ops::Range;
+
+use faultline_sim::stage::{Column, Grid, GridRow, Key, Sign, Tone};
+
+use crate::stage::canvas::{Canvas, Pen};
+use crate::stage::frame::Frame;
+use crate::stage::mark::Anchor;
+use crate::stage::palette::{Paint, palette};
+use crate::stage::style::Style;
+use crate::{Point, Rect};
+
+/// The least distance between two cells that can be pressed, in CSS pixels.
+const PITCH_MIN: f64 = 27.0;
+
+/// The sizes of a grid.
+#[derive(Clone, Copy)]
+struct Measures {
+    /// Whether the columns are drums.
+    is_framed: bool,
+    /// The widths of the text before and after the rows.
+    before: f64,
+    after: f64,
+    /// The least width of a column.
+    pitch: f64,
+    /// The heights above and below the rows.
+    head: f64,
+    foot: f64,
+}
+
+/// A row with a verdict is a check of the first row, and is drawn as a band of smaller cells.
+fn is_band(row: &GridRow, is_framed: bool) -> bool {
+    !is_framed && row.sign.is_some()
+}
+
+impl<'a> Style<'a> {
+    /// Returns the grid, in several pieces if its columns do not fit side by side.
+    pub(super) fn grid(self, key: Key, grid: &'a Grid) -> Frame<'a> {
+        let (font, is_framed) =
+            (self.label(Tone::Plain), grid.columns.iter().any(|column| column.framed));
+        let widest = |texts: &mut dyn Iterator<Item = &String>| {
+            texts.map(|text| font.width(text)).fold(0.0, f64::max)
+        };
+        let smallest = self.font(0.0, true, Paint::Ink);
+        let value = grid
+            .rows
+            .iter()
+            .flat_map(|row| &row.cells)
+            .map(|cell| smallest.width(&cell.value))
+            .fold(0.0, f64::max);
+        let heads =
+            widest(&mut grid.columns.iter().flat_map(|column| [&column.head, &column.note]));
+        let (before, notes) = (
+            widest(&mut grid.rows.iter().map(|row| &row.text)),
+            widest(&mut grid.rows.iter().map(|row| &row.note)),
+        );
+        let has_signs = grid.rows.iter().any(|row| row.sign.is_some());
+        let line = font.line_height();
+        let measures = Measures {
+            is_framed,
+            before: if before > 0.0 { before + self.u(14.0) } else { 0.0 },
+            after: if has_signs { self.u(42.0).max(26.0) } else { 0.0 }
+                + if self.is_upright || notes == 0.0 { 0.0 } else { notes + self.u(8.0) },
+            pitch: if is_framed {
+                (value + 22.0).max(heads + 6.0).max(44.0)
+            } else {
+                (value + 10.0).max(PITCH_MIN)
+            },
+            head: if is_framed { self.u(44.0) } else { line + self.u(10.0) },
+            foot: if is_framed { self.u(30.0) + 2.0 * line } else { self.u(8.0) },
+        };
+        let (count, room) = (
+            grid.columns.len().max(1),
+            self.width * self.either(0.7, 1.0) - measures.before - measures.after,
+        );
+        let across = count.div_ceil(count.div_ceil(((room / measures.pitch) as usize).max(1)));
+        let piece = |from: usize| {
+            self.grid_piece(
+                key,
+                grid,
+                from..(from + across).min(grid.columns.len()),
+                across,
+                measures,
+            )
+        };
+        Frame::column((0..count).step_by(across).map(piece).collect(), self.u(10.0))
+    }
+
+    fn grid_piece(
+        self,
+        key: Key,
+        grid: &'a Grid,
+        columns: Range<usize>,
+        across: usize,
+        measures: Measures,
+    ) -> Frame<'a> {
+        let Measures { is_framed, before, after, pitch, head, foot } = measures;
+        let largest = self.u(if is_framed { 190.0 } else { 98.0 }).max(pitch);
+        let weights: f64 = grid.rows.iter().map(|row| weight(row, is_framed)).sum();
+        let least = self.u(44.0).max(PITCH_MIN) * weights;
+        let most = (self.width * 0.7 / across as f64)
+            .clamp(PITCH_MIN, self.u(if is_framed { 120.0 } else { 110.0 }))
+            * weights;
+        Frame::fixed(before + after + pitch * across as f64, head + least + foot)
+            .prefer(
+                before
+                    + after
+                    + (largest * 0.6).min(self.width * 0.5 / across as f64).max(pitch)
+                        * across as f64,
+            )
+            .grow(6.0, (largest - pitch) * across as f64 * 0.55)
+            .slack((most - least).max(0.0))
+            .behind(move |canvas, area| {
+                let cells = Rect {
+                    left: area.left + before,
+                    top: area.top + head,
+                    right: area.right - after,
+                    bottom: area.bottom - foot,
+                };
+                let pitch = cells.width() / across as f64;
+                for (index, column) in grid.columns[columns.clone()].iter().enumerate() {
+                    let left = cells.left + index as f64 * pitch;
+                    canvas.within(column.key, |canvas| {
+                        canvas.column(column, Rect { left, right: left + pitch, ..area }, foot)
+                    });
+                }
+                let mut top = cells.top;
+                for (index, row) in grid.rows.iter().enumerate() {
+                    let height = cells.height() * weight(row, is_framed) / weights;
+                    let strip = Rect::sized(cells.left, top, pitch * columns.len() as f64, height);
+                    canvas.within(Grid::row_key(key, index), |canvas| {
+                        canvas.grid_row(grid, row, columns.clone(), strip, measures)
+                    });
+                    top += height;
+                }
+                for (index, _) in grid.columns[columns.clone()]
+                    .iter()
+                    .enumerate()
+                    .filter(|(_, it)| !it.framed && it.tone == Tone::Bad)
+                {
+                    let outline = Rect::sized(
+                        cells.left + index as f64 * pitch,
+                        area.top,
+                        pitch,
+                        area.height(),
+                    );
+                    canvas.rect(outline, pitch * 0.25, Paint::None, Pen::new(Paint::Bad, 1.8));
+                }
+            })
+    }
+}
+
+/// Returns the share of the height that a row gets.
+fn weight(row: &GridRow, is_framed: bool) -> f64 {
+    if is_framed || is_band(row, is_framed) { 1.0 } else { 1.4 }
+}
+
+impl Canvas<'_> {
+    /// Draws a column's drum with its caption below, or only its head.
+    fn column(&mut self, column: &Column, area: Rect, foot: f64) {
+        let (font, note) = (self.style.label(Tone::Plain), self.style.note(column.tone));
+        let (line, is_down) = (font.line_height(), self.style.is_down(self.key));
+        let caption = match column.framed {
+            true => {
+                let gap = area.width() * 0.07;
+                let drum = Rect {
+                    left: area.left + gap,
+                    right: area.right - gap,
+                    bottom: area.bottom - 2.0 * line - self.u(6.0),
+                    ..area
+                };
+                self.add_spot(drum);
+                self.drum(drum, column.tone);
+                let at = area.at(0.5, 1.0);
+                self.text(
+                    at.moved(0.0, -1.5 * line),
+                    &column.head,
+                    if is_down { font.painted(Paint::BadInk) } else { font },
+                    Anchor::Middle,
+                );
+                self.text(
+                    at.moved(0.0, -0.5 * line),
+                    &column.note,
+                    if is_down { note.painted(Paint::BadInk) } else { note },
+                    Anchor::Middle,
+                );
+                Rect { top: area.bottom - foot + self.u(10.0), ..area }
+            }
+            false => {
+                self.text(
+                    area.at(0.5, 0.0).moved(0.0, line * 0.75),
+                    &column.head,
+                    note,
+                    Anchor::Middle,
+                );
+                Rect { bottom: area.top + line.max(24.0), ..area }
+            }
+        };
+        if let Some((touch, words)) = &column.touch {
+            self.add_touch(caption, touch, words.clone());
+        }
+    }
+
+    fn grid_row(
+        &mut self,
+        grid: &Grid,
+        row: &GridRow,
+        columns: Range<usize>,
+        strip: Rect,
+        measures: Measures,
+    ) {
+        let (pitch, is_band) =
+            (strip.width() / columns.len().max(1) as f64, is_band(row, measures.is_framed));
+        let (font, middle) = (self.style.label(Tone::Plain), strip.centre().y);
+        let tone = match row.sign {
+            Some(Sign::Seen) => Tone::Seen,
+            Some(Sign::Right) => Tone::Good,
+            Some(Sign::Wrong | Sign::Fault) => Tone::Bad,
+            Some(Sign::Alert) => Tone::Doubt,
+            _ => Tone::Plain,
+        };
+        self.add_spot(Rect { right: strip.right + measures.after, ..strip });
+        if is_band {
+            let band = Rect::centred(strip.centre(), strip.width(), strip.height() * 0.78);
+            self.rect(
+                band,
+                band.height(),
+                if row.lit { palette(tone).tint } else { Paint::Sunken },
+                Pen::NONE,
+            );
+        }
+        self.text(
+            Point { x: strip.left - measures.before, y: middle },
+            &row.text,
+            font,
+            Anchor::Start,
+        );
+        for (index, cell) in row.cells[columns.clone()].iter().enumerate() {
+            if cell.tone == Tone::Quiet && cell.value.is_empty() {
+                continue;
+            }
+            let side = match (is_band, measures.is_framed) {
+                (true, _) => (strip.height() * 0.52).min(pitch * 0.8).max(17.0),
+                (false, true) => (strip.height() * 0.62).min(pitch * 0.6).max(24.0),
+                (false, false) => (strip.height() * 0.8).min(pitch * 0.84).max(24.0),
+            };
+            let needed = font.within(&cell.value, pitch * 0.6).width(&cell.value) + side * 0.5;
+            let width = needed
+                .clamp(side, (pitch * if measures.is_framed { 0.78 } else { 0.92 }).max(side));
+            let at = Point { x: strip.left + (index as f64 + 0.5) * pitch, y: middle };
+            self.cell(
+                cell,
+                Rect::centred(at, width, side),
+                &format!("{} {}", row.does, grid.columns[columns.start + index].head),
+            );
+        }
+        if row.lit && !is_band {
+            self.rect(
+                Rect::centred(strip.centre(), strip.width(), strip.height() * 0.92),
+                self.u(20.0),
+                Paint::None,
+                Pen::new(Paint::Blue, 2.2),
+            );
+        }
+        let mut at = Point { x: strip.right + self.u(10.0), y: middle };
+        if let Some(sign) = row.sign {
+            let size = self.u(26.0).max(16.0);
+            self.sign(at.moved(size / 2.0, 0.0), size, sign);
+            at = at.moved(size + self.u(6.0), 0.0);
+        }
+        if !self.style.is_upright {
+            self.text(at, &row.note, self.style.label(tone), Anchor::Start);
+        }
+    }
+}

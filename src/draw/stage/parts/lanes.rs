@@ -1,0 +1,263 @@
+//! What requests travel on, and what stops them: lanes, levers, walls and barriers.
+
+use std::f64::consts::PI;
+
+use faultline_sim::panel::Lever;
+use faultline_sim::stage::{Barrier, Figure, Key, Lane, Look, Scale, Sign, Stream, Tone};
+
+use crate::stage::canvas::{Canvas, Pen};
+use crate::stage::frame::{Align, Frame, TALL};
+use crate::stage::mark::{Anchor, Ink};
+use crate::stage::palette::Paint;
+use crate::stage::shapes::arc;
+use crate::stage::style::Style;
+use crate::{Point, Rect};
+
+/// The width of a track, and the distance between the middles of two.
+const TRACK: f64 = 32.0;
+const PITCH: f64 = 52.0;
+
+/// A failed request that travels forward again is a retry.
+fn is_retry(stream: &Stream) -> bool {
+    stream.look == Look::Failed && !stream.back
+}
+
+fn tone(stream: &Stream) -> Tone {
+    match stream.look {
+        _ if stream.a_second == 0 => Tone::Quiet,
+        _ if is_retry(stream) => Tone::Doubt,
+        Look::Waits => Tone::Special,
+        Look::Abandoned => Tone::Quiet,
+        Look::Served => Tone::Good,
+        Look::Failed | Look::Rejected => Tone::Bad,
+    }
+}
+
+impl<'a> Style<'a> {
+    /// Returns a track for each stream. The first has its label before it, the others after them.
+    pub(super) fn lane(self, lane: &'a Lane) -> Frame<'a> {
+        let breadth = self.u(TRACK + PITCH * lane.streams.len().saturating_sub(1) as f64);
+        let anchors = self.either([Anchor::Start; 2], [Anchor::End, Anchor::Start]);
+        let labels = |streams: &[Stream], anchor| {
+            let text = |stream: &Stream| Frame::text(&stream.text, self.note(tone(stream)), anchor);
+            Frame::column(streams.iter().map(text).collect(), 0.0).align(Align::Stretch)
+        };
+        let (first, others) = lane.streams.split_at(lane.streams.len().min(1));
+        let (before, after) = (labels(first, anchors[0]), labels(others, anchors[1]));
+        let paint = move |canvas: &mut Canvas<'_>, area| canvas.tracks(lane, area);
+        if self.is_upright {
+            let side = |labels: Frame<'a>| {
+                let mut side = Frame::column(vec![labels], 0.0).align(Align::Stretch);
+                (side.width.least, side.width.ideal) =
+                    (self.u(110.0).max(72.0), (self.width - breadth) / 2.0 - self.u(14.0));
+                side
+            };
+            let tracks = Frame::fixed(breadth, self.u(64.0)).slack(self.u(70.0)).behind(paint);
+            return Frame::row(vec![side(before), tracks, side(after)], self.u(10.0));
+        }
+        let line = self.note(Tone::Plain).line_height();
+        let side =
+            |labels: Frame<'a>| labels.pad([0.0, self.u(10.0), 0.0, self.u(14.0)]).high(line);
+        let tracks = Frame::fixed(self.u(80.0), breadth).behind(paint);
+        let column = Frame::column(vec![side(before), tracks, side(after)], self.u(6.0));
+        column.align(Align::Stretch).steady(self.u(50.0)).grow(2.0, self.u(240.0))
+    }
+
+    pub(super) fn lever(self, lever: Lever, text: &str) -> Frame<'a> {
+        let (title, note) = text.split_once(": ").unwrap_or((text, ""));
+        let caption = Figure::label(title, Tone::Plain).note(note, Tone::Quiet).scale(Scale::Large);
+        self.switch(lever, self.either(290.0, 130.0), self.figure(&caption))
+    }
+
+    pub(super) fn gate(self, is_open: bool, text: &str) -> Frame<'a> {
+        let caption = if self.is_upright { "" } else { text };
+        let caption = Frame::text(
+            caption,
+            self.note(if is_open { Tone::Quiet } else { Tone::Doubt }),
+            Anchor::Middle,
+        );
+        self.switch(
+            if is_open { Lever::Closed } else { Lever::Open },
+            self.either(130.0, 64.0),
+            caption,
+        )
+    }
+
+    /// Returns a knife switch of this length: flat it conducts, raised it does not.
+    fn switch(self, lever: Lever, length: f64, caption: Frame<'a>) -> Frame<'a> {
+        let (is_small, length) =
+            (length < 135.0 && !(self.is_upright && length > 100.0), self.u(length));
+        let rise = length * 0.42;
+        let paint = move |canvas: &mut Canvas<'_>, area| canvas.switch(lever, area, length);
+        if self.is_upright {
+            let mut balance = Frame::default();
+            balance.width.ideal = caption.width.ideal;
+            return Frame::row(
+                vec![balance, Frame::fixed(2.0 * rise, length).behind(paint), caption],
+                0.0,
+            );
+        }
+        // The wire is at half height, where the neighbours have their middle.
+        let (above, below) = match is_small {
+            true => (
+                Frame::fixed(length, rise * 0.9),
+                caption.pad([self.u(12.0), 0.0, 0.0, 0.0]).high(rise * 0.9),
+            ),
+            false => (
+                caption.pad([0.0, 0.0, rise + self.u(22.0), 0.0]),
+                Frame::fixed(length, rise + self.u(70.0)),
+            ),
+        };
+        let wire = Frame::fixed(length, 1.0).behind(paint);
+        let column = Frame::column(vec![above, wire, below], 0.0).align(Align::Stretch);
+        column.grow(1.0, if is_small { self.u(20.0) } else { self.u(110.0) })
+    }
+
+    pub(super) fn wall(self) -> Frame<'a> {
+        let reach = self.u(self.either(36.0, 18.0));
+        Frame::fixed(self.u(40.0), self.u(13.0)).fill(0.01).behind(move |canvas, area| {
+            let limits = canvas.bounds.inset(-6.0);
+            let wall = Rect {
+                left: (area.left - reach).max(limits.left),
+                right: (area.right + reach).min(limits.right),
+                ..area
+            };
+            canvas.rect(wall, reach, Paint::Ink, Pen::NONE);
+        })
+    }
+
+    pub(super) fn barrier(self, barrier: &'a Barrier) -> Frame<'a> {
+        let (note, tone) = &barrier.note;
+        let caption = self.figure(&Figure::label(&barrier.title, Tone::Plain).note(note, *tone));
+        let paint = move |canvas: &mut Canvas<'_>, area| canvas.barrier(barrier, area);
+        match self.is_upright {
+            true => Frame::row(
+                vec![
+                    caption.prefer(self.u(150.0)),
+                    Frame::fixed(self.u(200.0), self.u(16.0)).fill(1.0).behind(paint),
+                ],
+                self.u(8.0),
+            ),
+            false => Frame::column(
+                vec![caption, Frame::fixed(self.u(17.0), self.u(170.0)).slack(TALL).behind(paint)],
+                self.u(12.0),
+            ),
+        }
+    }
+}
+
+impl Canvas<'_> {
+    fn tracks(&mut self, lane: &Lane, area: Rect) {
+        let (is_upright, half) = (self.style.is_upright, self.u(TRACK) / 2.0);
+        let (start, end) = if is_upright {
+            (area.top + half * 0.3, area.bottom - half * 0.3)
+        } else {
+            (area.left + half * 0.5, area.right - half * 0.5)
+        };
+        let point = |along: f64, track: f64| {
+            let across = half + self.style.u(PITCH) * track;
+            if is_upright {
+                Point { x: area.left + across, y: along }
+            } else {
+                Point { x: along, y: area.top + across }
+            }
+        };
+        let turns = lane.streams.get(1).is_some_and(|stream| stream.back) && !is_upright;
+        let (radius, pen) = (self.u(PITCH) / 2.0, Pen::new(Paint::Sunken, 2.0 * half));
+        let turn = point(end - radius - half * 0.7, 0.5);
+        let paths: Vec<[Point; 2]> = (0..lane.streams.len())
+            .map(|track| {
+                [
+                    point(start + half * 0.5, track as f64),
+                    point(
+                        if turns && track == 1 { turn.x } else { end - half * 0.5 },
+                        track as f64,
+                    ),
+                ]
+            })
+            .collect();
+        let is_cut = self.shows_cut(lane.between) || lane.cut;
+        if turns {
+            self.line(&arc(turn, (radius, radius), -PI / 2.0, PI / 2.0), pen);
+        }
+        paths.iter().for_each(|path| self.line(path, pen));
+        for (index, (stream, [from, to])) in lane.streams.iter().zip(paths).enumerate() {
+            let reach = -half * 0.7 / from.distance(to).max(1.0);
+            let path = [from.towards(to, reach), to.towards(from, reach)];
+            let has_messages =
+                index == 0 && lane.between.is_some_and(|link| self.flights(&path, link, true));
+            let path = if stream.back { [path[1], path[0]] } else { path };
+            let size = self.u(24.0);
+            if !has_messages && !is_cut {
+                self.stream(&path, stream.a_second, size, |canvas, at, _| match is_retry(stream) {
+                    true => canvas.sign(at, size, Sign::Retry),
+                    false => canvas.moving_dot(at, size, stream.look, Tone::Plain),
+                });
+            }
+            if is_cut && index == 0 {
+                self.cut(&path);
+            }
+        }
+    }
+
+    fn switch(&mut self, lever: Lever, area: Rect, length: f64) {
+        let is_upright = self.style.is_upright;
+        let ends = if is_upright {
+            [area.at(0.5, 0.0), area.at(0.5, 1.0)]
+        } else {
+            [area.at(0.0, 0.5), area.at(1.0, 0.5)]
+        };
+        self.set_body(
+            Rect { left: ends[0].x, top: ends[0].y, right: ends[1].x, bottom: ends[1].y },
+            false,
+        );
+        let (arm, thick) = (length * 0.62, (length * 0.05).clamp(3.0, self.u(14.0)));
+        let margin = (1.0 - arm / ends[0].distance(ends[1])) / 2.0;
+        let (pivot, contact) = (ends[0].towards(ends[1], margin), ends[1].towards(ends[0], margin));
+        let (raised, knob, beyond) = match lever {
+            Lever::Closed => (0.0, Paint::Good, Paint::Ink),
+            Lever::HalfOpen => (18.0, Paint::Doubt, Paint::Line),
+            Lever::Open => (38.0, Paint::Doubt, Paint::Line),
+        };
+        self.line(&[ends[0], pivot], Pen::new(Paint::Ink, thick * 0.55));
+        self.line(&[contact, ends[1]], Pen::new(beyond, thick * 0.55));
+        self.line(&[pivot, contact], Pen::thin(Paint::Line).dashed(true));
+        self.disc(contact, thick * 1.1, Paint::Surface, Pen::new(beyond, thick * 0.42));
+        let degrees = if is_upright { 90.0 - raised } else { -raised };
+        self.put(pivot, Ink::Arm { length: arm, degrees, thick, knob });
+        self.disc(pivot, thick * 0.9, Paint::Surface, Pen::new(Paint::Ink, thick * 0.85));
+    }
+
+    fn barrier(&mut self, barrier: &Barrier, area: Rect) {
+        let is_upright = self.style.is_upright;
+        let part = |from: f64, to: f64| match is_upright {
+            true => Rect { left: area.at(from, 0.0).x, right: area.at(to, 0.0).x, ..area },
+            false => Rect { top: area.at(0.0, from).y, bottom: area.at(0.0, to).y, ..area },
+        };
+        let (fill, pen) = match barrier.tone {
+            Tone::Pending | Tone::Gone => (Paint::None, Pen::thin(Paint::Line).dashed(true)),
+            _ if barrier.gap.is_none() => (Paint::Ink, Pen::NONE),
+            _ => (Paint::Line, Pen::NONE),
+        };
+        let (middle, half) = barrier.gap.map_or((0.5, 0.0), |gap| (f64::from(gap) / 100.0, 0.1));
+        let pieces = if half > 0.0 {
+            vec![part(0.0, middle - half), part(middle + half, 1.0)]
+        } else {
+            vec![area]
+        };
+        pieces
+            .into_iter()
+            .for_each(|piece| self.rect(piece, area.width().min(area.height()), fill, pen));
+        let centre = part(middle, middle).centre();
+        // A wire passes through a gap without a break, and stops in front of a wall.
+        let body = Rect::around(centre, if half > 0.0 { 0.0 } else { self.u(20.0) });
+        if let Some(spot) =
+            self.spots.iter_mut().rfind(|spot| spot.key == self.key && self.key != Key::NONE)
+        {
+            (spot.body, spot.whole) = (body, body);
+        }
+        if let Some(sign) = barrier.sign {
+            self.sign(centre, self.u(44.0), sign);
+        }
+    }
+}

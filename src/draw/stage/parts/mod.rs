@@ -1,0 +1,302 @@
+//! The frames of each kind of part. This file has the parts that arrange others.
+
+mod cells;
+mod curve;
+mod exchange;
+mod fan;
+mod figure;
+mod gauges;
+mod grid;
+mod lanes;
+mod pieces;
+mod places;
+mod race;
+mod ripples;
+mod time;
+mod unit;
+
+use faultline_sim::stage::{
+    Figure, Key, Part, Rows, Shape, Side, Sign, Size, Text, Tone, Touch, Unit, What,
+};
+
+use super::frame::{Align, Frame, TALL, Table};
+use super::mark::Anchor;
+use super::palette::palette;
+use super::style::Style;
+
+impl<'a> Style<'a> {
+    /// Returns the frames of those parts that take room in this orientation.
+    pub(super) fn frames(self, parts: &'a [Part]) -> Vec<Frame<'a>> {
+        self.visible(parts).map(|part| self.frame(part)).filter(|frame| !frame.is_empty()).collect()
+    }
+
+    fn visible(self, parts: &'a [Part]) -> impl Iterator<Item = &'a Part> {
+        parts.iter().filter_map(move |mut part| {
+            while let What::Only(when, inner) = &part.what {
+                part = when.holds(self.is_upright).then_some(inner)?;
+            }
+            (!matches!(part.what, What::Wire(_))).then_some(part)
+        })
+    }
+
+    fn frame(self, part: &'a Part) -> Frame<'a> {
+        let key = part.key;
+        let frame = match &part.what {
+            What::Row(parts) => self.row(parts),
+            What::Column(parts) => {
+                Frame::column(self.frames(parts), self.u(10.0)).align(Align::Start)
+            }
+            What::Along(parts) => self.along(parts),
+            What::Across(parts) => self.across(parts),
+            What::Ranks(parts) => self.ranks(parts),
+            What::Space if self.is_upright => {
+                Frame::fixed(self.u(110.0), self.u(58.0).max(40.0)).slack(self.u(50.0))
+            }
+            What::Space => Frame::fixed(self.u(110.0).max(80.0), self.u(56.0))
+                .prefer(self.u(170.0))
+                .grow(3.0, self.u(260.0))
+                .slack(self.u(90.0)),
+            What::Only(when, inner) if when.holds(self.is_upright) => self.frame(inner),
+            What::Only(..) | What::Wire(_) => Frame::default(),
+            What::Rows(rows) => self.rows(rows),
+            What::Table { heads, rows } => self.table(heads, rows),
+            What::Bracketed { parts, brackets } => self.bracketed(parts, brackets),
+            What::Chain(chain) => self.chain(chain),
+            What::Text(text) => self.text(text),
+            What::Figure(figure) => self.figure(figure),
+            What::Unit(unit) => self.unit(key, unit, unit.corner.as_deref(), &unit.inside),
+            What::Machine(it) => self.unit(
+                key,
+                &Unit::card(&it.title).note(&it.note, it.tone).tone(it.tone),
+                None,
+                &it.inside,
+            ),
+            What::Card(it) => {
+                let unit = Unit::card(&it.head)
+                    .note(it.lines.join(" "), it.tone)
+                    .tone(it.tone)
+                    .sign(it.sign);
+                self.unit(key, &unit, None, &[])
+            }
+            What::Users { text, note } => self.figure(
+                &Figure::new(Shape::Crowd).title(text, Tone::Plain).note(note, Tone::Quiet),
+            ),
+            What::Says { says, truth, right } => {
+                let (sign, tone) =
+                    if *right { (Sign::Right, Tone::Good) } else { (Sign::Wrong, Tone::Bad) };
+                self.figure(&Figure::label(says, tone).note(truth, Tone::Quiet).sign(sign))
+            }
+            What::Lane(lane) => self.lane(lane),
+            What::Lever(lever, text) => self.lever(*lever, text),
+            What::Gate { open, text } => self.gate(*open, text),
+            What::Wall => self.wall(),
+            What::Barrier(barrier) => self.barrier(barrier),
+            What::Places(places) => self.places(key, places),
+            What::Cells(cells) => self.cells(cells),
+            What::Coins(coins) => self.coins(coins),
+            What::People(people) => self.people(people),
+            What::Grid(grid) => self.grid(key, grid),
+            What::Toggle { on, text, note } => self.toggle(key, *on, text, note),
+            What::Tank(tank) => self.tank(tank),
+            What::Ranges(ranges) => self.ranges(ranges),
+            What::Plot(plot) => self.plot(plot),
+            What::Phases(phases) => self.phases(phases),
+            What::Ticks(ticks) => self.ticks(ticks),
+            What::Timeline(timeline) => self.timeline(timeline),
+            What::Pieces(pieces) => self.pieces(*pieces),
+            What::Exchange(messages) => self.exchange(messages),
+            What::Fan(fan) => self.fan(fan),
+            What::Ripples(ripples) => self.ripples(ripples),
+            What::Curve(curve) => self.curve(curve),
+            What::Race(race) => self.race(race),
+        };
+        identified(frame, part)
+    }
+
+    fn text(self, Text { text, size, tone }: &Text) -> Frame<'a> {
+        let font = match size {
+            Size::Small => self.note(*tone),
+            Size::Normal => self.title(*tone),
+            Size::Large => self.font(32.0, true, palette(*tone).text),
+        };
+        Frame::text(text, font, Anchor::Start).wrap_at(font.size * 26.0)
+    }
+
+    /// Returns a column whose gaps grow if there is room.
+    pub(super) fn spread(self, frames: Vec<Frame<'a>>, gap: f64) -> Frame<'a> {
+        let spacer = || Frame::fixed(0.0, self.u(gap)).slack(self.u(36.0));
+        Frame::column(frames.into_iter().flat_map(|frame| [spacer(), frame]).skip(1).collect(), 0.0)
+    }
+
+    /// Returns frames side by side, in as many rows of equal length as the width requires.
+    pub(super) fn wrapped(self, frames: Vec<Frame<'a>>, gap: f64) -> Frame<'a> {
+        let needed = |frame: &Frame<'_>| {
+            frame.width.least + (frame.width.ideal - frame.width.least) * 0.25 + gap
+        };
+        let fits = |across: &usize| {
+            frames
+                .chunks(*across)
+                .all(|row| row.iter().map(needed).sum::<f64>() - gap <= self.width)
+        };
+        let count = frames.len().max(1);
+        let across = (1..=count).map(|rows| count.div_ceil(rows)).find(fits).unwrap_or(1);
+        let mut frames = frames.into_iter();
+        let rows = (0..count.div_ceil(across))
+            .map(|_| Frame::row(frames.by_ref().take(across).collect(), gap));
+        Frame::column(rows.collect(), gap.min(self.u(14.0)))
+    }
+
+    fn row(self, parts: &'a [Part]) -> Frame<'a> {
+        match self.is_upright {
+            true => self.wrapped(self.frames(parts), self.u(16.0)),
+            false => Frame::row(self.frames(parts), self.u(22.0)),
+        }
+    }
+
+    fn along(self, parts: &'a [Part]) -> Frame<'a> {
+        let joins = |part: &Part| {
+            matches!(
+                part.what,
+                What::Lane(_)
+                    | What::Lever(..)
+                    | What::Gate { .. }
+                    | What::Space
+                    | What::Exchange(_)
+            )
+        };
+        let (mut frames, mut needs_gap) = (Vec::new(), false);
+        for part in self.visible(parts) {
+            if needs_gap && !joins(part) {
+                frames.push(match self.is_upright {
+                    true => Frame::fixed(0.0, self.u(26.0)).slack(self.u(30.0)),
+                    false => Frame::fixed(self.u(26.0), 0.0)
+                        .prefer(self.u(56.0))
+                        .grow(1.0, self.u(110.0)),
+                });
+            }
+            frames.push(self.frame(part));
+            needs_gap = !joins(part);
+        }
+        // The parties of an exchange are as high as all of its messages.
+        let has_exchange = parts.iter().any(|part| matches!(part.what, What::Exchange(_)));
+        match self.is_upright {
+            true => Frame::column(frames, 0.0),
+            false => Frame::row(frames, 0.0).align(if has_exchange {
+                Align::Stretch
+            } else {
+                Align::Middle
+            }),
+        }
+    }
+
+    fn across(self, parts: &'a [Part]) -> Frame<'a> {
+        match self.is_upright {
+            true => {
+                let narrow = Style {
+                    width: self.width / self.visible(parts).count().clamp(1, 3) as f64,
+                    ..self
+                };
+                self.wrapped(narrow.frames(parts), self.u(12.0))
+            }
+            false => self.spread(self.frames(parts), 12.0).align(Align::Stretch),
+        }
+    }
+
+    /// Returns figures from the smallest to the largest; in an upright picture the largest is at the top.
+    fn ranks(self, parts: &'a [Part]) -> Frame<'a> {
+        let count = parts.len() as f64;
+        let (least, most) = self.either((70.0, 150.0), (42.0, 76.0));
+        let most = least + (most - least) * (5.0 / count).min(1.0);
+        let frame = |(rank, part): (usize, &'a Part)| match &part.what {
+            What::Figure(figure) => {
+                let size = self.u(least + (most - least) * rank as f64 / (count - 1.0).max(1.0));
+                identified(self.figure_sized(figure, size.max(28.0)), part)
+            }
+            _ => self.frame(part),
+        };
+        let frames = parts.iter().enumerate().map(frame);
+        if self.is_upright {
+            let column = self.spread(frames.rev().collect(), 8.0).align(Align::Start);
+            return column.pad([0.0, self.u(90.0), 0.0, self.u(110.0)]);
+        }
+        let spacer = || Frame::fixed(self.u(8.0), 0.0).fill(1.0);
+        Frame::row(frames.flat_map(|frame| [spacer(), frame]).skip(1).collect(), 0.0)
+            .high(self.u(380.0))
+            .slack(TALL)
+    }
+
+    fn rows(self, Rows { heads, rows, cards }: &'a Rows) -> Frame<'a> {
+        if self.is_upright {
+            return self.paragraphs(rows);
+        }
+        let cell = |part: &'a Part| match &part.what {
+            // Symbols stay under each other, however long their captions are.
+            What::Figure(Figure { side: Side::Left, .. }) => {
+                Frame::row(vec![Frame::fixed(0.1, 0.0).fill(0.001), self.frame(part)], 0.0)
+            }
+            _ => Frame::column(vec![self.frame(part)], 0.0).align(Align::Start),
+        };
+        let line = |parts: &'a Vec<Part>, slack: f64| {
+            parts.iter().map(|part| cell(part).slack(slack)).collect()
+        };
+        let rows = [line(heads, 0.0)]
+            .into_iter()
+            .chain(rows.iter().map(|row| line(row, self.u(90.0))))
+            .collect();
+        let card = |columns: &std::ops::Range<usize>| {
+            (columns.clone(), heads.get(columns.start).map_or(Key::NONE, |head| head.key))
+        };
+        let (gap, edge) =
+            if cards.is_empty() { (self.u(22.0), 0.0) } else { (self.u(62.0), self.u(18.0)) };
+        Frame::table(Table {
+            rows,
+            gaps: (gap, self.u(8.0)),
+            cards: cards.iter().map(card).collect(),
+        })
+        .pad([edge; 4])
+    }
+
+    fn table(self, heads: &[&str], rows: &'a [Vec<Part>]) -> Frame<'a> {
+        let heads = heads
+            .iter()
+            .map(|head| Frame::text(head, self.note(Tone::Quiet), Anchor::Middle))
+            .collect();
+        let rows = [heads]
+            .into_iter()
+            .chain(rows.iter().map(|row| row.iter().map(|part| self.frame(part)).collect()));
+        Frame::table(Table {
+            rows: rows.collect(),
+            gaps: (self.u(14.0), self.u(10.0)),
+            cards: Vec::new(),
+        })
+    }
+
+    /// Returns each row as a paragraph: what can be stretched has a line of its own, under the rest.
+    fn paragraphs(self, rows: &'a [Vec<Part>]) -> Frame<'a> {
+        let paragraph = |row: &'a Vec<Part>| {
+            let (wide, narrow): (Vec<_>, Vec<_>) =
+                self.frames(row).into_iter().partition(|frame| frame.width.grow > 1.0);
+            let spacer = || Frame::fixed(self.u(8.0), 0.0).fill(1.0);
+            let first = Frame::row(
+                narrow.into_iter().flat_map(|frame| [spacer(), frame]).skip(1).collect(),
+                0.0,
+            );
+            Frame::column([first].into_iter().chain(wide).collect(), 2.0).align(Align::Stretch)
+        };
+        self.spread(rows.iter().map(paragraph).collect(), 8.0).align(Align::Stretch)
+    }
+}
+
+/// Gives a frame the key and the action of its part.
+fn identified<'a>(frame: Frame<'a>, part: &Part) -> Frame<'a> {
+    let frame = frame.key(part.key);
+    let Some(touch) = &part.touch else { return frame };
+    let words = match (touch, part.words()) {
+        (Touch::Node(node), words) if words.is_empty() => format!("Node {node}"),
+        (Touch::Node(node), words) if !words.contains(&node.to_string()) => {
+            format!("{words} ({node})")
+        }
+        (_, words) => words,
+    };
+    frame.touch(touch.clone(), words)
+}

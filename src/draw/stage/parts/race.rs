@@ -1,0 +1,99 @@
+//! Competitors with their mistakes on the left of a line and their time on the right.
+
+use faultline_sim::stage::{Key, Race, Runner, Sign, Tone};
+
+use crate::stage::canvas::{Canvas, Pen};
+use crate::stage::frame::Frame;
+use crate::stage::mark::Anchor;
+use crate::stage::palette::Paint;
+use crate::stage::style::Style;
+use crate::{Point, Rect};
+
+/// The time axis grows in steps of this many microseconds, so that the bars stand still.
+const AXIS_STEP: u64 = 250_000;
+
+impl<'a> Style<'a> {
+    pub(super) fn race(self, race: &'a Race) -> Frame<'a> {
+        let rows = race.runners.len() as f64 + 1.0;
+        let frame = Frame::fixed(self.u(self.either(800.0, 480.0)), self.u(38.0).max(24.0) * rows)
+            .fill(8.0)
+            .slack(self.u(18.0) * rows);
+        frame.behind(move |canvas, area| {
+            let (height, gap) = (area.height() / rows, self.u(16.0));
+            let line = if self.is_upright { area.left + 82.0 } else { area.at(0.44, 0.0).x };
+            let head = Point { x: line, y: area.top + height / 2.0 };
+            let left = if self.is_upright {
+                race.heads.0.split(" before").next().unwrap_or_default()
+            } else {
+                &race.heads.0
+            };
+            canvas.text(head.moved(-gap / 2.0, 0.0), left, self.label(Tone::Bad), Anchor::End);
+            canvas.text(head.moved(gap, 0.0), &race.heads.1, self.label(Tone::Seen), Anchor::Start);
+            let longest = race.runners.iter().map(|runner| runner.time.us()).max().unwrap_or(0);
+            let most = longest.div_ceil(AXIS_STEP).max(1) * AXIS_STEP;
+            let names = race
+                .runners
+                .iter()
+                .map(|runner| self.label(Tone::Plain).width(&runner.name))
+                .fold(0.0, f64::max);
+            for (index, runner) in race.runners.iter().enumerate() {
+                let row = Rect::sized(
+                    area.left,
+                    area.top + (index as f64 + 1.1) * height,
+                    area.width(),
+                    height * 0.78,
+                );
+                canvas.within(Key("runner", runner.id), |canvas| {
+                    canvas.mistakes(runner.mistakes, Rect { right: line - gap, ..row });
+                    canvas.runner(runner, Rect { left: line, ..row }, most, names + gap);
+                });
+            }
+            canvas.line(
+                &[area.top, area.bottom].map(|y| Point { x: line, y }),
+                Pen::new(Paint::Bad, 2.4),
+            );
+        })
+    }
+}
+
+impl Canvas<'_> {
+    fn mistakes(&mut self, count: u64, row: Rect) {
+        let (size, font) = (
+            row.height().min(self.u(30.0)),
+            self.style.label(if count == 0 { Tone::Good } else { Tone::Bad }),
+        );
+        let room = ((row.width() - font.width("000") - 6.0) / (size * 1.12)).max(1.0) as u64;
+        let shown = count.min(room);
+        let at = |index: u64| row.at(1.0, 0.5).moved(-(index as f64) * size * 1.12, 0.0);
+        self.text(
+            at(shown).moved(-2.0, 0.0),
+            &if count == 0 { "none".into() } else { count.to_string() },
+            font,
+            Anchor::End,
+        );
+        (0..shown)
+            .for_each(|index| self.sign(at(index).moved(-size / 2.0, 0.0), size, Sign::Wrong));
+    }
+
+    /// Draws a bar that ends in an eye. Its time is written after it, and after the names.
+    fn runner(&mut self, runner: &Runner, row: Rect, most: u64, names: f64) {
+        let (size, font) = (row.height(), self.style.label(Tone::Plain));
+        let room = row.width() - font.width("0000 ms") - size;
+        let end = row.left + room * runner.time.us() as f64 / most as f64;
+        self.rect(Rect { right: end, ..row }, size * 0.2, Paint::PaleSeen, Pen::NONE);
+        self.text(row.at(0.0, 0.5).moved(self.u(16.0), 0.0), &runner.name, font, Anchor::Start);
+        let at = Point {
+            x: end.max(row.left + names + size * 0.7).min(row.left + room),
+            ..row.centre()
+        };
+        self.text(
+            at.moved(size * 0.5 + 5.0, 0.0),
+            &runner.time_text,
+            self.style.label(Tone::Seen),
+            Anchor::Start,
+        );
+        if runner.has_finished {
+            self.sign(at, size, Sign::Seen);
+        }
+    }
+}

@@ -1,0 +1,231 @@
+//! The members of a cluster. News of one of them spreads in ripples, one for each hop.
+
+use std::f64::consts::{PI, TAU};
+
+use faultline_play::words::groups_apart;
+use faultline_sim::NodeId;
+use faultline_sim::stage::{Key, Ripples, Route, Sign, Stroke, Tone, Wire};
+
+use crate::stage::canvas::{Canvas, Pen};
+use crate::stage::frame::{Frame, TALL};
+use crate::stage::letters;
+use crate::stage::mark::Anchor;
+use crate::stage::palette::Paint;
+use crate::stage::style::Style;
+use crate::{Point, Rect, jagged};
+
+/// Up to this many members stand in a circle while there is no news.
+const CIRCLE_MAX: usize = 14;
+/// Maximum number of messages that are drawn.
+const FLIGHTS_MAX: usize = 16;
+
+impl<'a> Style<'a> {
+    pub(super) fn ripples(self, ripples: &'a Ripples) -> Frame<'a> {
+        let (width, height) = self.either((self.u(900.0), self.u(380.0)), (self.u(400.0), 340.0));
+        Frame::fixed(width, height).fill(8.0).slack(TALL).behind(move |canvas, area| {
+            match &ripples.subject {
+                Some(subject) => canvas.spreading(ripples, subject, area),
+                None => canvas.cluster(&ripples.rest, area),
+            }
+            canvas.gossip();
+        })
+    }
+}
+
+impl Canvas<'_> {
+    /// Returns the part of an area between two fractions of the direction in which news spreads.
+    fn slice(&self, area: Rect, from: f64, to: f64) -> Rect {
+        match self.style.is_upright {
+            true => Rect { top: area.at(0.0, from).y, bottom: area.at(0.0, to).y, ..area },
+            false => Rect { left: area.at(from, 0.0).x, right: area.at(to, 0.0).x, ..area },
+        }
+    }
+
+    /// Writes a caption at the top of an area, and returns the rest of it.
+    fn caption(&mut self, text: &str, tone: Tone, area: Rect) -> Rect {
+        let font = self.style.label(tone);
+        let lines = letters::lines(text, font.size, true, area.width() - 8.0);
+        let (rows, top) = (
+            if area.width() > font.size * 16.0 { lines.len() } else { lines.len().max(2) },
+            area.top + self.u(6.0),
+        );
+        for (index, line) in lines.iter().enumerate() {
+            self.try_text(
+                Point { y: top + (index as f64 + 0.5) * font.line_height(), ..area.centre() },
+                line,
+                font,
+                area,
+            );
+        }
+        Rect { top: top + rows as f64 * font.line_height(), ..area }
+    }
+
+    /// Draws the members without news, each side of a partition by itself.
+    fn cluster(&mut self, (nodes, text): &(Vec<NodeId>, String), area: Rect) {
+        let (area, sides) = (self.caption(text, Tone::Quiet, area), groups_apart(self.style.scene));
+        let side =
+            |node: &NodeId| sides.iter().find(|(id, _)| id == node).map(|(_, letter)| *letter);
+        let mut nodes = nodes.clone();
+        nodes.sort_by_key(side);
+        let groups: Vec<&[NodeId]> = nodes.chunk_by(|a, b| side(a) == side(b)).collect();
+        for (index, group) in groups.iter().enumerate() {
+            let room = self.slice(
+                area,
+                index as f64 / groups.len() as f64,
+                (index + 1) as f64 / groups.len() as f64,
+            );
+            if index > 0 {
+                let end = if self.style.is_upright { room.at(1.0, 0.0) } else { room.at(0.0, 1.0) };
+                self.line(&jagged(room.at(0.0, 0.0), end, self.u(7.0)), Pen::new(Paint::Bad, 3.0));
+            }
+            if group.len() > CIRCLE_MAX {
+                self.scatter(group, room, Tone::Plain, nodes.len());
+                continue;
+            }
+            let radius = self
+                .u(40.0)
+                .min(room.width().min(room.height()) * 1.1 / group.len().max(6) as f64)
+                .max(12.0);
+            let ry = room.height() / 2.0 - radius - 6.0;
+            let rx = (room.width() / 2.0 - radius - 10.0).min(ry * 2.0);
+            for (index, node) in group.iter().enumerate() {
+                let angle = TAU * index as f64 / group.len() as f64 - PI / 2.0;
+                self.member(
+                    *node,
+                    room.centre().moved(rx * libm::cos(angle), ry * libm::sin(angle)),
+                    radius,
+                    Tone::Plain,
+                );
+            }
+        }
+    }
+
+    fn spreading(&mut self, ripples: &Ripples, (subject, text): &(NodeId, String), area: Rect) {
+        let (all, is_upright) = (self.style.scene.nodes.len(), self.style.is_upright);
+        let weight = |count: usize| if count == 0 { 0.0 } else { 1.0 + count as f64 / 9.0 };
+        let first = if is_upright { 0.14 } else { 0.13 };
+        let total = ripples.hops.iter().map(|hop| weight(hop.members.len())).sum::<f64>()
+            + weight(ripples.rest.0.len());
+        let ends = ripples.hops.iter().scan(first, |end, hop| {
+            *end += (1.0 - first) * weight(hop.members.len()) / total;
+            Some(*end)
+        });
+        let ends: Vec<f64> = ends.collect();
+        ends.iter().rev().for_each(|end| self.ripple(area, *end));
+        let own = self.slice(area, 0.0, first);
+        let radius = (own.width().min(own.height()) * 0.38).min(self.u(60.0));
+        self.member(*subject, own.centre(), radius, Tone::Plain);
+        let font = self.style.label(if self.style.is_down(Key::node(*subject)) {
+            Tone::Bad
+        } else {
+            Tone::Plain
+        });
+        match is_upright {
+            true => self.text(own.centre().moved(radius + 8.0, 0.0), text, font, Anchor::Start),
+            false => {
+                _ = self.caption(
+                    text,
+                    if font.paint == Paint::BadInk { Tone::Bad } else { Tone::Plain },
+                    Rect { top: own.centre().y + radius, ..own },
+                )
+            }
+        }
+        let mut start = first;
+        for (hop, end) in ripples.hops.iter().zip(ends) {
+            let room = self.caption(&hop.title, Tone::Seen, self.slice(area, start, end));
+            self.scatter(
+                &hop.members.iter().map(|(node, _)| *node).collect::<Vec<_>>(),
+                room,
+                Tone::Seen,
+                all,
+            );
+            let arrow = |(node, from): &(NodeId, Option<NodeId>)| {
+                let wire = match from {
+                    Some(from) => Wire::new(*from, *node, Stroke::Arrow, Tone::Seen),
+                    None => {
+                        Wire::new(*node, *subject, Stroke::Dashed, Tone::Quiet).sign(Sign::Wrong)
+                    }
+                };
+                (wire.route(Route::Straight), None)
+            };
+            self.wires.extend(hop.members.iter().map(arrow));
+            start = end;
+        }
+        if !ripples.rest.0.is_empty() {
+            let room = self.caption(&ripples.rest.1, Tone::Quiet, self.slice(area, start, 1.0));
+            self.scatter(&ripples.rest.0, room, Tone::Plain, all);
+        }
+    }
+
+    /// Tints an area up to a curved front. Ripples overlap, so the nearest is the darkest.
+    fn ripple(&mut self, area: Rect, end: f64) {
+        let is_upright = self.style.is_upright;
+        let point = |along: f64, across: f64| {
+            if is_upright { area.at(across, along) } else { area.at(along, across) }
+        };
+        let front = (0..=20).map(|step| {
+            let across = f64::from(step) / 20.0;
+            point(
+                if end > 0.999 { 1.0 } else { end + 0.012 - 0.1 * (across - 0.5).powi(2) },
+                across,
+            )
+        });
+        let outline: Vec<Point> =
+            [point(0.0, 1.0), point(0.0, 0.0)].into_iter().chain(front).collect();
+        self.area(&outline, Paint::Seen, Pen::NONE, 0.055);
+    }
+
+    /// Spreads members evenly over an area, in staggered lines across the direction of the news.
+    fn scatter(&mut self, nodes: &[NodeId], area: Rect, tone: Tone, all: usize) {
+        let is_upright = self.style.is_upright;
+        let (depth, breadth) =
+            if is_upright { (area.height(), area.width()) } else { (area.width(), area.height()) };
+        let largest = self
+            .u(if all > 30 {
+                22.0
+            } else if all > 12 {
+                26.0
+            } else {
+                34.0
+            })
+            .max(12.0);
+        let count = nodes.len().max(1);
+        let size = |lines: usize| {
+            (depth / lines as f64).min(breadth / (count.div_ceil(lines) as f64 + 0.5)) * 0.44
+        };
+        let best = (1..=count).max_by(|a, b| size(*a).total_cmp(&size(*b))).unwrap_or(1);
+        let lines = if tone == Tone::Plain {
+            best
+        } else {
+            (1..=count).find(|lines| size(*lines) >= largest).unwrap_or(best)
+        };
+        let each = count.div_ceil(lines);
+        for (index, node) in nodes.iter().enumerate() {
+            let (line, stagger) = (index % lines, if lines > 1 { 0.5 } else { 0.0 });
+            let across = ((index / lines) as f64 + 0.5 + stagger * (line % 2) as f64)
+                / (each as f64 + stagger);
+            let along = (line as f64 + 0.5) / lines as f64;
+            let at = if is_upright { area.at(across, along) } else { area.at(along, across) };
+            self.member(*node, at, size(lines).min(largest), tone);
+        }
+    }
+
+    /// Draws the newest messages between the members.
+    fn gossip(&mut self) {
+        for flight in self.style.scene.messages.iter().rev().take(FLIGHTS_MAX) {
+            let spots =
+                [flight.message.from, flight.message.to].map(|node| self.spot(Key::node(node)));
+            let [Some(from), Some(to)] = spots else { continue };
+            let (a, b) = (from.body.centre(), to.body.centre());
+            let distance = a.distance(b).max(1.0);
+            let path = [
+                a.towards(b, from.body.width() / 2.0 / distance),
+                b.towards(a, to.body.width() / 2.0 / distance),
+            ];
+            self.within(Key("trail", flight.message.id.0), |canvas| {
+                canvas.line(&path, Pen::new(Paint::Wire, 1.2))
+            });
+            self.flight(flight, &path, true, false);
+        }
+    }
+}

@@ -1,0 +1,142 @@
+//! Parts in which time runs to the right: the trace of heartbeats, and a timeline.
+
+use faultline_sim::stage::{Sign, Ticks, Timeline, Tone};
+use faultline_sim::{Span, Time};
+
+use crate::stage::canvas::{Canvas, Pen};
+use crate::stage::frame::Frame;
+use crate::stage::palette::{Paint, palette};
+use crate::stage::style::Style;
+use crate::{Point, Rect};
+
+impl<'a> Style<'a> {
+    pub(super) fn ticks(self, ticks: &'a Ticks) -> Frame<'a> {
+        let frame = Frame::fixed(self.u(240.0), self.u(self.either(46.0, 40.0)))
+            .fill(8.0)
+            .slack(self.u(40.0));
+        frame.behind(move |canvas, area| canvas.trace(ticks, area))
+    }
+
+    pub(super) fn timeline(self, timeline: &'a Timeline) -> Frame<'a> {
+        let (bar, line) = (self.u(38.0).max(24.0), self.note(Tone::Plain).line_height());
+        let frame = Frame::fixed(self.u(300.0), bar + line + self.u(16.0)).fill(8.0);
+        frame.behind(move |canvas, area| canvas.timeline(timeline, area, bar))
+    }
+}
+
+impl Canvas<'_> {
+    /// Draws a pulse for each heartbeat, with the present at the right end.
+    fn trace(&mut self, ticks: &Ticks, area: Rect) {
+        let (base, height) = (area.at(0.0, 0.66).y, area.height().min(self.u(70.0)));
+        let width = self.u(18.0).min(area.width() / 30.0);
+        let x = |ago: Span| {
+            area.right
+                - width
+                - (area.width() - width)
+                    * (ago.us() as f64 / ticks.span.us().max(1) as f64).min(1.0)
+        };
+        let on_base = |x: f64| Point { x, y: base };
+        let pulse = |ago: &Span| {
+            [(0.0, 0.0), (0.3, -0.58), (0.75, 0.26), (1.0, 0.0)]
+                .map(|(dx, dy)| on_base(x(*ago)).moved(dx * width, dy * height))
+        };
+        let mut heard: Vec<Span> =
+            ticks.heard.iter().copied().filter(|ago| *ago < ticks.span).collect();
+        heard.sort_by(|a, b| b.cmp(a));
+        let (newest, is_silent) = (ticks.heard.iter().min().copied(), !ticks.silence.is_empty());
+        let since = heard.last().map_or(area.left, |ago| x(*ago) + width);
+        let limit =
+            ticks.limit.zip(newest).and_then(|(limit, newest)| newest.us().checked_sub(limit.us()));
+        let until = limit.map_or(area.right, |ago| x(Span(ago)) + width);
+        if is_silent && until > since {
+            let band = Rect {
+                left: since,
+                right: until,
+                top: base - height * 0.3,
+                bottom: base + height * 0.3,
+            };
+            self.rect(band, self.u(12.0), Paint::PaleSeen, Pen::NONE);
+        }
+        for lost in ticks.lost.iter().filter(|ago| **ago < ticks.span) {
+            self.line(&pulse(lost), Pen::new(Paint::Line, 1.2).dashed(true));
+        }
+        let end = if is_silent || heard.is_empty() { since } else { area.right };
+        let trace = [on_base(area.left)]
+            .into_iter()
+            .chain(heard.iter().flat_map(pulse))
+            .chain([on_base(end)]);
+        self.line(&trace.collect::<Vec<_>>(), Pen::new(Paint::Blue, self.u(2.8).max(1.6)));
+        self.line(&[on_base(end), on_base(area.right)], Pen::new(Paint::Line, 2.4).dashed(true));
+        let size = self.u(32.0).max(18.0);
+        if limit.is_some() {
+            self.sign(
+                on_base(until.clamp(area.left + size / 2.0, area.right - size / 2.0)),
+                size,
+                Sign::Seen,
+            );
+        }
+        if is_silent {
+            let font = self.style.label(Tone::Seen);
+            let y = (base - size / 2.0 - font.size * 0.7).max(area.top + font.size * 0.4);
+            self.try_text(Point { x: (since + area.right) / 2.0, y }, &ticks.silence, font, area);
+        }
+    }
+
+    fn timeline(&mut self, timeline: &Timeline, area: Rect, bar: f64) {
+        let (size, all) = (bar * 1.15, timeline.until.since(timeline.from).us().max(1) as f64);
+        let x = |time: Time| {
+            area.left
+                + size / 2.0
+                + (area.width() - size) * (time.since(timeline.from).us() as f64 / all).min(1.0)
+        };
+        let middle = area.top + size / 2.0;
+        for stretch in &timeline.stretches {
+            let strip = Rect {
+                left: x(stretch.from) + 1.0,
+                right: x(stretch.until) - 1.0,
+                top: middle - bar / 2.0,
+                bottom: middle + bar / 2.0,
+            };
+            let colours = palette(stretch.tone);
+            let (fill, pen, paint) = match stretch.tone {
+                Tone::Pending => {
+                    (Paint::None, Pen::thin(Paint::DoubtLine).dashed(true), Paint::DoubtInk)
+                }
+                Tone::Doubt | Tone::Special => (colours.solid, Pen::NONE, colours.on_solid),
+                Tone::Plain => (Paint::Lit, Pen::NONE, Paint::DoubtInk),
+                _ => (colours.tint, Pen::NONE, colours.text),
+            };
+            self.rect(strip, self.u(12.0), fill, pen);
+            let free =
+                Rect { left: strip.left + size * 0.5, right: strip.right - size * 0.5, ..strip };
+            self.try_text(
+                strip.centre(),
+                &stretch.text,
+                self.style.label(Tone::Plain).painted(paint),
+                free,
+            );
+        }
+        for post in &timeline.posts {
+            let at = Point { x: x(post.at), y: middle };
+            match post.sign {
+                Some(Sign::Unknown) => self.absent_sign(at, size, Some(Sign::Retry)),
+                Some(sign) => self.sign(at, size, sign),
+                None => self.rect(Rect::centred(at, 3.0, size), 1.5, Paint::Ink, Pen::NONE),
+            }
+        }
+        // The newest labels matter most, so they get their place first.
+        for post in timeline.posts.iter().rev() {
+            let font = self.style.note(match post.sign {
+                Some(Sign::Wrong | Sign::Fault) => Tone::Bad,
+                Some(Sign::Right) => Tone::Good,
+                _ => Tone::Quiet,
+            });
+            self.try_text(
+                Point { x: x(post.at), y: area.bottom - font.size * 0.6 },
+                &post.text,
+                font,
+                area,
+            );
+        }
+    }
+}

@@ -1,0 +1,191 @@
+//! Machines and groups with what they contain, and chains of steps.
+
+use faultline_sim::stage::{
+    Bracket, Chain, Figure, Housing, Key, Part, Route, Scale, Side, Sign, Stroke, Tone, Unit, Way,
+    Wire,
+};
+
+use crate::Rect;
+use crate::stage::canvas::{Canvas, Pen};
+use crate::stage::frame::{Align, Frame};
+use crate::stage::mark::Anchor;
+use crate::stage::palette::{Paint, is_coloured, palette};
+use crate::stage::style::Style;
+
+impl<'a> Style<'a> {
+    /// Returns a unit. Its corner and its inside are passed separately, so that `unit` itself may be temporary.
+    pub(super) fn unit(
+        self,
+        key: Key,
+        unit: &Unit,
+        corner: Option<&'a Part>,
+        inside: &'a [Part],
+    ) -> Frame<'a> {
+        let Unit { housing, tone, sign, .. } = *unit;
+        let pad = self.u(if housing == Housing::Band { 14.0 } else { self.either(20.0, 14.0) });
+        let inner = Style { width: self.width - 2.0 * pad, ..self };
+        let is_down = self.is_down(key);
+        let (anchor, align) = if housing == Housing::Drum {
+            (Anchor::Middle, Align::Middle)
+        } else {
+            (Anchor::Start, Align::Stretch)
+        };
+        let title = self.font(
+            if housing == Housing::Band { 17.0 } else { 19.0 },
+            true,
+            if is_down { Paint::BadInk } else { Paint::Ink },
+        );
+        let note = self.note(if is_down { Tone::Bad } else { unit.note.1 });
+        let lines = vec![
+            Frame::text(&unit.title, title, anchor),
+            Frame::text(&unit.note.0, note, anchor).wrap_at(note.size * 17.0),
+        ];
+        let mut head = Frame::column(lines, 0.0).align(align);
+        if housing != Housing::Drum && !head.is_empty() {
+            let mark = match (is_down, corner) {
+                (true, _) => Frame::fixed(self.u(48.0), self.u(48.0))
+                    .behind(|canvas, area| canvas.cracked_disc(area.centre(), area.width() / 2.0)),
+                (false, Some(part)) => inner.frame(part),
+                (false, None) => Frame::default(),
+            };
+            head = Frame::row(vec![head, Frame::fixed(0.1, 0.0).fill(0.01), mark], self.u(5.0))
+                .align(Align::Start);
+        }
+        let (mut frames, content) = (vec![head], inner.frames(inside));
+        let widths = content.iter().map(|frame| frame.width);
+        let (grow, is_flexible) = widths
+            .fold((1.0_f64, false), |(grow, any), it| (grow.max(it.grow), any || it.grow > 1.0));
+        frames.extend(content);
+        let spacer = || Frame::fixed(0.0, self.u(self.either(12.0, 7.0))).slack(self.u(10.0));
+        let frames = frames
+            .into_iter()
+            .filter(|frame| !frame.is_empty())
+            .flat_map(|frame| [spacer(), frame])
+            .skip(1);
+        let (top, bottom) = if housing == Housing::Drum {
+            (self.u(52.0), self.u(26.0))
+        } else {
+            (pad * 0.8, pad * 0.8)
+        };
+        let column = Frame::column(frames.collect(), 0.0).align(if housing == Housing::Card {
+            Align::Start
+        } else {
+            Align::Middle
+        });
+        let mut frame = column.pad([top, pad, bottom, pad]).steady(self.u(20.0));
+        frame.is_headed = !unit.title.is_empty();
+        frame.grow(grow, if is_flexible { 4_000.0 } else { self.u(50.0) }).behind(
+            move |canvas, area| {
+                match housing {
+                    Housing::Card => canvas.card(area, tone),
+                    Housing::Drum => canvas.drum(area, tone),
+                    Housing::Band => canvas.band(area, tone),
+                }
+                if let Some(sign) = sign.filter(|_| !is_down) {
+                    canvas.badge(area, false, sign);
+                }
+            },
+        )
+    }
+
+    pub(super) fn chain(self, chain: &'a Chain) -> Frame<'a> {
+        let steps = chain.steps.iter().enumerate().map(|(index, step)| {
+            let tone = if step.tone == Tone::Pending { Tone::Quiet } else { Tone::Plain };
+            let sign = if self.is_down(step.key) { Some(Sign::Fault) } else { step.sign };
+            let head = self.figure(
+                &Figure::label(&step.head, tone).sign(sign).side(Side::Right).scale(Scale::Small),
+            );
+            let frames = [head].into_iter().chain(self.frames(&step.inside)).collect();
+            let before = index
+                .checked_sub(1)
+                .map(|before| chain.steps[before].key)
+                .filter(|_| step.way != Way::None);
+            let pad = self.u(self.either(18.0, 9.0));
+            let frame = Frame::column(frames, self.u(2.0))
+                .pad([pad, self.u(18.0), pad, self.u(18.0)])
+                .prefer(self.u(190.0));
+            let frame = frame.key(step.key).behind(move |canvas, area| {
+                canvas.card(area, step.tone);
+                let Some(before) = before else { return };
+                let (from, to) = if chain.back { (step.key, before) } else { (before, step.key) };
+                let (stroke, tone) = if step.way == Way::Taken {
+                    (Stroke::Arrow, Tone::Special)
+                } else {
+                    (Stroke::Dashed, Tone::Quiet)
+                };
+                canvas.wires.push((Wire::new(from, to, stroke, tone).route(Route::Level), None));
+            });
+            match &step.touch {
+                Some(touch) => frame.touch(touch.clone(), step.head.clone()),
+                None => frame,
+            }
+        });
+        match self.is_upright {
+            true => Frame::column(steps.collect(), self.u(22.0)).align(Align::Stretch),
+            false => {
+                let spacer = || Frame::fixed(self.u(36.0), 0.0).grow(1.0, self.u(40.0));
+                Frame::row(steps.flat_map(|step| [spacer(), step]).skip(1).collect(), 0.0)
+            }
+        }
+    }
+
+    /// Returns parts in a row, with a band behind the members of each bracket and its caption below.
+    pub(super) fn bracketed(self, parts: &'a [Part], brackets: &'a [Bracket]) -> Frame<'a> {
+        let (pad, count) = (self.u(self.either(20.0, 10.0)), parts.len());
+        let frames = self.frames(parts);
+        let pitch = frames.iter().map(|frame| frame.width.least).fold(0.0, f64::max)
+            + self.u(self.either(30.0, 6.0));
+        let slot = |frame| {
+            let mut slot = Frame::column(vec![frame], 0.0).grow(2.0, self.u(110.0));
+            (slot.width.least, slot.width.ideal) = (pitch, pitch);
+            slot
+        };
+        let row =
+            Frame::row(frames.into_iter().map(slot).collect(), 0.0).pad([1.5 * pad, 0.0, pad, 0.0]);
+        let row = row.behind(move |canvas, area| {
+            for (index, bracket) in brackets.iter().enumerate() {
+                // Two bands that overlap stay visible, because the second lies inside the first.
+                let area = Rect {
+                    top: area.top + index as f64 * pad * 0.5,
+                    bottom: area.bottom - index as f64 * pad * 0.5,
+                    ..area
+                };
+                canvas.within(Bracket::key(index), |canvas| {
+                    canvas.bands(area, count, bracket, index as f64 * pad * 0.25 + 1.5)
+                });
+            }
+        });
+        let mut ordered: Vec<&Bracket> = brackets.iter().collect();
+        ordered.sort_by_key(|bracket| {
+            bracket.over.iter().sum::<usize>() * 100 / bracket.over.len().max(1)
+        });
+        let captions = ordered.into_iter().map(|bracket| {
+            let (title, note) = bracket.text.split_once(": ").unwrap_or((&bracket.text, ""));
+            self.figure(&Figure::label(title, bracket.tone).note(note, Tone::Quiet)).fill(1.0)
+        });
+        let captions = Frame::row(captions.collect(), self.u(12.0))
+            .grow(0.0, 0.0)
+            .high(self.title(Tone::Plain).line_height() * 2.0);
+        Frame::column(vec![row, captions], self.u(12.0)).align(Align::Stretch)
+    }
+}
+
+impl Canvas<'_> {
+    fn band(&mut self, area: Rect, tone: Tone) {
+        let pen =
+            if tone == Tone::Pending { Pen::thin(Paint::Line).dashed(true) } else { Pen::NONE };
+        self.rect(area, self.u(18.0), palette(tone).tint, pen);
+    }
+
+    /// Draws a band behind each run of neighbouring members among `count` equal slots.
+    fn bands(&mut self, area: Rect, count: usize, bracket: &Bracket, inset: f64) {
+        let x = |slot: usize| area.left + area.width() * slot as f64 / count as f64;
+        let colours = palette(if is_coloured(bracket.tone) { bracket.tone } else { Tone::Special });
+        for run in bracket.over.chunk_by(|a, b| a + 1 == *b) {
+            let band =
+                Rect { left: x(run[0]) + inset, right: x(run[run.len() - 1] + 1) - inset, ..area };
+            self.add_spot(band);
+            self.rect(band, self.u(24.0), colours.tint, Pen::thin(colours.line));
+        }
+    }
+}

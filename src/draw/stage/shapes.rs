@@ -1,0 +1,277 @@
+//! Shapes that several parts use: cards, discs, drums, pills, arrows and streams.
+
+use std::f64::consts::{PI, TAU};
+
+use faultline_sim::stage::{Key, Look, Sign, Tone, Touch};
+
+use super::canvas::{Canvas, Pen};
+use super::glyphs::Glyph;
+use super::mark::Anchor;
+use super::palette::{Paint, is_coloured, palette};
+use crate::{Point, Rect, jagged};
+
+/// The speed of the dots in a stream, in pixels per simulated second at full scale.
+const STREAM_SPEED: f64 = 220.0;
+
+/// Returns points on an ellipse, clockwise from the angle `from` to `to`. Zero is on the right.
+pub(super) fn arc(centre: Point, (rx, ry): (f64, f64), from: f64, to: f64) -> Vec<Point> {
+    let steps = ((to - from).abs() / TAU * 56.0).ceil().max(2.0) as usize;
+    let point = |step: usize| {
+        let angle = from + (to - from) * step as f64 / steps as f64;
+        centre.moved(rx * libm::cos(angle), ry * libm::sin(angle))
+    };
+    (0..=steps).map(point).collect()
+}
+
+/// Returns points on a cubic Bézier curve.
+pub(super) fn bezier([a, b, c, d]: [Point; 4], steps: usize) -> Vec<Point> {
+    let point = |step: usize| {
+        let t = step as f64 / steps as f64;
+        let middle = b.towards(c, t);
+        a.towards(b, t).towards(middle, t).towards(middle.towards(c.towards(d, t), t), t)
+    };
+    (0..=steps).map(point).collect()
+}
+
+/// Returns an S-curve that leaves and arrives horizontally or vertically.
+pub(super) fn s_curve(from: Point, to: Point, is_vertical: bool, steps: usize) -> Vec<Point> {
+    let middle = from.towards(to, 0.5);
+    let control = |end: Point| {
+        if is_vertical { Point { y: middle.y, ..end } } else { Point { x: middle.x, ..end } }
+    };
+    bezier([from, control(from), control(to), to], steps)
+}
+
+pub(super) fn length(path: &[Point]) -> f64 {
+    path.windows(2).map(|pair| pair[0].distance(pair[1])).sum()
+}
+
+/// Returns the point at a fraction of a path's length, and the direction there as a unit vector.
+pub(super) fn along(path: &[Point], fraction: f64) -> (Point, Point) {
+    let mut left = length(path) * fraction.clamp(0.0, 1.0);
+    let mut found = (path[0], Point { x: 1.0, y: 0.0 });
+    for pair in path.windows(2) {
+        let step = pair[0].distance(pair[1]);
+        if step > 0.0 {
+            let direction =
+                Point { x: (pair[1].x - pair[0].x) / step, y: (pair[1].y - pair[0].y) / step };
+            found = (pair[0].towards(pair[1], (left / step).min(1.0)), direction);
+        }
+        left -= step;
+        if left <= 0.0 && step > 0.0 {
+            break;
+        }
+    }
+    found
+}
+
+impl Canvas<'_> {
+    /// Draws a machine's card. It is tinted if its node is down.
+    pub fn card(&mut self, area: Rect, tone: Tone) {
+        let round = self.u(20.0).min(area.height() * 0.3);
+        let (fill, pen) = match tone {
+            _ if self.style.is_down(self.key) => (Paint::PaleBad, Pen::new(Paint::Bad, 1.8)),
+            Tone::Pending | Tone::Gone => {
+                return self.rect(area, round, Paint::None, Pen::thin(Paint::Line).dashed(true));
+            }
+            Tone::Plain | Tone::Quiet => (Paint::Surface, Pen::new(Paint::Wire, 1.2)),
+            tone => (Paint::Surface, Pen::new(palette(tone).line, 1.8)),
+        };
+        self.rect(
+            Rect { top: area.top + 4.0, bottom: area.bottom + 3.0, ..area },
+            round,
+            Paint::Sunken,
+            Pen::NONE,
+        );
+        self.rect(area, round, fill, pen);
+    }
+
+    /// Draws the card behind some columns of a table.
+    pub fn table_card(&mut self, area: Rect) {
+        self.card(area, Tone::Plain);
+    }
+
+    /// Draws a process, cracked if its node is down. Returns the colour for text on it.
+    pub fn process(&mut self, at: Point, radius: f64, tone: Tone) -> Paint {
+        if self.style.is_down(self.key) {
+            self.cracked_disc(at, radius);
+            return Paint::BadInk;
+        }
+        let colours = palette(tone);
+        let pen = if is_coloured(tone) {
+            Pen::NONE
+        } else {
+            Pen::thin(Paint::Line).dashed(tone == Tone::Pending)
+        };
+        self.disc(at, radius, colours.solid, pen);
+        colours.on_solid
+    }
+
+    pub fn cracked_disc(&mut self, at: Point, radius: f64) {
+        let (radius, apart) = (radius * 0.95, radius * 0.06);
+        let top = -PI / 2.0 + 0.26;
+        let crack =
+            [at.moved(0.18 * radius, 0.16 * radius), at.moved(-0.17 * radius, -0.19 * radius)];
+        for (side, turn) in [(1.0, PI), (-1.0, -PI)] {
+            let half = arc(at, (radius, radius), top, top + turn).into_iter().chain(crack);
+            let half: Vec<Point> =
+                half.map(|point| point.moved(side * apart, side * apart * 0.25)).collect();
+            self.area(&half, Paint::PaleBad, Pen::new(Paint::Bad, 1.7), 1.0);
+        }
+    }
+
+    /// Returns the half height of a drum's lid.
+    pub fn lid(&self, area: Rect) -> f64 {
+        (area.width() * 0.13).min(self.u(24.0)).min(area.height() * 0.16)
+    }
+
+    /// Draws a store, cracked if its node is down.
+    pub fn drum(&mut self, area: Rect, tone: Tone) {
+        let is_down = self.style.is_down(self.key);
+        let tone = if is_down { Tone::Bad } else { tone };
+        let (colours, radii) = (palette(tone), (area.width() / 2.0, self.lid(area)));
+        let (top, bottom) =
+            (area.at(0.5, 0.0).moved(0.0, radii.1), area.at(0.5, 1.0).moved(0.0, -radii.1));
+        let pen = Pen::thin(colours.line).dashed(tone == Tone::Pending);
+        let body = [arc(top, radii, PI, TAU), arc(bottom, radii, 0.0, PI)].concat();
+        self.area(&body, if tone == Tone::Bad { Paint::PaleBad } else { Paint::Surface }, pen, 1.0);
+        self.area(
+            &arc(top, radii, 0.0, TAU),
+            if tone == Tone::Pending { Paint::Surface } else { colours.tint },
+            pen,
+            1.0,
+        );
+        if is_down {
+            let crack =
+                [(0.58, 0.0), (0.42, 0.2), (0.6, 0.4), (0.4, 0.6), (0.58, 0.78), (0.46, 1.0)];
+            let crack = crack.map(|(x, y)| area.inset(1.0).at(x, y));
+            self.line(&crack, Pen::new(Paint::Bad, self.u(8.0) + 2.0));
+            self.line(&crack, Pen::new(Paint::Ground, self.u(8.0) - 1.0));
+        }
+    }
+
+    /// Draws a sign on the top right corner of a symbol.
+    pub fn badge(&mut self, body: Rect, is_round: bool, sign: Sign) {
+        let inset = if is_round { 0.14 } else { 0.04 };
+        let size = self.u(28.0).min(body.width() * 0.5).max(15.0);
+        self.sign(body.at(1.0 - inset, inset), size, sign);
+    }
+
+    /// Returns the area of a pill with this text.
+    pub fn pill_area(&self, at: Point, text: &str, has_arrow: bool) -> Rect {
+        let font = self.style.label(Tone::Plain);
+        let width = font.width(text) + font.size * if has_arrow { 2.7 } else { 1.5 };
+        Rect::centred(at, width, font.size * 1.95)
+    }
+
+    /// Draws a message's label, with an arrow if its direction is given.
+    pub fn pill(
+        &mut self,
+        at: Point,
+        text: &str,
+        (tone, is_outlined): (Tone, bool),
+        direction: Option<Point>,
+    ) {
+        let (area, colours) = (self.pill_area(at, text, direction.is_some()), palette(tone));
+        let (fill, pen, paint) = match tone {
+            Tone::Plain if !is_outlined => (Paint::Ink, Pen::NONE, Paint::OnBlue),
+            Tone::Pending | Tone::Quiet => (Paint::Sunken, Pen::NONE, Paint::Soft),
+            _ if is_outlined => (Paint::Surface, Pen::thin(colours.line), colours.text),
+            _ => (colours.solid, Pen::NONE, colours.on_solid),
+        };
+        self.rect(area, area.height(), fill, pen);
+        let font = self.style.label(tone).painted(paint);
+        let side = direction.map_or(0.0, |it| if it.x < -0.01 { -1.0 } else { 1.0 });
+        self.text(at.moved(-side * font.size * 0.6, 0.0), text, font, Anchor::Middle);
+        if let Some(direction) = direction {
+            let centre = at.moved(side * (area.width() / 2.0 - font.size * 1.1), 0.0);
+            let end = |sign: f64| {
+                centre.moved(
+                    direction.x * font.size * 0.4 * sign,
+                    direction.y * font.size * 0.4 * sign,
+                )
+            };
+            self.arrow(&[end(-1.0), end(1.0)], Pen::new(paint, 1.6), font.size * 0.32);
+        }
+        self.taken.push(area);
+    }
+
+    pub fn arrow(&mut self, path: &[Point], pen: Pen, head: f64) {
+        self.line(path, pen);
+        let (tip, direction) = along(path, 1.0);
+        self.chevron(tip, direction, head, pen.dashed(false));
+    }
+
+    pub fn chevron(&mut self, tip: Point, Point { x, y }: Point, size: f64, pen: Pen) {
+        let wing =
+            |side: f64| tip.moved(size * (-x - side * y * 0.8), size * (-y + side * x * 0.8));
+        self.line(&[wing(1.0), tip, wing(-1.0)], pen);
+    }
+
+    /// Draws the jagged line of a cut across the middle of a path.
+    pub fn cut(&mut self, path: &[Point]) {
+        let ((at, Point { x, y }), reach) = (along(path, 0.5), self.u(30.0));
+        let ends = (at.moved(-y * reach, x * reach), at.moved(y * reach, -x * reach));
+        self.line(&jagged(ends.0, ends.1, self.u(4.0)), Pen::new(Paint::Bad, self.u(3.0)));
+    }
+
+    /// Draws requests that move along a path with the simulated time. More of them pass at a higher rate.
+    ///
+    /// The path is an endless belt of slots. A change of the rate fills or empties slots, but moves no dot.
+    pub fn stream(
+        &mut self,
+        path: &[Point],
+        per_second: u64,
+        size: f64,
+        draw: impl Fn(&mut Self, Point, Point),
+    ) {
+        if per_second == 0 {
+            return;
+        }
+        let (length, pitch) = (length(path), size * 1.35);
+        let density = (f64::from(per_second.ilog2() + 2) / 9.0).min(1.0);
+        let travelled = self.style.scene.time.0 as f64 / 1e6 * self.u(STREAM_SPEED) / pitch;
+        let (first, count) = (travelled as u64, ((length - size) / pitch).max(0.0) as u64 + 1);
+        let belt = self.marks_key(path);
+        for index in 0..count {
+            let slot = (first + 1_024 - index) % 1_024;
+            let distance = size / 2.0 + (index as f64 + travelled.fract()) * pitch;
+            if (slot as f64 * 0.618_034).fract() < density && distance <= length - size / 2.0 {
+                let (at, direction) = along(path, distance / length);
+                self.within(Key("stream", belt << 10 | slot), |canvas| draw(canvas, at, direction));
+            }
+        }
+    }
+
+    /// Returns a number that distinguishes a path from the others in the picture.
+    fn marks_key(&self, path: &[Point]) -> u64 {
+        let end = path[path.len() - 1];
+        [path[0].y, end.y, end.x]
+            .into_iter()
+            .fold(0, |key, value| key << 12 | (value / 8.0) as u64 & 0xfff)
+    }
+
+    /// Draws a request in motion.
+    pub fn moving_dot(&mut self, at: Point, size: f64, look: Look, tone: Tone) {
+        match (look, tone) {
+            (Look::Waits, Tone::Doubt) => self.glyph(at, size * 1.2, Glyph::Drop, Paint::Doubt),
+            (Look::Waits, _) => self.dot(at, size * 0.82, look, None),
+            _ => self.dot(at, size, look, None),
+        }
+    }
+
+    /// Draws a node that no frame holds, and makes it selectable.
+    pub fn member(&mut self, node: faultline_sim::NodeId, at: Point, radius: f64, tone: Tone) {
+        self.within(Key::node(node), |canvas| {
+            let body = Rect::around(at, radius);
+            canvas.add_spot(body);
+            canvas.set_body(body, true);
+            let paint = canvas.process(at, radius, tone);
+            let (name, font) = (node.to_string(), canvas.style.label(tone).painted(paint));
+            if font.width(&name) + 4.0 <= 2.0 * radius && !canvas.style.is_down(canvas.key) {
+                canvas.text(at, &name, font, Anchor::Middle);
+            }
+            canvas.add_touch(body, &Touch::Node(node), format!("Node {node}"));
+        });
+    }
+}

@@ -1,0 +1,90 @@
+//! The scale and orientation of a picture.
+
+use faultline_sim::stage::{Key, Tone};
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Condition, Scene};
+
+use super::letters;
+use super::palette::{Paint, palette};
+
+/// Minimum size of any text, in CSS pixels.
+const FONT_MIN: f64 = 12.0;
+
+/// What all parts of one picture share.
+#[derive(Clone, Copy)]
+pub(super) struct Style<'a> {
+    pub scene: &'a Scene,
+    /// The factor for all lengths. They are given for a room of about 1376 by 540 pixels.
+    pub scale: f64,
+    pub is_upright: bool,
+    /// The width inside the margins.
+    pub width: f64,
+    pub is_playing: bool,
+}
+
+/// The size, weight and colour of a text.
+#[derive(Clone, Copy)]
+pub(super) struct Font {
+    pub size: f64,
+    pub bold: bool,
+    pub paint: Paint,
+}
+
+impl<'a> Style<'a> {
+    /// Returns a length at this scale.
+    pub fn u(&self, length: f64) -> f64 {
+        length * self.scale
+    }
+
+    /// Returns the first value for a wide picture and the second for an upright one.
+    pub fn either<T>(&self, wide: T, upright: T) -> T {
+        if self.is_upright { upright } else { wide }
+    }
+
+    pub fn font(&self, size: f64, bold: bool, paint: Paint) -> Font {
+        Font { size: self.u(size).max(FONT_MIN), bold, paint }
+    }
+
+    pub fn title(&self, tone: Tone) -> Font {
+        self.font(17.0, true, palette(tone).text)
+    }
+
+    /// Returns the font of remarks, which are grey unless they have a colour.
+    pub fn note(&self, tone: Tone) -> Font {
+        self.font(15.5, false, palette(if tone == Tone::Plain { Tone::Quiet } else { tone }).text)
+    }
+
+    /// Returns the font of short labels.
+    pub fn label(&self, tone: Tone) -> Font {
+        self.font(15.5, true, palette(tone).text)
+    }
+
+    /// Returns the node that the part with this key stands for.
+    pub fn node(&self, key: Key) -> Option<&'a SceneNode> {
+        self.scene.nodes.iter().find(|node| Key::node(node.id) == key)
+    }
+
+    pub fn is_down(&self, key: Key) -> bool {
+        key.0 == "node" && self.node(key).is_some_and(|node| node.condition == Condition::Down)
+    }
+}
+
+impl Font {
+    pub fn width(&self, text: &str) -> f64 {
+        letters::width(text, self.size, self.bold)
+    }
+
+    pub fn line_height(&self) -> f64 {
+        self.size * 1.32
+    }
+
+    pub fn painted(self, paint: Paint) -> Font {
+        Font { paint, ..self }
+    }
+
+    /// Returns the font, made smaller if the text would be wider than `room`.
+    pub fn within(self, text: &str, room: f64) -> Font {
+        let factor = (room / self.width(text).max(1.0)).min(1.0);
+        Font { size: (self.size * factor).max(FONT_MIN), ..self }
+    }
+}

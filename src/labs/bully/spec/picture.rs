@@ -1,0 +1,100 @@
+//! The picture: the nodes by rank. The last election's questions are on one side, and who follows whom on the other.
+
+use faultline_sim::stage::{
+    Emblem, Figure, Part, Route, Side, Sign, Stroke, Tone, What, When, Wire,
+};
+use faultline_sim::{Condition, NodeId, World};
+
+use super::Elector;
+use super::elections::Election;
+
+/// With more nodes there is no room for captions.
+const CAPTIONS_MAX: usize = 6;
+
+/// Returns no parts if the leader has a job: its clients and its storage need the ring.
+pub fn parts<P: Elector>(world: &World<P>, election: Option<&Election>) -> Vec<Part> {
+    let nodes = world.roster().all('n');
+    if nodes.len() < world.roster().ids().len() {
+        return Vec::new();
+    }
+    let mut wires = Vec::new();
+    for &node in nodes {
+        let leader = world.node(node).and_then(Elector::followed).filter(|leader| *leader != node);
+        let announcer = election.and_then(|it| {
+            it.announced.iter().rfind(|(from, to)| *to == node && is_leader(world, *from))
+        });
+        let wire = match (leader, announcer) {
+            (Some(leader), _) if is_leader(world, leader) => {
+                Wire::new(leader, node, Stroke::Arrow, Tone::Special).link(leader, node)
+            }
+            (_, Some(&(leader, _))) if world.node(node).is_some() => {
+                Wire::new(leader, node, Stroke::Dashed, Tone::Special).link(leader, node)
+            }
+            (Some(leader), _) => {
+                Wire::new(leader, node, Stroke::Dashed, Tone::Quiet).link(leader, node)
+            }
+            (None, _) => continue,
+        };
+        wires.push(wire.route(Route::Over));
+    }
+    for &(from, to) in
+        election.iter().flat_map(|it| &it.asked).filter(|(from, _)| world.node(*from).is_some())
+    {
+        let wire = match world.reaches(from, to) {
+            true => Wire::new(from, to, Stroke::Arrow, Tone::Doubt).link(from, to),
+            false if world.node(to).is_none() => {
+                Wire::new(from, to, Stroke::Dashed, Tone::Quiet).link(from, to).sign(Sign::Wrong)
+            }
+            false => Wire::new(from, to, Stroke::Dashed, Tone::Quiet).sign(Sign::Wrong),
+        };
+        wires.push(wire.route(Route::Under));
+    }
+    let figures = nodes.iter().map(|node| figure(world, *node, nodes.len())).collect();
+    let legend = election
+        .filter(|it| !it.asked.is_empty())
+        .map_or("", |_| "Amber: in the last election, each asked all higher nodes");
+    let legend = Part::note(legend, Tone::Doubt).only(When::Wide);
+    [Part::of(What::Ranks(figures)), legend]
+        .into_iter()
+        .chain(wires.into_iter().map(Wire::part))
+        .collect()
+}
+
+fn is_leader<P: Elector>(world: &World<P>, node: NodeId) -> bool {
+    world.node(node).is_some_and(|it| it.followed() == Some(node))
+}
+
+fn figure<P: Elector>(world: &World<P>, node: NodeId, count: usize) -> Part {
+    let disc = Figure::process(node).side(Side::Right);
+    let (disc, title, note, tone) = match world.node(node) {
+        None => (disc, format!("{node} is down"), String::new(), Tone::Bad),
+        Some(it) if it.leads() => (
+            disc.tone(Tone::Special).emblem(Emblem::Crown),
+            "Leader".into(),
+            String::new(),
+            Tone::Special,
+        ),
+        Some(it) if it.elects() => {
+            (disc.tone(Tone::Doubt), "Candidate".into(), "asks higher nodes".into(), Tone::Doubt)
+        }
+        Some(it) => match it.followed() {
+            Some(leader) if leader == node => {
+                (disc.tone(Tone::Doubt), "Elected".into(), "has no majority".into(), Tone::Doubt)
+            }
+            Some(leader)
+                if world.condition(leader) == Some(Condition::Up)
+                    && world.reaches(leader, node) =>
+            {
+                (disc, "Follower".into(), format!("of {leader}"), Tone::Plain)
+            }
+            Some(leader) => (disc, "Follower".into(), format!("{leader} is silent"), Tone::Bad),
+            None if it.busy() => {
+                (disc.sign(Sign::Alert), "Stuck".into(), "its flag is set".into(), Tone::Bad)
+            }
+            None => (disc, "No leader".into(), String::new(), Tone::Bad),
+        },
+    };
+    let note_tone = if tone == Tone::Bad { Tone::Bad } else { Tone::Quiet };
+    if count > CAPTIONS_MAX { disc } else { disc.title(title, tone).note(note, note_tone) }
+        .node(node)
+}

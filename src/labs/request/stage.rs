@@ -1,0 +1,193 @@
+//! The picture: the shop, the messages of the latest payment, and the service with the card.
+
+use std::rc::Rc;
+
+use faultline_sim::stage::{
+    Act, Emblem, Figure, Key, Part as Shown, Saying, Scale, Shape, Side, Sign, Stage, Tone,
+    Transmission, Unit, Weight, What, When,
+};
+use faultline_sim::view::Fate;
+use faultline_sim::world::Happening;
+use faultline_sim::{Condition, Input, World};
+
+use super::node::{CLIENT, Client, Msg, Part, SERVER};
+use super::rules::Rule;
+
+/// Maximum number of messages that are kept.
+const KEPT: usize = 4;
+
+/// What has happened to the latest payment.
+#[derive(Clone, Debug, Default)]
+pub struct Payment {
+    /// Its latest messages, each with whether it was delivered.
+    messages: Rc<Vec<(Transmission, bool)>>,
+    charges: u64,
+    /// Whether the service has recognized a repeated request.
+    was_recognized: bool,
+}
+
+impl Payment {
+    /// Records the last step.
+    pub fn observe(&mut self, world: &World<Part>) {
+        let fired = |rule| world.fired().any(|fired| fired == rule);
+        if fired(Rule::Pay) {
+            *self = Payment::default();
+        }
+        self.charges += u64::from(fired(Rule::Charge));
+        self.was_recognized |= fired(Rule::ReplyAgain);
+        let messages = Rc::make_mut(&mut self.messages);
+        for (message, is_delivered) in messages.iter_mut().filter(|(_, is_delivered)| !is_delivered)
+        {
+            let what = if message.is_reply { "Reply" } else { "Request" };
+            match world.flights().find(|(flight, _)| flight.id == message.id) {
+                _ if matches!(world.last().happening, Happening::Deliver { msg, .. } if msg == message.id) =>
+                {
+                    (*is_delivered, message.loss) = (true, None);
+                    let charged = fired(Rule::Charge).then_some(if self.charges > 1 {
+                        Sign::Wrong
+                    } else {
+                        Sign::Right
+                    });
+                    message.result = charged.or(fired(Rule::ReplyAgain).then_some(Sign::Seen));
+                }
+                Some((flight, _)) if matches!(flight.fate, Fate::Travelling | Fate::Waiting) => {
+                    message.arrives_at = flight.arrives_at
+                }
+                _ => message.loss = Some(format!("{what} lost")),
+            }
+        }
+        for (flight, msg) in world.last_sent() {
+            let (label, is_reply) = match msg {
+                Msg::Request(number) => (format!("Charge payment {number}"), false),
+                Msg::Reply(_) => ("Done".into(), true),
+            };
+            let reason = if fired(Rule::AskAgain) {
+                format!("No reply after {}", world.config().timeout)
+            } else {
+                String::new()
+            };
+            let (id, sent_at, arrives_at) = (flight.id, flight.sent_at, flight.arrives_at);
+            let reason = (reason, Tone::Doubt);
+            messages.push((
+                Transmission {
+                    id,
+                    label,
+                    is_reply,
+                    sent_at,
+                    arrives_at,
+                    loss: None,
+                    result: None,
+                    reason,
+                },
+                false,
+            ));
+        }
+        messages.drain(..messages.len().saturating_sub(KEPT));
+    }
+}
+
+pub fn stage(world: &World<Part>, payment: &Payment, client: Option<&Client>) -> Stage {
+    let exchange = Shown::new(
+        Key("exchange", 0),
+        What::Exchange(payment.messages.iter().map(|(it, _)| it.clone()).collect()),
+    );
+    let shop = shop(world, payment, client);
+    let (name, tone) = match payment.charges {
+        0 => ("Not charged".into(), Tone::Plain),
+        1 => ("Charged once".into(), Tone::Plain),
+        2 => ("Charged twice".into(), Tone::Bad),
+        charges => (format!("Charged {charges} times"), Tone::Bad),
+    };
+    let card =
+        Figure::new(Shape::BankCard).name(name).tone(tone).scale(Scale::Large).part(Key("card", 0));
+    let again = match payment.was_recognized {
+        true => Figure::label("Not charged again", Tone::Plain)
+            .note("Same payment number", Tone::Seen)
+            .sign(Sign::Seen),
+        false => Figure::default(),
+    };
+    let is_doubtful = client.is_some_and(|it| it.waits() && it.sent > 1);
+    let doubt = if is_doubtful { "Cannot know what was lost" } else { "" };
+    let wide = vec![
+        Unit::card("Shop")
+            .note(doubt, Tone::Doubt)
+            .inside(vec![shop.clone().scale(Scale::Large).into()])
+            .node(CLIENT),
+        exchange.clone(),
+        Unit::card("Payment service").inside(vec![card.clone(), again.clone().into()]).node(SERVER),
+    ];
+    let service = Figure::process(SERVER)
+        .scale(Scale::Small)
+        .title("Payment service", Tone::Plain)
+        .side(Side::Left)
+        .node(SERVER);
+    let shop = shop.scale(Scale::Small).side(Side::Right).title("Shop", Tone::Plain).node(CLIENT);
+    let upright =
+        [Shown::beside(vec![shop, service]), exchange, Shown::beside(vec![card, again.into()])];
+    let parts = [Shown::along(wide).only(When::Wide)]
+        .into_iter()
+        .chain(upright.map(|part| part.only(When::Upright)))
+        .collect();
+    Stage { parts, acts: acts(world), sayings: saying(payment, is_doubtful).into_iter().collect() }
+}
+
+/// Returns what the shop knows, with the rest of its timeout as a ring.
+fn shop(world: &World<Part>, payment: &Payment, client: Option<&Client>) -> Figure {
+    let disc = Figure::new(Shape::Disc);
+    let asked = payment
+        .messages
+        .iter()
+        .rfind(|(message, _)| !message.is_reply)
+        .map(|(message, _)| message.sent_at);
+    match (client, asked) {
+        (None, _) => disc.tone(Tone::Gone).title("Crashed", Tone::Bad),
+        (Some(client), Some(asked)) if client.waits() => {
+            let elapsed = world.now().since(asked).us() * 100 / world.config().timeout.us().max(1);
+            let timer = Some(100 - elapsed.min(100) as u8);
+            Figure {
+                timer,
+                ..disc
+                    .name("?")
+                    .title("Paid or not?", Tone::Plain)
+                    .note("still waiting", Tone::Quiet)
+            }
+        }
+        (Some(_), Some(_)) => disc
+            .emblem(Emblem::Card)
+            .sign(Sign::Right)
+            .title("Paid", Tone::Good)
+            .note("confirmed", Tone::Quiet),
+        (Some(_), None) => disc.emblem(Emblem::Card).title("No payment yet", Tone::Plain),
+    }
+}
+
+fn acts(world: &World<Part>) -> Vec<Act> {
+    let repair = |(node, name)| match world.condition(node)? {
+        Condition::Down => {
+            Some(Act::new(format!("Restart the {name}"), vec![Input::Restart(node)]))
+        }
+        Condition::Paused => {
+            Some(Act::new(format!("Resume the {name}"), vec![Input::Resume(node)]))
+        }
+        Condition::Up => None,
+    };
+    let mut acts: Vec<Act> =
+        [(SERVER, "service"), (CLIENT, "shop")].into_iter().filter_map(repair).collect();
+    let is_up = acts.is_empty();
+    acts.push(match world.is_cut(SERVER, CLIENT) || world.is_cut(CLIENT, SERVER) {
+        true => Act::new("Repair the network", vec![Input::HealAll]),
+        false => Act::new("Lose all replies", vec![Input::Cut(SERVER, CLIENT)]),
+    });
+    acts.extend(is_up.then(|| Act::new("Crash the service", vec![Input::Crash(SERVER)])));
+    acts
+}
+
+fn saying(payment: &Payment, is_doubtful: bool) -> Option<Saying> {
+    let text = match payment.charges {
+        2.. => "The shop asks again, and the card is charged again",
+        1 if payment.was_recognized => "The shop asks again, but the card is charged only once",
+        _ if is_doubtful => "The shop has no reply, so it cannot know whether the card was charged",
+        _ => return None,
+    };
+    Some(Saying::new(Weight::Point, text, ""))
+}

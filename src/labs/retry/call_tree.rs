@@ -1,0 +1,103 @@
+//! Follows the calls that a single request causes, for the picture.
+
+use std::rc::Rc;
+
+use faultline_kit::path::{Arrivals, CallId, Msg, Part, stage};
+use faultline_sim::stage::{Call, Fan, Layer, Look, Saying, Tone, Weight};
+use faultline_sim::{NodeId, World};
+
+use super::config::DATABASE;
+use super::retrier::Retrier;
+
+type Path = World<Part<Retrier>>;
+
+/// Maximum number of calls in a layer. A larger tree is not drawn.
+const CALLS_MAX: usize = 300;
+
+/// The calls of the newest request, as long as requests come one at a time and seldom.
+#[derive(Clone, Debug, Default)]
+pub struct CallTree {
+    /// The calls at each layer, beginning with the client.
+    layers: Rc<Vec<Vec<(CallId, Call)>>>,
+    /// The number of requests so far.
+    requests: u64,
+    /// Whether requests have overlapped. Their calls cannot be told apart then.
+    is_mixed: bool,
+}
+
+/// Returns the client, the services and the database, in the order of the calls.
+fn nodes(world: &Path) -> Vec<NodeId> {
+    [&[NodeId::client(1)], world.roster().all('s'), &[DATABASE]].concat()
+}
+
+impl CallTree {
+    /// Records the last step. `offered` and `waiting` are the numbers of all requests and of the open ones.
+    pub fn observe(&mut self, world: &Path, offered: u64, waiting: u64) {
+        self.is_mixed |= waiting > 1 || world.config().arrivals != Arrivals::ByHand;
+        if self.is_mixed {
+            return;
+        }
+        let nodes = nodes(world);
+        if std::mem::replace(&mut self.requests, offered) < offered {
+            let request = (CallId(0), Call { parent: 0, is_retry: false, look: Look::Waits });
+            self.layers = Rc::new(
+                [vec![request]].into_iter().chain(vec![Vec::new(); nodes.len() - 1]).collect(),
+            );
+        }
+        let Some(layer) =
+            nodes.iter().position(|node| Some(*node) == world.last().node).filter(|_| offered > 0)
+        else {
+            return;
+        };
+        let layers = Rc::make_mut(&mut self.layers);
+        for (_, msg) in world.last_sent() {
+            match msg {
+                Msg::Request(request) => {
+                    let call = Call {
+                        parent: layers[layer].len().saturating_sub(1),
+                        is_retry: request.attempt > 1,
+                        look: Look::Waits,
+                    };
+                    layers[layer + 1].push((request.call, call));
+                    self.is_mixed |= layers[layer + 1].len() > CALLS_MAX;
+                }
+                Msg::Reply(reply) => {
+                    let look = if reply.outcome.is_good() { Look::Served } else { Look::Failed };
+                    layers[layer]
+                        .iter_mut()
+                        .filter(|(id, _)| *id == reply.call)
+                        .for_each(|(_, call)| call.look = look);
+                }
+            }
+        }
+        if waiting == 0 {
+            let is_served = layers[1].iter().any(|(_, call)| call.look == Look::Served);
+            layers[0][0].1.look = if is_served { Look::Served } else { Look::Failed };
+        }
+    }
+
+    /// Returns the tree, if there are services between the client and the database.
+    pub fn fan(&self, world: &Path) -> Option<Fan> {
+        let nodes = nodes(world);
+        let layer = |(index, &node): (usize, &NodeId)| {
+            let title = match node.letter() {
+                'c' => "Client".into(),
+                's' => format!("Service {node}"),
+                _ => "Database".into(),
+            };
+            let calls =
+                self.layers.get(index).into_iter().flatten().map(|(_, call)| *call).collect();
+            Layer { node, title, is_faulty: stage::state(world, node).1 == Tone::Bad, calls }
+        };
+        (!self.is_mixed && nodes.len() > 2)
+            .then(|| Fan { layers: nodes.iter().enumerate().map(layer).collect() })
+    }
+
+    /// Returns the sentence for a request whose retries have multiplied.
+    pub fn saying(&self) -> Option<Saying> {
+        let (first, last) = (self.layers.get(1)?.len(), self.layers.last()?.len());
+        let text = format!("Every layer retries, so one request hits the database {last} times");
+        (!self.is_mixed && last > first)
+            .then(|| Saying::new(Weight::Point, text, "Retries multiply from layer to layer."))
+    }
+}

@@ -1,0 +1,111 @@
+//! The lab's picture is readable and truthful at every size, in every scenario and under attack.
+
+use std::collections::BTreeSet;
+
+use faultline_draw::stage::{Ink, Key, Look, Mark, Paint, Picture, SHRINKS_TO, Sign, filling};
+use faultline_draw::Rect;
+use faultline_play::search::{Attack, attack};
+use faultline_play::{Script, Session};
+use faultline_sim::{Condition, Scene, Span, Standing, Time};
+
+use crate::{Suite, effort};
+
+/// The room for the picture in windows of 1440×900, 1024×768 and 390×844, and beside a lesson at 1024×768.
+const ROOMS: [(f64, f64); 4] = [(1_376.0, 520.0), (976.0, 400.0), (358.0, 470.0), (600.0, 400.0)];
+
+pub fn every_scenario_has_a_readable_and_truthful_picture(suite: &Suite) {
+    let mut problems = BTreeSet::new();
+    for scenario in suite.lab.scenarios {
+        let script: Script = scenario.script.parse().expect("the script is right");
+        let mut session = Session::play_script(&script).expect("the setup is right");
+        let (end, count) = (session.end().1, effort(4, 24));
+        for moment in 0..=count {
+            session.seek_time(Time(end.0 * moment / count));
+            let scene = session.scene();
+            problems.extend(check(&scene, true).into_iter().map(|problem| format!("{} at {}: {problem}", scenario.id, scene.time)));
+        }
+    }
+    report(&problems);
+}
+
+pub fn under_attack_the_picture_stays_readable_and_truthful(suite: &Suite) {
+    let mut problems = BTreeSet::new();
+    for seed in 0..effort(12, 120) {
+        let plan = Attack { time: Span::from_ms(900 + 450 * (seed % 8)), pace: Span::from_ms(150), wipe: false };
+        let setup = suite.setup(seed);
+        let attacked = attack(&setup, seed, plan).expect("the setup is right");
+        problems.extend(check(&attacked.run.scene(), false).into_iter().map(|problem| format!("{setup}: {problem}")));
+    }
+    report(&problems);
+}
+
+fn report(problems: &BTreeSet<String>) {
+    let first: Vec<&str> = problems.iter().take(20).map(String::as_str).collect();
+    assert!(problems.is_empty(), "{} problems:\n{}", problems.len(), first.join("\n"));
+}
+
+/// Returns what is wrong with the pictures of a scene. Only a scenario's picture must fit the height of every room.
+pub fn check(scene: &Scene, must_fit: bool) -> Vec<String> {
+    if scene.stage.parts.is_empty() {
+        return Vec::new();
+    }
+    let mut problems = Vec::new();
+    for (width, height) in ROOMS {
+        let picture = filling(scene, None, (width, height));
+        let mut own = [unreadable(&picture), untruthful(scene, &picture)].concat();
+        if picture.width * picture.zoom > width + 1.0 || must_fit && picture.zoom == SHRINKS_TO && picture.height * picture.zoom > height + 1.0 {
+            own.push(format!("it needs {:.0}×{:.0}", picture.width, picture.height));
+        }
+        problems.extend(own.into_iter().map(|problem| format!("{width} wide: {problem}")));
+    }
+    problems
+}
+
+fn unreadable(picture: &Picture) -> Vec<String> {
+    let text = |mark: &Mark| match &mark.ink {
+        Ink::Text { text, .. } => Some((mark.area(), text.clone())),
+        _ => None,
+    };
+    let texts: Vec<(Rect, String)> = picture.marks.iter().filter_map(text).collect();
+    let outside = picture.marks.iter().filter(|mark| !mark.area().inset(1.0).is_within(picture.width, picture.height));
+    let mut problems: Vec<String> = outside.map(|mark| format!("{:?} {:?} leaves the picture", mark.key, text(mark).map(|it| it.1))).collect();
+    for (index, (area, text)) in texts.iter().enumerate() {
+        let covered = texts[index + 1..].iter().filter(|(other, _)| area.meets(other));
+        problems.extend(covered.map(|(_, other)| format!("“{text}” overlaps “{other}”")));
+    }
+    let mut keys = BTreeSet::new();
+    problems.extend(picture.touches.iter().filter(|target| !keys.insert(target.key)).map(|target| format!("two controls are {:?}", target.key)));
+    problems
+}
+
+fn untruthful(scene: &Scene, picture: &Picture) -> Vec<String> {
+    let mut problems = Vec::new();
+    for node in scene.nodes.iter().filter(|node| node.standing != Some(Standing::Outside)) {
+        let mut marks = picture.marks.iter().filter(|mark| mark.key.0 == Key::node(node.id));
+        if !picture.areas.iter().any(|(key, _)| *key == Key::node(node.id)) {
+            problems.push(format!("{} is missing", node.id));
+        } else if node.condition != Condition::Up && !marks.any(shows_fault) {
+            problems.push(format!("{} is {} and looks healthy", node.id, node.condition.word()));
+        }
+    }
+    if scene.service.failed && !picture.marks.iter().any(shows_failure) {
+        problems.push(format!("it looks healthy, but {}", scene.service));
+    }
+    problems
+}
+
+fn shows_fault(mark: &Mark) -> bool {
+    match &mark.ink {
+        Ink::Sign { sign, .. } => matches!(sign, Sign::Paused | Sign::Fault),
+        Ink::Box(it) => it.fill == Paint::PaleBad,
+        Ink::Outline(it) => it.fill == Paint::PaleBad,
+        _ => false,
+    }
+}
+
+fn shows_failure(mark: &Mark) -> bool {
+    matches!(
+        mark.ink,
+        Ink::Sign { sign: Sign::Wrong, .. } | Ink::Dot { look: Look::Failed | Look::Rejected, .. } | Ink::Text { paint: Paint::BadInk, .. }
+    )
+}
