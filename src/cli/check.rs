@@ -23,7 +23,9 @@ pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<Code> 
                 .into_iter()
                 .collect(),
             Ok(text) if lesson::is_lesson(&text) => {
-                for mut warning in lesson::warnings(&text) {
+                let read = lesson::read(&text, &catalogue::labs());
+                let giveaways = read.iter().flat_map(lesson::giveaways);
+                for mut warning in lesson::warnings(&text).into_iter().chain(giveaways) {
                     warning.message.insert_str(0, "warning: ");
                     eprintln!("{}", placed(file, &warning));
                 }

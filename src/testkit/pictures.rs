@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use faultline_draw::stage::{Ink, Key, Look, Mark, Paint, Picture, SHRINKS_TO, Sign, filling};
 use faultline_draw::Rect;
+use faultline_draw::stage::{Ink, Key, Look, Mark, Paint, Picture, SHRINKS_TO, Sign, filling};
 use faultline_play::search::{Attack, attack};
 use faultline_play::{Script, Session};
 use faultline_sim::{Condition, Scene, Span, Standing, Time};
@@ -22,7 +22,11 @@ pub fn every_scenario_has_a_readable_and_truthful_picture(suite: &Suite) {
         for moment in 0..=count {
             session.seek_time(Time(end.0 * moment / count));
             let scene = session.scene();
-            problems.extend(check(&scene, true).into_iter().map(|problem| format!("{} at {}: {problem}", scenario.id, scene.time)));
+            problems.extend(
+                check(&scene, true)
+                    .into_iter()
+                    .map(|problem| format!("{} at {}: {problem}", scenario.id, scene.time)),
+            );
         }
     }
     report(&problems);
@@ -31,10 +35,18 @@ pub fn every_scenario_has_a_readable_and_truthful_picture(suite: &Suite) {
 pub fn under_attack_the_picture_stays_readable_and_truthful(suite: &Suite) {
     let mut problems = BTreeSet::new();
     for seed in 0..effort(12, 120) {
-        let plan = Attack { time: Span::from_ms(900 + 450 * (seed % 8)), pace: Span::from_ms(150), wipe: false };
+        let plan = Attack {
+            time: Span::from_ms(900 + 450 * (seed % 8)),
+            pace: Span::from_ms(150),
+            wipe: false,
+        };
         let setup = suite.setup(seed);
         let attacked = attack(&setup, seed, plan).expect("the setup is right");
-        problems.extend(check(&attacked.run.scene(), false).into_iter().map(|problem| format!("{setup}: {problem}")));
+        problems.extend(
+            check(&attacked.run.scene(), false)
+                .into_iter()
+                .map(|problem| format!("{setup}: {problem}")),
+        );
     }
     report(&problems);
 }
@@ -53,7 +65,11 @@ pub fn check(scene: &Scene, must_fit: bool) -> Vec<String> {
     for (width, height) in ROOMS {
         let picture = filling(scene, None, (width, height));
         let mut own = [unreadable(&picture), untruthful(scene, &picture)].concat();
-        if picture.width * picture.zoom > width + 1.0 || must_fit && picture.zoom == SHRINKS_TO && picture.height * picture.zoom > height + 1.0 {
+        if picture.width * picture.zoom > width + 1.0
+            || must_fit
+                && picture.zoom == SHRINKS_TO
+                && picture.height * picture.zoom > height + 1.0
+        {
             own.push(format!("it needs {:.0}×{:.0}", picture.width, picture.height));
         }
         problems.extend(own.into_iter().map(|problem| format!("{width} wide: {problem}")));
@@ -67,14 +83,25 @@ fn unreadable(picture: &Picture) -> Vec<String> {
         _ => None,
     };
     let texts: Vec<(Rect, String)> = picture.marks.iter().filter_map(text).collect();
-    let outside = picture.marks.iter().filter(|mark| !mark.area().inset(1.0).is_within(picture.width, picture.height));
-    let mut problems: Vec<String> = outside.map(|mark| format!("{:?} {:?} leaves the picture", mark.key, text(mark).map(|it| it.1))).collect();
+    let outside = picture
+        .marks
+        .iter()
+        .filter(|mark| !mark.area().inset(1.0).is_within(picture.width, picture.height));
+    let mut problems: Vec<String> = outside
+        .map(|mark| format!("{:?} {:?} leaves the picture", mark.key, text(mark).map(|it| it.1)))
+        .collect();
     for (index, (area, text)) in texts.iter().enumerate() {
         let covered = texts[index + 1..].iter().filter(|(other, _)| area.meets(other));
         problems.extend(covered.map(|(_, other)| format!("“{text}” overlaps “{other}”")));
     }
     let mut keys = BTreeSet::new();
-    problems.extend(picture.touches.iter().filter(|target| !keys.insert(target.key)).map(|target| format!("two controls are {:?}", target.key)));
+    problems.extend(
+        picture
+            .touches
+            .iter()
+            .filter(|target| !keys.insert(target.key))
+            .map(|target| format!("two controls are {:?}", target.key)),
+    );
     problems
 }
 
@@ -106,6 +133,8 @@ fn shows_fault(mark: &Mark) -> bool {
 fn shows_failure(mark: &Mark) -> bool {
     matches!(
         mark.ink,
-        Ink::Sign { sign: Sign::Wrong, .. } | Ink::Dot { look: Look::Failed | Look::Rejected, .. } | Ink::Text { paint: Paint::BadInk, .. }
+        Ink::Sign { sign: Sign::Wrong, .. }
+            | Ink::Dot { look: Look::Failed | Look::Rejected, .. }
+            | Ink::Text { paint: Paint::BadInk, .. }
     )
 }

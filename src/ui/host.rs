@@ -7,6 +7,7 @@ use std::rc::Rc;
 use yew::prelude::{Callback, Html};
 
 use faultline_kit::catalogue::Listed;
+use faultline_play::lesson::Guidance;
 use faultline_play::{Forbids, Session};
 
 use super::browser;
@@ -48,6 +49,11 @@ pub trait Host {
     /// Returns whether the learner may restart the run with other settings.
     fn offers_setup(&self) -> bool {
         false
+    }
+
+    /// Returns what a lesson wants highlighted, offered and hidden.
+    fn guidance(&self) -> Option<Guidance> {
+        None
     }
 
     /// Returns the lesson that this host is, and its items for the menu.

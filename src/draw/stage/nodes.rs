@@ -9,8 +9,8 @@ use faultline_sim::{Condition, NodeId, Standing};
 use super::canvas::{Canvas, Spot};
 use super::frame::Frame;
 use super::mark::{Anchor, Ink, Mark};
-use crate::Rect;
 use super::style::Style;
+use crate::Rect;
 
 /// With more nodes than this in the list, they have no captions.
 const CAPTIONS_MAX: usize = 5;
@@ -103,20 +103,37 @@ impl Canvas<'_> {
     /// Says that the service is failing, unless a cross already does.
     pub fn mark_failure(&mut self) {
         let service = &self.style.scene.service;
-        let is_cross = |mark: &Mark| matches!(mark.ink, Ink::Sign { sign: Sign::Wrong, .. } | Ink::Dot { look: Look::Failed | Look::Rejected, .. });
+        let is_cross = |mark: &Mark| {
+            matches!(
+                mark.ink,
+                Ink::Sign { sign: Sign::Wrong, .. }
+                    | Ink::Dot { look: Look::Failed | Look::Rejected, .. }
+            )
+        };
         if !service.failed || self.marks.iter().any(is_cross) {
             return;
         }
         let clients = self.style.scene.nodes.iter().filter(|node| node.id.letter() == 'c');
         let spots: Vec<Spot> = clients.filter_map(|node| self.spot(Key::node(node.id))).collect();
         if let [spot] = spots[..] {
-            return self.within(spot.key, |canvas| canvas.badge(spot.body, spot.is_round, Sign::Wrong));
+            return self
+                .within(spot.key, |canvas| canvas.badge(spot.body, spot.is_round, Sign::Wrong));
         }
-        let (text, font) = (format!("{} of {} not served", service.failing, service.total), self.style.label(Tone::Bad));
+        let (text, font) = (
+            format!("{} of {} not served", service.failing, service.total),
+            self.style.label(Tone::Bad),
+        );
         let (bounds, size) = (self.bounds, font.size * 1.4);
         let (width, inner) = (size + 6.0 + font.width(&text), bounds.inset(size / 2.0));
         let corners = [(0.0, 1.0), (1.0, 1.0), (1.0, 0.0), (0.0, 0.0)];
-        let areas = corners.map(|(x, y)| Rect::sized(bounds.left + x * (bounds.width() - width), inner.at(0.0, y).y - size / 2.0, width, size));
+        let areas = corners.map(|(x, y)| {
+            Rect::sized(
+                bounds.left + x * (bounds.width() - width),
+                inner.at(0.0, y).y - size / 2.0,
+                width,
+                size,
+            )
+        });
         let free = areas.into_iter().find(|area| self.is_free(*area));
         self.within(Key("failure note", 0), |canvas| {
             let area = free.unwrap_or(areas[3]);

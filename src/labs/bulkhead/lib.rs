@@ -94,6 +94,9 @@ pub static LAB: Lab = Lab {
         "one-pool": "One pool for all", 4 minutes;
         "without-bulkheads": "The price of no bulkheads", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "one-slow-neighbour" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

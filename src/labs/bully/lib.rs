@@ -150,6 +150,7 @@ pub static LAB: Lab = Lab {
         "two-bosses": "Two leaders", 3 minutes;
     },
     earlier: faultline_kit::earlier! {
+        "find-the-bug-in-bully" from "523e26e";
         "two-bosses" from "523e26e";
     },
     notes: include_str!("notes.md"),

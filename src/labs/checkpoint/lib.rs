@@ -110,6 +110,9 @@ pub static LAB: Lab = Lab {
         "half-a-file": "Half a file", 3 minutes;
         "the-best-interval": "The best interval", 5 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "how-often-to-save" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     studies: STUDIES,
     formulas: &[Formula {

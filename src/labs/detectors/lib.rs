@@ -123,6 +123,9 @@ pub static LAB: Lab = Lab {
         "ask-somebody-else": "Ask somebody else", 3 minutes;
         "regards-from-the-dead": "Regards from the dead", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "seven-opinions" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     studies: STUDIES,
     beside_stage: &["setting"],

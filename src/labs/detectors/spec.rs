@@ -295,9 +295,7 @@ impl DetectorsSpec {
         for (_, msg) in world.last_sent() {
             match msg {
                 Msg::Heartbeat(_) => self.beats += 1,
-                Msg::Ping { .. }
-                | Msg::Ack { .. }
-                | Msg::PingReq { .. } => self.probes += 1,
+                Msg::Ping { .. } | Msg::Ack { .. } | Msg::PingReq { .. } => self.probes += 1,
             }
         }
     }

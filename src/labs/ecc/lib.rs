@@ -119,6 +119,9 @@ pub static LAB: Lab = Lab {
         "every-bit-is-right": "Every bit is right", 4 minutes;
         "three-flips": "A lie with a certificate", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "the-code-that-lies" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

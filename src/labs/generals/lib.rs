@@ -108,6 +108,9 @@ pub static LAB: Lab = Lab {
         "a-single-word": "A single word", 3 minutes;
         "one-liar-is-not-enough": "One liar is not enough", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "who-is-lying" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

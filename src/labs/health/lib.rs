@@ -129,6 +129,9 @@ pub static LAB: Lab = Lab {
         "half-a-page": "Better than nothing", 4 minutes;
         "polite-zombie": "The polite zombie", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "the-check-that-kills" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

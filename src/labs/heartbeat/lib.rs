@@ -114,6 +114,9 @@ pub static LAB: Lab = Lab {
         "a-second-opinion": "A second opinion", 4 minutes;
         "neither-slow-nor-wrong": "Neither slow nor wrong", 5 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "slow-or-wrong" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

@@ -132,6 +132,9 @@ pub static LAB: Lab = Lab {
         "a-new-primary": "A new primary, and nobody is dead", 3 minutes;
         "two-histories": "Two histories", 5 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "who-lies" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

@@ -269,6 +269,9 @@ pub static LAB: Lab = Lab {
         "nobody-leads": "Nobody leads, and nobody is dead", 3 minutes;
         "nobody-voted-for-it": "Nobody voted for it", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "leader-in-the-minority" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     studies: scenarios::STUDIES,
     ring_only: true,

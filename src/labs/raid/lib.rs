@@ -112,6 +112,9 @@ pub static LAB: Lab = Lab {
         "the-wrong-two": "The wrong two", 3 minutes;
         "one-disk-and-one-sector": "One disk and one sector", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "any-two-of-four" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

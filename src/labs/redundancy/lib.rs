@@ -94,6 +94,9 @@ pub static LAB: Lab = Lab {
         "as-much-as-they-can-bear": "As much as they can bear", 3 minutes;
         "two-heads": "Two heads", 3 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "a-spare-that-is-no-spare" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

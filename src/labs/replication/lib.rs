@@ -96,6 +96,9 @@ pub static LAB: Lab = Lab {
         "the-one-right-number": "The one right number", 4 minutes;
         "semi-safe": "Semi-safe", 5 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "who-has-the-newest" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     studies: &[Study {
         title: "What a failover loses",

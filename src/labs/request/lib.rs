@@ -83,6 +83,9 @@ pub static LAB: Lab = Lab {
         "nothing-lost": "Charged twice, and nothing lost", 3 minutes;
         "one-payment-two-charges": "One payment, two charges", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "no-answer" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

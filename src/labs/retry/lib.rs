@@ -152,6 +152,9 @@ pub static LAB: Lab = Lab {
         "time-for-a-second-try": "Time for a second try", 3 minutes;
         "some-failures-and-an-outage": "Some failures, and an outage", 5 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "a-pause-without-end" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     studies: STUDIES,
     start,

@@ -111,6 +111,9 @@ pub static LAB: Lab = Lab {
         "a-queue-for-a-burst": "A queue for a burst", 4 minutes;
         "twice-as-much": "Twice as much", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "the-queue-that-serves-nobody" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

@@ -127,6 +127,9 @@ pub static LAB: Lab = Lab {
         "more-than-three": "More than three", 3 minutes;
         "ready-and-no-use": "Ready, and no use", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "what-a-restart-cures" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

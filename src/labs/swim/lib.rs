@@ -102,6 +102,9 @@ pub static LAB: Lab = Lab {
         "slow-accuser": "The slow accuser", 4 minutes;
         "time-to-object": "Time to object", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "others-have-other-ways" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

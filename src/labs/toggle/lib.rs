@@ -129,6 +129,9 @@ pub static LAB: Lab = Lab {
         "before-you-go-home": "Before you go home", 4 minutes;
         "what-goes-first": "What goes first?", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "off-for-ever" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

@@ -113,6 +113,9 @@ pub static LAB: Lab = Lab {
         "outvoted": "Outvoted", 3 minutes;
         "the-right-test": "The right test", 4 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "three-programs-one-mistake" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     studies: STUDIES,
     formulas: &[Formula {

@@ -102,6 +102,9 @@ pub static LAB: Lab = Lab {
         "open-at-eighty-percent": "Make the breaker open at 80 % failures", 15 minutes;
         "one-leader-per-term": "Give Raft one leader per term", 20 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "right-on-paper" from "523e26e";
+    },
     notes: include_str!("notes.md"),
     program: Some(variants::text),
     ring_only: true,

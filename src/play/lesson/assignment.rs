@@ -85,7 +85,7 @@ impl Proof {
     pub(super) fn deadline(&self) -> Option<Time> {
         match self {
             Proof::During(_, _, end) | Proof::Unviolated(end) => Some(*end),
-            Proof::Holds(..) | Proof::Fired(..) | Proof::Took(..) => None,
+            Proof::Holds(..) | Proof::Fired(..) | Proof::Took(..) | Proof::Given(_) => None,
         }
     }
 }

@@ -5,19 +5,19 @@ use crate::script::{Condition, ScriptError};
 use faultline_kit::{Lab, Run};
 
 use super::hand_in::{About, why_not};
-use super::judge::{end_of, verdict};
+use super::judge::{end_of, open, permits, verdict};
 use super::library::{listed, text_of};
 use super::proof::nodes_of;
-use super::read::read;
+use super::read::read_all;
 use super::trial::reaches;
-use super::{Assignment, Card, Lesson, Offers, Proof, Question, Task, Then, Version};
+use super::{Assignment, Card, Lesson, Offers, Proof, Question, Spotlight, Task, Then, Version};
 
-/// What is wrong with a lesson, in the order of its lines: what cannot be read (the first such thing); moments that
+/// What is wrong with a lesson, in the order of its lines: what cannot be read (the first of each step); moments that
 /// never come; questions without exactly one right choice; tasks whose solution fails, or whose attempt does not.
 pub fn check(text: &str, labs: &[&'static Lab]) -> Vec<ScriptError> {
-    let lesson = match read(text, labs) {
+    let lesson = match read_all(text, labs) {
         Ok(lesson) => lesson,
-        Err(error) => return vec![error],
+        Err(errors) => return errors,
     };
     let errors = errors_in(&lesson);
     match lesson.seed_from_name && errors.is_empty() {
@@ -38,12 +38,10 @@ pub fn warnings(text: &str) -> Vec<ScriptError> {
             .any(|word| ["say", "ask", "answer", "try", "if", "but", "goal"].contains(&word));
         let is_cut = is_text
             && !line.starts_with([' ', '\t', '|'])
+            && !before.ends_with('\\')
             && after.starts_with(char::is_alphanumeric);
         is_cut.then(|| {
-            error(
-                index + 1,
-                "the text is cut at `#`, which begins a comment: write \"no.\" instead",
-            )
+            error(index + 1, "the text is cut at `#`, which begins a comment: write `\\#` instead")
         })
     });
     clash.into_iter().chain(cuts).collect()
@@ -55,13 +53,39 @@ pub fn errors_in(lesson: &Lesson) -> Vec<ScriptError> {
         if let Err(why) = end_of(&card.script) {
             return vec![error(card.line, why)];
         }
-        match &card.then {
+        let own = match &card.then {
             Then::Read => Vec::new(),
             Then::Ask(question) => ask(card, question),
             Then::Try(task) => try_out(card, task),
-        }
+        };
+        [own, errors_in_help(card)].concat()
     });
     errors.collect()
+}
+
+/// Returns the spotlights that point at nothing, and the buttons that their task would refuse.
+fn errors_in_help(card: &Card) -> Vec<ScriptError> {
+    let task = if let Then::Try(task) = &card.then { Some(task) } else { None };
+    if card.spotlight.is_empty()
+        && task.is_none_or(|task| task.hints.is_empty() && task.buttons.is_empty())
+    {
+        return Vec::new();
+    }
+    let Ok(session) = open(card, None) else { return Vec::new() };
+    let hints = task.iter().flat_map(|task| &task.hints).map(|hint| (hint.line, &hint.spotlight));
+    let unknown = |(line, targets): (usize, &Vec<String>)| {
+        Some(error(line, Spotlight::new(targets, session.now()).unknown(session.now())?))
+    };
+    let mut errors: Vec<ScriptError> =
+        [(card.line, &card.spotlight)].into_iter().chain(hints).filter_map(unknown).collect();
+    for (task, button) in
+        task.iter().flat_map(|task| task.buttons.iter().map(move |button| (task, button)))
+    {
+        if session.input_of(&button.action).is_ok_and(|input| permits(task)(&input).is_some()) {
+            errors.push(error(button.line, "the task does not `allow` what this button does"));
+        }
+    }
+    errors
 }
 
 fn error(line: usize, message: impl Into<String>) -> ScriptError {
@@ -189,7 +213,7 @@ fn unknown(card: &Card, proof: &Proof) -> Option<String> {
         Proof::Holds(condition, _) | Proof::During(condition, ..) => {
             unknown_field(condition, run.as_ref())
         }
-        Proof::Fired(..) | Proof::Took(..) | Proof::Unviolated(_) => None,
+        Proof::Fired(..) | Proof::Took(..) | Proof::Given(_) | Proof::Unviolated(_) => None,
     }
 }
 

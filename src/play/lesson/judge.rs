@@ -9,9 +9,12 @@ use crate::{Forbids, Halt, Recorded, RunId, Session};
 use faultline_kit::{Run, say_why};
 use faultline_sim::{Input, NodeId, Span, StepIndex, Time};
 
+use super::fairness::shuffled;
 use super::watch::Watch;
 use super::{Card, Deed, Missed, Offers, Proof, Question, Task};
 
+/// How long an action may take to reach a goal before the try counts as failed, unless the task has a limit.
+const PATIENCE: Span = Span::from_secs(30);
 /// At most so many rules are offered.
 const RULES_MAX: usize = 5;
 
@@ -24,6 +27,9 @@ pub struct Verdict {
     pub answer: Vec<String>,
     /// From the question to the answer.
     pub took: Span,
+    /// The question as it is shown, and the indexes of the offers in the order in which they are.
+    pub text: String,
+    pub order: Vec<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -62,7 +68,7 @@ pub fn verdict(card: &Card, question: &Question) -> Result<Verdict, String> {
     }
     let run = came(player, &question.until)?;
     let (now, name) = (run.now(), |text: &String| named(text, run.as_ref()));
-    let (offers, right) = match &question.offers {
+    let (offers, right): (Vec<Offer>, _) = match &question.offers {
         Offers::Choices(choices) => {
             let right = (0..choices.len()).filter(|place| watch.is_proved(*place, now)).collect();
             let offer = |(choice, sight): (&super::Choice, &super::watch::Sight)| Offer {
@@ -76,7 +82,9 @@ pub fn verdict(card: &Card, question: &Question) -> Result<Verdict, String> {
         Offers::Rule(node) => rules_of(&question.until, *node, &rules),
     };
     let answer = question.answer.iter().map(name).collect();
-    Ok(Verdict { offers, right, answer, took: now.since(asked.0) })
+    let order = shuffled(&question.text, offers.iter().map(|offer: &Offer| offer.text.as_str()));
+    let text = named(&question.text, open(card, None)?.now());
+    Ok(Verdict { offers, right, answer, took: now.since(asked.0), text, order })
 }
 
 /// The newest rules of a node, in the order of the rulebook.
@@ -137,21 +145,23 @@ fn came(player: Player, script: &Script) -> Result<Box<dyn Run>, String> {
     }
 }
 
-/// A text in which `{leader}` is the node that leads.
+/// Returns a text as it is shown: `{leader}` becomes the node that leads, `{{` and `}}` become braces, and `\#` becomes `#`.
 pub fn named(text: &str, run: &dyn Run) -> String {
-    let mut named = String::new();
-    let mut rest = text;
-    while let Some((before, after)) = rest.split_once('{') {
-        let Some((word, after)) = after.split_once('}') else { break };
-        named.push_str(before);
-        match run.find(word) {
-            Some(node) => named.push_str(&node.to_string()),
-            None => named.push_str("nobody"),
-        }
-        rest = after;
+    let (mut named, mut rest) = (String::new(), text);
+    while let Some(index) = rest.find(['{', '}', '\\']) {
+        named.push_str(&rest[..index]);
+        rest = &rest[index..];
+        let (shown, length) = match (rest.get(..2), rest.find('}')) {
+            (Some(pair @ ("{{" | "}}" | "\\#")), _) => (pair[1..].to_string(), 2),
+            (_, Some(end)) if rest.starts_with('{') => {
+                (run.find(&rest[1..end]).map_or("nobody".into(), |node| node.to_string()), end + 1)
+            }
+            _ => (rest[..1].to_string(), 1),
+        };
+        named.push_str(&shown);
+        rest = &rest[length..];
     }
-    named.push_str(rest);
-    named
+    named + rest
 }
 
 /// A learner at work on a task, or somebody who tries a solution.
@@ -168,7 +178,11 @@ pub struct Attempt {
 pub fn lasts(task: &Task) -> Span {
     let spans = task.goals.iter().map(|goal| match goal.proof {
         Proof::Holds(_, span) => span,
-        Proof::Fired(..) | Proof::Took(..) | Proof::During(..) | Proof::Unviolated(_) => Span::ZERO,
+        Proof::Fired(..)
+        | Proof::Took(..)
+        | Proof::Given(_)
+        | Proof::During(..)
+        | Proof::Unviolated(_) => Span::ZERO,
     });
     spans.max().unwrap_or_default()
 }
@@ -258,6 +272,13 @@ impl Attempt {
         own.map(deed).collect()
     }
 
+    /// Returns whether the goals are overdue: the task has no time limit, and the learner's last action was long ago.
+    pub fn is_overdue(&self, session: &Session) -> bool {
+        let last = session.inputs().filter(|made| !made.is_scripted()).last().map(|made| made.time);
+        let is_old = |time: Time| session.clock().since(time) > lasts(&self.task) + PATIENCE;
+        self.task.time.is_none() && last.is_some_and(is_old)
+    }
+
     /// Whether a goal can no longer be reached in this run.
     pub fn is_lost(&self) -> bool {
         self.watch.sights().iter().any(|sight| sight.is_lost)
@@ -334,7 +355,8 @@ pub fn permits(task: &Task) -> Forbids {
                 .strip_prefix(act.as_str())
                 .is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
         };
-        (!allowed.iter().any(fits))
-            .then(|| format!("other acts do not count here, only these: {}", allowed.join(", ")))
+        (!allowed.iter().any(fits)).then(|| {
+            "this task does not allow that: use its buttons and settings, or ask for a hint".into()
+        })
     })
 }

@@ -52,6 +52,7 @@ fn no_line(first: Word<'_>, more: &str) -> Wrong {
 
 /// Whether the words in braces stand for nodes.
 pub fn check_names(text: &str, lab: &Lab) -> Result<(), String> {
+    let text = &text.replace("{{", "").replace("}}", "");
     if text.matches('{').count() != text.matches('}').count() {
         return Err("a brace is missing: a word for a node stands between `{` and `}`".into());
     }

@@ -33,6 +33,7 @@
 //! | `say TEXT` | a paragraph; `{leader}` becomes the node that the word means then |
 //! | `ask TEXT` | the run halts, and nobody sees what comes before the learner has chosen |
 //! | `if CONDITION: TEXT` | a choice; it is right if its condition holds at `answer`, as exactly one does |
+//! | `right TEXT`, `wrong TEXT` | a choice whose truth the run does not decide |
 //! | `but TEXT` | what to say to whoever took the choice above |
 //! | `pick rule n1` | in the place of choices: which code did n1 run last? |
 //! | `answer TEXT` | what has come of it |
@@ -42,6 +43,10 @@
 //! | `goal CONDITION: TEXT` | what is to be reached |
 //! | `seeds 5` | the same acts have to reach it with five other seeds as well |
 //! | `solution ACT`, `attempt ACT` | acts that reach the goals, and acts that do not |
+//! | `hint TEXT`, `look TARGETS: TEXT` | the rungs of a task's hint ladder; `look` also points at the picture |
+//! | `offer LABEL: ACT` | a button for a task |
+//! | `spotlight TARGETS`, `open PANEL` | what the card points at, and the panel that it opens |
+//! | `recap TEXT` | a line of the summary at the end |
 //!
 //! `say`, `ask`, `answer` and `try` may have a time or a condition before them, as an act has. What stands without
 //! one happens at once. After `try`, `say` waits for the goals; the next step begins where `try` did.
@@ -54,6 +59,8 @@
 
 mod assignment;
 mod check;
+mod fairness;
+mod guidance;
 pub mod hand_in;
 mod judge;
 mod library;
@@ -72,7 +79,9 @@ use super::script::{Condition, Script};
 
 pub use assignment::{Assignment, Version};
 pub use check::{check, warnings};
+pub use fairness::{Strategy, giveaways, shuffled};
 pub use faultline_kit::catalogue::Listed;
+pub use guidance::{Button, Ending, Guidance, Hint, PANELS, Spotlight};
 pub use library::{earlier_texts, listed, text_of};
 pub use outline::{Outline, outline};
 pub use playing::{
@@ -93,6 +102,8 @@ pub struct Lesson {
     /// The titles of its steps.
     pub steps: Vec<String>,
     pub cards: Vec<Card>,
+    /// What to remember, shown at the end.
+    pub recap: Vec<String>,
 }
 
 /// What the learner has before them at one time.
@@ -106,10 +117,15 @@ pub struct Card {
     pub script: Script,
     pub texts: Vec<String>,
     pub then: Then,
+    /// The nodes, roles and parts of the picture that it points at.
+    pub spotlight: Vec<String>,
+    /// The panel that it opens: one of [`PANELS`].
+    pub panel: Option<&'static str>,
 }
 
 /// What a card wants of the learner.
 #[derive(Clone, Debug, PartialEq)]
+#[allow(clippy::large_enum_variant, reason = "boxing a variant would change the released API")]
 pub enum Then {
     /// To be read.
     Read,
@@ -167,6 +183,8 @@ pub struct Task {
     pub meanwhile: Script,
     /// What is said when the goals are reached.
     pub done: Vec<String>,
+    pub hints: Vec<Hint>,
+    pub buttons: Vec<Button>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -197,4 +215,6 @@ pub enum Proof {
     During(Condition, Time, Time),
     /// No invariant is violated up to this time of the run.
     Unviolated(Time),
+    /// The author says whether it is right.
+    Given(bool),
 }

@@ -94,14 +94,15 @@ fn asked(
     if verdict.right.len() != 1 {
         return Err("this question has not exactly one right choice: check the lesson".into());
     }
-    let choices = verdict.offers.into_iter().enumerate().map(|(place, offer)| {
+    let choices = verdict.order.iter().map(|&place| {
+        let offer = verdict.offers[place].clone();
         let is_right = verdict.right.contains(&place);
         let but = offer.but.filter(|_| !is_right);
         PaperChoice { text: offer.text, code: offer.code, is_right, but }
     });
     Ok(PaperQuestion {
-        text: question.text.clone(),
         choices: choices.collect(),
+        text: verdict.text,
         answer: verdict.answer,
         run: open(&Card { script: question.until.clone(), ..card.clone() }, None)?,
         asked,

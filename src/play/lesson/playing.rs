@@ -7,7 +7,8 @@ use crate::embed::options::Action;
 use crate::{Forbids, Session};
 use faultline_sim::{Input, Span, StepIndex, Time};
 
-use super::hand_in::Record;
+use super::guidance::{Ending, Guidance, Spotlight};
+use super::hand_in::{Done, Record};
 use super::judge::{Attempt, Verdict, carry_out, deadline, lasts, named, open, permits, verdict};
 use super::trial::Exam;
 use super::{Card, Lesson, Task, Then};
@@ -24,6 +25,15 @@ pub struct Playing {
     record: Record,
     /// The program that the learner last ran for each assignment, by the place of its card.
     programs: BTreeMap<usize, String>,
+    /// The choice for each question that was answered in this visit, so that going back keeps it.
+    answers: BTreeMap<usize, usize>,
+    /// Whether the first answer to each question was right, once that is known.
+    results: BTreeMap<usize, bool>,
+    /// The card's own spotlight, and that of each of its hints.
+    spotlights: Vec<Spotlight>,
+    /// The number of hints that the learner has asked for on this card.
+    hints: usize,
+    is_showing_how: bool,
 }
 
 enum Phase {
@@ -67,6 +77,10 @@ pub struct Shown {
     pub is_done: bool,
     pub is_first: bool,
     pub is_last: bool,
+    /// The panel that the card opens.
+    pub panel: Option<&'static str>,
+    /// Set once the last card is done.
+    pub ending: Option<Ending>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -109,6 +123,12 @@ pub struct ShownTask {
     pub trouble: Option<String>,
     /// The goal that was missed, once it can no longer be reached.
     pub missed: Option<Missed>,
+    /// The hints that were asked for, and the number of all.
+    pub hints: Vec<String>,
+    pub hint_count: usize,
+    /// The steps of the solution in words, while it is being shown.
+    pub solution: Option<Vec<String>>,
+    pub has_buttons: bool,
 }
 
 /// How the learner's acts do with other seeds.
@@ -151,8 +171,20 @@ impl Playing {
         let (texts, phase) = (Vec::new(), Phase::Reading);
         let record = Record::default();
         let card = lesson.cards[place].clone();
-        let mut playing =
-            Playing { lesson: Rc::new(lesson), place, card, texts, phase, record, programs };
+        let mut playing = Playing {
+            lesson: Rc::new(lesson),
+            place,
+            card,
+            texts,
+            phase,
+            record,
+            programs,
+            answers: BTreeMap::new(),
+            results: BTreeMap::new(),
+            spotlights: Vec::new(),
+            hints: 0,
+            is_showing_how: false,
+        };
         let session = playing.open(false)?;
         Ok((playing, session))
     }
@@ -179,7 +211,14 @@ impl Playing {
             }
             Move::Again | Move::ShowHow => {}
         }
+        let is_new_card = matches!(to, Move::Next | Move::Back);
+        self.hints = if is_new_card { 0 } else { self.hints };
         let mut session = self.open(to == Move::ShowHow)?;
+        if let (true, Some(&choice)) = (is_new_card, self.answers.get(&self.place)) {
+            self.choose(choice, &mut session);
+            session.follow_script(crate::REPLAY_MAX);
+            self.follow(&session);
+        }
         if let (Move::ShowHow, Some(task)) = (to, self.task()) {
             let solution = task.solution.clone();
             carry_out(&solution, &mut session).map_err(|(_, why)| why)?;
@@ -203,6 +242,24 @@ impl Playing {
         &self.programs
     }
 
+    /// Reveals the next hint of the task, if there is one.
+    pub fn hint(&mut self) {
+        self.hints = self.task().map_or(0, |task| task.hints.len()).min(self.hints + 1);
+    }
+
+    /// Returns what the player has to highlight, offer and hide.
+    pub fn guidance(&self) -> Guidance {
+        let mut spotlights = self.spotlights.iter().take(self.hints + 1);
+        Guidance {
+            spotlight: spotlights
+                .rfind(|it| **it != Spotlight::default())
+                .cloned()
+                .unwrap_or_default(),
+            buttons: self.task().map(|task| task.buttons.clone()).unwrap_or_default(),
+            is_concealed: matches!(self.phase, Phase::Asked(_)),
+        }
+    }
+
     /// The learner commits to an answer: the run may go on until what comes of it can be seen. Tells how long that
     /// is; nothing, if there is no open question with such an answer.
     pub fn choose(&mut self, choice: usize, session: &mut Session) -> Option<Span> {
@@ -212,8 +269,14 @@ impl Playing {
             Phase::Asked(verdict) if choice < verdict.offers.len() => {
                 let took = verdict.took;
                 session.go_on_with(until);
-                self.phase = Phase::Chosen(verdict, choice);
+                self.answers.insert(self.place, choice);
+                // Work is recorded in the order of the lesson's text, whatever order was shown.
+                let choice = verdict.order[choice];
                 self.record.answered(self.place, choice);
+                if let Some(Done::Answered(first)) = self.record.work.get(&self.place) {
+                    self.results.insert(self.place, verdict.right.contains(first));
+                }
+                self.phase = Phase::Chosen(verdict, choice);
                 Some(took)
             }
             other => {
@@ -309,6 +372,9 @@ impl Playing {
     /// What there is to see. `session` is the run that is shown.
     pub fn shown(&self, session: &Session) -> Shown {
         let card = &self.lesson.cards[self.place];
+        let is_done =
+            matches!(self.phase, Phase::Reading | Phase::Answered(..) | Phase::Reached(_));
+        let is_last = self.place + 1 == self.lesson.cards.len();
         Shown {
             title: self.lesson.title.clone(),
             step: card.step + 1,
@@ -317,13 +383,46 @@ impl Playing {
             texts: self.texts.clone(),
             question: self.question(),
             task: self.task_shown(session),
-            is_done: matches!(self.phase, Phase::Reading | Phase::Answered(..) | Phase::Reached(_)),
+            is_done,
             is_first: self.place == 0,
-            is_last: self.place + 1 == self.lesson.cards.len(),
+            is_last,
+            panel: card.panel,
+            ending: (is_last && is_done).then(|| self.ending()),
         }
     }
 
+    /// Judges the answers of an earlier visit, for the score at the end.
+    pub fn restore(&mut self, work: super::hand_in::Work) {
+        for (&place, done) in &work {
+            if let (Done::Answered(choice), Some(card @ Card { then: Then::Ask(question), .. })) =
+                (done, self.lesson.cards.get(place))
+            {
+                self.results.extend(
+                    verdict(card, question).map(|verdict| (place, verdict.right.contains(choice))),
+                );
+            }
+        }
+        self.record.work = work;
+    }
+
     // ---- inside ----
+
+    fn ending(&self) -> Ending {
+        let count = |is_it: fn(&Then) -> bool| {
+            self.lesson.cards.iter().filter(|card| is_it(&card.then)).count()
+        };
+        let reached = |was_shown: bool| {
+            self.record.work.values().filter(|done| matches!(done, Done::Tried(it) if it.was_reached && it.was_shown == was_shown)).count()
+        };
+        Ending {
+            recap: self.lesson.recap.clone(),
+            questions: count(|then| matches!(then, Then::Ask(_))),
+            right: self.results.values().filter(|is_right| **is_right).count(),
+            tasks: count(|then| matches!(then, Then::Try(_))),
+            solved: reached(false),
+            shown: reached(true),
+        }
+    }
 
     /// The run at the card, as nobody has done anything yet.
     fn open(&mut self, shows_how: bool) -> Result<Session, String> {
@@ -337,6 +436,14 @@ impl Playing {
         let mut session = open(card, None)?;
         let name = |text: &String| named(text, session.now());
         self.texts = card.texts.iter().map(name).collect();
+        let hints =
+            self.task().into_iter().flat_map(|task| &task.hints).map(|hint| &hint.spotlight);
+        self.spotlights = [&card.spotlight]
+            .into_iter()
+            .chain(hints)
+            .map(|targets| Spotlight::new(targets, session.now()))
+            .collect();
+        self.is_showing_how = shows_how;
         self.phase = match &card.then {
             Then::Read => Phase::Reading,
             Then::Ask(question) => Phase::Asked(verdict(card, question)?),
@@ -354,7 +461,6 @@ impl Playing {
     }
 
     fn question(&self) -> Option<ShownQuestion> {
-        let Then::Ask(question) = &self.lesson.cards[self.place].then else { return None };
         let (verdict, chosen, over) = match &self.phase {
             Phase::Asked(verdict) => (verdict, None, false),
             Phase::Chosen(verdict, choice) => (verdict, Some(*choice), false),
@@ -365,9 +471,10 @@ impl Playing {
         };
         let offer = |offer: &super::judge::Offer| (offer.text.clone(), offer.code.clone());
         Some(ShownQuestion {
-            text: question.text.clone(),
-            offers: verdict.offers.iter().map(offer).collect(),
-            chosen,
+            text: verdict.text.clone(),
+            offers: verdict.order.iter().map(|index| offer(&verdict.offers[*index])).collect(),
+            chosen: chosen
+                .and_then(|chosen| verdict.order.iter().position(|index| *index == chosen)),
             outcome: chosen.filter(|_| over).map(|chosen| outcome(verdict, chosen)),
         })
     }
@@ -388,22 +495,27 @@ impl Playing {
         let trouble = match attempt.beyond(session) {
             _ if reached || exam.is_some() => None,
             (0, false) => None,
-            (0, true) => Some("The time is over. Begin again.".to_string()),
+            (0, true) => Some("The time is up.".to_string()),
             (more, _) => {
                 let acts = task.acts.unwrap_or_default();
                 let only = if acts == 1 {
-                    "Only 1 act counts".to_string()
+                    "Only 1 action counts".to_string()
                 } else {
-                    format!("Only {acts} acts count")
+                    format!("Only {acts} actions count")
                 };
-                Some(format!("{only}: undo {more} of yours, or begin again."))
+                Some(format!("{only}: undo {more} of yours, or try again."))
             }
         };
-        let is_late =
-            exam.is_none() && !reached && (attempt.beyond(session).1 || attempt.is_lost());
+        let is_late = exam.is_none()
+            && !reached
+            && (attempt.beyond(session).1 || attempt.is_lost() || attempt.is_overdue(session));
         let name = |text: &String| named(text, session.now());
         Some(ShownTask {
-            text: task.text.clone(),
+            text: name(&task.text),
+            hints: task.hints.iter().take(self.hints).map(|hint| name(&hint.text)).collect(),
+            hint_count: task.hints.len(),
+            solution: self.is_showing_how.then(|| narrated(task, session)),
+            has_buttons: !task.buttons.is_empty(),
             allowed: task.allowed.clone(),
             kinds: kinds(task),
             is_assignment: task.assignment.is_some(),
@@ -415,6 +527,25 @@ impl Playing {
             missed: if is_late { attempt.missed(session) } else { None },
         })
     }
+}
+
+/// Returns the steps of a task's solution in words.
+fn narrated(task: &Task, session: &Session) -> Vec<String> {
+    let step = |deed: &super::Deed| {
+        let setting = deed.words.strip_prefix("set ").and_then(|rest| rest.split_once(' '));
+        let setting = setting.and_then(|(name, value)| Some((session.lab().param(name)?, value)));
+        let action = match (task.buttons.iter().find(|button| button.action == deed.words), setting)
+        {
+            (Some(button), _) => button.label.clone(),
+            (None, Some((param, value))) => {
+                let value = value.parse().map_or(value.to_string(), |value| param.text(value));
+                format!("Set “{}” to {value} {}", param.label, param.unit).trim_end().into()
+            }
+            (None, None) => crate::narrate::capitalized(&deed.words),
+        };
+        if deed.after > Span::ZERO { format!("After {}: {action}", deed.after) } else { action }
+    };
+    task.solution.iter().map(step).collect()
 }
 
 /// The kinds of the acts that a task allows.

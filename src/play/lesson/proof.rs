@@ -105,7 +105,7 @@ fn state(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Condition
 pub fn nodes_of(proof: &Proof) -> Vec<NodeId> {
     match proof {
         Proof::Fired(_, node, _) => vec![*node],
-        Proof::Took(..) | Proof::Unviolated(_) => Vec::new(),
+        Proof::Took(..) | Proof::Given(_) | Proof::Unviolated(_) => Vec::new(),
         Proof::Holds(condition, _) | Proof::During(condition, ..) => in_condition(condition),
     }
 }

@@ -1,5 +1,7 @@
 //! Reading a lesson.
 
+mod help;
+
 use crate::script::act::{Read, Word, Wrong};
 use crate::script::clean;
 use crate::script::parse::{end, joined, line_as_meant, spoken, wrong};
@@ -13,10 +15,10 @@ use faultline_sim::Span;
 use super::assignment::{Assignment, Version, program_of};
 use super::meant::{self, check_names};
 use super::proof::proof_and_text;
-use super::{Card, Choice, Deed, Goal, Lesson, Offers, Question, STEPS_MAX, Task, Then};
+use super::{Card, Choice, Deed, Goal, Lesson, Offers, Proof, Question, STEPS_MAX, Task, Then};
 
 /// The words with which a line for the learner begins.
-pub(super) const WORDS: [&str; 19] = [
+pub(super) const WORDS: [&str; 27] = [
     "lesson",
     "challenge",
     "minutes",
@@ -36,6 +38,14 @@ pub(super) const WORDS: [&str; 19] = [
     "goal",
     "solution",
     "attempt",
+    "right",
+    "wrong",
+    "hint",
+    "look",
+    "offer",
+    "spotlight",
+    "open",
+    "recap",
 ];
 
 /// At most so many other seeds are tried: each takes a moment.
@@ -59,6 +69,12 @@ pub fn is_lesson(text: &str) -> bool {
 
 /// Reads a lesson about these labs. The first thing that is wrong is told with its place.
 pub fn read(text: &str, labs: &[&'static Lab]) -> Result<Lesson, ScriptError> {
+    read_all(text, labs).map_err(|mut errors| errors.remove(0))
+}
+
+/// Reads a lesson, and returns the first error of each step. Later errors of a step often only follow from the first.
+pub(super) fn read_all(text: &str, labs: &[&'static Lab]) -> Result<Lesson, Vec<ScriptError>> {
+    let (mut errors, mut is_skipping) = (Vec::new(), false);
     let missing = |(line, message)| ScriptError { line, column: 1, message };
     let too_long = || {
         missing((
@@ -67,12 +83,12 @@ pub fn read(text: &str, labs: &[&'static Lab]) -> Result<Lesson, ScriptError> {
         ))
     };
     if text.len() > TEXT_MAX {
-        return Err(too_long());
+        return Err(vec![too_long()]);
     }
     let mut reader = Reader { labs, ..Reader::default() };
     for line in clean::lines(text) {
         if line.number > LINES_MAX {
-            return Err(too_long());
+            return Err(vec![too_long()]);
         }
         if let (Some((_, program)), Some(more)) = (&mut reader.program, line.program()) {
             program.push(more);
@@ -80,13 +96,31 @@ pub fn read(text: &str, labs: &[&'static Lab]) -> Result<Lesson, ScriptError> {
         }
         let words = line.words();
         let words = bare(&words);
-        if !words.is_empty() {
-            reader.finish_program().map_err(missing)?;
+        let Some(first) = words.first() else { continue };
+        is_skipping &= !first.text.eq_ignore_ascii_case("step");
+        if is_skipping {
+            continue;
+        }
+        let read = reader.finish_program().map_err(missing).and_then(|()| {
             reader.number = line.number;
-            reader.line(words).map_err(|wrong| wrong.on(line.number))?;
+            reader.line(words).map_err(|wrong| wrong.on(line.number))
+        });
+        if let Err(error) = read {
+            errors.push(error);
+            (reader.card, reader.program, is_skipping) = (None, None, true);
+            // Without a lab, no other line can be understood.
+            if reader.run.is_none()
+                || first.text.eq_ignore_ascii_case("lab")
+                || errors.len() == STEPS_MAX
+            {
+                break;
+            }
         }
     }
-    reader.finish_program().and_then(|()| reader.end()).map_err(missing)
+    if !errors.is_empty() {
+        return Err(errors);
+    }
+    reader.finish_program().and_then(|()| reader.end()).map_err(|error| vec![missing(error)])
 }
 
 /// The words after the mark of a list.
@@ -142,6 +176,7 @@ impl Reader<'_> {
                         seed_from_name: false,
                         steps: Vec::new(),
                         cards: Vec::new(),
+                        recap: Vec::new(),
                     });
                     match verb {
                         "challenge" => self.step(words),
@@ -192,7 +227,12 @@ impl Reader<'_> {
                 let text = text(words)?;
                 self.speak(verb, None, text, first)
             }
-            "if" => self.choice(words),
+            "if" => {
+                let (proof, text) = proof_and_text(words, self.lab(first)?)?;
+                self.choice(proof, text, first)
+            }
+            "right" | "wrong" => self.choice(Proof::Given(verb == "right"), text(words)?, first),
+            _ if super::guidance::WORDS.contains(&verb) => self.help(verb, words),
             "but" => {
                 let (text, column) = (text(words)?, first.column);
                 let choice = match self.question(column)? {
@@ -337,6 +377,8 @@ impl Reader<'_> {
             script: script.clone(),
             texts: Vec::new(),
             then: Then::Read,
+            spotlight: Vec::new(),
+            panel: None,
         });
         card.script = script.clone();
         match verb {
@@ -359,6 +401,8 @@ impl Reader<'_> {
                     attempt,
                     assignment: None,
                     meanwhile: script,
+                    hints: Vec::new(),
+                    buttons: Vec::new(),
                     done,
                 });
                 self.back = self.run.as_ref().map(|(_, lines)| lines.clone());
@@ -370,9 +414,8 @@ impl Reader<'_> {
 
     // ---- questions ----
 
-    fn choice(&mut self, words: &[Word<'_>]) -> Read<()> {
-        let (lab, line, column) = (self.lab(words[0])?, self.number, words[0].column);
-        let (proof, text) = proof_and_text(words, lab)?;
+    fn choice(&mut self, proof: Proof, text: String, first: Word<'_>) -> Read<()> {
+        let (lab, line, column) = (self.lab(first)?, self.number, first.column);
         check_names(&text, lab).map_err(|message| Wrong { column, message })?;
         match self.question(column)? {
             question if !question.answer.is_empty() => {

@@ -79,7 +79,7 @@ impl Watch {
             sight.is_lost |= match sight.proof {
                 Proof::During(_, begin, end) => begin < now && sight.since < end,
                 Proof::Unviolated(end) => sight.since < end,
-                Proof::Holds(..) | Proof::Fired(..) | Proof::Took(..) => false,
+                Proof::Holds(..) | Proof::Fired(..) | Proof::Took(..) | Proof::Given(_) => false,
             };
         }
         for place in 0..if self.counts { self.sights.len() } else { 0 } {
@@ -103,6 +103,7 @@ impl Watch {
             Proof::During(_, _, end) | Proof::Unviolated(end) => {
                 now >= *end && !sight.is_lost && (sight.holds || sight.since >= *end)
             }
+            Proof::Given(is_right) => *is_right,
             Proof::Took(least, most) => (*least..=*most).contains(&now.since(self.begin)),
         }
     }
@@ -121,7 +122,7 @@ impl Watch {
                 Proof::Fired(rule, node, so) => {
                     fired.iter().any(|(by, what)| by == node && what == rule) == *so
                 }
-                Proof::Took(..) => false,
+                Proof::Took(..) | Proof::Given(_) => false,
             };
             if holds != sight.holds {
                 (sight.holds, sight.since, sight.turned) = (holds, now, step.cloned());

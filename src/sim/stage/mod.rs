@@ -718,7 +718,7 @@ impl When {
 impl Grid {
     /// Returns the key by which a [`Wire`] refers to a row of the grid with this key.
     pub fn row_key(grid: Key, row: usize) -> Key {
-        Key(grid.0, (grid.1 + 1) << 16 | row as u64)
+        Key("row", (grid.1 << 8 | grid.0.len() as u64) << 16 | row as u64)
     }
 }
 
@@ -808,6 +808,8 @@ fn conceal_inside(part: &mut Part) {
         }
         What::Unit(unit) => conceal(&mut unit.inside),
         What::Only(_, part) => conceal_inside(part),
+        // Their caption says for whom the threads work.
+        What::Places(places) if places.tone == Tone::Bad => places.text.clear(),
         _ => {}
     }
 }

@@ -32,6 +32,8 @@ pub struct Dock {
     pub has_program: bool,
     /// What the lab offers to do now, the most telling first.
     pub acts: Vec<Act>,
+    /// Whether they are the buttons of a lesson's task. All are shown then, and none stands out.
+    pub is_task: bool,
     pub settings: DockSettings,
     /// For how long nothing will be seen, if only a timer can end that.
     pub quiet: Option<Span>,
@@ -76,8 +78,10 @@ impl Dock {
                 is_ring && self.acts.len() < 2 && !self.has_program,
             ),
         };
+        let (count, shows_split) =
+            if self.is_task { (self.acts.len(), true) } else { (count, shows_split) };
         let (shown, others) = self.acts.split_at(count.min(self.acts.len()));
-        let breaking = shown.iter().position(|act| icon_of(act) == Icon::Bolt);
+        let breaking = shown.iter().position(|act| icon_of(act) == Icon::Bolt && !self.is_task);
         let split = self.on(|| Msg::Edit(Edit::Groups(GroupEdit::Toggle)));
         let is_cut = self.scene.links.iter().any(|link| link.cut || link.settings.is_some());
         let heal = Act::new("Heal the network", vec![Input::HealAll]);

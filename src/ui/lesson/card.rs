@@ -15,7 +15,7 @@ use crate::parts::Icon;
 use crate::route::{course_hash, lab_hash};
 
 use super::class::{self, Class};
-use super::{Lesson, LessonMsg};
+use super::{Lesson, LessonMsg, ending, hints};
 
 type Link = Scope<Lesson>;
 
@@ -24,7 +24,8 @@ pub fn frame_class(shown: &Shown) -> String {
     let mut classes = "lesson-player".to_string();
     // In an assignment the script brings the faults, and the learner has none to choose.
     let Some(task) = shown.task.as_ref().filter(|task| !task.is_assignment) else {
-        return classes + " locked";
+        let is_asking = shown.question.as_ref().is_some_and(|question| question.chosen.is_none());
+        return classes + if is_asking { " locked asking" } else { " locked" };
     };
     for (action, word) in Action::ALL {
         if !task.kinds.contains(action) {
@@ -64,7 +65,11 @@ pub fn card(
                     None => ask(question, marked, link),
                 } }
             }
-            if let Some(task) = &shown.task { { try_out(task, lab, shown.is_done, link) } }
+            if let Some(task) = &shown.task {                 { try_out(task, lab, shown.is_done, link) }
+            }
+            if let Some(ending) = shown.ending.as_ref().filter(|_| class.is_none()) {
+                { ending::summary(ending, *steps == 1) }
+            }
             { match class {
                 Some(class) => class::ways(shown, class, link),
                 None => ways(listed, shown, link),
@@ -119,7 +124,7 @@ fn under_way(question: &ShownQuestion, chosen: usize, link: &Link) -> Html {
     html! {
         <div class="lesson-ask">
             <p class="asked-of">{ &question.text }</p>
-            <p>{ "You say: " }<strong>{ &question.offers[chosen].0 }</strong></p>
+            <p>{ "You predict: " }<strong>{ &question.offers[chosen].0 }</strong></p>
             <p role="status">{ "Now watch what happens." }</p>
             <button type="button" class="button" {onclick}>{ "Go to the answer" }</button>
         </div>
@@ -130,7 +135,7 @@ fn under_way(question: &ShownQuestion, chosen: usize, link: &Link) -> Html {
 fn told(question: &ShownQuestion, outcome: &Outcome, link: &Link) -> Html {
     let (icon, words) = match outcome.is_right {
         true => (Icon::Check, "You were right"),
-        false => (Icon::Cross, "It came out differently"),
+        false => (Icon::Cross, "Not quite"),
     };
     let see = outcome.turned.map(|step| see(step, link));
     html! {
@@ -138,8 +143,8 @@ fn told(question: &ShownQuestion, outcome: &Outcome, link: &Link) -> Html {
             <p class="asked-of">{ &question.text }</p>
             <h3 id="lesson-outcome" tabindex="-1">{ icon.html() }{ words }</h3>
             <dl class="outcome">
-                <div><dt>{ "You said" }</dt><dd>{ &outcome.said }</dd></div>
-                if !outcome.is_right { <div><dt>{ "The run says" }</dt><dd>{ &outcome.so }</dd></div> }
+                <div><dt>{ "You predicted" }</dt><dd>{ &outcome.said }</dd></div>
+                if !outcome.is_right { <div><dt>{ "What happened" }</dt><dd>{ &outcome.so }</dd></div> }
             </dl>
             if let Some(reply) = &outcome.reply { <p>{ reply }</p> }
             if let Some(onclick) = see {
@@ -167,7 +172,7 @@ fn try_out(task: &ShownTask, lab: &'static Lab, done: bool, link: &Link) -> Html
         <div class="lesson-ask">
             <p class="asked-of">{ &task.text }</p>
             <>{ for task.settings.iter().filter_map(|(name, value)| Some(setting(lab.param(name)?, *value, link))) }</>
-            if !done && task.kinds.len() > task.settings.len() {
+            if !done && !task.has_buttons && task.kinds.len() > task.settings.len() {
                 <p class="soft small">{ "Select a node, a link or a message on the stage to act on it. Then press Play." }</p>
             }
             if task.is_assignment {
@@ -183,11 +188,11 @@ fn try_out(task: &ShownTask, lab: &'static Lab, done: bool, link: &Link) -> Html
                 }
             }
             <>{ for task.done.iter().map(|text| html! { <p>{ text }</p> }) }</>
-            if !done {
-                <p class="row">
-                    <button type="button" class="button" onclick={go(Move::Again)}>{ Icon::Reset.html() }{ "Begin again" }</button>
-                    <button type="button" class="button" onclick={go(Move::ShowHow)}>{ "Show me how" }</button>
-                </p>
+            { hints::ladder(task, done, link) }
+            if !done || task.solution.is_some() {
+                <button type="button" class={classes!("button", task.missed.is_some().then_some("main"))} onclick={go(Move::Again)}>
+                    { Icon::Reset.html() }{ "Try again" }
+                </button>
             }
         </div>
     }
@@ -213,7 +218,7 @@ fn with_other_luck(seeds: &ShownSeeds, show: Callback<MouseEvent>) -> Html {
             <>{ for missed.iter().map(not_reached) }</>
             <button type="button" class="button" onclick={show}>{ Icon::Eye.html() }{ "Show me that run" }</button>
         } else {
-            <p role="status">{ format!("Reached. Now the same with other random seeds: {passed} of {of} passed.") }</p>
+            <p role="status">{ format!("Reached. Checking run {} of {of} with other random seeds…", (passed + 1).min(*of)) }</p>
         }
     }
 }
@@ -250,8 +255,14 @@ fn ways(listed: &'static Listed, shown: &Shown, link: &Link) -> Html {
                 <button type="button" class="button main" onclick={go(Move::Next)}>{ "Next" }{ Icon::Arrow.html() }</button>
             }
             if shown.is_done && shown.is_last {
-                <a class="button" href={format!("#{}", lab_hash(listed.lab))}>{ "Play on in the lab" }</a>
-                <a class="button main" href={format!("#{}", course_hash(listed.lab))}>{ "All lessons" }</a>
+                <a class="button quiet" href={format!("#{}", lab_hash(listed.lab))}>{ "Open the lab" }</a>
+                <a class="button quiet" href={format!("#{}", course_hash(listed.lab))}>{ "All lessons" }</a>
+                if let Some(next) = ending::next(listed) {
+                    <a class="button main" href={format!("#/learn/{}", next.id)}>{ format!("Next: {}", next.title) }</a>
+                }
+            }
+            if !shown.is_done && !shown.is_last && shown.task.is_some() {
+                <button type="button" class="button quiet" onclick={go(Move::Next)}>{ "Skip this task" }</button>
             }
         </nav>
     }

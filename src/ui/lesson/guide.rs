@@ -7,7 +7,7 @@ use std::rc::Rc;
 use yew::prelude::{Callback, Html};
 
 use faultline_play::lesson::hand_in::Work;
-use faultline_play::lesson::{Listed, Move, Playing, Shown};
+use faultline_play::lesson::{Guidance, Listed, Move, Playing, Shown};
 use faultline_play::{Forbids, REPLAY_MAX, Session};
 use faultline_sim::Span;
 
@@ -81,6 +81,12 @@ impl Guide {
             }
             false
         });
+    }
+
+    /// Reveals the next hint.
+    pub fn hint(&self) {
+        self.playing.borrow_mut().hint();
+        self.lead(|_| false);
     }
 
     /// Goes on to the answer at once.
@@ -214,6 +220,10 @@ impl Host for Guide {
 
     fn lesson(&self) -> Option<(&'static Listed, Html)> {
         Some((self.lesson, self.items.clone()))
+    }
+
+    fn guidance(&self) -> Option<Guidance> {
+        Some(self.playing.borrow().guidance())
     }
 
     fn tells_story(&self) -> bool {

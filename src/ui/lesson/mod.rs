@@ -8,10 +8,12 @@
 
 mod card;
 mod class;
+mod ending;
 mod give_out;
 mod grade;
 mod guide;
 mod hand_in;
+mod hints;
 mod marks;
 mod named;
 mod written;
@@ -36,7 +38,7 @@ use super::parts::menu::Item;
 use super::player::{self, At};
 use super::progress;
 use super::settings::{DONE, Settings, lesson_place};
-use super::state::{Edit, Msg, Play, Say, Sheet, Show};
+use super::state::{Edit, Msg, Play, Say, Sheet, Show, Tab};
 
 use class::{Class, ClassMsg, Next};
 pub use grade::GRADE;
@@ -123,6 +125,8 @@ pub enum LessonMsg {
     /// On to what comes of it.
     ToAnswer,
     Go(Move),
+    /// Reveals the next hint.
+    Hint,
     /// The acts are tried with other seeds, a moment at a time: the page answers in between.
     Examine,
     /// The learner sets a parameter to what they have typed.
@@ -159,7 +163,7 @@ impl Component for Lesson {
         let (mut playing, session) =
             Playing::resume(lesson, kept_step(&place(ctx.props())), programs)
                 .unwrap_or_else(|why| panic!("{}: {why}", listed.id));
-        playing.record().work = desk.kept();
+        playing.restore(desk.kept());
         let shown = playing.shown(&session);
         let link = ctx.link().clone();
         let says = Callback::from(move |shown| link.send_message(LessonMsg::Says(Box::new(shown))));
@@ -197,18 +201,19 @@ impl Component for Lesson {
                     None => {
                         keep(&place(ctx.props()), &self.shown);
                         self.desk.keep(&self.guide.work());
-                        if self.shown.is_last && self.shown.is_done {
+                        if is_earned(&self.shown) {
                             progress::done(ctx.props().listed.id);
                         }
                     }
                 }
-                // The run of a program that has failed stops where that is seen.
-                let has_failed = |shown: &Shown| {
-                    shown
-                        .task
-                        .as_ref()
-                        .is_some_and(|task| task.is_assignment && task.missed.is_some())
-                };
+                if let Some(panel) = self.shown.panel.filter(|_| focus == Some(HEADING)) {
+                    let tab =
+                        Tab::ALL.into_iter().find(|tab| tab.word().eq_ignore_ascii_case(panel));
+                    tab.into_iter().for_each(|tab| self.guide.tell(Msg::Show(Show::Tab(tab))));
+                }
+                // A try that has failed stops where that is seen.
+                let has_failed =
+                    |shown: &Shown| shown.task.as_ref().is_some_and(|task| task.missed.is_some());
                 if has_failed(&self.shown) && !has_failed(&was) {
                     self.guide.tell(Msg::Play(Play::Run(false)));
                     // Focusing the missed goal scrolls to it: on a phone it is below the fold.
@@ -234,6 +239,13 @@ impl Component for Lesson {
             LessonMsg::Go(to) => {
                 self.marked = None;
                 self.guide.go(to);
+                if to == Move::ShowHow && !browser::prefers_less_motion() {
+                    self.guide.tell(Msg::Play(Play::Run(true)));
+                }
+            }
+            LessonMsg::Hint => {
+                self.guide.hint();
+                self.focus = Some(".hints .button");
             }
             LessonMsg::Set(name, typed) => self.guide.tell(set(ctx.props().lab, name, &typed)),
             LessonMsg::See(step) => self.guide.tell(Msg::Play(Play::ToStep(step + 1))),
@@ -355,8 +367,13 @@ fn kept_step(place: &str) -> usize {
     browser::kept(place).and_then(|kept| kept.parse().ok()).unwrap_or(0)
 }
 
+/// Returns whether the lesson counts as done. A challenge does not if its solution was only shown.
+fn is_earned(shown: &Shown) -> bool {
+    shown.ending.as_ref().is_some_and(|ending| shown.steps > 1 || ending.solved == ending.tasks)
+}
+
 fn keep(place: &str, shown: &Shown) {
-    let step = match shown.is_last && shown.is_done {
+    let step = match is_earned(shown) {
         true => DONE.to_string(),
         false => (shown.step - 1).to_string(),
     };

@@ -7,6 +7,7 @@ use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef, html};
 
 use faultline_draw::stage::{Ink, Mark, Picture, Target, Touch, svg};
 use faultline_draw::{Point, Rect};
+use faultline_play::lesson::Spotlight;
 
 use crate::browser;
 use crate::number::decimal;
@@ -19,6 +20,7 @@ pub struct PartsStage {
     /// As in [`Stage`](crate::stage::Stage).
     pub who: AttrValue,
     pub picture: Shared<Picture>,
+    pub spotlight: Spotlight,
     pub selection: Selection,
     /// Where its element is, so that its size is known.
     pub place: NodeRef,
@@ -55,6 +57,9 @@ impl Piece for PartsStage {
                     <>{ for marks.iter().map(|mark| keyed(name(mark), Shape(mark.clone()))) }</>
                 </svg>
                 <div class="controls">
+                        for (_, area) in self.picture.areas.iter().filter(|(key, _)| self.spotlight.covers(*key)) {
+                            <i class="spotlight" ~style={place(&area.inset(-6.0))} />
+                        }
                     <>{ for touches.iter().enumerate().map(|(number, target)| self.spot(number, target)) }</>
                     <>{ for touches.iter().filter_map(|target| self.request(target)) }</>
                 </div>

@@ -91,6 +91,7 @@ impl Player {
         let shows_diagram = is_on_paper || self.panels.side_open && (is_to_scale || !alone);
         let shows_nodes: Vec<bool> =
             (0..self.views.len()).map(|side| self.shows_nodes(side)).collect();
+        let is_concealed = self.guidance().is_some_and(|guidance| guidance.is_concealed);
         let reached_from = begin_of(self.choice.selection);
         for ((side, view), differs) in self.views.iter_mut().enumerate().zip(moments) {
             let from = self.playback.played_from.get(side).copied().unwrap_or_default();
@@ -99,6 +100,7 @@ impl Player {
                 lit: self.choice.lit_in(side),
                 alone,
                 shows_nodes: shows_nodes[side],
+                is_concealed,
                 window: shows_diagram.then_some((self.playback.window, span)),
                 protocol_names: self.protocol_names,
                 moments: differs

@@ -48,6 +48,7 @@ use yew::prelude::*;
 
 use faultline_play::Session;
 use faultline_play::compare::Comparison;
+use faultline_play::lesson::Guidance;
 use faultline_sim::StepIndex;
 
 use super::host::HostRef;
@@ -222,6 +223,10 @@ impl Player {
         }
         self.edited();
         Draw::All
+    }
+
+    fn guidance(&self) -> Option<Guidance> {
+        self.host.as_ref()?.0.guidance()
     }
 
     fn greet_host(&mut self) {

@@ -6,6 +6,7 @@ use faultline_draw::stage::{Act, Weight};
 use faultline_kit::Lab;
 use faultline_play::announce::Level;
 use faultline_play::headline::{acts, key_phrase, leader};
+use faultline_play::lesson::Button;
 use faultline_play::words::{clock_words, summary};
 use faultline_sim::{Input, Scene, Span};
 
@@ -140,10 +141,12 @@ impl Player {
 
     pub fn stage(&self, side: usize) -> Html {
         let view = &self.views[side];
+        let spotlight = self.guidance().unwrap_or_default().spotlight;
         if let Some(picture) = view.picture.as_ref().filter(|_| !self.shows_nodes(side)) {
             return piece(PartsStage {
                 who: AttrValue::from(self.runs.sides()[side].name.clone()),
                 picture: picture.clone(),
+                spotlight,
                 selection: self.choice.selection_in(side),
                 place: view.places.0.clone(),
                 dispatch: self.dispatch(side),
@@ -161,6 +164,7 @@ impl Player {
             lit: view.lit_node(self.session(side), lit),
             pointed: lit.is_some(),
             moving: self.playback.is_playing(),
+            spotlight: spotlight.nodes,
             is_toy: false,
             measured: view.measured.0,
             place: view.places.0.clone(),
@@ -177,6 +181,14 @@ impl Player {
             view.scene.nodes.first().filter(|_| acts.is_empty() && self.is_nobody_up())
         {
             acts.push(Act::new(format!("Restart {}", node.id), vec![Input::Restart(node.id)]));
+        }
+        // The lab's own actions would mislead, or solve the task.
+        let guidance = self.guidance();
+        if let Some(guidance) = &guidance {
+            let offered = |button: &Button| {
+                Some(Act::new(&button.label, vec![session.input_of(&button.action).ok()?]))
+            };
+            acts = guidance.buttons.iter().filter_map(offered).collect();
         }
         acts.retain(|act| act.inputs.iter().all(|input| session.permits(input)));
         let (host, is_compared) = (self.host.as_ref(), self.comparing.is_some());
@@ -201,6 +213,7 @@ impl Player {
             commands: !session.lab().commands.is_empty(),
             has_program: session.lab().program.is_some() && offers_setup,
             acts,
+            is_task: guidance.is_some(),
             settings: DockSettings {
                 live: live.collect(),
                 setup: offers_setup.then(|| session.setup_now()),

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::{Callback, NodeRef};
 
-use faultline_draw::stage::{Picture, Saying, filling};
+use faultline_draw::stage::{Picture, Saying, Weight, filling};
 use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
 use faultline_play::Session;
 use faultline_play::headline::{headline, leader};
@@ -73,6 +73,8 @@ pub struct Moment {
     pub alone: bool,
     /// Whether the stage shows nodes and links, which need the recent steps, and not the lab's own picture.
     pub shows_nodes: bool,
+    /// Whether a lesson's question is open, which the sentence and the picture must not answer.
+    pub is_concealed: bool,
     /// The beginning and length of the time that the diagram to scale shows, if it is in sight.
     pub window: Option<(Time, Span)>,
     /// Whether messages carry their names in the protocol.
@@ -109,9 +111,20 @@ impl View {
 
     /// Makes stage and diagram anew. What is the same as before keeps its place in memory: nobody draws it again.
     pub fn read(&mut self, session: &mut Session, moment: Moment) {
-        self.scene.update(session.scene());
+        let mut scene = session.scene();
+        if moment.is_concealed {
+            scene.stage.conceal();
+        }
+        self.scene.update(scene);
         self.read_ring(moment.protocol_names);
-        self.read_headline(session, moment.playing.is_some());
+        match moment.is_concealed {
+            true => self.headline.update(Saying::new(
+                Weight::Calm,
+                "The run is paused, so make your prediction.",
+                "",
+            )),
+            false => self.read_headline(session, moment.playing.is_some()),
+        }
         self.read_picture(moment.playing.is_some());
         let recent = self.read_recent(session, &moment);
         self.recent.update(recent);

@@ -51,6 +51,8 @@ pub struct Stage {
     pub lit: Option<NodeId>,
     /// Whether the only trace is of a step that is pointed at.
     pub pointed: bool,
+    /// The nodes that a lesson points at.
+    pub spotlight: Vec<NodeId>,
     /// Whether time runs.
     pub moving: bool,
     /// Whether a click on a node kills or restarts it, and nothing can be selected: as on the front page.
@@ -189,7 +191,8 @@ fn faces(props: &Stage) -> Vec<Face> {
                 && node.condition == Condition::Up
                 && node.view.look != Look::Client,
             is_selected: props.selection == Selection::Node(node.id),
-            is_lit: props.lit == Some(node.id) && props.pointed,
+            is_lit: props.lit == Some(node.id) && props.pointed
+                || props.spotlight.contains(&node.id),
             group: match &props.groups {
                 Some(groups) => groups.letter(node.id),
                 None => apart.iter().find(|(id, _)| *id == node.id).map(|(_, letter)| *letter),

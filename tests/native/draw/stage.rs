@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use faultline::draw::Point;
-use faultline_testkit::pictures::check;
 use faultline::play::{Script, Session};
 use faultline::sim::{Span, Time};
+use faultline_testkit::pictures::check;
 
 use faultline::draw::stage::{Ink, Key, Picture, Sign, picture, svg};
 
@@ -17,19 +17,42 @@ struct Moment {
 
 /// The smallest and largest setups, and the modes that no scenario begins with.
 const SETUPS: [&str; 27] = [
-    "heartbeat nodes=1 monitors=1", "heartbeat nodes=9 monitors=3", "phi nodes=1", "phi nodes=9", "detectors nodes=9",
-    "health servers=2", "health servers=10", "supervisor workers=1", "supervisor workers=6",
-    "breaker layers=3 gateway_threads=150", "bulkhead layers=3", "retry layers=3", "shed layers=3 rate=1000",
-    "swim members=5", "swim members=50", "bully nodes=3", "bully nodes=9", "generals generals=7", "pbft nodes=7",
-    "replication nodes=2 write_quorum=1 read_quorum=1", "replication nodes=9", "redundancy servers=2", "redundancy servers=6",
-    "raid stripes=1", "raid stripes=8", "ecc records=8", "prevention step_percent=50",
+    "heartbeat nodes=1 monitors=1",
+    "heartbeat nodes=9 monitors=3",
+    "phi nodes=1",
+    "phi nodes=9",
+    "detectors nodes=9",
+    "health servers=2",
+    "health servers=10",
+    "supervisor workers=1",
+    "supervisor workers=6",
+    "breaker layers=3 gateway_threads=150",
+    "bulkhead layers=3",
+    "retry layers=3",
+    "shed layers=3 rate=1000",
+    "swim members=5",
+    "swim members=50",
+    "bully nodes=3",
+    "bully nodes=9",
+    "generals generals=7",
+    "pbft nodes=7",
+    "replication nodes=2 write_quorum=1 read_quorum=1",
+    "replication nodes=9",
+    "redundancy servers=2",
+    "redundancy servers=6",
+    "raid stripes=1",
+    "raid stripes=8",
+    "ecc records=8",
+    "prevention step_percent=50",
 ];
 
 fn scenes(moments: &[u64]) -> Vec<Moment> {
     let mut scenes = Vec::new();
     for setup in SETUPS {
         let (lab, with) = setup.split_once(' ').expect("it has settings");
-        let script: Script = format!("lab {lab} seed=1 {with}").parse().unwrap_or_else(|error| panic!("{setup}: {error}"));
+        let script: Script = format!("lab {lab} seed=1 {with}")
+            .parse()
+            .unwrap_or_else(|error| panic!("{setup}: {error}"));
         let mut session = Session::play_script(&script).expect("the setup is right");
         for &ms in moments {
             session.seek_time(Time::ZERO + Span::from_ms(ms));
@@ -42,7 +65,9 @@ fn scenes(moments: &[u64]) -> Vec<Moment> {
 /// Each lab's own tests do the same for its scenarios and for random attacks.
 #[test]
 fn the_smallest_and_largest_setups_have_readable_pictures() {
-    let problems = |Moment { name, scene }| check(&scene, false).into_iter().map(move |it| format!("{name}: {it}"));
+    let problems = |Moment { name, scene }| {
+        check(&scene, false).into_iter().map(move |it| format!("{name}: {it}"))
+    };
     let problems: Vec<String> = scenes(&[0, 1_500, 5_600]).into_iter().flat_map(problems).collect();
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
@@ -58,7 +83,9 @@ fn a_stream_moves_with_the_playhead_in_both_directions() {
     };
     let (before, after, again) = (dots_at(2_000), dots_at(2_020), dots_at(2_000));
     assert_eq!(before, again);
-    let moves = before.iter().filter_map(|dot| Some(after.iter().find(|it| it.key == dot.key)?.at.x - dot.at.x));
+    let moves = before
+        .iter()
+        .filter_map(|dot| Some(after.iter().find(|it| it.key == dot.key)?.at.x - dot.at.x));
     let moves: Vec<f64> = moves.collect();
     assert!(moves.len() > 2 && moves.iter().all(|by| (1.0..10.0).contains(&by.abs())), "{moves:?}");
 }

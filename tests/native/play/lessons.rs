@@ -46,7 +46,13 @@ fn played(id: &str, wrong: bool) -> Vec<Shown> {
                 "{id}: nobody sees the future before they have answered"
             );
             assert!(session.act_in_words("crash n1").is_err());
-            let is_right = |choice| key.choice(seen.len(), choice).expect("it is offered").1;
+            let is_right = |shown: usize| {
+                let mut choices = (0..).map_while(|choice| key.choice(seen.len(), choice));
+                choices
+                    .find(|(text, _)| *text == question.offers[shown].0)
+                    .expect("it is offered")
+                    .1
+            };
             let choice = (0..question.offers.len()).find(|choice| is_right(*choice) != wrong);
             playing.choose(choice.expect("there are both kinds"), &mut session).unwrap();
             assert!(!playing.shown(&session).is_done);

@@ -5,6 +5,7 @@ mod comparison;
 mod course;
 mod embedding;
 mod goals;
+mod guidance;
 mod headline;
 mod lessons;
 mod progress;

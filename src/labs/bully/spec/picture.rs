@@ -89,7 +89,7 @@ fn figure<P: Elector>(world: &World<P>, node: NodeId, count: usize) -> Part {
             }
             Some(leader) => (disc, "Follower".into(), format!("{leader} is silent"), Tone::Bad),
             None if it.busy() => {
-                (disc.sign(Sign::Alert), "Stuck".into(), "its flag is set".into(), Tone::Bad)
+                (disc.sign(Sign::Alert), "No leader".into(), String::new(), Tone::Bad)
             }
             None => (disc, "No leader".into(), String::new(), Tone::Bad),
         },

@@ -31,7 +31,6 @@ impl fmt::Display for Solved {
     }
 }
 
-
 fn times(factor: u8, chunk: String) -> String {
     if factor == 1 { chunk } else { format!("{factor}·{chunk}") }
 }

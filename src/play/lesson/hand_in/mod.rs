@@ -87,10 +87,17 @@ fn slug(title: &str) -> String {
     words.collect::<Vec<_>>().join("-").to_lowercase()
 }
 
-/// What a word processor changes, such as spaces, capitals and bullets, does not count.
+/// What a word processor changes, such as spaces, capitals and bullets, does not count. Neither do hints and
+/// other help, so adding them keeps earlier submissions valid.
 fn sum(text: &str) -> String {
     let mut digest = Digest::default();
     for line in clean::lines(text) {
+        let first = super::read::bare(&line.words())
+            .first()
+            .map(|word| word.text.trim_end_matches(':').to_lowercase());
+        if first.is_some_and(|first| super::guidance::WORDS.contains(&first.as_str())) {
+            continue;
+        }
         let words: String = line.words().iter().map(|word| word.text).collect();
         let counts = words.chars().filter(|c| c.is_alphanumeric() || *c == '|');
         counts.flat_map(char::to_lowercase).for_each(|c| digest.write_u32(u32::from(c)));

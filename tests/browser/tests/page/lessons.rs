@@ -7,8 +7,12 @@ fn press(page: &Page, name: &str) {
     page.press("Enter");
 }
 
-/// Takes a choice by its place among those of the card, and waits for what comes of it.
-fn answer(page: &Page, place: usize, verdict: &str) {
+/// Takes a choice by its text, and waits for what comes of it.
+fn answer(page: &Page, text: &str, verdict: &str) {
+    let place = page.eval(&format!(
+        "[...document.querySelectorAll('.offer')].findIndex(it => it.textContent === '{text}')"
+    ));
+    let place = place.as_u64().expect("it is offered");
     let first = page.eval("document.querySelector('.offer').textContent");
     page.tab_to(first.as_str().expect("there are choices"));
     page.press("Space");
@@ -36,13 +40,23 @@ fn through_a_lesson(size: (u32, u32)) {
         page.press("k");
     }
     assert!(page.focused().is_some_and(|node| node.name.contains("crashed")));
+    press(&page, "Give me a hint");
+    page.wait_for_text("A write needs a majority");
+    press(&page, "Show me where to look");
+    page.wait_until("the spotlight", "document.querySelectorAll('.node.lit').length === 3");
     press(&page, "Show me how");
     press(&page, "Play");
     page.wait_for_text("Three. A write is safe");
     press(&page, "Next");
 
     page.wait_for_text("Two sides");
-    answer(&page, 0, "It came out differently");
+    let chain = "getComputedStyle(document.querySelector('.story')).visibility";
+    assert_eq!(
+        (page.eval(chain), page.text_of(".say")),
+        ("hidden".into(), "The run is paused, so make your prediction.".into())
+    );
+    answer(&page, "Only n1", "Not quite");
+    assert_eq!(page.eval(chain), "visible");
     page.wait_for_text("Both n1 and n5");
     let clock = page.text_of(".clock");
     press(&page, "Show me the moment");
@@ -53,13 +67,13 @@ fn through_a_lesson(size: (u32, u32)) {
     press(&page, "Next");
 
     page.wait_for_text("Two clients write");
-    answer(&page, 2, "You were right");
+    answer(&page, "Only c2", "You were right");
     press(&page, "Next");
     page.wait_for_text("What holds n1 back?");
-    answer(&page, 2, "You were right");
+    answer(&page, "Too few servers have stored it", "You were right");
     press(&page, "Next");
     page.wait_for_text("Together again");
-    answer(&page, 2, "You were right");
+    answer(&page, "It is deleted everywhere", "You were right");
     press(&page, "Next");
 
     page.wait_for_text("Your own cut");
@@ -71,6 +85,7 @@ fn through_a_lesson(size: (u32, u32)) {
     page.press("Shift+P");
     press(&page, "Play");
     page.wait_for_text("how many follow");
+    page.wait_for_text("3 of 4 predictions right, 1 of 2 tasks solved, 1 shown");
     press(&page, "All lessons");
     page.control("1 of 3 done: lesson and challenges of Raft");
     assert_eq!(page.console_errors(), Vec::<String>::new());
@@ -82,7 +97,7 @@ fn a_challenge_is_won_when_the_same_act_works_with_other_seeds() {
     page.wait_for_text("all features stay on");
     page.set_value("Turns off first", "worth-per-ms");
     page.click("Play");
-    page.wait_for_text("Now the same with other random seeds");
+    page.wait_for_text("with other random seeds");
     page.wait_for_text("what gives the least value for the time it takes");
     page.goto("#/");
     page.control("1 of 3 done: lesson and challenges of Feature toggles");

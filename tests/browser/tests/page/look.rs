@@ -155,9 +155,9 @@ fn plays_a_lab_and_a_lesson(browser: Browser) {
     assert_eq!(page.eval(MISPLACED), json!([]));
 
     page.goto("#/learn/leader-in-the-minority");
-    page.click("Show me how");
-    page.set_speed("9");
-    page.click("Play");
+    for rung in ["Give me a hint", "Show me where to look", "Show me how"] {
+        page.click(rung);
+    }
     page.wait_for_text("Three. A write is safe");
     page.click("Next");
     page.wait_for_text("Two sides");

@@ -27,6 +27,13 @@ fn answer(page: &Page) {
 
 /// Sees how a task is done, as fast as time can run.
 fn be_shown(page: &Page) {
+    for hint in ["Give me a hint", "Show me where to look"] {
+        if page.eval(&format!("document.querySelector('.hints .button').textContent === '{hint}'"))
+            == true
+        {
+            press(page, hint);
+        }
+    }
     press(page, "Show me how");
     // A phone has no room for it.
     if page.has("Speed: …") {
@@ -36,7 +43,7 @@ fn be_shown(page: &Page) {
         page.press("Escape");
     }
     press(page, "Play");
-    page.wait_until("the goals", "!document.querySelector('.lesson-ask .row')");
+    page.wait_until("the goals", "document.querySelector('.lesson-ways .main, .ending')");
 }
 
 /// What a screen reader says of a card from its heading to its last button, a line each.
@@ -62,7 +69,7 @@ fn take(page: &Page, listed: &Listed) -> String {
         if has(".offer") {
             answer(page);
             tell("That is my answer");
-        } else if has(".lesson-ask .row") {
+        } else if has(".hints .button") {
             be_shown(page);
             tell("Show me how");
         }

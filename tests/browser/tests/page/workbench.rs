@@ -89,6 +89,7 @@ fn a_draft_outlasts_a_look_at_the_solution_and_a_run_of_it() {
     edit(&page);
     page.keys("# mine");
     page.click("Close");
+    page.click("Give me a hint");
     page.click("Show me how");
     edit(&page);
     assert!(!written(&page).contains("# mine"));

@@ -1,0 +1,107 @@
+//! Keeps questions from being guessed: shuffles their choices, and finds right answers that stand out.
+
+use std::hash::Hasher;
+
+use faultline_sim::Digest;
+
+use super::judge::verdict;
+use super::{Card, Lesson, Offers, Then};
+use crate::script::ScriptError;
+
+/// A right answer stands out if it is this many times as long as every other, or as short.
+const LENGTH_RATIO: usize = 2;
+
+/// Returns the indexes of a question's choices in the order in which they are shown.
+///
+/// It depends only on the texts, so it is the same for everybody in a class and on the worksheet.
+pub fn shuffled<'a>(question: &str, choices: impl Iterator<Item = &'a str>) -> Vec<usize> {
+    let rank = |(index, choice): (usize, &str)| {
+        let mut digest = Digest::default();
+        [choice, question]
+            .iter()
+            .flat_map(|text| text.chars())
+            .for_each(|letter| digest.write_u32(letter.into()));
+        (digest.finish().wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32, index)
+    };
+    let mut ranks: Vec<(u64, usize)> = choices.enumerate().map(rank).collect();
+    ranks.sort_unstable();
+    ranks.into_iter().map(|(_, index)| index).collect()
+}
+
+/// A way to choose an answer without reading the question.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Strategy {
+    First,
+    Last,
+    Shortest,
+    Longest,
+    /// A choice that does not explain itself.
+    WithoutReason,
+}
+
+impl Strategy {
+    pub const ALL: [Strategy; 5] = [
+        Strategy::First,
+        Strategy::Last,
+        Strategy::Shortest,
+        Strategy::Longest,
+        Strategy::WithoutReason,
+    ];
+
+    /// Returns the indexes of the choices that it would take. With several, it has to guess among them.
+    pub fn picks(self, choices: &[&str]) -> Vec<usize> {
+        let score = |index: usize| {
+            let length = choices[index].chars().count() as i64;
+            match self {
+                Strategy::First => -(index as i64),
+                Strategy::Last => index as i64,
+                Strategy::Shortest => -length,
+                Strategy::Longest => length,
+                Strategy::WithoutReason => -i64::from(has_reason(choices[index])),
+            }
+        };
+        let best = (0..choices.len()).map(score).max();
+        (0..choices.len()).filter(|index| Some(score(*index)) == best).collect()
+    }
+}
+
+fn has_reason(choice: &str) -> bool {
+    [". ", ": ", " because ", " since it", ", since ", ", for "]
+        .iter()
+        .any(|mark| choice.contains(mark))
+}
+
+/// Returns a warning for each question whose right answer can be told from its form.
+pub fn giveaways(lesson: &Lesson) -> Vec<ScriptError> {
+    let warning = |card: &Card| {
+        let Card { then: Then::Ask(question), .. } = card else { return None };
+        let Offers::Choices(choices) = &question.offers else { return None };
+        let [right] = verdict(card, question).ok()?.right[..] else { return None };
+        let own = &choices[right].text;
+        let others = || {
+            choices
+                .iter()
+                .enumerate()
+                .filter(|(index, _)| *index != right)
+                .map(|(_, choice)| &choice.text)
+        };
+        let length = |text: &String| text.chars().count();
+        let message = match () {
+            () if others().all(|other| has_reason(other) != has_reason(own)) => {
+                format!(
+                    "the right choice is the only one {} a reason: give all of them one, or none",
+                    if has_reason(own) { "with" } else { "without" }
+                )
+            }
+            () if others().all(|other| length(other) * LENGTH_RATIO < length(own)) => {
+                "the right choice is much longer than the others".into()
+            }
+            () if others().all(|other| length(own) * LENGTH_RATIO < length(other)) => {
+                "the right choice is much shorter than the others".into()
+            }
+            () => return None,
+        };
+        Some(ScriptError { line: choices[right].line, column: 1, message })
+    };
+    lesson.cards.iter().filter_map(warning).collect()
+}

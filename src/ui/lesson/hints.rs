@@ -1,0 +1,43 @@
+//! A task's hint ladder: its hints one by one, and then a solution.
+
+use yew::html::Scope;
+use yew::prelude::{Html, MouseEvent, html};
+
+use faultline_play::lesson::{Move, ShownTask};
+
+use super::{Lesson, LessonMsg};
+
+pub fn ladder(task: &ShownTask, is_done: bool, link: &Scope<Lesson>) -> Html {
+    if is_done && task.solution.is_none() {
+        return html! {};
+    }
+    let next = task.hints.len();
+    let rung = |index: usize| {
+        let label = if index == 0 { "Give me a hint" } else { "Show me where to look" };
+        match task.hints.get(index) {
+            Some(text) => html! { <li class="revealed"><p>{ text }</p></li> },
+            None if task.solution.is_some() => html! {},
+            None if index == next => html! {
+                <li><button type="button" class="button" onclick={link.callback(|_: MouseEvent| LessonMsg::Hint)}>{ label }</button></li>
+            },
+            None => html! { <li class="soft">{ label }</li> },
+        }
+    };
+    let show = link.callback(|_: MouseEvent| LessonMsg::Go(Move::ShowHow));
+    html! {
+        <ol class="hints" aria-label="Hints" aria-live="polite">
+            <>{ for (0..task.hint_count).map(rung) }</>
+            if let Some(steps) = &task.solution {
+                <li class="revealed"><p>
+                    <b>{ "A solution. " }</b>
+                    { for steps.iter().map(|step| format!("{step}. ")) }
+                    { "This counts as shown, not as solved." }
+                </p></li>
+            } else if next == task.hint_count {
+                <li><button type="button" class="button" onclick={show}>{ "Show me how" }</button></li>
+            } else {
+                <li class="soft">{ "Show me how" }</li>
+            }
+        </ol>
+    }
+}

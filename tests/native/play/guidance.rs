@@ -1,0 +1,220 @@
+//! Questions cannot be guessed, and lessons give help without giving their answers away.
+
+use faultline::labs::ALL;
+use faultline::play::Session;
+use faultline::play::lesson::hand_in::About;
+use faultline::play::lesson::paper::{OnPaper, PaperQuestion, leaves};
+use faultline::play::lesson::{
+    CHALLENGES, LESSONS, Lesson, Move, Playing, Strategy, Then, check, giveaways, read, text_of,
+};
+use faultline::sim::{NodeId, Span};
+
+fn lesson(id: &str) -> Lesson {
+    read(text_of(id).expect("it is listed"), ALL).expect("it is right")
+}
+
+fn questions(lesson: &Lesson) -> Vec<Box<PaperQuestion>> {
+    let question =
+        |then| if let OnPaper::Question(question) = then { Some(question) } else { None };
+    leaves(lesson).expect("it plays").into_iter().filter_map(|leaf| question(leaf.then)).collect()
+}
+
+/// Returns the lesson without its tasks, which take long to play.
+fn only_questions(id: &str) -> Lesson {
+    let mut lesson = lesson(id);
+    lesson.cards.retain(|card| matches!(card.then, Then::Ask(_)));
+    lesson
+}
+
+#[test]
+fn no_strategy_beats_chance_and_no_picture_shows_an_answer() {
+    let mut all: Vec<_> =
+        LESSONS.iter().flat_map(|listed| questions(&only_questions(listed.id))).collect();
+    let chance =
+        all.iter().map(|it| 100.0 / it.choices.len() as f64).sum::<f64>() / all.len() as f64;
+    assert!(all.len() > 80 && chance < 34.0, "{} questions, chance {chance}", all.len());
+    let scores = Strategy::ALL.map(|strategy| {
+        let score = |question: &PaperQuestion| {
+            let picks = strategy
+                .picks(&question.choices.iter().map(|it| it.text.as_str()).collect::<Vec<_>>());
+            100.0 * picks.iter().filter(|pick| question.choices[**pick].is_right).count() as f64
+                / picks.len() as f64
+        };
+        (strategy, all.iter().map(|question| score(question)).sum::<f64>() / all.len() as f64)
+    });
+    println!("chance {chance:.0}: {scores:.0?}");
+    assert!(
+        scores.iter().all(|(_, score)| (score - chance).abs() <= 15.0),
+        "chance {chance}: {scores:?}"
+    );
+
+    for question in &mut all {
+        question.run.back_to(question.asked);
+        let mut stage = question.run.scene().stage;
+        stage.conceal();
+        let shown = format!("{:?}", stage.table()).to_lowercase();
+        let right = question.choices.iter().find(|choice| choice.is_right).expect("one is right");
+        assert!(!shown.contains(&right.text.to_lowercase()), "{}: {shown}", question.text);
+    }
+}
+
+#[test]
+fn concealing_hides_what_would_answer_a_question() {
+    for (id, step, answer) in
+        [("the-money-in-the-middle", 0, "$120"), ("any-two-of-four", 1, "This code")]
+    {
+        let (mut playing, mut session) = Playing::begin(lesson(id), step).unwrap();
+        while playing.shown(&session).question.is_none() {
+            assert!(!playing.guidance().is_concealed);
+            session = playing.go(Move::Next).unwrap().expect("there is a question");
+        }
+        assert!(playing.guidance().is_concealed);
+        let mut stage = session.scene().stage;
+        assert!(format!("{:?}", stage.table()).contains(answer), "{id}");
+        stage.conceal();
+        assert!(!format!("{:?}", stage.table()).contains(answer), "{id}");
+        playing.choose(0, &mut session).unwrap();
+        assert!(!playing.guidance().is_concealed);
+    }
+}
+
+#[test]
+fn the_page_and_the_worksheet_shuffle_alike() {
+    let lesson = only_questions("the-code-that-lies");
+    let (mut playing, mut session) = Playing::begin(lesson.clone(), 0).unwrap();
+    let mut moved = 0;
+    for (card, question) in lesson.cards.iter().zip(questions(&lesson)) {
+        let offers: Vec<String> = playing
+            .shown(&session)
+            .question
+            .unwrap()
+            .offers
+            .into_iter()
+            .map(|(text, _)| text)
+            .collect();
+        assert_eq!(offers, question.choices.iter().map(|it| it.text.clone()).collect::<Vec<_>>());
+        let Then::Ask(faultline::play::lesson::Question {
+            offers: faultline::play::lesson::Offers::Choices(written),
+            ..
+        }) = &card.then
+        else {
+            panic!("it has choices")
+        };
+        moved += usize::from(written[0].text != offers[0]);
+        session = playing.go(Move::Next).unwrap().unwrap_or(session);
+    }
+    assert!(moved > 0);
+}
+
+#[test]
+fn every_task_has_a_hint_and_every_lesson_a_recap() {
+    for listed in LESSONS.iter().chain(CHALLENGES) {
+        let lesson = lesson(listed.id);
+        let lacks_hint = lesson
+            .cards
+            .iter()
+            .any(|card| matches!(&card.then, Then::Try(task) if task.hints.is_empty()));
+        assert!(
+            !lacks_hint && (lesson.steps.len() == 1 || !lesson.recap.is_empty()),
+            "{}",
+            listed.id
+        );
+    }
+}
+
+const OWN: &str = "lesson Mine\nlab raft seed=1 load=0\nstep One\nwhen agreed: ask Is write \\#1 in {{x}} safe on {leader}?\n\
+    spotlight leader\nright Only later\nwrong Right now\nanswer Later.\n\
+    step Two\ntry Crash it.\nallow crash\ngoal not agreed for 100ms: Nobody leads.\nhint Who matters?\nlook follower: Not this one.\n\
+    offer Crash the leader: crash leader\nsolution crash leader\nrecap Leaders crash.\n";
+
+fn play(playing: &mut Playing, session: &mut Session, seconds: u64) {
+    for _ in 0..seconds * 10 {
+        session.play_for(Span::from_ms(100), 100_000);
+        playing.follow(session);
+    }
+}
+
+#[test]
+fn a_learner_climbs_the_ladder_and_a_shown_solution_is_not_a_solved_one() {
+    assert_eq!(check(OWN, ALL), []);
+    let (mut playing, mut session) = Playing::begin(read(OWN, ALL).unwrap(), 0).unwrap();
+    let leader = session.find("leader").unwrap();
+    let question = playing.shown(&session).question.unwrap();
+    assert_eq!(question.text, format!("Is write #1 in {{x}} safe on {leader}?"));
+    assert_eq!(playing.guidance().spotlight.nodes, [leader]);
+    playing.choose(
+        question.offers.iter().position(|(text, _)| text == "Only later").unwrap(),
+        &mut session,
+    );
+    play(&mut playing, &mut session, 1);
+
+    playing.go(Move::Next).unwrap();
+    let session = playing.go(Move::Back).unwrap().unwrap();
+    assert!(
+        playing.shown(&session).question.unwrap().outcome.is_some_and(|outcome| outcome.is_right)
+    );
+
+    let mut session = playing.go(Move::Next).unwrap().unwrap();
+    let follower: NodeId = session.find("follower").unwrap();
+    session.act_in_words(&format!("crash {follower}")).unwrap();
+    play(&mut playing, &mut session, 20);
+    assert_eq!(playing.shown(&session).task.unwrap().missed, None);
+    play(&mut playing, &mut session, 11);
+    assert_eq!(playing.shown(&session).task.unwrap().missed.unwrap().goal, "Nobody leads.");
+
+    playing.hint();
+    assert_eq!(playing.shown(&session).task.unwrap().hints, ["Who matters?"]);
+    assert_eq!(playing.guidance().spotlight.nodes, []);
+    playing.hint();
+    assert_eq!(playing.guidance().spotlight.nodes, [follower]);
+
+    let mut session = playing.go(Move::ShowHow).unwrap().unwrap();
+    play(&mut playing, &mut session, 1);
+    let shown = playing.shown(&session);
+    assert_eq!(shown.task.unwrap().solution.unwrap(), ["Crash the leader"]);
+    let ending = shown.ending.unwrap();
+    assert_eq!((ending.right, ending.solved, ending.shown, ending.recap.len()), (1, 0, 1, 1));
+}
+
+#[test]
+fn help_does_not_change_the_checksum_of_a_lesson() {
+    let is_help = |line: &&str| {
+        ["hint", "look", "offer", "spotlight", "recap"].iter().any(|word| line.starts_with(word))
+    };
+    let bare: Vec<&str> = OWN.lines().filter(|line| !is_help(line)).collect();
+    assert_eq!(About::new(None, OWN), About::new(None, &bare.join("\n")));
+    assert_ne!(About::new(None, OWN), About::new(None, &OWN.replace("Right now", "Never")));
+}
+
+#[test]
+fn mistakes_in_several_steps_are_reported_together() {
+    let lines =
+        |text: &str| check(text, ALL).into_iter().map(|error| error.line).collect::<Vec<_>>();
+    assert_eq!(
+        lines(&OWN.replace("spotlight", "spotlite").replace("allow crash", "allow crsh")),
+        [5, 11]
+    );
+    assert_eq!(
+        lines(
+            &OWN.replace("spotlight leader", "spotlight tank")
+                .replace("leader: crash", "leader: pause")
+        ),
+        [4, 15]
+    );
+}
+
+#[test]
+fn a_right_answer_that_stands_out_gets_a_warning() {
+    let warnings = |text: &str| {
+        giveaways(&read(text, ALL).unwrap()).into_iter().map(|it| it.message).collect::<String>()
+    };
+    assert_eq!(warnings(OWN), "");
+    assert!(
+        warnings(&OWN.replace("Right now", "Yes. It leads"))
+            .contains("the only one without a reason")
+    );
+    assert!(
+        warnings(&OWN.replace("Only later", "Only when a majority has stored it"))
+            .contains("much longer")
+    );
+}
