@@ -4,6 +4,7 @@ use std::hint::black_box;
 use std::io::{self, Write};
 use std::time::Instant;
 
+use faultline_draw::slides::stage_elements;
 use faultline_draw::stage::{picture, svg};
 use faultline_play::Session;
 use faultline_play::headline::{acts, headline};
@@ -42,7 +43,16 @@ fn drawn(args: &StageArgs) -> Result<String, String> {
     let (lab, scene) = (script.setup.lab(), session.scene());
     let (saying, acts) = (headline(lab, &scene), acts(lab, &scene));
     let acts: Vec<&str> = acts.iter().map(|act| act.label.as_str()).collect();
-    Ok(svg::document(&picture(&scene, width, height), (&saying.text, &saying.more), &acts))
+    let sentence = (saying.text.as_str(), saying.more.as_str());
+    Ok(match scene.stage.parts.is_empty() {
+        true => svg::document_around(
+            &stage_elements(&scene, width, height),
+            (width, height),
+            sentence,
+            &acts,
+        ),
+        false => svg::document(&picture(&scene, width, height), sentence, &acts),
+    })
 }
 
 /// How long a scene takes, and the picture of it.

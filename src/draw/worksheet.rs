@@ -6,7 +6,7 @@
 use faultline_play::Session;
 use faultline_play::lesson::Lesson;
 use faultline_play::lesson::paper::{Leaf, OnPaper, PaperChoice, PaperQuestion, PaperTask, leaves};
-use faultline_sim::{Look, Span, Time};
+use faultline_sim::{Look, Scene, Span, Time};
 
 use super::svg::{escaped, on_paper};
 use super::{Diagram, DiagramReader, LaneState, SlantEnd, qr};
@@ -124,7 +124,7 @@ fn offer(choice: &PaperChoice, copy: Copy) -> String {
     }
 }
 
-/// The run about a question: up to it, or whole.
+/// Returns the stage at a question or at its answer. For a ring of nodes, it is the diagram of their messages.
 fn picture(run: &mut Session, (position, asked): (u64, Time), copy: Copy) -> String {
     let answered = run.clock();
     let after = answered.since(asked);
@@ -137,10 +137,25 @@ fn picture(run: &mut Session, (position, asked): (u64, Time), copy: Copy) -> Str
     };
     let start = run.marks().between(from, until).start.min(end);
     run.seek_step(end);
-    let scene = run.scene();
+    let mut scene = run.scene();
+    if !scene.stage.parts.is_empty() {
+        if copy == Copy::Sheet {
+            scene.stage.conceal();
+        }
+        return stage(&scene);
+    }
     let diagram = DiagramReader::default().read_for_paper(run, &scene, (from, to), start..end);
     let svg = on_paper(&diagram, until);
     format!("<figure>{svg}<figcaption>{}</figcaption></figure>", legend(&diagram).join(" · "))
+}
+
+fn stage(scene: &Scene) -> String {
+    let (width, height) = (900.0, 330.0);
+    let elements = crate::slides::stage_elements(scene, width, height);
+    format!(
+        "<figure><svg viewBox=\"0 0 {width} {height}\" role=\"img\" aria-label=\"The system at {}\">{elements}</svg></figure>",
+        scene.time
+    )
 }
 
 /// What the lines of a diagram mean, as far as they are in it.

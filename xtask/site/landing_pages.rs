@@ -10,19 +10,21 @@
 //! | `lab/NAME/preview.png` | the picture of a link's preview |
 
 use anyhow::{Context, Result, anyhow, bail};
+use faultline::draw::slides::{self, Moments, Slide};
 use faultline::draw::stage::letters;
 use faultline::draw::svg::{self, Sheet};
 use faultline::labs::{self, Lab};
 use faultline::play::{Script, Session};
 use faultline::sim::Time;
+use faultline::sim::stage::Weight;
 use lol_html::html_content::ContentType;
 use lol_html::{RewriteStrSettings, element, rewrite_str};
 use resvg::{tiny_skia, usvg};
 use std::fs;
 use std::path::Path;
 
+use faultline_build::page;
 use faultline_build::site_url::Site;
-use faultline_build::{page, shell};
 
 /// Where they lie in the built page.
 pub const FOLDER: &str = "lab";
@@ -97,61 +99,38 @@ fn drawn(session: &mut Session, title: &str) -> String {
 fn fonts() -> usvg::Options<'static> {
     let mut options = usvg::Options::default();
     let fonts = options.fontdb_mut();
-    fonts.load_font_data(dejavu::sans::regular().to_vec());
-    fonts.load_font_data(dejavu::sans::bold().to_vec());
+    fonts.load_font_data(dejavu::sans_condensed::regular().to_vec());
+    fonts.load_font_data(dejavu::sans_condensed::bold().to_vec());
     fonts.set_sans_serif_family("DejaVu Sans");
     options
 }
 
-/// Returns a lab's name and tagline beside its picture from the front page.
+/// Returns a lab's name above its stage and sentence at a telling moment.
 fn preview(lab: &Lab) -> Result<String> {
     let (width, height) = PREVIEW;
-    let text = |text: &str, size: f64, weight: u32, top: f64| {
-        // DejaVu Sans is about a fifth wider than the font that the widths are of.
-        let lines = letters::lines(text, size * 1.2, weight > 400, 480.0);
-        let line = |(index, line): (usize, &String)| {
-            let y = top + size * 1.25 * index as f64;
-            format!(
-                r#"<text x="64" y="{y}" font-size="{size}" font-weight="{weight}">{}</text>"#,
-                escaped(line)
-            )
-        };
-        (
-            lines.iter().enumerate().map(line).collect::<String>(),
-            top + size * 1.25 * lines.len() as f64,
-        )
-    };
-    let (title, below) = text(lab.title, 54.0, 700, 250.0);
-    let (tagline, _) = text(lab.tagline, 28.0, 400, below);
-    let picture =
-        lab.thumbnail.replacen("<svg ", r#"<svg x="590" y="120" width="560" height="392" "#, 1);
+    let slide = telling_moment(lab)?;
+    let stage = slides::stage_elements(slide.scene(), f64::from(width) - 96.0, 440.0);
+    let sentence = &slide.saying().text;
+    // The font is wider than the one that the widths are of.
+    let size = (34.0 * 1_000.0 / letters::width(sentence, 34.0, true)).min(34.0);
     Ok(format!(
         r##"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" font-family="sans-serif" fill="#171a21">
-<style>{}</style>
 <rect width="{width}" height="{height}" fill="#f8f7f4"/>
-<rect x="590" y="64" width="560" height="502" rx="36" fill="#e4ebfa"/>
-<text x="64" y="110" font-size="32" font-weight="700" fill="#bd340c">Faultline</text>
-{title}{tagline}{picture}
+<text x="56" y="70" font-size="28" font-weight="700"><tspan fill="#bd340c">Faultline</tspan> · {}</text>
+<text x="56" y="124" font-size="{size:.0}" font-weight="700">{}</text>
+<g transform="translate(48 160)">{stage}</g>
 </svg>"##,
-        light_styles()?
+        escaped(lab.title),
+        escaped(sentence),
     ))
 }
 
-/// Returns the classes of the drawings with the light theme's colours, since the renderer knows no CSS variables.
-fn light_styles() -> Result<String> {
-    let read = |file| fs::read_to_string(shell::root().join("styles").join(file));
-    let mut styles = read("drawing.css")?;
-    for declaration in read("tokens.css")?.split(';') {
-        let Some((name, value)) =
-            declaration.rsplit_once("--").and_then(|(_, it)| it.split_once(": "))
-        else {
-            continue;
-        };
-        let light =
-            value.strip_prefix("light-dark(").and_then(|it| it.split(',').next()).unwrap_or(value);
-        styles = styles.replace(&format!("var(--{name})"), light);
-    }
-    Ok(styles)
+/// Returns the first moment at which the lab's first scenario makes its point, or else its last change.
+fn telling_moment(lab: &Lab) -> Result<Slide> {
+    let script = lab.scenarios.first().context("a lab has scenarios")?.script.parse()?;
+    let (slides, _) = slides::series(&script, Moments::Sentences)?;
+    let point = slides.iter().skip(1).find(|slide| slide.saying().weight == Weight::Point);
+    point.or(slides.last()).cloned().context("a series has a beginning")
 }
 
 fn png(preview: &str, fonts: &usvg::Options) -> Result<Vec<u8>> {

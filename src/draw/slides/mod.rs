@@ -38,7 +38,7 @@ const MARGIN: f64 = 40.0;
 const STAGE: (f64, f64) = (196.0, 812.0);
 
 /// How many times as large as on the page a stage is drawn: the first that has room. Below the last, it shrinks to fit.
-const SCALES: [f64; 7] = [2.4, 2.2, 2.0, 1.8, 1.6, 1.4, 1.2];
+const SCALES: [f64; 8] = [2.4, 2.2, 2.0, 1.8, 1.7, 1.6, 1.4, 1.2];
 
 /// Which moments of a run get a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -71,6 +71,15 @@ pub struct Picture {
 }
 
 impl Slide {
+    pub fn scene(&self) -> &Scene {
+        &self.scene
+    }
+
+    /// Returns the sentence above the stage.
+    pub fn saying(&self) -> &Saying {
+        &self.saying
+    }
+
     /// The moment at which a session stands.
     pub fn now(session: &mut Session) -> Slide {
         let scene = session.scene();
@@ -186,7 +195,9 @@ fn drawn(slide: &Slide, scale: f64) -> String {
     ));
     let below = paragraph(&slide.saying.text, 16.0, &[44.0, 38.0, 32.0], true, &mut out);
     paragraph(&slide.saying.more, below + 4.0, &[26.0, 22.0], false, &mut out);
-    stage(slide, scale, &mut out);
+    out.put(format_args!("<g transform=\"translate({MARGIN} {}) scale({scale})\">", STAGE.0));
+    stage(&slide.scene, slide.step.as_ref(), room(scale), &mut out);
+    out.svg.push_str("</g>\n");
     let time = clock_words(slide.scene.time);
     let words = match slide.event.as_str() {
         "" => time,
@@ -216,23 +227,24 @@ fn paragraph(text: &str, top: f64, sizes: &[f64], bold: bool, out: &mut Shapes) 
     base
 }
 
-/// The stage in the middle of its room.
-fn stage(slide: &Slide, scale: f64, out: &mut Shapes) {
-    let (scene, (width, height)) = (&slide.scene, room(scale));
+/// Draws the stage in a room. A picture that is too large for it is shrunk.
+fn stage(scene: &Scene, step: Option<&Rc<Step>>, (width, height): (f64, f64), out: &mut Shapes) {
     if scene.stage.parts.is_empty() {
-        out.put(format_args!("<g transform=\"translate({MARGIN} {}) scale({scale})\">", STAGE.0));
-        ring::draw(scene, &Ring::of_scene(scene, width, height, 1.0), slide.step.as_ref(), out);
-    } else {
-        let picture = picture(scene, width, height);
-        let shrunk = (width / picture.width).min(height / picture.height).min(1.0) * scale;
-        let left = (WIDTH - picture.width * shrunk) / 2.0;
-        out.put(format_args!(
-            "<g transform=\"translate({left:.1} {}) scale({shrunk:.3})\">",
-            STAGE.0
-        ));
-        picture.marks.iter().for_each(|mark| out.mark(mark));
+        return ring::draw(scene, &Ring::of_scene(scene, width, height, 1.0), step, out);
     }
-    out.svg.push_str("</g>\n");
+    let picture = picture(scene, width, height);
+    let zoom = (width / picture.width).min(height / picture.height).min(1.0);
+    let left = (width - picture.width * zoom) / 2.0;
+    out.put(format_args!("<g transform=\"translate({left:.1} 0) scale({zoom:.3})\">"));
+    picture.marks.iter().for_each(|mark| out.mark(mark));
+    out.svg.push_str("</g>");
+}
+
+/// Returns the stage alone as SVG elements for a room of this size. They need no style sheet.
+pub fn stage_elements(scene: &Scene, width: f64, height: f64) -> String {
+    let mut out = Shapes::default();
+    stage(scene, None, (width, height), &mut out);
+    out.svg
 }
 
 const INK: &str = "#171a21";

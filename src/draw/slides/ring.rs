@@ -209,6 +209,12 @@ fn words(
 /// Draws the end of each log: filled where an entry is committed.
 fn logs(scene: &Scene, area: Rect, out: &mut Shapes) {
     let (rows, wide) = (log_rows(scene), (area.width() - 32.0) / LOG_COLUMNS as f64);
+    let title = Point { x: area.left, y: area.centre().y - 18.0 * rows.len() as f64 - 10.0 };
+    out.text(
+        title,
+        Letters { anchor: Anchor::Start, ..letters(14.0, true, Paint::Ink) },
+        "End of each log",
+    );
     for (index, row) in rows.iter().enumerate() {
         let top = area.top + area.height() / 2.0 + 36.0 * (index as f64 - rows.len() as f64 / 2.0);
         out.text(

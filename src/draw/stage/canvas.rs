@@ -38,6 +38,8 @@ pub(super) struct Spot {
     pub body: Rect,
     pub whole: Rect,
     pub is_round: bool,
+    /// Whether `body` has been set. Symbols inside a unit then leave it alone.
+    has_body: bool,
 }
 
 /// How a line is drawn.
@@ -95,13 +97,21 @@ impl<'a> Canvas<'a> {
 
     /// Records the area of the current part.
     pub fn add_spot(&mut self, area: Rect) {
-        self.spots.push(Spot { key: self.key, body: area, whole: area, is_round: false });
+        self.spots.push(Spot {
+            key: self.key,
+            body: area,
+            whole: area,
+            is_round: false,
+            has_body: false,
+        });
     }
 
     /// Records the area of the current part's symbol.
     pub fn set_body(&mut self, body: Rect, is_round: bool) {
-        if let Some(spot) = self.spots.iter_mut().rfind(|spot| spot.key == self.key) {
-            (spot.body, spot.is_round) = (body, is_round);
+        if let Some(spot) =
+            self.spots.iter_mut().rfind(|spot| spot.key == self.key).filter(|spot| !spot.has_body)
+        {
+            (spot.body, spot.is_round, spot.has_body) = (body, is_round, true);
         }
     }
 

@@ -121,7 +121,7 @@ impl<'a> Layout<'a> {
 
     /// Returns how many times as large as the room it is. Too much width counts more, because it cannot be scrolled.
     fn excess(&self) -> f64 {
-        (self.size.0 / (self.room.0 + 0.5)).powi(8).max(self.size.1 / (self.room.1 + 0.5))
+        libm::pow(self.size.0 / (self.room.0 + 0.5), 8.0).max(self.size.1 / (self.room.1 + 0.5))
     }
 
     fn paint(self) -> Picture {

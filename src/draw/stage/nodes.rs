@@ -26,9 +26,13 @@ impl<'a> Style<'a> {
         };
         let missing: Vec<&SceneNode> = self.scene.nodes.iter().filter(is_missing).collect();
         let has_captions = missing.len() <= self.either(CAPTIONS_MAX, 3);
+        let font = self.font(14.0, false, self.note(Tone::Quiet).paint);
+        let title =
+            Frame::text(if missing.is_empty() { "" } else { "Other nodes:" }, font, Anchor::Start);
+        let chips = missing.into_iter().map(|node| self.chip(node, has_captions));
         self.wrapped(
-            missing.into_iter().map(|node| self.chip(node, has_captions)).collect(),
-            self.u(22.0),
+            [title].into_iter().filter(|it| !it.is_empty()).chain(chips).collect(),
+            self.u(self.either(22.0, 12.0)),
         )
     }
 
@@ -134,7 +138,9 @@ impl Canvas<'_> {
                 size,
             )
         });
-        let free = areas.into_iter().find(|area| self.is_free(*area));
+        let covers_node =
+            |area: &Rect| self.spots.iter().any(|spot| spot.is_round && spot.body.meets(area));
+        let free = areas.into_iter().find(|area| self.is_free(*area) && !covers_node(area));
         self.within(Key("failure note", 0), |canvas| {
             let area = free.unwrap_or(areas[3]);
             canvas.sign(area.at(0.0, 0.5).moved(size / 2.0, 0.0), size, Sign::Wrong);

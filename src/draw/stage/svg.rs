@@ -17,11 +17,23 @@ pub const HATCH: &str = "<pattern id=\"stage-hatch\" width=\"6\" height=\"6\" \
 
 /// The picture as a document of its own, with the sentence above it and the acts below.
 pub fn document(picture: &Picture, sentence: (&str, &str), acts: &[&str]) -> String {
+    let mut elements = String::new();
+    picture.marks.iter().for_each(|it| mark(&mut elements, it));
+    document_around(&elements, (picture.width, picture.height), sentence, acts)
+}
+
+/// Returns a document with SVG elements of this size between the sentence and the acts.
+pub fn document_around(
+    elements: &str,
+    (width, height): (f64, f64),
+    sentence: (&str, &str),
+    acts: &[&str],
+) -> String {
     const FOOT: f64 = 52.0;
-    let lines = |text, size, bold| super::letters::lines(text, size, bold, picture.width - 24.0);
+    let lines = |text, size, bold| super::letters::lines(text, size, bold, width - 24.0);
     let (first, more) = (lines(sentence.0, 20.0, true), lines(sentence.1, 13.0, false));
     let head = 12.0 + 25.0 * first.len() as f64 + 17.0 * more.len() as f64;
-    let (width, height) = (picture.width, picture.height + head + FOOT);
+    let height = height + head + FOOT;
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width:.0} {height:.0}\" width=\"{width:.0}\" \
          height=\"{height:.0}\" font-family=\"Inter,Arial,sans-serif\"><defs>{HATCH}</defs>\
@@ -42,7 +54,7 @@ pub fn document(picture: &Picture, sentence: (&str, &str), acts: &[&str]) -> Str
         svg.push_str("</text>");
     }
     put(&mut svg, format_args!("<g transform=\"translate(0 {head})\">"));
-    picture.marks.iter().for_each(|it| mark(&mut svg, it));
+    svg.push_str(elements);
     svg.push_str("</g>");
     let (mut x, y) = (12.0, height - FOOT + 8.0);
     for (place, act) in acts.iter().enumerate() {

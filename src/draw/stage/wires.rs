@@ -90,7 +90,7 @@ impl Canvas<'_> {
         let end = |spot: Spot, other: Point| {
             let centre = spot.body.centre();
             // Longer arcs leave nearer to the middle, so that they do not cross the shorter ones.
-            let lean = 0.42 * (1.0 - reach).powi(2);
+            let lean = 0.42 * (1.0 - reach) * (1.0 - reach);
             match is_row {
                 true => centre.moved(
                     (other.x - centre.x).signum() * spot.body.width() * lean,
@@ -105,7 +105,8 @@ impl Canvas<'_> {
         let (start, stop) = (end(from, b), end(to, a));
         let room = match (is_row, is_over) {
             (true, true) => start.y.min(stop.y) - bounds.top,
-            (true, false) => bounds.bottom - start.y.max(stop.y),
+            // The last line may be a remark.
+            (true, false) => bounds.bottom - self.u(22.0) - start.y.max(stop.y),
             (false, true) => start.x.min(stop.x) - bounds.left,
             (false, false) => bounds.right - start.x.max(stop.x),
         };
@@ -173,7 +174,7 @@ impl Canvas<'_> {
     }
 
     /// Puts the marks of `paint` beneath all others.
-    fn under(&mut self, paint: impl FnOnce(&mut Self)) {
+    pub fn under(&mut self, paint: impl FnOnce(&mut Self)) {
         let before = self.marks.len();
         paint(self);
         let added = self.marks.len() - before;
@@ -184,7 +185,7 @@ impl Canvas<'_> {
         if let Some(sign) = wire.sign {
             let near_end = 1.0 - self.u(16.0) / length(path);
             let fraction =
-                if wire.route == Route::Curve && wire.label.is_empty() { 0.5 } else { near_end };
+                if wire.label.is_empty() && wire.route != Route::Level { 0.5 } else { near_end };
             self.sign(along(path, fraction).0, self.u(22.0).max(14.0), sign);
         }
         if wire.label.is_empty() {

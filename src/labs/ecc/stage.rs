@@ -184,7 +184,7 @@ impl Shown<'_> {
             Drawn::from(Figure::new(Shape::Tile).name(name).tone(tone).note(note, tone))
         };
         Drawn::beside(vec![
-            tile(value.to_string(), Tone::Plain, "written"),
+            tile(value.to_string(), Tone::Plain, "value written"),
             tile(got, tone, note).for_node(CLIENT),
         ])
     }
@@ -293,7 +293,7 @@ impl Shown<'_> {
                 (Weight::Point, format!("{what}, but the checks match: {value} became {told}"))
             }
             Reading::Corrected(told, _) if told == *value => {
-                (Weight::Notable, format!("{what}, and the code has corrected it"))
+                (Weight::Point, format!("{what}, and the code has corrected it"))
             }
             Reading::Corrected(told, _) => {
                 let text = format!(
@@ -322,7 +322,7 @@ fn others(spec: &EccSpec, config: &Config, records: &[Kept]) -> Option<Drawn> {
     };
     let both = spec.records.iter().zip(records);
     let cells: Vec<Cell> = both.enumerate().map(cell).collect();
-    let text = "All records".into();
+    let text = format!("Values of all {} records", cells.len());
     (cells.len() > 1)
         .then(|| Drawn::new(Key("records", 0), What::Cells(Cells { cells, across: 0, text })))
 }

@@ -139,9 +139,11 @@ fn message(world: &World<General>, speaker: NodeId, hearer: NodeId) -> Part {
             if lie.is_some() { Tone::Bad } else { Tone::Quiet },
         ),
         Some(order) => {
-            let label = match speaker == COMMANDER || world.config().generals > 3 {
-                true => capitalized(order.word()),
-                false => format!("{COMMANDER} said {}", order.word()),
+            let label = match world.config().generals {
+                // Among many generals there is only room to spell out the lies.
+                5.. if lie.is_none() => String::new(),
+                ..=3 if speaker != COMMANDER => format!("{COMMANDER} said {}", order.word()),
+                _ => capitalized(order.word()),
             };
             Wire::new(
                 speaker,

@@ -188,6 +188,7 @@ impl View<'_> {
         let role = if replica.leads { "Primary" } else { "Backup" };
         if self.lies(node) {
             return Figure::label(if replica.leads { "Lying primary" } else { "Liar" }, Tone::Bad)
+                .note("sends false votes", Tone::Quiet)
                 .into();
         }
         let (heard, quorum) = (self.heard(node, round), self.world.config().quorum());

@@ -94,7 +94,7 @@ fn curve(world: &World<Part>, it: &Known<'_>) -> Shown {
         .into_iter()
         .filter(|(level, _)| *level < threshold * 0.8);
     let levels = lower.chain([(threshold, "Suspected from here")]);
-    let verdict = if it.watched.twin_suspects { "suspects" } else { "trusts" };
+    let verdict = if it.watched.twin_suspects { "suspects it" } else { "still waits" };
     let curve = Curve {
         until,
         values: (0..=SEGMENTS).map(value).collect(),
@@ -105,7 +105,7 @@ fn curve(world: &World<Part>, it: &Known<'_>) -> Shown {
         now_text: (format!("Silent for {}", stage::brief(it.silence)), phi_text(it.phi)),
         intervals: phi.intervals().map(Span).collect(),
         intervals_text: format!("Its last {} intervals", phi.intervals().count()),
-        timeout: Some((config.fixed, format!("{} timeout: {verdict}", config.fixed))),
+        timeout: Some((config.fixed, format!("A fixed timeout {verdict}"))),
     };
     Shown::new(Key("curve", 0), What::Curve(curve))
 }

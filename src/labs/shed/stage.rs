@@ -16,7 +16,13 @@ type Path = World<Part<Shedder>>;
 
 pub fn stage(world: &Path, flow: &Flow) -> Stage {
     let (last, config) = (flow.last_second(world.now()), world.config());
-    let mut row: Vec<Shown> = stage::users(world, last, SERVICE).into();
+    let [crowd, way] = stage::users(world, last, SERVICE);
+    // A wide picture shows the served calls where they leave the service.
+    let mut arriving = way.clone();
+    if let What::Lane(lane) = &mut arriving.what {
+        lane.streams.retain(|stream| config.layers > 1 || stream.look != Look::Served);
+    }
+    let mut row = vec![crowd, arriving.only(When::Wide), way.only(When::Upright)];
     let capacity = format!("Can serve {} calls/s", stage::grouped(config.capacity()));
     for &service in world.roster().all(SERVICE.letter()) {
         let room = vec![

@@ -67,7 +67,9 @@ pub fn stage(world: &World<Part>, processes: &[Process<'_>], deeds: Deeds<'_>) -
             .part()
             .only(When::Wide),
     );
-    parts.extend(processes.iter().map(|it| Wire::between(it.node, SUPERVISOR).part()));
+    parts.extend(
+        processes.iter().map(|it| Wire::between(it.node, SUPERVISOR).route(Route::Fall).part()),
+    );
     Stage {
         parts,
         acts: acts(world, processes, deeds),

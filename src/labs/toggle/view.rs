@@ -47,7 +47,7 @@ impl Gateway {
         let toggle = &self.toggles[place];
         match (toggle.wanted, toggle.dimmed, toggle.health, self.causes[place]) {
             (false, _, _, _) => "off: operator".into(),
-            (true, true, _, _) => "too few threads".into(),
+            (true, true, _, _) => "off to save threads".into(),
             (true, false, Health::Well, _) => "on".into(),
             (true, false, Health::Trying { .. }, _) => "being tested".into(),
             (true, false, Health::Sick { .. }, None) => "off".into(),

@@ -18,7 +18,7 @@ fn a_sheet_leaves_blank_what_its_key_tells() {
     assert!(!first.contains("partition n1") && !first.contains("RequestVote n3"), "{first}");
     assert!(key.contains("partition n1 n2 c1 | n3 n4 n5 c2") && !key.contains(">now</text>"));
     assert_eq!((sheet.matches('✔').count(), key.matches('✔').count()), (0, 4));
-    assert!(key.contains("✔ Two of them."));
+    assert!(key.contains("✔ n1 and a new leader"));
     let answer = "Both n1 and n5. The three on the other side";
     assert!(key.contains(answer) && !sheet.contains(answer));
     assert!(key.contains("<li>partition n1 n2 n5 | n3 n4</li>"), "one way to do the last task");
@@ -33,4 +33,13 @@ fn what_a_teacher_wrote_stays_text() {
         assert!(html.contains("A &lt;b>bold&lt;/b> &amp; new one"), "{html}");
         assert!(html.contains("&lt;script>yes") && !html.contains("<script"), "{html}");
     }
+}
+
+#[test]
+fn a_sheet_shows_the_stage_before_the_answer_and_its_key_after_it() {
+    let text = "lesson T\nlab raid seed=1\nstep A\n1s ask Is it served?\n\
+        if served: Yes\nif not served: No\n+0ms crash d1\n+1s answer It crashed.\n";
+    let [sheet, key] = both(text);
+    assert!(sheet.contains(">d1</text>") && !sheet.contains("is down"), "{sheet}");
+    assert!(key.contains(">is down</text>"), "{key}");
 }

@@ -242,12 +242,12 @@ const POINTS: &[Point] = &[
     ("lab bully seed=1", &[("Kill n", 3_000)], "is the new leader"),
     (
         "lab progression seed=1",
-        &[("Put a memory leak", 3_000), ("Begin the sale", 15_000)],
+        &[("Add a memory leak", 3_000), ("Begin the sale", 15_000)],
         "The internal state is wrong, but no user has noticed yet",
     ),
     (
         "lab progression seed=1",
-        &[("Put a memory leak", 3_000), ("Begin the sale", 40_000)],
+        &[("Add a memory leak", 3_000), ("Begin the sale", 40_000)],
         "The failure of the order service is a fault of the website",
     ),
     (
@@ -351,7 +351,7 @@ const POINTS: &[Point] = &[
     (
         "lab saga seed=1 variant=as-printed",
         &[("Refuse, and let the undo fail, too", 4_000)],
-        "30 are lost forever",
+        "$30 is lost forever",
     ),
     ("lab breaker seed=1 rate=100", &[("Make the service hang", 8_000)], "The breaker"),
     (
@@ -426,7 +426,7 @@ const POINTS: &[Point] = &[
     ),
     (
         "lab swim seed=1 members=50",
-        &[("Crash member n17", 6_000), ("Start member n17 again", 6_000)],
+        &[("Crash member n17", 6_000), ("Restart member n17", 6_000)],
         "n17 is back, and all 49 others know about it",
     ),
     (
@@ -514,7 +514,7 @@ const POINTS: &[Point] = &[
         "lab supervisor seed=1",
         &[
             ("Break w2's configuration and kill it", 6_000),
-            ("Mend w2 and reset the supervisor", 3_000),
+            ("Repair w2 and reset the supervisor", 3_000),
         ],
         "Everything works again",
     ),

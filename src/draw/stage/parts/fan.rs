@@ -56,7 +56,11 @@ impl Canvas<'_> {
                 };
                 self.pill(
                     at,
-                    &format!("× {}", layer.calls.len().div_ceil(calls)),
+                    &format!(
+                        "× {}{}",
+                        layer.calls.len().div_ceil(calls),
+                        if is_upright { "" } else { " tries" }
+                    ),
                     (Tone::Doubt, true),
                     None,
                 );

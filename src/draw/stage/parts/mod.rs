@@ -44,7 +44,9 @@ impl<'a> Style<'a> {
         let frame = match &part.what {
             What::Row(parts) => self.row(parts),
             What::Column(parts) => {
-                Frame::column(self.frames(parts), self.u(10.0)).align(Align::Start)
+                let align =
+                    if parts.iter().all(unit::is_band) { Align::Stretch } else { Align::Start };
+                Frame::column(self.frames(parts), self.u(10.0)).align(align)
             }
             What::Along(parts) => self.along(parts),
             What::Across(parts) => self.across(parts),
@@ -119,7 +121,7 @@ impl<'a> Style<'a> {
             Size::Normal => self.title(*tone),
             Size::Large => self.font(32.0, true, palette(*tone).text),
         };
-        Frame::text(text, font, Anchor::Start).wrap_at(font.size * 26.0)
+        Frame::text(text, font, Anchor::Start).wrap_at(font.size * 40.0)
     }
 
     /// Returns a column whose gaps grow if there is room.
@@ -221,6 +223,7 @@ impl<'a> Style<'a> {
         }
         let spacer = || Frame::fixed(self.u(8.0), 0.0).fill(1.0);
         Frame::row(frames.flat_map(|frame| [spacer(), frame]).skip(1).collect(), 0.0)
+            .pad([0.0, self.u(16.0), 0.0, self.u(16.0)])
             .high(self.u(380.0))
             .slack(TALL)
     }
@@ -234,6 +237,7 @@ impl<'a> Style<'a> {
             What::Figure(Figure { side: Side::Left, .. }) => {
                 Frame::row(vec![Frame::fixed(0.1, 0.0).fill(0.001), self.frame(part)], 0.0)
             }
+            What::Unit(_) => Frame::column(vec![self.frame(part)], 0.0).align(Align::Stretch),
             _ => Frame::column(vec![self.frame(part)], 0.0).align(Align::Start),
         };
         let line = |parts: &'a Vec<Part>, slack: f64| {

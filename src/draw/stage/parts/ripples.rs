@@ -166,7 +166,7 @@ impl Canvas<'_> {
         let front = (0..=20).map(|step| {
             let across = f64::from(step) / 20.0;
             point(
-                if end > 0.999 { 1.0 } else { end + 0.012 - 0.1 * (across - 0.5).powi(2) },
+                if end > 0.999 { 1.0 } else { end + 0.012 - 0.1 * (across - 0.5) * (across - 0.5) },
                 across,
             )
         });
@@ -223,7 +223,7 @@ impl Canvas<'_> {
                 b.towards(a, to.body.width() / 2.0 / distance),
             ];
             self.within(Key("trail", flight.message.id.0), |canvas| {
-                canvas.line(&path, Pen::new(Paint::Wire, 1.2))
+                canvas.under(|canvas| canvas.line(&path, Pen::new(Paint::Wire, 1.2)))
             });
             self.flight(flight, &path, true, false);
         }

@@ -2,7 +2,7 @@
 
 use faultline_sim::stage::{
     Bracket, Chain, Figure, Housing, Key, Part, Route, Scale, Side, Sign, Stroke, Tone, Unit, Way,
-    Wire,
+    What, Wire,
 };
 
 use crate::Rect;
@@ -38,7 +38,7 @@ impl<'a> Style<'a> {
         let note = self.note(if is_down { Tone::Bad } else { unit.note.1 });
         let lines = vec![
             Frame::text(&unit.title, title, anchor),
-            Frame::text(&unit.note.0, note, anchor).wrap_at(note.size * 17.0),
+            Frame::text(&unit.note.0, note, anchor).wrap_at(note.size * 22.0),
         ];
         let mut head = Frame::column(lines, 0.0).align(align);
         if housing != Housing::Drum && !head.is_empty() {
@@ -67,15 +67,20 @@ impl<'a> Style<'a> {
         } else {
             (pad * 0.8, pad * 0.8)
         };
-        let column = Frame::column(frames.collect(), 0.0).align(if housing == Housing::Card {
-            Align::Start
-        } else {
-            Align::Middle
+        let column = Frame::column(frames.collect(), 0.0).align(match housing {
+            _ if inside.iter().any(is_band) => Align::Stretch,
+            Housing::Card if matches!(inside, [Part { what: What::Figure(_), .. }]) => {
+                Align::Middle
+            }
+            Housing::Card => Align::Start,
+            Housing::Band if inside.len() == 1 && unit.title.is_empty() => Align::Start,
+            Housing::Band | Housing::Drum => Align::Middle,
         });
         let mut frame = column.pad([top, pad, bottom, pad]).steady(self.u(20.0));
         frame.is_headed = !unit.title.is_empty();
         frame.grow(grow, if is_flexible { 4_000.0 } else { self.u(50.0) }).behind(
             move |canvas, area| {
+                canvas.set_body(area, false);
                 match housing {
                     Housing::Card => canvas.card(area, tone),
                     Housing::Drum => canvas.drum(area, tone),
@@ -105,6 +110,7 @@ impl<'a> Style<'a> {
                 .pad([pad, self.u(18.0), pad, self.u(18.0)])
                 .prefer(self.u(190.0));
             let frame = frame.key(step.key).behind(move |canvas, area| {
+                canvas.set_body(area, false);
                 canvas.card(area, step.tone);
                 let Some(before) = before else { return };
                 let (from, to) = if chain.back { (step.key, before) } else { (before, step.key) };
@@ -168,6 +174,10 @@ impl<'a> Style<'a> {
             .high(self.title(Tone::Plain).line_height() * 2.0);
         Frame::column(vec![row, captions], self.u(12.0)).align(Align::Stretch)
     }
+}
+
+pub(super) fn is_band(part: &Part) -> bool {
+    matches!(&part.what, What::Unit(unit) if unit.housing == Housing::Band)
 }
 
 impl Canvas<'_> {

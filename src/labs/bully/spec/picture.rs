@@ -37,9 +37,11 @@ pub fn parts<P: Elector>(world: &World<P>, election: Option<&Election>) -> Vec<P
         };
         wires.push(wire.route(Route::Over));
     }
-    for &(from, to) in
-        election.iter().flat_map(|it| &it.asked).filter(|(from, _)| world.node(*from).is_some())
-    {
+    let asked =
+        || election.iter().flat_map(|it| &it.asked).filter(|(from, _)| world.node(*from).is_some());
+    // The arcs of all askers would hide each other among many nodes.
+    let only = asked().map(|(from, _)| *from).min().filter(|_| nodes.len() > CAPTIONS_MAX);
+    for &(from, to) in asked().filter(|(from, _)| only.is_none_or(|only| only == *from)) {
         let wire = match world.reaches(from, to) {
             true => Wire::new(from, to, Stroke::Arrow, Tone::Doubt).link(from, to),
             false if world.node(to).is_none() => {
@@ -50,9 +52,13 @@ pub fn parts<P: Elector>(world: &World<P>, election: Option<&Election>) -> Vec<P
         wires.push(wire.route(Route::Under));
     }
     let figures = nodes.iter().map(|node| figure(world, *node, nodes.len())).collect();
-    let legend = election
-        .filter(|it| !it.asked.is_empty())
-        .map_or("", |_| "Amber: in the last election, each asked all higher nodes");
+    let legend = match only {
+        Some(only) => format!("Amber: in the last election, {only} asked all higher nodes"),
+        None if asked().next().is_some() => {
+            "Amber: in the last election, each asked all higher nodes".into()
+        }
+        None => String::new(),
+    };
     let legend = Part::note(legend, Tone::Doubt).only(When::Wide);
     [Part::of(What::Ranks(figures)), legend]
         .into_iter()
