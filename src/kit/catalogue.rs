@@ -17,6 +17,8 @@ pub struct Exercise {
     pub title: &'static str,
     /// The expected duration, as in the text.
     pub minutes: u64,
+    /// The id of the lab under which the course lists it, or an empty text for its own lab.
+    pub topic: &'static str,
     /// The source, in the lesson language.
     pub text: &'static str,
 }
@@ -28,6 +30,8 @@ pub struct Listed {
     pub id: &'static str,
     /// The id of its lab.
     pub lab: &'static str,
+    /// The id of the lab under which the course lists it.
+    pub topic: &'static str,
     /// See [`Exercise::title`].
     pub title: &'static str,
     /// See [`Exercise::minutes`].
@@ -80,7 +84,7 @@ pub fn find(id: &str) -> Option<&'static Lab> {
 /// Lists the exercises of several labs at compile time. `COUNT` must be their total number.
 #[doc(hidden)]
 pub const fn list<const COUNT: usize>(labs: &[(&'static str, &[Exercise])]) -> [Listed; COUNT] {
-    let mut listed = [Listed { id: "", lab: "", title: "", minutes: 0 }; COUNT];
+    let mut listed = [Listed { id: "", lab: "", topic: "", title: "", minutes: 0 }; COUNT];
     let (mut lab_index, mut index, mut filled) = (0, 0, 0);
     while filled < COUNT {
         let (lab, exercises) = labs[lab_index];
@@ -88,8 +92,9 @@ pub const fn list<const COUNT: usize>(labs: &[(&'static str, &[Exercise])]) -> [
             (lab_index, index) = (lab_index + 1, 0);
             continue;
         }
-        let Exercise { id, title, minutes, .. } = exercises[index];
-        listed[filled] = Listed { id, lab, title, minutes };
+        let Exercise { id, title, minutes, topic, .. } = exercises[index];
+        let topic = if topic.is_empty() { lab } else { topic };
+        listed[filled] = Listed { id, lab, topic, title, minutes };
         (index, filled) = (index + 1, filled + 1);
     }
     listed
@@ -139,6 +144,8 @@ macro_rules! lessons {
 }
 
 /// Declares [`Lab::challenges`] like [`lessons!`], from the folder `challenges`.
+///
+/// A row that ends in `, with "raft";` is listed under that lab in the course.
 #[macro_export]
 macro_rules! challenges {
     ($($rows:tt)*) => { $crate::exercises!("challenges/", $($rows)*) };
@@ -155,11 +162,12 @@ macro_rules! earlier {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! exercises {
-    ($folder:literal, $($id:literal: $title:literal, $minutes:literal minutes;)*) => {
+    ($folder:literal, $($id:literal: $title:literal, $minutes:literal minutes $(, with $topic:literal)?;)*) => {
         &[$($crate::catalogue::Exercise {
             id: $id,
             title: $title,
             minutes: $minutes,
+            topic: concat!($($topic)?),
             text: include_str!(concat!($folder, $id, ".txt")),
         }),*]
     };

@@ -177,7 +177,7 @@ fn what_cannot_be_graded_says_why() {
     for (text, name, why) in [
         (cut.to_string(), "Ada", "its end is missing"),
         (text.replace("partition", "petition"), "Ada", "petition"),
-        (text.replace("partition n1 n2 | n3 n4 | n5", "crash n1"), "Ada", "only these"),
+        (text.replace("partition n1 n2 | n3 n4 | n5", "crash n1"), "Ada", "does not allow that"),
         (text.replace("[name: Ada]", ""), "", "no name"),
         (text.replace("[task 1", "[task 7"), "Ada", "no task 7"),
         (

@@ -188,7 +188,7 @@ fn large_inputs_are_read_whole_or_refused() {
     let head = "lesson T\nlab raft seed=1 load=0\nstep A\nwhen agreed: say Hi.\n";
     let ask = "ask Q?\nif agreed: Yes\nif not agreed: No\n+1s answer ok\n";
     for (rest, limit) in
-        [(ask.repeat(25_000), "at most 200"), (format!("say {}", "x".repeat(5 << 20)), "4 MiB")]
+        [(ask.repeat(20_000), "at most 200"), (format!("say {}", "x".repeat(5 << 20)), "4 MiB")]
     {
         let errors = check(&format!("{head}{rest}"), ALL);
         assert!(errors[0].message.contains(limit), "{errors:?}");
@@ -204,11 +204,7 @@ fn a_teacher_is_told_what_a_lesson_will_not_do() {
         warnings(&text("hash-in-text.txt")).iter().map(|it| it.line).collect::<Vec<_>>(),
         [4]
     );
-    let errors = check(&text("allow-word.txt"), ALL);
-    assert!(
-        errors[0].line == 4 && errors[0].message.contains("takes no word for a node"),
-        "{errors:?}"
-    );
+    assert_eq!(check(&text("allow-word.txt"), ALL), []);
 }
 
 /// A way in which a file travels. It gives the new name and content.

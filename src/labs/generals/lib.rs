@@ -109,6 +109,7 @@ pub static LAB: Lab = Lab {
         "one-liar-is-not-enough": "One liar is not enough", 4 minutes;
     },
     earlier: faultline_kit::earlier! {
+        "a-single-word" from "523e26e";
         "who-is-lying" from "523e26e";
     },
     notes: include_str!("notes.md"),

@@ -95,6 +95,7 @@ pub static LAB: Lab = Lab {
         "two-heads": "Two heads", 3 minutes;
     },
     earlier: faultline_kit::earlier! {
+        "as-much-as-they-can-bear" from "523e26e";
         "a-spare-that-is-no-spare" from "523e26e";
     },
     notes: include_str!("notes.md"),

@@ -96,11 +96,11 @@ pub static LAB: Lab = Lab {
     challenges: faultline_kit::challenges! {
         "two-winners": "Two winners", 3 minutes;
         "one-crash-too-many": "One crash too many", 3 minutes;
-        "survive-a-lost-coordinator": "Make Bully survive a lost COORDINATOR", 10 minutes;
-        "retry-without-harm": "Retry without charging twice", 10 minutes;
-        "one-recovery-per-crash": "Start one recovery per crash", 10 minutes;
-        "open-at-eighty-percent": "Make the breaker open at 80 % failures", 15 minutes;
-        "one-leader-per-term": "Give Raft one leader per term", 20 minutes;
+        "survive-a-lost-coordinator": "Make Bully survive a lost COORDINATOR", 10 minutes, with "bully";
+        "retry-without-harm": "Retry without charging twice", 10 minutes, with "request";
+        "one-recovery-per-crash": "Start one recovery per crash", 10 minutes, with "heartbeat";
+        "open-at-eighty-percent": "Make the breaker open at 80 % failures", 15 minutes, with "breaker";
+        "one-leader-per-term": "Give Raft one leader per term", 20 minutes, with "raft";
     },
     earlier: faultline_kit::earlier! {
         "right-on-paper" from "523e26e";

@@ -26,9 +26,14 @@ pub fn lessons_of(lab: &str) -> impl Iterator<Item = &'static Listed> {
     catalogue::lessons().iter().filter(move |task| task.lab == lab)
 }
 
-/// The challenges in a lab, the shorter one first.
+/// Returns the challenges about a lab's topic: its own, then the programming assignments.
 pub fn challenges_of(lab: &str) -> impl Iterator<Item = &'static Listed> {
-    catalogue::challenges().iter().filter(move |task| task.lab == lab)
+    let about = move |is_own: bool| {
+        catalogue::challenges()
+            .iter()
+            .filter(move |it| it.topic == lab && (it.lab == lab) == is_own)
+    };
+    about(true).chain(about(false))
 }
 
 /// The lessons and challenges of some labs, in the order in which the course leads through them.

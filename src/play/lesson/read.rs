@@ -1,6 +1,7 @@
 //! Reading a lesson.
 
 mod help;
+mod roles;
 
 use crate::script::act::{Read, Word, Wrong};
 use crate::script::clean;
@@ -85,7 +86,7 @@ pub(super) fn read_all(text: &str, labs: &[&'static Lab]) -> Result<Lesson, Vec<
     if text.len() > TEXT_MAX {
         return Err(vec![too_long()]);
     }
-    let mut reader = Reader { labs, ..Reader::default() };
+    let mut reader = Reader { fixed_role: None, labs, ..Reader::default() };
     for line in clean::lines(text) {
         if line.number > LINES_MAX {
             return Err(vec![too_long()]);
@@ -134,6 +135,8 @@ pub(super) fn bare<'a, 'b>(words: &'a [Word<'b>]) -> &'a [Word<'b>] {
 
 #[derive(Default)]
 struct Reader<'a> {
+    /// The latest role that was replaced by a node, and the line of its card.
+    fixed_role: Option<(usize, &'static str)>,
     labs: &'a [&'static Lab],
     lesson: Option<Lesson>,
     /// Where each step began.
@@ -165,7 +168,7 @@ impl Reader<'_> {
         // `goal: …` is how somebody writes who is used to it.
         let first = Word { text: words[0].text.trim_end_matches(':'), ..words[0] };
         let words = &[&[first], &words[1..]].concat()[..];
-        let (verb, rest) = (&first.text.to_lowercase()[..], &words[1..]);
+        let verb = &first.text.to_lowercase()[..];
         if self.lesson.is_none() {
             return match verb {
                 "lesson" | "challenge" => {
@@ -193,6 +196,9 @@ impl Reader<'_> {
                 }
             };
         }
+        let names = self.names_for_roles(verb, words)?;
+        let words = &roles::replaced(words, &names)[..];
+        let rest = &words[1..];
         match verb {
             "lesson" | "challenge" => {
                 wrong(first.column, "there is a lesson already; each has a text of its own")
@@ -256,7 +262,7 @@ impl Reader<'_> {
                     return Err(wrong(format!("expected 1 to {SEEDS_MAX} seeds")));
                 }
                 self.task("seeds", first.column)?.seeds = seeds;
-                Ok(())
+                self.refuse_roles_with_seeds(first)
             }
             "solution" | "attempt" if self.task(verb, first.column)?.assignment.is_some() => {
                 let (setup, _) = self.run.as_ref().expect("a task has a run");
@@ -493,19 +499,6 @@ impl Reader<'_> {
                     format!(
                         "`{param}` cannot be set while the lab runs; there are {}",
                         live.join(", ")
-                    ),
-                );
-            }
-            if !matches!(verb, "command" | "fault" | "set")
-                && let Some(word) = act
-                    .split(' ')
-                    .skip(1)
-                    .find(|word| lab.selectors.iter().any(|it| it.name == *word))
-            {
-                return wrong(
-                    first.column,
-                    format!(
-                        "`allow` takes no word for a node, such as `{word}`: write `allow {verb}`, or name the node"
                     ),
                 );
             }

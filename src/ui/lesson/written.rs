@@ -21,7 +21,8 @@ pub fn listed(text: &str) -> Option<&'static Listed> {
     let About { id, sum, .. } = About::new(None, text);
     let id = Box::leak(format!("{id}-{sum}").into_boxed_str());
     let title = Box::leak(title.into_boxed_str());
-    let listed: &Listed = Box::leak(Box::new(Listed { id, lab: labs.first()?, title, minutes }));
+    let lab = labs.first()?;
+    let listed: &Listed = Box::leak(Box::new(Listed { id, lab, topic: lab, title, minutes }));
     let text = Box::leak(text.to_string().into_boxed_str());
     WRITTEN.with_borrow_mut(|written| written.push((listed, text)));
     Some(listed)

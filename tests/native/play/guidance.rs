@@ -13,9 +13,9 @@ fn lesson(id: &str) -> Lesson {
     read(text_of(id).expect("it is listed"), ALL).expect("it is right")
 }
 
-fn questions(lesson: &Lesson) -> Vec<Box<PaperQuestion>> {
+fn questions(lesson: &Lesson) -> Vec<PaperQuestion> {
     let question =
-        |then| if let OnPaper::Question(question) = then { Some(question) } else { None };
+        |then| if let OnPaper::Question(question) = then { Some(*question) } else { None };
     leaves(lesson).expect("it plays").into_iter().filter_map(|leaf| question(leaf.then)).collect()
 }
 
@@ -40,7 +40,7 @@ fn no_strategy_beats_chance_and_no_picture_shows_an_answer() {
             100.0 * picks.iter().filter(|pick| question.choices[**pick].is_right).count() as f64
                 / picks.len() as f64
         };
-        (strategy, all.iter().map(|question| score(question)).sum::<f64>() / all.len() as f64)
+        (strategy, all.iter().map(score).sum::<f64>() / all.len() as f64)
     });
     println!("chance {chance:.0}: {scores:.0?}");
     assert!(
@@ -217,4 +217,63 @@ fn a_right_answer_that_stands_out_gets_a_warning() {
         warnings(&OWN.replace("Only later", "Only when a majority has stored it"))
             .contains("much longer")
     );
+}
+
+#[test]
+fn a_role_stands_wherever_a_node_does() {
+    let head = "lesson T\nlab raft seed=1 load=0\nstep A\nwhen agreed: say Hi.\n";
+    let task = "try Crash it.\nallow crash leader, cut leader follower, command leader\n\
+        goal not agreed: Nobody leads.\nsolution crash leader\n";
+    let question = "ask Which?\nif fired commit leader: It commits\nif not leader term 1: It has a new term\n\
+        if not leader: Nobody leads\n+0ms command c1 put x 1\n+1s answer So.\n";
+    let pick = "ask Which rule?\npick rule leader\n+1s answer So.\n";
+    for body in [task, question, pick] {
+        assert_eq!(check(&format!("{head}{body}"), ALL), [], "{body}");
+    }
+    let refusal = |text: String| check(&text, ALL).remove(0).message;
+    let other_node = task.replace("solution crash leader", "solution crash follower");
+    assert!(refusal(format!("{head}{other_node}")).contains("does not allow that"));
+    assert!(refusal(format!("{head}{task}seeds 2\n")).contains("another node may be"));
+    assert!(
+        refusal(format!("{}{pick}", head.replace("when agreed:", "1ms")))
+            .contains("no node is `leader`")
+    );
+}
+
+fn tasks(id: &str) -> Vec<(String, Vec<String>)> {
+    let task = |card: faultline::play::lesson::Card| {
+        let Then::Try(task) = card.then else { return None };
+        let solution = task.solution.into_iter().map(|deed| deed.words).collect();
+        Some((card.script.setup.lab().id.to_string(), solution))
+    };
+    lesson(id).cards.into_iter().filter_map(task).collect()
+}
+
+#[test]
+fn no_challenge_is_solved_like_a_task_of_its_lesson() {
+    let taught: Vec<_> = LESSONS.iter().flat_map(|it| tasks(it.id)).collect();
+    let repeats =
+        |id: &&str| tasks(id).iter().any(|task| !task.1.is_empty() && taught.contains(task));
+    assert_eq!(CHALLENGES.iter().map(|it| it.id).filter(repeats).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn no_challenge_is_solved_by_its_first_button() {
+    let is_solved = |id: &&str| {
+        lesson(id).cards.iter().any(|card| match &card.then {
+            Then::Try(task) => match (&task.solution[..], task.buttons.first()) {
+                ([deed], Some(button)) => deed.after == Span::ZERO && deed.words == button.action,
+                _ => false,
+            },
+            _ => false,
+        })
+    };
+    assert_eq!(CHALLENGES.iter().map(|it| it.id).filter(is_solved).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn a_programming_assignment_is_listed_with_its_topic() {
+    let ids = |lab| faultline::play::course::challenges_of(lab).map(|it| it.id).collect::<Vec<_>>();
+    assert_eq!(ids("raft").last(), Some(&"one-leader-per-term"));
+    assert_eq!(ids("workbench"), ["two-winners", "one-crash-too-many"]);
 }

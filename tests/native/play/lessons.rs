@@ -150,7 +150,7 @@ fn a_mistake_is_told_with_its_line_and_what_was_meant() {
         ("goal not agreed: Nobody leads.\n", "", 11, "no `goal`"),
         ("solution crash leader", "solution crash follower", 14, "does not reach"),
         ("attempt crash follower", "attempt crash leader", 15, "is to fail"),
-        ("solution crash leader", "solution cut n1 n2", 14, "only these: crash"),
+        ("solution crash leader", "solution cut n1 n2", 14, "does not allow that"),
         ("goal not agreed:", "goal fired comit n1:", 13, "did you mean `commit`"),
         ("if agreed:", "if n1 trem 2:", 6, "it shows term"),
         // What a teacher in a hurry has typed.

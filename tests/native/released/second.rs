@@ -8,6 +8,7 @@ mod names;
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::mem::discriminant;
 use std::path::Path;
 use std::process::Command;
 
@@ -92,22 +93,34 @@ fn lessons_open() {
 /// Saved work refers to questions, choices and tasks by position.
 #[test]
 fn work_on_a_released_lesson_fits_the_lesson_of_today() {
-    let shape = |text: &str| -> Vec<usize> {
-        let cards = lesson::read(text, ALL).unwrap().cards.into_iter();
-        let choices = |card: lesson::Card| match card.then {
-            Then::Read => 0,
-            Then::Try(_) => 1,
-            Then::Ask(Question { offers: Offers::Choices(choices), .. }) => 3 + choices.len(),
-            Then::Ask(_) => 2,
-        };
-        cards.map(choices).collect()
+    // A choice may be worded anew, and more may follow it, but the same proof decides whether it is right.
+    let fits = |(then, now): (&lesson::Card, &lesson::Card)| match (&then.then, &now.then) {
+        (
+            Then::Ask(Question { offers: Offers::Choices(then), .. }),
+            Then::Ask(Question { offers: Offers::Choices(now), .. }),
+        ) => {
+            now.len() >= then.len()
+                && then.iter().zip(now).all(|(then, now)| then.proof == now.proof)
+        }
+        (Then::Ask(then), Then::Ask(now)) => {
+            discriminant(&then.offers) == discriminant(&now.offers)
+        }
+        (then, now) => discriminant(then) == discriminant(now),
     };
     for file in files("lessons") {
         let (id, released) = (Path::new(&file).file_stem().unwrap().to_str().unwrap(), read(&file));
         let today = lesson::text_of(id).unwrap();
         let is_known = About::new(Some(id), &released).leads_to(&About::new(Some(id), today));
         assert!(is_known, "{id} has changed: add its released text to the lab's `earlier!`");
-        assert_eq!(shape(&released), shape(today), "{id}");
+        let [then, now] =
+            [released.as_str(), today].map(|text| lesson::read(text, ALL).unwrap().cards);
+        let unfit: Vec<usize> = then
+            .iter()
+            .zip(&now)
+            .filter(|cards| !fits(*cards))
+            .map(|(card, _)| card.line)
+            .collect();
+        assert!(then.len() <= now.len() && unfit.is_empty(), "{id}: lines {unfit:?}");
     }
 }
 

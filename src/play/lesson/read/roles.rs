@@ -1,0 +1,96 @@
+//! Replaces a role such as `leader` by the node that has it when a question or a task begins.
+//!
+//! Acts and script conditions follow a role as it moves. The lines here are about one node, so they fix it.
+
+use super::Reader;
+use crate::lesson::Then;
+use crate::lesson::judge::open;
+use crate::script::act::{Read, Word};
+use crate::script::parse::wrong;
+
+impl Reader<'_> {
+    /// Returns the index and the new text of each word of a line that is a role in the place of a node.
+    pub(super) fn names_for_roles(
+        &mut self,
+        verb: &str,
+        words: &[Word<'_>],
+    ) -> Read<Vec<(usize, String)>> {
+        let Some(card) = &self.card else { return Ok(Vec::new()) };
+        let lab = card.script.setup.lab();
+        let mut names = Vec::new();
+        for index in places_of_nodes(verb, words) {
+            let Word { text, column } = words[index];
+            let (role, mark) = text.split_at(text.trim_end_matches([',', ':']).len());
+            let Some(role) = lab.words_for_nodes().find(|it| it.name.eq_ignore_ascii_case(role))
+            else {
+                continue;
+            };
+            let Some(node) = open(card, None).ok().and_then(|run| run.find(role.name)) else {
+                let message = format!(
+                    "no node is `{}` when this question or task begins: begin it later, or name a node",
+                    role.name
+                );
+                return wrong(column, message);
+            };
+            self.fixed_role = Some((card.line, role.name));
+            names.push((index, format!("{node}{mark}")));
+        }
+        self.refuse_roles_with_seeds(words[0])?;
+        Ok(names)
+    }
+
+    /// Refuses a fixed role in a task that is replayed with other seeds, where another node may have it.
+    pub(super) fn refuse_roles_with_seeds(&self, first: Word<'_>) -> Read<()> {
+        let (Some(card), Some((line, role))) = (&self.card, self.fixed_role) else { return Ok(()) };
+        match &card.then {
+            Then::Try(task) if task.seeds > 1 && line == card.line => wrong(
+                first.column,
+                format!(
+                    "with other `seeds`, another node may be `{role}`: leave out one of the two"
+                ),
+            ),
+            _ => Ok(()),
+        }
+    }
+}
+
+/// Returns the indexes of the words of a line that may name a node.
+fn places_of_nodes(verb: &str, words: &[Word<'_>]) -> Vec<usize> {
+    let text = |index: usize| words.get(index).map_or("", |word| word.text);
+    match verb {
+        "pick" => (2..words.len()).collect(),
+        // The words after the node of a command or a fault are the lab's own.
+        "allow" => (2..words.len())
+            .filter(|index| {
+                let start = (1..*index).rfind(|it| text(*it).ends_with(',')).map_or(1, |it| it + 1);
+                let last = match text(start) {
+                    "set" => start,
+                    "command" | "fault" => start + 1,
+                    _ => words.len(),
+                };
+                (start + 1..=last).contains(index)
+            })
+            .collect(),
+        "if" | "goal" => {
+            let start = if text(1) == "not" { 2 } else { 1 };
+            let next = text(start + 1).trim_end_matches(':');
+            // `leader`, `leader n3` and `leader for 1s` are conditions on the role itself.
+            let is_field = !text(start).ends_with(':')
+                && !matches!(next, "" | "for" | "from")
+                && next.parse::<faultline_sim::NodeId>().is_err();
+            let place = match text(start) {
+                "fired" => Some(start + 2),
+                _ => is_field.then_some(start),
+            };
+            place.filter(|index| *index < words.len()).into_iter().collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Returns the words with these texts in place of some.
+pub(super) fn replaced<'a>(words: &[Word<'a>], names: &'a [(usize, String)]) -> Vec<Word<'a>> {
+    let mut words = words.to_vec();
+    names.iter().for_each(|(index, name)| words[*index].text = name);
+    words
+}
