@@ -37,7 +37,7 @@ pub enum Route {
     },
     /// `#/glossary/split-brain`: what the words mean, one of them first.
     Glossary(Option<String>),
-    /// `#/learn/leader-in-the-minority`: a lesson.
+    /// `#/learn/leader-in-the-minority`: a lesson; `#/embed/learn/…` in a frame.
     Learn(String),
     /// `#/learn?script=lesson%20Who%20leads%3F…`: a lesson that somebody wrote.
     Written(String),
@@ -57,7 +57,10 @@ pub enum Route {
 impl Route {
     /// Whether the page stands in a frame of somebody else's.
     pub fn is_embedded(&self) -> bool {
-        matches!(self, Route::Embed { .. } | Route::Compare { framed: true, .. })
+        match self {
+            Route::Learn(_) | Route::Written(_) => browser::hash().starts_with("/embed/"),
+            _ => matches!(self, Route::Embed { .. } | Route::Compare { framed: true, .. }),
+        }
     }
 
     /// The theme that a lab's link asks for. A frame has its own way.
@@ -89,7 +92,7 @@ impl Route {
         let (path, query) = hash.split_once('?').unwrap_or((hash, ""));
         let parts: Vec<&str> = path.split('/').filter(|part| !part.is_empty()).collect();
         match parts.as_slice() {
-            ["learn"] if query.starts_with("script=") => {
+            ["learn"] | ["embed", "learn"] if query.starts_with("script=") => {
                 let text = pairs(query).into_iter().next().map(|(_, text)| text);
                 Route::Written(text.unwrap_or_default())
             }
@@ -104,7 +107,7 @@ impl Route {
             ["embed", "lab", id] => Route::Embed { id: browser::decode(id), query: pairs(query) },
             ["glossary"] => Route::Glossary(None),
             ["glossary", term] => Route::Glossary(Some(browser::decode(term))),
-            ["learn", id] => Route::Learn(browser::decode(id)),
+            ["learn", id] | ["embed", "learn", id] => Route::Learn(browser::decode(id)),
             ["grade"] => Route::Grade,
             ["worksheet"] => Route::Worksheet(None),
             ["worksheet", id] => Route::Worksheet(Some(browser::decode(id))),
@@ -160,6 +163,12 @@ impl Request {
             notices,
         }
     }
+}
+
+/// Returns the value of a name in the query of the present address.
+pub fn parameter(name: &str) -> Option<String> {
+    let hash = browser::hash();
+    pairs(hash.split_once('?')?.1).into_iter().find(|(own, _)| own == name).map(|(_, value)| value)
 }
 
 /// The address of a lesson.

@@ -11,6 +11,7 @@ use yew::prelude::{
 
 use faultline_draw::qr;
 use faultline_play::embed::options::{Action, Part, Theme};
+use faultline_play::embed::package::Lessons;
 use faultline_play::embed::{Embed, Frame, SNIPPETS, Ui};
 use faultline_play::link::{HASH_MAX, Link, Look};
 use faultline_play::script::values;
@@ -27,7 +28,7 @@ const SHORT: usize = 500;
 const HEIGHT: u32 = 600;
 
 chunk! {
-    pub SHARE: Sharing = Sharing { draw, take: file::take, place: Link::place, address, paper, code: code_or_text }, in share
+    pub SHARE: Sharing = Sharing { draw, take: file::take, place: Link::place, address, paper, code: code_or_text, save_lessons: file::save_lessons }, in share
 }
 
 /// What gives a run away and takes one.
@@ -45,6 +46,8 @@ pub struct Sharing {
     pub paper: fn(&Link) -> Html,
     /// An address as a QR code; as it is, if it is too long for one.
     pub code: fn(&str) -> Html,
+    /// Saves a package of lessons, or tells why that cannot be done.
+    pub save_lessons: fn(Lessons, Callback<String>),
 }
 
 /// What somebody brings along: a script, a run as JSON lines, or a link.

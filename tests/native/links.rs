@@ -532,3 +532,25 @@ fn a_program_travels_in_scripts_and_links() {
     setup.set_program(&own.replace('\n', "\r\n")).unwrap();
     assert_eq!(setup, Setup::new(lab, 1));
 }
+
+#[test]
+fn goals_keep_their_times_in_a_second_try_after_resuming() {
+    for goals in [
+        "2s expect not agreed\n3s expect not agreed",
+        "+2s expect not agreed\n+1s expect not agreed",
+    ] {
+        let script = format!("lab raft seed=1 load=0\n{goals}\n3s stop").parse().unwrap();
+        let mut first = Session::play_script(&script).unwrap();
+        first.seek_time(Time::ZERO + Span::from_secs(3));
+        assert_eq!(first.expectations(), (0, 2));
+
+        let mut second = Session::play_script(&first.resumable()).unwrap();
+        second.seek_step(first.position());
+        second.seek_time(Time::ZERO);
+        for node in ["n1", "n2", "n3"] {
+            second.act_in_words(&format!("crash {node}")).unwrap();
+        }
+        second.seek_time(Time::ZERO + Span::from_secs(3));
+        assert_eq!(second.expectations(), (2, 2), "{goals}");
+    }
+}

@@ -15,9 +15,9 @@ pub const fn term_lengths(labs: usize) -> RangeInclusive<usize> {
 /// What it takes to show a lab, in minutes.
 const SHOW: u64 = 5;
 
-/// What it costs to begin another section within a week: about as much as fifteen minutes more in a week of half an
+/// What it costs to begin another section within a week: about as much as twenty-five minutes more in a week of half an
 /// hour.
-const MIXED: u64 = 1_100;
+const MIXED: u64 = 2_000;
 
 /// The labs of each week, in the order of the course: about the same amount of work, and one section a week where that
 /// is possible.

@@ -13,13 +13,18 @@
 //!
 //! The score is the share of the goals that are met: of the link's expectations (`expect …` lines). Where there
 //! are none, there is no score, and the lab is completed when its script has ended. Without a script, it is
-//! completed when the learner has let time run.
+//! completed when the learner has let time run. [`Lessons`] is a package of lessons and challenges.
+
+mod lessons;
+mod manifests;
 
 use std::hash::Hasher;
 
 use crate::export::zip;
 use crate::link::pairs;
 use faultline_sim::trace::Digest;
+pub use lessons::{Item, Lessons};
+use manifests::Unit;
 
 /// What a package is made of.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,6 +60,9 @@ const SCRIPTS: [(&str, &str); 3] = [
     ("lms.js", include_str!("package/lms.js")),
 ];
 
+/// The file with all of Faultline.
+const PROGRAM: &str = "faultline.html";
+
 const INDEX: &str = include_str!("package/index.html");
 
 impl Package<'_> {
@@ -65,98 +73,28 @@ impl Package<'_> {
 
     /// The bytes of the zip.
     pub fn zip_with(&self, task: &Task) -> Vec<u8> {
+        let units = [Unit {
+            name: self.name(),
+            title: self.title.into(),
+            href: "index.html".into(),
+            ids: ("lab".into(), "page".into()),
+            pass_mark: self.graded.then_some(1.0),
+        }];
+        let shared = [SCRIPTS.map(|(name, _)| name).as_slice(), &[PROGRAM]].concat();
         let texts = [
-            ("imsmanifest.xml", self.manifest()),
-            ("cmi5.xml", self.cmi5()),
-            ("tincan.xml", self.tincan()),
+            ("imsmanifest.xml", manifests::scorm(&self.name(), self.title, &units, &shared)),
+            ("cmi5.xml", manifests::cmi5(&self.name(), self.title, &units)),
+            ("tincan.xml", manifests::tincan(&units[0])),
             ("index.html", self.index(task)),
         ];
         let files = texts.iter().map(|(name, text)| (*name, text.as_bytes()));
         let files = files.chain(SCRIPTS.map(|(name, text)| (name, text.as_bytes())));
-        zip(files.chain([("faultline.html", self.page)]))
+        zip(files.chain([(PROGRAM, self.page)]))
     }
 
     /// What tells this exercise from all others, whatever its title: `raft-1b2f09c7`.
     pub fn name(&self) -> String {
-        let mut digest = Digest::default();
-        digest.write(self.hash.as_bytes());
-        format!("{}-{}", self.id, &digest.text()[..8])
-    }
-
-    fn manifest(&self) -> String {
-        let (name, title) = (escaped(&self.name()), escaped(self.title));
-        let scripts = SCRIPTS.map(|(name, _)| format!("      <file href=\"{name}\"/>\n")).concat();
-        // There is no `masteryscore`: some systems judge by it whoever leaves halfway. The package tells the
-        // status itself.
-        format!(
-            r#"<?xml version="1.0" encoding="UTF-8"?>
-<manifest identifier="faultline-{name}" version="1.2"
-    xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2"
-    xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
-  <metadata>
-    <schema>ADL SCORM</schema>
-    <schemaversion>1.2</schemaversion>
-  </metadata>
-  <organizations default="course">
-    <organization identifier="course">
-      <title>{title}</title>
-      <item identifier="lab" identifierref="page">
-        <title>{title}</title>
-      </item>
-    </organization>
-  </organizations>
-  <resources>
-    <resource identifier="page" type="webcontent" adlcp:scormtype="sco" href="index.html">
-      <file href="index.html"/>
-{scripts}      <file href="faultline.html"/>
-    </resource>
-  </resources>
-</manifest>
-"#
-        )
-    }
-
-    fn cmi5(&self) -> String {
-        let (name, title) = (escaped(&self.name()), escaped(self.title));
-        let done = match self.graded {
-            true => r#"moveOn="Passed" masteryScore="1.0""#,
-            false => r#"moveOn="Completed""#,
-        };
-        let words = format!(
-            r#"<title><langstring lang="en">{title}</langstring></title>
-    <description><langstring lang="en">{title}</langstring></description>"#
-        );
-        format!(
-            r#"<?xml version="1.0" encoding="UTF-8"?>
-<courseStructure xmlns="https://w3id.org/xapi/profiles/cmi5/v1/CourseStructure.xsd">
-  <course id="urn:faultline:{name}:course">
-    {words}
-  </course>
-  <au id="urn:faultline:{name}" {done} launchMethod="AnyWindow"
-      activityType="http://adlnet.gov/expapi/activities/simulation">
-    {words}
-    <url>index.html</url>
-  </au>
-</courseStructure>
-"#
-        )
-    }
-
-    fn tincan(&self) -> String {
-        let (name, title) = (escaped(&self.name()), escaped(self.title));
-        format!(
-            r#"<?xml version="1.0" encoding="UTF-8"?>
-<tincan xmlns="http://projecttincan.com/tincan.xsd">
-  <activities>
-    <activity id="urn:faultline:{name}" type="http://adlnet.gov/expapi/activities/simulation">
-      <name>{title}</name>
-      <description lang="en">{title}</description>
-      <launch lang="en">index.html</launch>
-    </activity>
-  </activities>
-</tincan>
-"#
-        )
+        name_of(self.id, self.hash)
     }
 
     fn index(&self, task: &Task) -> String {
@@ -175,6 +113,13 @@ impl Package<'_> {
         ];
         filled(INDEX, &fields)
     }
+}
+
+/// Returns an id with a digest of what it stands for.
+fn name_of(id: &str, content: &str) -> String {
+    let mut digest = Digest::default();
+    digest.write(content.as_bytes());
+    format!("{id}-{}", &digest.text()[..8])
 }
 
 /// A template with each of its fields replaced, in one pass: what is filled in may look like a field.

@@ -29,6 +29,7 @@
 //! | `lesson`, `minutes`, `step` | a title, how long it takes, and the title of each of at most seven steps |
 //! | `challenge` | in the place of `lesson`: a task without steps |
 //! | `seed from name` | the learner's name gives the seed: everybody has another run |
+//! | `homework SUM` | the solutions were removed from the text with this checksum; see [`without_solutions`] |
 //! | `lab …` | a run begins, as in a script; there may be several |
 //! | `say TEXT` | a paragraph; `{leader}` becomes the node that the word means then |
 //! | `ask TEXT` | the run halts, and nobody sees what comes before the learner has chosen |
@@ -62,6 +63,7 @@ mod check;
 mod fairness;
 mod guidance;
 pub mod hand_in;
+mod homework;
 mod judge;
 mod library;
 mod meant;
@@ -70,6 +72,7 @@ pub mod paper;
 mod playing;
 mod proof;
 mod read;
+mod saved;
 mod trial;
 mod watch;
 
@@ -82,12 +85,14 @@ pub use check::{check, warnings};
 pub use fairness::{Strategy, giveaways, shuffled};
 pub use faultline_kit::catalogue::Listed;
 pub use guidance::{Button, Ending, Guidance, Hint, PANELS, Spotlight};
+pub use homework::without_solutions;
 pub use library::{earlier_texts, listed, text_of};
 pub use outline::{Outline, outline};
 pub use playing::{
     Missed, Move, Outcome, Playing, Shown, ShownGoal, ShownQuestion, ShownSeeds, ShownTask,
 };
 pub use read::{is_lesson, read};
+pub use saved::Saved;
 
 /// At most so many steps: more is another lesson.
 pub const STEPS_MAX: usize = 7;

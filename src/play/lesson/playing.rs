@@ -128,6 +128,8 @@ pub struct ShownTask {
     pub hint_count: usize,
     /// The steps of the solution in words, while it is being shown.
     pub solution: Option<Vec<String>>,
+    /// Whether there is a solution to show. Homework has none.
+    pub has_solution: bool,
     pub has_buttons: bool,
 }
 
@@ -208,6 +210,9 @@ impl Playing {
                     }));
                 }
                 return Ok(failed);
+            }
+            Move::ShowHow if !self.has_solution() => {
+                return Err("this task has no solution to show".into());
             }
             Move::Again | Move::ShowHow => {}
         }
@@ -352,6 +357,10 @@ impl Playing {
         let part = task.time.map(|time| Span(time.us() / 5));
         let named = deadline(task).unwrap_or_default().since(Time::ZERO);
         lasts(task).max(part.unwrap_or_default()).max(named)
+    }
+
+    fn has_solution(&self) -> bool {
+        self.card.solution().is_some() || self.task().is_some_and(|task| !task.solution.is_empty())
     }
 
     /// What may not be done to the run now.
@@ -515,6 +524,7 @@ impl Playing {
             hints: task.hints.iter().take(self.hints).map(|hint| name(&hint.text)).collect(),
             hint_count: task.hints.len(),
             solution: self.is_showing_how.then(|| narrated(task, session)),
+            has_solution: self.has_solution(),
             has_buttons: !task.buttons.is_empty(),
             allowed: task.allowed.clone(),
             kinds: kinds(task),

@@ -19,7 +19,7 @@ use super::proof::proof_and_text;
 use super::{Card, Choice, Deed, Goal, Lesson, Offers, Proof, Question, STEPS_MAX, Task, Then};
 
 /// The words with which a line for the learner begins.
-pub(super) const WORDS: [&str; 27] = [
+pub(super) const WORDS: [&str; 28] = [
     "lesson",
     "challenge",
     "minutes",
@@ -47,6 +47,7 @@ pub(super) const WORDS: [&str; 27] = [
     "spotlight",
     "open",
     "recap",
+    "homework",
 ];
 
 /// At most so many other seeds are tried: each takes a moment.
@@ -221,6 +222,7 @@ impl Reader<'_> {
                 self.lesson().seed_from_name = true;
                 Ok(())
             }
+            "homework" => text(words).map(drop),
             "lab" => {
                 self.close_card(first)?;
                 let setup = setup::first_line(words, self.labs)?;

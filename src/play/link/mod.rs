@@ -16,7 +16,7 @@
 
 mod address;
 mod compact;
-pub(super) mod packed;
+pub(crate) mod packed;
 mod seal;
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};

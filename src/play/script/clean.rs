@@ -67,6 +67,11 @@ impl<'a> Clean<'a> {
 }
 
 impl Clean<'_> {
+    /// Returns the line as it was typed.
+    pub fn typed(&self) -> &str {
+        self.typed
+    }
+
     /// Its words without the comment, each with its column in the original.
     pub fn words(&self) -> Vec<Word<'_>> {
         let mut words = words(without_comment(&self.text), 1);

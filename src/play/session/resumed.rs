@@ -1,14 +1,14 @@
 //! A run that is left and taken up again somewhere else, with the story that it follows.
 
 use crate::script::{Act, Line, Script, Trigger};
-use faultline_sim::StepIndex;
+use faultline_sim::{StepIndex, Time};
 
 use super::Session;
 
 impl Session {
     /// The shown run as a script with which it can be taken up again where its known future ends: all
     /// that was done, each at its place, and then the lines of the followed script that are still to be
-    /// done. What the script expected stays in it, at the place at which it was looked at, so that an
+    /// done. What the script expected stays in it, at the time at which it was checked, so that an
     /// exercise keeps its grade. Acts of `every` lines are in it as they were done; from there on these
     /// lines watch again.
     pub fn resumable(&self) -> Script {
@@ -57,10 +57,26 @@ impl Session {
     fn with_looks(&self, record: Vec<Line>) -> Vec<Line> {
         let Some(following) = self.following() else { return record };
         let behind = following.conductor.behind().iter().enumerate();
-        let looks = behind.filter(|(_, line)| line.is_told()).filter_map(|(place, line)| {
-            let at = following.passed(place)?;
-            Some((at, Line { trigger: Trigger::Before(at), ..line.clone() }))
+        // Another try reaches a step at another time, so a line keeps its own time or condition where that is known.
+        let timed = behind.scan(Some(Time::ZERO), |before, (place, line)| {
+            *before = match line.trigger {
+                Trigger::At(time) => Some(time),
+                Trigger::After(span) => before.map(|before| before + span),
+                Trigger::Every(_) => *before,
+                Trigger::Before(_) | Trigger::When(_) => None,
+            };
+            Some((place, line, *before))
         });
+        let looks =
+            timed.filter(|(_, line, _)| line.is_told()).filter_map(|(place, line, time)| {
+                let at = following.passed(place)?;
+                let trigger = match (&line.trigger, time) {
+                    (Trigger::At(_) | Trigger::After(_), Some(time)) => Trigger::At(time),
+                    (Trigger::When(_), _) => line.trigger.clone(),
+                    _ => Trigger::Before(at),
+                };
+                Some((at, Line { trigger, ..line.clone() }))
+            });
         // Where the record stops, everything has been looked at.
         let steps = self.inputs().map(|recorded| recorded.step).chain([StepIndex::MAX]);
         merged(looks, steps.zip(record))

@@ -75,7 +75,9 @@ impl Piece for Bar {
         let first = html! { for items in moved.into_iter().flatten() { { items }<hr /> } };
         html! {
             <header class="bar">
-                { brand(format!("#{}", course_hash(self.lab.id))) }
+                if !is_framed() {
+                    { brand(format!("#{}", course_hash(self.lab.id))) }
+                }
                 { self.title() }
                 <span class="spread" />
                 if let Some(lesson) = lesson.filter(|_| has_room) {
@@ -122,6 +124,9 @@ impl Bar {
                     label(self.lab.title, &detail),
                     html! { <Picker lab={self.lab} {here} {restart} /> },
                 )
+            }
+            Subject::Lesson(listed, _) if is_framed() => {
+                return html! { <h1 class="frame-title">{ listed.title }</h1> };
             }
             Subject::Lesson(listed, _) => {
                 let detail = format!("{}, {} min", self.lab.title, listed.minutes);
@@ -235,4 +240,10 @@ impl Bar {
             </>
         }
     }
+}
+
+/// Returns whether this is a lesson in a frame, from which nothing leads away.
+fn is_framed() -> bool {
+    let hash = crate::browser::hash();
+    hash.starts_with("/embed/learn")
 }

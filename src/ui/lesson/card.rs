@@ -15,7 +15,7 @@ use crate::parts::Icon;
 use crate::route::{course_hash, lab_hash};
 
 use super::class::{self, Class};
-use super::{Lesson, LessonMsg, ending, hints};
+use super::{Lesson, LessonMsg, LessonProps, ending, hints, store};
 
 type Link = Scope<Lesson>;
 
@@ -36,8 +36,7 @@ pub fn frame_class(shown: &Shown) -> String {
 }
 
 pub fn card(
-    listed: &'static Listed,
-    lab: &'static Lab,
+    LessonProps { listed, lab, learner, on_leave, .. }: &LessonProps,
     shown: &Shown,
     marked: Option<usize>,
     class: Option<&Class>,
@@ -48,6 +47,14 @@ pub fn card(
         <section class="lesson-card" aria-label="Lesson">
             if class.is_some() {
                 <header class="lesson-head"><b>{ listed.title }</b>{ class::doors(link) }</header>
+            }
+            if let Some(learner) = learner {
+                <p class="learner soft small">
+                    { "Working as " }<b>{ &learner.name }</b>{ " " }
+                    if !store::is_framed() {
+                        <button type="button" class="button small quiet" onclick={on_leave.reform(|_: MouseEvent| ())}>{ "Not you?" }</button>
+                    }
+                </p>
             }
             if *steps > 1 {
                 <p class="steps">
@@ -254,7 +261,7 @@ fn ways(listed: &'static Listed, shown: &Shown, link: &Link) -> Html {
             if shown.is_done && !shown.is_last {
                 <button type="button" class="button main" onclick={go(Move::Next)}>{ "Next" }{ Icon::Arrow.html() }</button>
             }
-            if shown.is_done && shown.is_last {
+            if shown.is_done && shown.is_last && !store::is_framed() {
                 <a class="button quiet" href={format!("#{}", lab_hash(listed.lab))}>{ "Open the lab" }</a>
                 <a class="button quiet" href={format!("#{}", course_hash(listed.lab))}>{ "All lessons" }</a>
                 if let Some(next) = ending::next(listed) {

@@ -1,21 +1,36 @@
-//! The link to a task, as a teacher gives it out. The learner's name may decide about its seed.
+//! A lesson or a challenge as a teacher gives it out: as a link, a frame or a package.
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::{Component, Context, Event, Html, MouseEvent, html};
 
 use faultline_kit::catalogue;
+use faultline_play::embed::package::{Item, Lessons};
+use faultline_play::embed::{Frame, SNIPPETS};
 use faultline_play::lesson::hand_in::{SEEDS_TRIED, why_not_with};
-use faultline_play::lesson::{Listed, listed, read, text_of};
+use faultline_play::lesson::{
+    Listed, is_lesson, listed, outline, read, text_of, without_solutions,
+};
 
 use crate::browser::{self, checked, value_of};
 use crate::chunk::{MISSING, Part};
 use crate::labs;
 use crate::parts::Icon;
-use crate::route::learn_hash;
+use crate::route::{learn_hash, parameter, written_hash};
+
+use super::packages::Save;
+
+/// The value of the option for a lesson that the teacher wrote.
+const OWN: &str = "own";
+
+/// The height of a lesson's frame, in pixels.
+const FRAME_HEIGHT: u32 = 720;
 
 pub struct GiveOut {
     task: &'static Listed,
+    /// The text of the teacher's own lesson, if that is chosen in place of `task`.
+    own: Option<String>,
+    is_homework: bool,
     names: Names,
     said: &'static str,
     /// The next seed is tried soon.
@@ -35,6 +50,8 @@ enum Names {
 
 pub enum GiveOutMsg {
     Choose(String),
+    Write(String),
+    Homework(bool),
     Names(bool),
     /// The lab is here, or not.
     Fetched(bool),
@@ -48,7 +65,15 @@ impl Component for GiveOut {
     type Properties = ();
 
     fn create(_ctx: &Context<GiveOut>) -> GiveOut {
-        GiveOut { task: &catalogue::lessons()[0], names: Names::No, said: "", next: None }
+        let task = parameter("task").and_then(|id| listed(&id)).unwrap_or(&catalogue::lessons()[0]);
+        GiveOut {
+            task,
+            own: parameter("script"),
+            is_homework: false,
+            names: Names::No,
+            said: "",
+            next: None,
+        }
     }
 
     fn update(&mut self, ctx: &Context<GiveOut>, msg: GiveOutMsg) -> bool {
@@ -56,11 +81,14 @@ impl Component for GiveOut {
         match msg {
             GiveOutMsg::Choose(id) => {
                 (self.task, self.names) = (listed(&id).unwrap_or(self.task), Names::No);
+                self.own = (id == OWN).then(String::new);
             }
+            GiveOutMsg::Write(text) => (self.own, self.names) = (Some(text), Names::No),
+            GiveOutMsg::Homework(is_on) => self.is_homework = is_on,
             GiveOutMsg::Names(false) => self.names = Names::No,
             GiveOutMsg::Names(true) => {
                 self.names = Names::Trying(0);
-                let (link, lab) = (ctx.link().clone(), labs::find(self.task.lab));
+                let (link, lab) = (ctx.link().clone(), self.lab().and_then(labs::find));
                 spawn_local(async move {
                     let is_here = match lab {
                         Some(lab) => lab.is_here() || lab.fetch().await,
@@ -100,10 +128,13 @@ impl Component for GiveOut {
     fn view(&self, ctx: &Context<GiveOut>) -> Html {
         let choose = ctx.link().callback(|event: Event| GiveOutMsg::Choose(value_of(&event)));
         let names = ctx.link().callback(|event: Event| GiveOutMsg::Names(checked(&event)));
+        let write =
+            ctx.link().callback(|event: yew::InputEvent| GiveOutMsg::Write(value_of(&event)));
+        let homework = ctx.link().callback(|event: Event| GiveOutMsg::Homework(checked(&event)));
         let copy = ctx.link().callback(|_: MouseEvent| GiveOutMsg::Copy);
         let options = |kind: &'static str, list: &'static [Listed]| {
             let option = move |listed: &'static Listed| {
-                html! { <option value={listed.id} selected={listed == self.task}>{ format!("{kind}: {}", listed.title) }</option> }
+                html! { <option value={listed.id} selected={self.own.is_none() && listed == self.task}>{ format!("{kind}: {}", listed.title) }</option> }
             };
             list.iter().map(option).collect::<Vec<Html>>()
         };
@@ -114,7 +145,20 @@ impl Component for GiveOut {
                     <select onchange={choose}>
                         <>{ for options("Lesson", catalogue::lessons()) }</>
                         <>{ for options("Challenge", catalogue::challenges()) }</>
+                        <option value={OWN} selected={self.own.is_some()}>{ "A lesson or challenge that I wrote" }</option>
                     </select>
+                </label>
+                if let Some(text) = &self.own {
+                    <label class="field"><span>{ "Its text" }</span>
+                        <textarea rows="8" spellcheck="false" value={text.clone()} oninput={write} />
+                    </label>
+                }
+                if self.lab().is_none() {
+                    <p class="soft">{ "Paste a text that begins with “lesson” or “challenge” and has a “lab” line." }</p>
+                } else {
+                <label class="check">
+                    <input type="checkbox" checked={self.is_homework} onchange={homework} />
+                    { "Homework: ask for the learner's name, and show no solutions" }
                 </label>
                 <label class="check">
                     <input type="checkbox" checked={is_on} onchange={names} />
@@ -127,24 +171,74 @@ impl Component for GiveOut {
                 </label>
                 <p class="row">
                     <button type="button" class="button" onclick={copy} disabled={matches!(self.names, Names::Trying(_))}>{ Icon::Copy.html() }{ "Copy the link" }</button>
+                    <Save lessons={self.package()} label="Save for a course" />
                     <span role="status">{ self.said }</span>
                 </p>
+                <label class="field"><span>{ "HTML that embeds it in a course page" }</span>
+                    <textarea rows="3" readonly=true value={self.frame()} />
+                </label>
+                }
             </div>
         }
     }
 }
 
 impl GiveOut {
+    /// Returns the id of the task's lab, or `None` if the teacher's text is not a lesson yet.
+    fn lab(&self) -> Option<&'static str> {
+        match &self.own {
+            Some(text) => outline(text).labs.first().copied().filter(|_| is_lesson(text)),
+            None => Some(self.task.lab),
+        }
+    }
+
+    fn title(&self) -> String {
+        self.own.as_ref().map_or_else(|| self.task.title.into(), |text| outline(text).title)
+    }
+
+    fn hash(&self) -> String {
+        let mut hash = match &self.own {
+            Some(text) if self.is_homework => written_hash(&without_solutions(text)),
+            Some(text) => written_hash(text),
+            None => learn_hash(self.task.id),
+        };
+        let options = [
+            (self.names == Names::Yes, "seed=name"),
+            (self.is_homework && self.own.is_none(), "homework=1"),
+        ];
+        for (_, option) in options.into_iter().filter(|(is_on, _)| *is_on) {
+            hash.push(if hash.contains('?') { '&' } else { '?' });
+            hash.push_str(option);
+        }
+        hash
+    }
+
     fn address(&self) -> String {
-        let names = if self.names == Names::Yes { "?seed=name" } else { "" };
-        browser::address(&format!("{}{names}", learn_hash(self.task.id)))
+        browser::address(&self.hash())
+    }
+
+    fn frame(&self) -> String {
+        let url = browser::address(&format!("/embed{}", self.hash()));
+        (SNIPPETS[0].write)(&Frame { url, title: self.title(), height: FRAME_HEIGHT })
+    }
+
+    fn package(&self) -> Lessons {
+        let is_challenge = match &self.own {
+            Some(text) => outline(text).is_challenge,
+            None => !catalogue::lessons().contains(self.task),
+        };
+        let item =
+            Item { title: self.title(), hash: format!("/embed{}", self.hash()), is_challenge };
+        Lessons { title: self.title(), items: vec![item] }
     }
 
     /// Why the task cannot be done with this seed.
     fn refusal(&self, seed: u64) -> Option<String> {
-        let lab = labs::find(self.task.lab)?.get();
-        let lesson = read(text_of(self.task.id)?, &[lab]).ok()?;
-        why_not_with(&lesson, seed).map(|why| why.message)
+        let lab = labs::find(self.lab()?)?.get();
+        match read(self.own.as_deref().or_else(|| text_of(self.task.id))?, &[lab]) {
+            Ok(lesson) => why_not_with(&lesson, seed).map(|why| why.message),
+            Err(why) => Some(why.to_string()),
+        }
     }
 }
 

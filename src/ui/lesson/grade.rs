@@ -127,6 +127,10 @@ impl Component for Grade {
                     if !faultline_kit::catalogue::lessons().is_empty() { <GiveOut /> }
                 </section>
                 <section class="stack">
+                    <h2>{ "Package a week or the whole course" }</h2>
+                    <super::packages::Weeks />
+                </section>
+                <section class="stack">
                     <h2>{ "Grade what was handed in" }</h2>
                     { self.ways_in(ctx) }
                     { self.table(ctx) }

@@ -11,6 +11,7 @@ use faultline_play::lesson::{Guidance, Listed, Move, Playing, Shown};
 use faultline_play::{Forbids, REPLAY_MAX, Session};
 use faultline_sim::Span;
 
+use super::store;
 use crate::browser;
 use crate::host::Host;
 use crate::settings::lesson_place;
@@ -21,6 +22,8 @@ const SECONDS: u64 = 6;
 
 pub struct Guide {
     lesson: &'static Listed,
+    /// The id under which the learner's programs are kept.
+    programs_id: String,
     /// The lesson's own items for the menu.
     items: Html,
     playing: Rc<RefCell<Playing>>,
@@ -35,6 +38,7 @@ pub struct Guide {
 impl Guide {
     pub fn new(
         lesson: &'static Listed,
+        programs_id: String,
         items: Html,
         playing: Playing,
         session: Session,
@@ -42,6 +46,7 @@ impl Guide {
     ) -> Guide {
         Guide {
             lesson,
+            programs_id,
             items,
             playing: Rc::new(RefCell::new(playing)),
             first: RefCell::new(Some(session)),
@@ -111,7 +116,7 @@ impl Guide {
 
     pub fn forget_programs(&self) {
         for card in self.playing.borrow().programs().keys() {
-            browser::forget(&program_place(self.lesson.id, *card));
+            store::forget(&program_place(&self.programs_id, *card));
         }
     }
 
@@ -154,7 +159,7 @@ fn program_place(lesson: &str, card: usize) -> String {
 
 /// The programs of an earlier visit to a lesson with so many cards.
 pub fn kept_programs(lesson: &str, cards: usize) -> BTreeMap<usize, String> {
-    let kept = |card| Some((card, browser::kept(&program_place(lesson, card))?));
+    let kept = |card| Some((card, store::kept(&program_place(lesson, card))?));
     (0..cards).filter_map(kept).filter(|(_, text)| !text.is_empty()).collect()
 }
 
@@ -207,7 +212,7 @@ impl Host for Guide {
         match run {
             Ok(session) => {
                 for (card, text) in self.playing.borrow().programs() {
-                    browser::keep(&program_place(self.lesson.id, *card), text);
+                    store::keep(&program_place(&self.programs_id, *card), text);
                 }
                 self.tell(Msg::Show(Show::Open(None)));
                 self.put(session);

@@ -14,11 +14,11 @@ use faultline_play::lesson::hand_in::{
 use crate::browser;
 use crate::files::save_text;
 use crate::parts::{Icon, dialog};
-use crate::settings::lesson_place;
 use crate::shared::Shared;
 use crate::state::Msg;
 
-use super::LessonMsg;
+use super::named::{Learner, work_place};
+use super::{LessonMsg, store};
 
 /// Under this name the last name is kept that something was handed in with.
 const NAME: &str = "name";
@@ -32,8 +32,9 @@ pub struct Desk {
 }
 
 impl Desk {
-    pub fn new(id: &str, about: About, lesson: Lesson, name: Option<String>) -> Desk {
-        let place = work_place(id, name.is_some());
+    pub fn new(id: &str, about: About, lesson: Lesson, learner: Option<&Learner>) -> Desk {
+        let place = work_place(id, learner.map(|it| it.seed.is_some()));
+        let name = learner.map(|it| it.name.clone());
         Desk { key: Rc::new(Key::new(about, lesson)), place, name }
     }
 
@@ -45,26 +46,20 @@ impl Desk {
 
     pub fn keep(&self, work: &Work) {
         let name = self.name.as_deref().unwrap_or_default();
-        browser::keep(&self.place, &kept(name, &self.key.about, &self.key.lesson, work));
+        store::keep(&self.place, &kept(name, &self.key.about, &self.key.lesson, work));
+    }
+
+    pub fn replay(&self, work: Work) -> Replay {
+        Replay::new(self.key.clone(), work)
     }
 
     pub fn forget(&self) {
-        browser::keep(&self.place, "");
+        store::keep(&self.place, "");
     }
 }
 
-fn work_place(id: &str, is_named: bool) -> String {
-    lesson_place(id) + if is_named { "-named" } else { "-work" }
-}
-
-fn kept_at(place: &str) -> Option<HandIn> {
-    find_in_plain(&browser::kept(place)?).pop()?.ok()
-}
-
-/// Who has begun a lesson whose seed comes from the name, and that seed.
-pub fn kept_name(id: &str) -> Option<(String, u64)> {
-    let HandIn { name, about, .. } = kept_at(&work_place(id, true))?;
-    Some((name, about.seed?))
+pub fn kept_at(place: &str) -> Option<HandIn> {
+    find_in_plain(&store::kept(place)?).pop()?.ok()
 }
 
 /// The dialog. The lesson is told when it is closed.
@@ -112,7 +107,7 @@ impl Component for Sheet {
 
     fn create(ctx: &Context<Sheet>) -> Sheet {
         let (desk, _) = &*ctx.props().paper;
-        let name = desk.name.clone().or_else(|| browser::kept(NAME)).unwrap_or_default();
+        let name = desk.name.clone().or_else(|| store::kept(NAME)).unwrap_or_default();
         Sheet { name, replay: None, next: None, text: None, said: "" }
     }
 
@@ -126,8 +121,8 @@ impl Component for Sheet {
                     self.text = Some(Err("Write your name first.".into()));
                     return true;
                 }
-                browser::keep(NAME, &self.name);
-                self.replay = Some(Replay::new(desk.key.clone(), work.clone()));
+                store::keep(NAME, &self.name);
+                self.replay = Some(desk.replay(work.clone()));
                 self.next = Some(soon(ctx));
             }
             SheetMsg::Slice => {
@@ -183,7 +178,7 @@ impl Component for Sheet {
                 </form>
                 if self.replay.is_some() { <p role="status">{ "Checking what you did…" }</p> }
                 { self.result(ctx) }
-                if !work.is_empty() {
+                if !work.is_empty() && !store::is_framed() {
                     <details>
                         <summary>{ "Did somebody else work here before you?" }</summary>
                         <p>{ "This browser keeps what was done in the lesson, and the first answer to each question counts." }</p>

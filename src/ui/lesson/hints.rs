@@ -33,9 +33,9 @@ pub fn ladder(task: &ShownTask, is_done: bool, link: &Scope<Lesson>) -> Html {
                     { for steps.iter().map(|step| format!("{step}. ")) }
                     { "This counts as shown, not as solved." }
                 </p></li>
-            } else if next == task.hint_count {
+            } else if task.has_solution && next == task.hint_count {
                 <li><button type="button" class="button" onclick={show}>{ "Show me how" }</button></li>
-            } else {
+            } else if task.has_solution {
                 <li class="soft">{ "Show me how" }</li>
             }
         </ol>

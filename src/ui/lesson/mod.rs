@@ -16,8 +16,12 @@ mod hand_in;
 mod hints;
 mod marks;
 mod named;
+mod packages;
+mod report;
+mod store;
 mod written;
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
@@ -37,14 +41,15 @@ use super::parts::Icon;
 use super::parts::menu::Item;
 use super::player::{self, At};
 use super::progress;
-use super::settings::{DONE, Settings, lesson_place};
+use super::settings::{DONE, Settings};
 use super::state::{Edit, Msg, Play, Say, Sheet, Show, Tab};
 
 use class::{Class, ClassMsg, Next};
 pub use grade::GRADE;
 use guide::Guide;
 use hand_in::Desk;
-use named::Named;
+use named::{Learner, Named};
+use report::Report;
 use written::text_of;
 
 chunk! {
@@ -81,13 +86,6 @@ fn page(
     }
 }
 
-/// Chance as a learner's name decides about it.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Luck {
-    pub name: String,
-    pub seed: u64,
-}
-
 #[derive(Properties, PartialEq)]
 pub struct LessonProps {
     listed: &'static Listed,
@@ -95,7 +93,10 @@ pub struct LessonProps {
     settings: Settings,
     set_settings: Callback<Settings>,
     #[prop_or_default]
-    luck: Option<Luck>,
+    learner: Option<Learner>,
+    /// Somebody else wants to work here.
+    #[prop_or_default]
+    on_leave: Callback<()>,
 }
 
 pub struct Lesson {
@@ -113,6 +114,8 @@ pub struct Lesson {
     next: Option<Timeout>,
     /// The class that sees the lesson, if there is one, and what it presses.
     class: Option<Class>,
+    /// The score that a frame is about to report.
+    report: Option<Rc<RefCell<Report>>>,
     _clicks: Option<EventListener>,
 }
 
@@ -147,19 +150,22 @@ impl Component for Lesson {
     type Properties = LessonProps;
 
     fn create(ctx: &Context<Lesson>) -> Lesson {
-        let LessonProps { listed, lab, luck, .. } = ctx.props();
+        let LessonProps { listed, lab, learner, .. } = ctx.props();
         let text = text_of(listed);
         let lesson = lesson::read(text, &[lab]);
         let mut lesson = lesson.unwrap_or_else(|why| panic!("{}: {why}", listed.id));
         let id = (!written::is_written(listed)).then_some(listed.id);
         let mut about = About::new(id, text);
-        if let Some(luck) = luck {
-            lesson = lesson.with_seed(luck.seed);
-            about.seed = Some(luck.seed);
+        about.seed = learner.as_ref().and_then(|it| it.seed);
+        if let Some(seed) = about.seed {
+            lesson = lesson.with_seed(seed);
         }
-        let name = luck.as_ref().map(|luck| luck.name.clone());
-        let desk = Desk::new(listed.id, about, lesson.clone(), name);
-        let programs = guide::kept_programs(listed.id, lesson.cards.len());
+        if named::is_homework(listed) {
+            lesson = lesson.without_solutions();
+        }
+        let desk = Desk::new(listed.id, about, lesson.clone(), learner.as_ref());
+        let programs_id = programs_id(ctx.props());
+        let programs = guide::kept_programs(&programs_id, lesson.cards.len());
         let (mut playing, session) =
             Playing::resume(lesson, kept_step(&place(ctx.props())), programs)
                 .unwrap_or_else(|why| panic!("{}: {why}", listed.id));
@@ -169,8 +175,10 @@ impl Component for Lesson {
         let says = Callback::from(move |shown| link.send_message(LessonMsg::Says(Box::new(shown))));
         let hand_in = Item::new(Icon::Send, "Hand in")
             .button(ctx.link().callback(|_| LessonMsg::HandIn(true)));
-        let items = html! { <>{ hand_in }{ class::door() }</> };
-        let guide = Rc::new(Guide::new(listed, items, playing, session, says));
+        let share = Item::new(Icon::Share, "Share, embed or package").link(&give_out_hash(listed));
+        let is_teacher = !store::is_framed() && !named::is_homework(listed);
+        let items = html! { <>{ hand_in } if is_teacher { { share }{ class::door() } }</> };
+        let guide = Rc::new(Guide::new(listed, programs_id, items, playing, session, says));
         let class = class::is_asked_for().then(Class::default);
         let clicks = class.is_some().then(|| {
             let asks = guide.clone();
@@ -185,6 +193,7 @@ impl Component for Lesson {
             focus: None,
             next: None,
             class,
+            report: None,
             _clicks: clicks,
         }
     }
@@ -201,6 +210,8 @@ impl Component for Lesson {
                     None => {
                         keep(&place(ctx.props()), &self.shown);
                         self.desk.keep(&self.guide.work());
+                        self.report =
+                            Report::begin(|| self.desk.replay(self.guide.work()), &self.shown);
                         if is_earned(&self.shown) {
                             progress::done(ctx.props().listed.id);
                         }
@@ -252,7 +263,7 @@ impl Component for Lesson {
             LessonMsg::Forget => {
                 self.desk.forget();
                 self.guide.forget_programs();
-                browser::keep(&place(ctx.props()), "0");
+                store::keep(&place(ctx.props()), "0");
                 browser::reload();
                 return false;
             }
@@ -264,14 +275,14 @@ impl Component for Lesson {
     }
 
     fn view(&self, ctx: &Context<Lesson>) -> Html {
-        let LessonProps { listed, lab, settings, set_settings, .. } = ctx.props();
+        let LessonProps { lab, settings, set_settings, .. } = ctx.props();
         let (what, query) = (lab.id.to_string(), class::look());
         let at = At { what, query, labs: vec![*lab], notices: Vec::new() };
         let host = Some(HostRef(self.guide.clone()));
         let player = player::lab(at, settings.clone(), set_settings.clone(), host);
         html! {
-            <div class={classes!("lesson", self.class.as_ref().map(Class::look))}>
-                { card::card(listed, lab, &self.shown, self.marked, self.class.as_ref(), ctx.link()) }
+            <div class={classes!("lesson", self.class.as_ref().map(Class::look), store::is_framed().then_some("framed"))}>
+                { card::card(ctx.props(), &self.shown, self.marked, self.class.as_ref(), ctx.link()) }
                 <div class={card::frame_class(&self.shown)}>{ player }</div>
                 if self.hands_in {
                     { hand_in::sheet(&self.desk, self.guide.work(), ctx.link()) }
@@ -357,14 +368,30 @@ fn focus_after(was: &Shown, is: &Shown) -> Option<&'static str> {
     }
 }
 
-/// Where it is kept how far the learner has come. With another seed one begins anew.
-fn place(LessonProps { listed, luck, .. }: &LessonProps) -> String {
-    lesson_place(listed.id) + if luck.is_some() { "-named-step" } else { "" }
+/// Returns where the learner's step is kept.
+fn place(LessonProps { listed, learner, .. }: &LessonProps) -> String {
+    named::step_place(listed.id, learner.as_ref().map(|it| it.seed.is_some()))
+}
+
+/// Returns the id under which programs are kept. Homework has its own for each learner.
+fn programs_id(LessonProps { listed, learner, .. }: &LessonProps) -> String {
+    match learner.as_ref().filter(|_| named::is_homework(listed)) {
+        Some(learner) => format!("{}@{}", listed.id, learner.name.to_lowercase()),
+        None => listed.id.into(),
+    }
+}
+
+/// Returns the address at which a teacher gives this lesson out.
+fn give_out_hash(listed: &Listed) -> String {
+    match written::is_written(listed) {
+        true => format!("/grade?script={}", browser::encode(text_of(listed))),
+        false => format!("/grade?task={}", listed.id),
+    }
 }
 
 /// The step at which the learner was when they left, as this browser remembers it. Who has done all begins again.
 fn kept_step(place: &str) -> usize {
-    browser::kept(place).and_then(|kept| kept.parse().ok()).unwrap_or(0)
+    store::kept(place).and_then(|kept| kept.parse().ok()).unwrap_or(0)
 }
 
 /// Returns whether the lesson counts as done. A challenge does not if its solution was only shown.
@@ -377,5 +404,5 @@ fn keep(place: &str, shown: &Shown) {
         true => DONE.to_string(),
         false => (shown.step - 1).to_string(),
     };
-    browser::keep(place, &step);
+    store::keep(place, &step);
 }

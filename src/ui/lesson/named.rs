@@ -1,25 +1,57 @@
-//! A lesson whose seed comes from the learner's name: the name is asked for before it begins.
+//! Asks for the learner's name before a lesson begins, if it is homework or its seed comes from the name.
 
 use yew::prelude::{Callback, Component, Context, Html, Properties, SubmitEvent, html};
 
 use faultline_kit::Lab;
 use faultline_play::lesson::hand_in::{for_name, tidy_name};
 use faultline_play::lesson::{Listed, outline, read};
-use faultline_play::link::pairs;
 
 use crate::browser;
-use crate::settings::Settings;
+use crate::route::parameter;
+use crate::settings::{Settings, lesson_place};
 
-use super::hand_in::kept_name;
+use super::hand_in::kept_at;
 use super::written::text_of;
-use super::{Lesson, Luck};
+use super::{Lesson, store};
 
-/// Whether the link, or the lesson itself, asks for names.
+/// Who works on a lesson, and the seed that their name gives.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Learner {
+    pub name: String,
+    pub seed: Option<u64>,
+}
+
+/// Returns whether the link, or the lesson itself, withholds the solutions.
+pub fn is_homework(listed: &Listed) -> bool {
+    parameter("homework").is_some_and(|value| value != "0")
+        || outline(text_of(listed)).homework.is_some()
+}
+
+fn has_seed_from_name(listed: &Listed) -> bool {
+    parameter("seed").as_deref() == Some("name") || outline(text_of(listed)).seed_from_name
+}
+
+/// Returns whether a name is needed. A course around a frame knows who does the homework.
 pub fn is_asked_for(listed: &Listed) -> bool {
-    let hash = browser::hash();
-    let query = hash.split_once('?').map_or("", |(_, query)| query);
-    let by_link = pairs(query).iter().any(|(name, value)| name == "seed" && value == "name");
-    by_link || outline(text_of(listed)).seed_from_name
+    has_seed_from_name(listed) || is_homework(listed) && !store::is_framed()
+}
+
+/// Returns where work is kept. `has_seed` is `None` if no name was asked for.
+pub fn work_place(id: &str, has_seed: Option<bool>) -> String {
+    lesson_place(id)
+        + has_seed.map_or("-work", |has_seed| if has_seed { "-named" } else { "-homework" })
+}
+
+/// Returns where the learner's step is kept.
+pub fn step_place(id: &str, has_seed: Option<bool>) -> String {
+    has_seed.map_or_else(|| lesson_place(id), |_| work_place(id, has_seed) + "-step")
+}
+
+/// Returns each place of a learner's work, and the place where it waits while somebody else works here.
+fn places(id: &str, learner: &Learner) -> [(String, String); 2] {
+    let has_seed = Some(learner.seed.is_some());
+    [work_place(id, has_seed), step_place(id, has_seed)]
+        .map(|place| (place.clone(), format!("{place}@{}", learner.name.to_lowercase())))
 }
 
 #[derive(Properties, PartialEq)]
@@ -31,46 +63,66 @@ pub struct NamedProps {
 }
 
 pub struct Named {
-    luck: Option<Luck>,
+    learner: Option<Learner>,
     /// Why the lesson cannot begin with the name that was given.
     why: Option<String>,
 }
 
 impl Component for Named {
-    /// The name that was given.
-    type Message = String;
+    /// The name that was given, or `None` when somebody else wants to work here.
+    type Message = Option<String>;
     type Properties = NamedProps;
 
     fn create(ctx: &Context<Named>) -> Named {
-        let luck = kept_name(ctx.props().listed.id).map(|(name, seed)| Luck { name, seed });
-        Named { luck, why: None }
+        let listed = ctx.props().listed;
+        let kept = kept_at(&work_place(listed.id, Some(has_seed_from_name(listed))));
+        let learner = kept.map(|kept| Learner { name: kept.name, seed: kept.about.seed });
+        Named { learner, why: None }
     }
 
-    fn update(&mut self, ctx: &Context<Named>, name: String) -> bool {
+    fn update(&mut self, ctx: &Context<Named>, name: Option<String>) -> bool {
         let NamedProps { listed, lab, .. } = ctx.props();
+        let Some(name) = name else {
+            for (place, waiting) in self.learner.take().iter().flat_map(|it| places(listed.id, it))
+            {
+                store::rename(&place, &waiting);
+            }
+            return true;
+        };
         let name = tidy_name(&name);
-        let lesson = read(text_of(listed), &[lab]).map_err(|why| why.to_string());
-        match lesson.and_then(|lesson| for_name(&lesson, &name)) {
-            Ok((seed, _)) => self.luck = Some(Luck { name, seed }),
-            Err(why) => self.why = Some(why),
+        let seed = match has_seed_from_name(listed) {
+            true => read(text_of(listed), &[lab])
+                .map_err(|why| why.to_string())
+                .and_then(|lesson| Ok(Some(for_name(&lesson, &name)?.0))),
+            false if name.is_empty() => Err("write your name first".into()),
+            false => Ok(None),
+        };
+        self.why = seed.as_ref().err().cloned();
+        self.learner = seed.ok().map(|seed| Learner { name, seed });
+        for (place, waiting) in self.learner.iter().flat_map(|it| places(listed.id, it)) {
+            store::rename(&waiting, &place);
         }
         true
     }
 
     fn view(&self, ctx: &Context<Named>) -> Html {
         let NamedProps { listed, lab, settings, set_settings } = ctx.props();
-        if let Some(luck) = self.luck.clone() {
+        if let Some(learner) = self.learner.clone() {
+            let on_leave = ctx.link().callback(|()| None);
             let (settings, set_settings) = (settings.clone(), set_settings.clone());
-            return html! { <Lesson listed={*listed} lab={*lab} {settings} {set_settings} {luck} /> };
+            return html! { <Lesson listed={*listed} lab={*lab} {settings} {set_settings} {learner} {on_leave} /> };
         }
         let onsubmit = ctx.link().callback(|event: SubmitEvent| {
             event.prevent_default();
-            browser::field(&event, "name")
+            Some(browser::field(&event, "name"))
         });
         html! {
             <main class="page lost">
                 <h1>{ listed.title }</h1>
-                <p>{ "Your name decides about chance in this task: everybody gets another run. Write it as your course knows it. You hand your work in under this name." }</p>
+                if has_seed_from_name(listed) {
+                    <p>{ "Your name sets the random seed of this task, so everybody gets another run." }</p>
+                }
+                <p>{ "Write your name as your course knows it. You hand your work in under this name." }</p>
                 <form class="row name-form" {onsubmit}>
                     <label class="field"><span>{ "Your name" }</span>
                         <input type="text" name="name" autocomplete="name" autofocus=true />

@@ -35,7 +35,7 @@ pub fn is_written(listed: &Listed) -> bool {
 
 /// The text of a lesson, wherever it comes from.
 pub fn text_of(listed: &Listed) -> &'static str {
-    let written =
-        WRITTEN.with_borrow(|written| written.iter().find(|(own, _)| *own == listed).copied());
+    let written = WRITTEN
+        .with_borrow(|written| written.iter().find(|(own, _)| std::ptr::eq(*own, listed)).copied());
     written.map(|(_, text)| text).or_else(|| lesson::text_of(listed.id)).unwrap_or_default()
 }

@@ -9,6 +9,7 @@ use std::rc::Rc;
 
 use faultline_draw::svg::{self, Sheet};
 use faultline_play::Session;
+use faultline_play::embed::package::Lessons;
 use faultline_play::embed::{Package, Task, goals};
 use faultline_play::export::{Exporter, Format, metrics};
 use faultline_play::import::{FILE_MAX, Import, import};
@@ -188,7 +189,7 @@ async fn playable(brought: Import) -> Result<Import, String> {
 fn whole(share: &Share) -> Html {
     let dispatch = share.dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        fetch_whole(&dispatch, |page| {
+        fetch_whole(dispatch.reform(|why| Msg::Say(Say::Complain(why))), |page| {
             blob("text/html", page).iter().for_each(|page| save(WHOLE, page));
         });
     });
@@ -231,7 +232,7 @@ pub fn package(share: &Share, exercise: Exercise) -> Html {
     let dispatch = share.dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let exercise = exercise.clone();
-        fetch_whole(&dispatch, move |page| {
+        fetch_whole(dispatch.reform(|why| Msg::Say(Say::Complain(why))), move |page| {
             let (name, zip) = exercise.zip(&Uint8Array::new(page).to_vec());
             let zip = Uint8Array::from(zip.as_slice());
             blob("application/zip", &zip).iter().for_each(|zip| save(&name, zip));
@@ -242,17 +243,24 @@ pub fn package(share: &Share, exercise: Exercise) -> Html {
     }
 }
 
+pub fn save_lessons(lessons: Lessons, complain: Callback<String>) {
+    fetch_whole(complain, move |page| {
+        let zip = Uint8Array::from(lessons.zip(&Uint8Array::new(page).to_vec()).as_slice());
+        let name = format!("faultline-{}.zip", lessons.name());
+        blob("application/zip", &zip).iter().for_each(|zip| save(&name, zip));
+    });
+}
+
 /// Fetches the one file that holds everything, as an `ArrayBuffer`.
-fn fetch_whole(dispatch: &Callback<Msg>, done: impl FnOnce(&JsValue) + 'static) {
+fn fetch_whole(complain: Callback<String>, done: impl FnOnce(&JsValue) + 'static) {
     let promise = browser::window().fetch_with_str(WHOLE);
-    let dispatch = dispatch.clone();
     spawn_local(async move {
         match bytes_of(promise).await {
             Some(bytes) => done(&bytes),
-            None => dispatch.emit(Msg::Say(Say::Complain(format!(
+            None => complain.emit(format!(
                 "{WHOLE} could not be fetched. If it does not lie beside the page, \
                  `cargo xtask build --single` puts it there"
-            )))),
+            )),
         }
     });
 }

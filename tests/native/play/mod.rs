@@ -7,5 +7,6 @@ mod embedding;
 mod goals;
 mod guidance;
 mod headline;
+mod homework;
 mod lessons;
 mod progress;

@@ -41,6 +41,8 @@ let found = "";
 /** The run as it was last sent. */
 let sent = "";
 let hasEnded = false;
+/** Whether the run has moved since it was opened. Nothing is recorded before that. */
+let hasActed = false;
 
 const reached = () => ({ met: tried.filter((goal) => goal.met).length, of });
 
@@ -71,7 +73,7 @@ function show() {
     passed: "Passed.",
     failed: `Not every goal is met. Step back and try again.${counts ? " If you leave now, this is your result." : ""}`,
   };
-  const told = words[records.some((record) => record.hasPassed) ? "passed" : verdict()];
+  const told = words[records.some((record) => record.hasPassed) ? "passed" : hasActed || found ? verdict() : "incomplete"];
   // Said again, it would be read out again.
   if (result.textContent !== told) result.textContent = told;
 }
@@ -110,7 +112,7 @@ const commit = timer(async () => {
 /** Puts run and grade into the records; says whether the grade is new to one. */
 function take(isLast) {
   // Who only looks at the run of an earlier visit has not tried again.
-  const taking = run === found ? [] : records;
+  const taking = run === found || !hasActed ? [] : records;
   const news = taking.map((record) => {
     const judged = verdict(record.mark);
     record.keep(run);
@@ -196,7 +198,9 @@ const hear = {
 };
 
 addEventListener("message", ({ source, data }) => {
-  if (source === frame.contentWindow && data?.ns === "faultline") hear[data.type]?.(data);
+  if (source !== frame.contentWindow || data?.ns !== "faultline") return;
+  hasActed ||= run !== "" && ["check", "uncheck", "completed", "event", "xapi"].includes(data.type);
+  hear[data.type]?.(data);
 });
 
 // ---- the visit ----
@@ -214,7 +218,9 @@ const opened = (async () => {
     console.warn("there is no record", refused.reason);
     trouble.textContent =
       "This visit can't be recorded. Open the exercise from your course again.";
-  } else if (records.length > 0 && !records.some((record) => record.counts)) {
+  } else if (records.length === 0) {
+    trouble.textContent = "This page was opened outside a course, so nothing is recorded.";
+  } else if (!records.some((record) => record.counts)) {
     trouble.textContent = "Review: your result won't change. To try again, start a new attempt in your course.";
   }
   const returnUrl = records.map((record) => record.returnUrl).find((url) => /^https?:/.test(url));

@@ -47,7 +47,7 @@ function scormRecord() {
 
   return {
     counts,
-    mark: mark === "" || !(Number(mark) >= 0) ? 1 : Number(mark) / 100,
+    mark: mark === "" || !(Number(mark) >= 0) ? Number(document.body.dataset.mark ?? 1) : Number(mark) / 100,
     run: get("suspend_data"),
     get hasPassed() {
       return status === "passed";

@@ -89,7 +89,7 @@ function xapiRecord() {
       return launch.launchMode === "Normal";
     },
     get mark() {
-      return launch.masteryScore ?? 1;
+      return launch.masteryScore ?? Number(document.body.dataset.mark ?? 1);
     },
     get run() {
       return kept.run;

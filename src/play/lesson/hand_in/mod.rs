@@ -65,8 +65,9 @@ pub struct About {
 impl About {
     /// Of a lesson that comes with Faultline, or of one that somebody wrote, which has no id.
     pub fn new(id: Option<&str>, text: &str) -> About {
-        let id = id.map_or_else(|| slug(&outline(text).title), str::to_string);
-        About { id, sum: sum(text), seed: None }
+        let outline = outline(text);
+        let id = id.map_or_else(|| slug(&outline.title), str::to_string);
+        About { id, sum: outline.homework.unwrap_or_else(|| sum(text)), seed: None }
     }
 
     /// Returns the text of the built-in lesson as it was released with this sum, if it has changed since.

@@ -136,3 +136,31 @@ fn a_moodle_archive_and_its_worksheet_give_the_sheet_to_upload() {
         "/4712,Li Lei,[0-9.]+,10\\s+Participant 5,Ann Away,,10/.test(window.saved)",
     );
 }
+
+#[test]
+fn homework_shows_no_solution_and_keeps_each_learners_work() {
+    let page = Page::open("#/learn/what-goes-first");
+    page.choose("Menu", "Share, embed or package");
+    page.click("Homework: ask for the learner's name, and show no solutions");
+    let link = "[...document.querySelectorAll('input')].some(it => it.value.endsWith('/learn/what-goes-first?homework=1'))";
+    page.wait_until("the link", link);
+    page.goto("#/learn/what-goes-first?homework=1");
+    let begin = |name: &str| {
+        page.wait_for_text("Write your name");
+        page.set_value("Your name", name);
+        page.click("Begin");
+        page.wait_for_text(&format!("Working as {name}"));
+    };
+    begin("Ada");
+    page.click("Give me a hint");
+    page.click("Show me where to look");
+    assert!(!page.text().contains("Show me how"));
+    solve(&page);
+    page.click("Not you?");
+    begin("Bob");
+    assert!(handed_in(&page, "Bob").contains("[goals: 0 of 2]"));
+    page.press("Escape");
+    page.click("Not you?");
+    begin("Ada");
+    assert!(handed_in(&page, "Ada").contains("[goals: 2 of 2]"));
+}

@@ -3,6 +3,7 @@
 //! In most tests a small page speaks in place of the lab, so that each order of events can be had at once.
 
 mod course;
+mod lessons;
 
 use browser::Page;
 use course::{Course, Files};
@@ -29,7 +30,11 @@ fn unpacked(hash: &str, page: &[u8]) -> Files {
     let package = Package { title: "Bully & its crash", id: "bully", hash, page, graded: true };
     let goals = vec!["Nobody agrees.".to_owned(), "Everybody agrees.".to_owned()];
     let task = Task { text: "Let the next one lead.".to_owned(), goals };
-    let mut zip = zip::ZipArchive::new(Cursor::new(package.zip_with(&task))).expect("it is a zip");
+    files_of(package.zip_with(&task))
+}
+
+fn files_of(zip: Vec<u8>) -> Files {
+    let mut zip = zip::ZipArchive::new(Cursor::new(zip)).expect("it is a zip");
     let count = zip.len();
     let read = |place: usize| {
         let mut file = zip.by_index(place).expect("it is there");
@@ -377,6 +382,17 @@ fn a_run_that_a_released_package_has_kept_goes_on_and_is_judged() {
     let run = learner.stored("suspend_data");
     let run = run.as_str().expect("a run is a text");
     assert!(run.starts_with("/lab/bully?sum=") && run.contains("&seed=1&f=k5@1000"), "{run}");
+}
+
+#[test]
+fn a_run_that_opens_at_its_end_is_not_completed_by_opening_it() {
+    let page = fs::read(browser::dist().join("faultline.html")).expect("it was built");
+    let hash = "/embed/lab/bully?seed=1&f=k5@1000~2s_expect_agreed~2s_stop&t=3000";
+    let learner = Learner::new(SCORM, unpacked(hash, &page));
+    learner.opens_scorm();
+    learner.reads("✓ Met: Nobody agrees.");
+    learner.leaves();
+    assert_eq!(learner.stored("core.lesson_status"), "incomplete");
 }
 
 #[test]

@@ -116,5 +116,5 @@ fn one_file_gives_itself_away_without_a_server() {
 #[test]
 fn the_single_file_is_small_enough_to_mail() {
     let size = std::fs::metadata(browser::dist().join("faultline.html")).unwrap().len();
-    assert!(size <= 4_800_000, "{size} bytes");
+    assert!(size <= 5_000_000, "{size} bytes");
 }

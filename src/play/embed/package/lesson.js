@@ -1,0 +1,147 @@
+// Opens a lesson in a frame, and records its score and its state in a learning management system.
+// `lms.js` describes the records that `scorm.js` and `xapi.js` give.
+
+/**
+ * @typedef {"incomplete" | "completed" | "passed" | "failed"} Verdict
+ * @typedef {{ points: number, of: number, finished: boolean, missed: boolean }} Score
+ * @typedef {object} LearnerRecord
+ * @property {() => Promise<void>} open
+ * @property {string} run
+ * @property {number} mark
+ * @property {boolean} counts
+ * @property {boolean} hasPassed
+ * @property {string} [returnUrl]
+ * @property {(state: string) => void} keep
+ * @property {(score: { met: number, of: number }, verdict: Verdict) => boolean} grade
+ * @property {() => Promise<void>} commit
+ * @property {() => unknown} end
+ */
+(() => {
+  /** A state that changes no result is sent within this time. */
+  const COMMIT_MS = 60_000;
+
+  /** @param {string} id */
+  const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+  const scripts = /** @type {Record<string, () => LearnerRecord | null>} */ (/** @type {unknown} */ (window));
+
+  let records = [scripts.scormRecord(), scripts.xapiRecord()].filter((record) => record !== null);
+  /** @type {HTMLIFrameElement | undefined} */
+  let frame;
+  /** @type {Score | undefined} */
+  let score;
+  /** The state with which the lesson opened. Nothing is recorded until the learner has changed it. */
+  let opening = "";
+  let hasActed = false;
+  let hasEnded = false;
+  let timer = 0;
+
+  /** @param {string} state */
+  function openLesson(state) {
+    const source = document.body.dataset.src ?? "";
+    // A page that was opened from a disk has no origin that a message could name.
+    const origin = location.protocol === "file:" ? "*" : location.origin;
+    const query = new URLSearchParams({ origin, ...(state && { state }) });
+    frame?.remove();
+    frame = Object.assign(document.createElement("iframe"), { title: document.title, allow: "clipboard-write" });
+    frame.src = `${source}${source.includes("?") ? "&" : "?"}${query}`;
+    [score, opening] = [undefined, ""];
+    document.body.append(frame);
+  }
+
+  /**
+   * @param {number} mark The share of the points that passes.
+   * @returns {Verdict}
+   */
+  function verdict(mark) {
+    if (!score?.finished) return score?.missed ? "failed" : "incomplete";
+    if (score.of === 0) return "completed";
+    return score.points / score.of >= mark ? "passed" : "failed";
+  }
+
+  /**
+   * Gives the score to the records, and returns whether that changed a result.
+   * @param {boolean} isLast Only a learner who leaves without passing has failed.
+   */
+  function grade(isLast) {
+    if (!score || !hasActed) return false;
+    const points = { met: score.points, of: score.of };
+    const changes = records.map((record) => {
+      const judged = verdict(record.mark);
+      return record.grade(points, judged === "failed" && !isLast ? "incomplete" : judged);
+    });
+    return changes.includes(true);
+  }
+
+  async function commit() {
+    clearTimeout(timer);
+    timer = 0;
+    if (hasEnded || !hasActed || records.length === 0) return;
+    try {
+      await Promise.all(records.map((record) => record.commit()));
+      if (records.some((record) => record.counts)) element("trouble").textContent = "";
+    } catch (error) {
+      console.warn("the record was not taken", error);
+      element("trouble").textContent = "Your course can't be reached. Keep this page open: it tries again in a minute.";
+      timer = setTimeout(commit, COMMIT_MS);
+    }
+  }
+
+  function show() {
+    if (!score) return;
+    const mark = records[0]?.mark ?? Number(document.body.dataset.mark);
+    const judged = records.some((record) => record.hasPassed) ? "passed" : verdict(mark);
+    const words = {
+      incomplete: "",
+      completed: "Completed.",
+      passed: "Passed.",
+      failed: `Not passed yet: that takes ${Math.ceil(mark * score.of - 1e-9)}.`,
+    };
+    const text = `${score.points} of ${score.of} points. ${words[judged]}`.trim();
+    // A screen reader would read it out again.
+    if (element("result").textContent !== text) element("result").textContent = text;
+    element("again").hidden = !score.finished;
+  }
+
+  async function end() {
+    if (hasEnded) return;
+    hasEnded = true;
+    grade(true);
+    await Promise.all(records.map((record) => record.end()));
+  }
+
+  addEventListener("message", ({ source, data }) => {
+    if (source !== frame?.contentWindow || data?.ns !== "faultline" || data.type !== "progress") return;
+    opening ||= data.state;
+    hasActed ||= data.state !== opening;
+    if (hasActed) for (const record of records) record.keep(data.state);
+    score = data.score ?? score;
+    if (grade(false)) commit();
+    else timer ||= setTimeout(commit, COMMIT_MS);
+    show();
+  });
+  addEventListener("visibilitychange", () => document.hidden && commit());
+  addEventListener("pagehide", end);
+  // A page that the browser brings back from its memory has ended its visit.
+  addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
+  element("again").onclick = () => openLesson("");
+
+  (async () => {
+    const isAlone = records.length === 0;
+    const opened = await Promise.allSettled(records.map((record) => record.open()));
+    records = records.filter((_, index) => opened[index].status === "fulfilled");
+    if (isAlone) {
+      element("trouble").textContent = "This page was opened outside a course, so nothing is recorded.";
+    } else if (records.length < opened.length) {
+      element("trouble").textContent = "This visit can't be recorded. Open the lesson from your course again.";
+    } else if (!records.some((record) => record.counts)) {
+      element("trouble").textContent = "Review: your result won't change. To try again, start a new attempt.";
+    }
+    const returnUrl = records.map((record) => record.returnUrl ?? "").find((url) => /^https?:/.test(url));
+    element("back").hidden = !returnUrl;
+    element("back").onclick = async () => {
+      await end();
+      location.assign(returnUrl ?? "");
+    };
+    openLesson(records.map((record) => record.run).find(Boolean) ?? "");
+  })();
+})();

@@ -1,0 +1,124 @@
+//! The files by which a learning management system finds the items of a package.
+
+use super::escaped;
+
+/// One thing that a learner opens, with a result of its own.
+pub struct Unit {
+    /// What tells it from all others: letters, digits and dashes.
+    pub name: String,
+    pub title: String,
+    /// Its page in the package.
+    pub href: String,
+    /// The identifiers of its SCORM item and resource. A system keeps results by them when a package is replaced.
+    pub ids: (String, String),
+    /// The share of the points that passes. Without one, it only has to be completed.
+    pub pass_mark: Option<f64>,
+}
+
+/// Returns `imsmanifest.xml`. All units use the `shared` files.
+pub fn scorm(name: &str, title: &str, units: &[Unit], shared: &[&str]) -> String {
+    let (name, title) = (escaped(name), escaped(title));
+    // There is no `masteryscore`: some systems judge by it whoever leaves halfway. The package tells the
+    // status itself.
+    let item = |Unit { ids: (item, resource), title, .. }: &Unit| {
+        format!(
+            r#"      <item identifier="{item}" identifierref="{resource}">
+        <title>{}</title>
+      </item>
+"#,
+            escaped(title)
+        )
+    };
+    let resource = |Unit { ids: (_, resource), href, .. }: &Unit| {
+        format!(
+            r#"    <resource identifier="{resource}" type="webcontent" adlcp:scormtype="sco" href="{href}">
+      <file href="{href}"/>
+      <dependency identifierref="program"/>
+    </resource>
+"#
+        )
+    };
+    let items: String = units.iter().map(item).collect();
+    let resources: String = units.iter().map(resource).collect();
+    let files: String =
+        shared.iter().map(|name| format!("      <file href=\"{name}\"/>\n")).collect();
+    format!(
+        r#"<?xml version="1.0" encoding="UTF-8"?>
+<manifest identifier="faultline-{name}" version="1.2"
+    xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2"
+    xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
+  <metadata>
+    <schema>ADL SCORM</schema>
+    <schemaversion>1.2</schemaversion>
+  </metadata>
+  <organizations default="course">
+    <organization identifier="course">
+      <title>{title}</title>
+{items}    </organization>
+  </organizations>
+  <resources>
+{resources}    <resource identifier="program" type="webcontent" adlcp:scormtype="asset">
+{files}    </resource>
+  </resources>
+</manifest>
+"#
+    )
+}
+
+/// Returns `cmi5.xml`.
+pub fn cmi5(name: &str, title: &str, units: &[Unit]) -> String {
+    let words = |title: &str| {
+        let title = escaped(title);
+        format!(
+            r#"<title><langstring lang="en">{title}</langstring></title>
+    <description><langstring lang="en">{title}</langstring></description>"#
+        )
+    };
+    let unit = |unit: &Unit| {
+        let done = match unit.pass_mark {
+            Some(mark) => format!(r#"moveOn="Passed" masteryScore="{mark:.1}""#),
+            None => r#"moveOn="Completed""#.into(),
+        };
+        format!(
+            r#"  <au id="urn:faultline:{}" {done} launchMethod="AnyWindow"
+      activityType="http://adlnet.gov/expapi/activities/simulation">
+    {}
+    <url>{}</url>
+  </au>
+"#,
+            escaped(&unit.name),
+            words(&unit.title),
+            unit.href
+        )
+    };
+    format!(
+        r#"<?xml version="1.0" encoding="UTF-8"?>
+<courseStructure xmlns="https://w3id.org/xapi/profiles/cmi5/v1/CourseStructure.xsd">
+  <course id="urn:faultline:{}:course">
+    {}
+  </course>
+{}</courseStructure>
+"#,
+        escaped(name),
+        words(title),
+        units.iter().map(unit).collect::<String>()
+    )
+}
+
+/// Returns `tincan.xml`, which can launch only one unit.
+pub fn tincan(unit: &Unit) -> String {
+    let (name, title, href) = (escaped(&unit.name), escaped(&unit.title), &unit.href);
+    format!(
+        r#"<?xml version="1.0" encoding="UTF-8"?>
+<tincan xmlns="http://projecttincan.com/tincan.xsd">
+  <activities>
+    <activity id="urn:faultline:{name}" type="http://adlnet.gov/expapi/activities/simulation">
+      <name>{title}</name>
+      <description lang="en">{title}</description>
+      <launch lang="en">{href}</launch>
+    </activity>
+  </activities>
+</tincan>
+"#
+    )
+}

@@ -1,0 +1,43 @@
+//! A lesson as homework: without the solutions of its tasks.
+
+use super::hand_in::About;
+use super::read::bare;
+use super::{Lesson, Then};
+use crate::script::clean;
+
+/// Returns the text of a lesson without its solutions and failing attempts.
+///
+/// A line `homework SUM` names the full text, so submissions are graded with that one.
+pub fn without_solutions(text: &str) -> String {
+    let (mut lines, mut is_cutting, mut has_title) = (Vec::new(), false, false);
+    for line in clean::lines(text) {
+        let words = line.words();
+        let first = bare(&words).first().map(|it| it.text.trim_end_matches(':').to_lowercase());
+        // The lines of a program belong to the line above them.
+        if line.program().is_none() && first.is_some() {
+            is_cutting = matches!(first.as_deref(), Some("solution" | "attempt" | "homework"));
+        }
+        // A comment may give a solution away.
+        if is_cutting || line.program().is_none() && first.is_none() {
+            continue;
+        }
+        lines.push(line.typed().to_string());
+        if !std::mem::replace(&mut has_title, true) {
+            lines.push(format!("homework {}", About::new(None, text).sum));
+        }
+    }
+    lines.join("\n") + "\n"
+}
+
+impl Lesson {
+    /// Returns the lesson with no solution to show.
+    pub fn without_solutions(mut self) -> Lesson {
+        for card in &mut self.cards {
+            if let Then::Try(task) = &mut card.then {
+                task.solution.clear();
+                task.assignment.iter_mut().for_each(|it| it.solution = None);
+            }
+        }
+        self
+    }
+}

@@ -1,0 +1,108 @@
+//! Saves lessons and challenges as a package for a learning management system: one of them, a week or the course.
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use faultline_kit::{Listing, catalogue};
+use faultline_play::course::{tasks_of, term_lengths, weeks};
+use faultline_play::embed::package::{Item, Lessons};
+use faultline_play::lesson::Listed;
+
+use crate::browser::{checked, value_of};
+use crate::chunk::{MISSING, Part};
+use crate::route::learn_hash;
+use crate::share::SHARE;
+
+/// The usual number of weeks in a term.
+const TERM: usize = 12;
+
+#[derive(Properties, PartialEq)]
+pub struct SaveProps {
+    pub lessons: Lessons,
+    pub label: &'static str,
+}
+
+/// A button that saves a package.
+#[component]
+pub fn Save(SaveProps { lessons, label }: &SaveProps) -> Html {
+    let problem = use_state(|| None::<String>);
+    let (lessons, set_problem) = (lessons.clone(), problem.setter());
+    let onclick = move |_| {
+        let (lessons, set_problem) = (lessons.clone(), set_problem.clone());
+        set_problem.set(None);
+        let complain = Callback::from(move |why| set_problem.set(Some(why)));
+        spawn_local(async move {
+            match SHARE.fetch().await {
+                true => (SHARE.get().save_lessons)(lessons, complain),
+                false => complain.emit(MISSING.into()),
+            }
+        });
+    };
+    html! {
+        <>
+            <button type="button" class="button" {onclick}>{ *label }<span class="soft number">{ " SCORM 1.2, cmi5 .zip" }</span></button>
+            if let Some(why) = &*problem {
+                <span class="notice" role="alert">{ why }</span>
+            }
+        </>
+    }
+}
+
+/// Chooses a week or the whole course.
+#[component]
+pub fn Weeks() -> Html {
+    let (count, week, is_homework) =
+        (use_state(|| TERM), use_state(|| None::<usize>), use_state(|| false));
+    let plan = weeks(*count);
+    let chosen = week.and_then(|index| Some((index, *plan.get(index)?)));
+    let (title, labs) = match chosen {
+        Some((index, labs)) => (week_title(index, labs), labs),
+        None => ("Faultline: the whole course".into(), catalogue::listing()),
+    };
+    let query = if *is_homework { "?homework=1" } else { "" };
+    let item = |it: &'static Listed| Item {
+        title: it.title.into(),
+        hash: format!("/embed{}{query}", learn_hash(it.id)),
+        is_challenge: !catalogue::lessons().contains(it),
+    };
+    let lessons = Lessons { title, items: tasks_of(labs).map(item).collect() };
+    let (set_count, set_week, set_homework) = (count.setter(), week.setter(), is_homework.setter());
+    html! {
+        <div class="stack">
+            <div class="row">
+                <label class="field"><span>{ "Weeks in the term" }</span>
+                    <select onchange={move |event: Event| set_count.set(value_of(&event).parse().unwrap_or(TERM))}>
+                        for number in term_lengths(catalogue::listing().len()) {
+                            <option selected={number == plan.len()}>{ number.to_string() }</option>
+                        }
+                    </select>
+                </label>
+                <label class="field"><span>{ "Part of the course" }</span>
+                    <select onchange={move |event: Event| set_week.set(value_of(&event).parse().ok())}>
+                        <option value="all" selected={chosen.is_none()}>{ "The whole course" }</option>
+                        for (index, labs) in plan.iter().enumerate() {
+                            <option value={index.to_string()} selected={*week == Some(index)}>{ week_title(index, labs) }</option>
+                        }
+                    </select>
+                </label>
+            </div>
+            <label class="check">
+                <input type="checkbox" checked={*is_homework} onchange={move |event: Event| set_homework.set(checked(&event))} />
+                { "Without solutions" }
+            </label>
+            <p class="row">
+                <span>{ format!("{} lessons and challenges, each with its own score.", lessons.items.len()) }</span>
+                <Save lessons={lessons.clone()} label="Save them for a course" />
+            </p>
+        </div>
+    }
+}
+
+fn week_title(index: usize, labs: &[Listing]) -> String {
+    let sections = labs.chunk_by(|lab, next| lab.section == next.section);
+    format!(
+        "Week {}: {}",
+        index + 1,
+        sections.map(|labs| labs[0].section).collect::<Vec<_>>().join(", ")
+    )
+}

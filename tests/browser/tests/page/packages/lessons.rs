@@ -1,0 +1,147 @@
+//! Packages of lessons and challenges, with the real page, on the `scorm-again` runtime.
+
+use std::fs;
+
+use faultline::play::embed::package::{Item, Lessons};
+use serde_json::{Value, json};
+
+use super::{FRAME, Files, Learner, files_of};
+
+const LESSON: &str = "lesson Majorities\nlab raft seed=1 load=0\nstep Five\nwhen agreed: ask How many of five?\n\
+    right Three\nwrong Two\nanswer More than half.\nstep Seven\nask How many of seven?\n\
+    right Four\nwrong Six\nanswer More than half again.\n";
+
+fn own_lesson() -> Item {
+    let query =
+        url::form_urlencoded::Serializer::new(String::new()).append_pair("script", LESSON).finish();
+    Item { title: "Majorities".into(), hash: format!("/embed/learn?{query}"), is_challenge: false }
+}
+
+fn built_in(id: &str, is_challenge: bool) -> Item {
+    Item { title: id.into(), hash: format!("/embed/learn/{id}"), is_challenge }
+}
+
+fn package(items: Vec<Item>) -> Files {
+    let program = fs::read(browser::dist().join("faultline.html")).expect("it was built");
+    files_of(Lessons { title: "Week 1".into(), items }.zip(&program))
+}
+
+impl Learner {
+    fn in_scorm_again(items: Vec<Item>) -> Learner {
+        let runtime =
+            faultline_build::npm::dev_dependency("scorm-again").expect("it can be installed");
+        let mut files = package(items);
+        files.insert(
+            "scorm12.js".into(),
+            fs::read(runtime.join("dist/scorm12.js")).expect("it has this file"),
+        );
+        let learner = Learner::new(include_str!("scorm-again.html"), files);
+        learner.page.set_media("prefers-reduced-motion", "reduce");
+        learner
+    }
+
+    fn opens_item(&self, number: usize, text: &str) {
+        self.page.eval(&format!("visit('item-{number}.html')"));
+        self.sees(text);
+        self.reads(" points.");
+    }
+
+    fn sees(&self, text: &str) {
+        let lesson = "frames[0]?.frames[0]?.document.body?.innerText";
+        self.page.wait_until(text, &format!("{lesson}?.includes({})", json!(text)));
+    }
+
+    fn presses(&self, text: &str) {
+        self.page.wait_until(text, &format!("!!control({})", json!(text)));
+        self.page.eval(&format!("control({}).click()", json!(text)));
+    }
+
+    fn answers(&self, choice: &str) {
+        self.presses(choice);
+        self.presses("That is my answer");
+        self.sees("You predicted");
+    }
+
+    /// Returns the status and the score that the course has stored for an item.
+    fn result(&self, number: usize) -> Value {
+        let core = format!("stored['item-{number}.html'].core");
+        self.page.eval(&format!("[{core}.lesson_status, {core}.score.raw]"))
+    }
+}
+
+#[test]
+fn a_lesson_is_failed_then_passed_and_goes_on_where_it_was_left() {
+    let learner = Learner::in_scorm_again(vec![own_lesson()]);
+    learner.opens_item(1, "How many of five?");
+    learner.leaves();
+    assert_eq!(learner.result(1), json!(["incomplete", ""]), "opening it earns nothing");
+
+    learner.opens_item(1, "How many of five?");
+    learner.answers("Three");
+    learner.reads("1 of 2 points.");
+    learner.presses("Next");
+    learner.sees("How many of seven?");
+    learner
+        .page
+        .wait_until("the step", "frames[0].frames[0].document.querySelector('.steps .done')");
+    learner.page.next_frame();
+    learner.leaves();
+    assert_eq!(learner.result(1), json!(["incomplete", "50"]));
+
+    learner.opens_item(1, "How many of seven?");
+    learner.answers("Six");
+    learner.reads("1 of 2 points. Not passed yet");
+    learner.leaves();
+    assert_eq!(learner.result(1), json!(["failed", "50"]));
+
+    learner.opens_item(1, "Majorities");
+    learner.page.eval("frames[0].document.querySelector('#again').click()");
+    learner.reads("0 of 2 points.");
+    learner.answers("Three");
+    learner.presses("Next");
+    learner.answers("Four");
+    learner.reads("2 of 2 points. Passed.");
+    learner.leaves();
+    assert_eq!(learner.result(1), json!(["passed", "100"]));
+}
+
+#[test]
+fn each_item_of_a_week_has_its_own_result() {
+    let items =
+        vec![own_lesson(), built_in("quick-back", true), built_in("leader-in-the-minority", false)];
+    let learner = Learner::in_scorm_again(items);
+    learner.opens_item(2, "Everybody has the new version");
+    learner.presses("Turn the flag off");
+    learner.presses("Play");
+    learner.reads("5 of 5 points. Passed.");
+    learner.leaves();
+
+    learner.opens_item(3, "How many can fail?");
+    learner.leaves();
+    learner.opens_item(1, "How many of five?");
+    learner.answers("Three");
+    learner.reads("1 of 2 points.");
+    learner.leaves();
+    let results = [1, 2, 3].map(|number| learner.result(number));
+    assert_eq!(
+        json!(results),
+        json!([["incomplete", "50"], ["passed", "100"], ["incomplete", ""]])
+    );
+}
+
+#[test]
+fn outside_a_course_a_package_says_that_nothing_is_recorded() {
+    let mut files = package(vec![own_lesson()]);
+    files.extend(
+        super::unpacked(super::GRADED, super::LAB)
+            .into_iter()
+            .filter(|(name, _)| name != "faultline.html"),
+    );
+    let learner = Learner::new(FRAME, files);
+    for page in ["item-1.html", "index.html"] {
+        learner.page.eval(&format!("visit('{page}')"));
+        let text = "frames[0].document.body?.innerText.includes('nothing is recorded')";
+        learner.page.wait_until("the warning", text);
+        learner.leaves();
+    }
+}

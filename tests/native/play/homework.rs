@@ -1,0 +1,105 @@
+//! Lessons as homework, and as packages for a learning management system.
+
+use std::io::{Cursor, Read};
+
+use faultline::labs::ALL;
+use faultline::play::embed::package::{Item, Lessons};
+use faultline::play::lesson::hand_in::About;
+use faultline::play::lesson::{
+    CHALLENGES, LESSONS, Move, Playing, Saved, Then, read, text_of, without_solutions,
+};
+
+#[test]
+fn homework_has_every_card_of_its_lesson_but_no_solution() {
+    for listed in LESSONS.iter().chain(CHALLENGES.iter()) {
+        let text = text_of(listed.id).unwrap();
+        let given_out = without_solutions(text);
+        assert_eq!(
+            About::new(None, &given_out),
+            About::new(None, text),
+            "it is graded with the full text"
+        );
+        assert_eq!(without_solutions(&given_out), given_out);
+        let [full, homework] = [text, &given_out].map(|text| read(text, ALL).unwrap().cards);
+        assert_eq!(full.len(), homework.len(), "{}", listed.id);
+        for (full, card) in full.iter().zip(&homework) {
+            assert_eq!(full.script.to_string(), card.script.to_string(), "{}", listed.id);
+            let Then::Try(task) = &card.then else { continue };
+            let has_program =
+                task.assignment.iter().any(|it| it.solution.is_some() || !it.attempts.is_empty());
+            assert!(
+                task.solution.is_empty() && task.attempt.is_empty() && !has_program,
+                "{}",
+                listed.id
+            );
+        }
+    }
+}
+
+#[test]
+fn homework_refuses_to_show_how() {
+    for id in ["nobody-leads", "retry-without-harm"] {
+        let lesson = read(text_of(id).unwrap(), ALL).unwrap();
+        for (lesson, has_solution) in [(lesson.clone(), true), (lesson.without_solutions(), false)]
+        {
+            let (mut playing, session) = Playing::begin(lesson, 0).unwrap();
+            assert_eq!(playing.shown(&session).task.unwrap().has_solution, has_solution, "{id}");
+            assert_eq!(playing.go(Move::ShowHow).is_ok(), has_solution, "{id}");
+        }
+    }
+}
+
+#[test]
+fn the_state_of_a_frame_is_read_back_whole_or_not_at_all() {
+    let saved = Saved(
+        [("step", "2"), ("empty", ""), ("work", "[name: Zoë]\n[task 1]")]
+            .map(|(a, b)| (a.into(), b.into()))
+            .into(),
+    );
+    let text = saved.text();
+    assert!(text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c)), "{text}");
+    assert_eq!(Saved::read(&text), Some(saved));
+    assert!((0..text.len() - 2).all(|length| Saved::read(&text[..length]).is_none()));
+}
+
+#[test]
+fn a_week_is_one_package_with_an_item_for_each_task_and_one_program() {
+    let item = |id: &str| Item {
+        title: format!("<{id}> & co"),
+        hash: format!("/embed/learn/{id}"),
+        is_challenge: id == "c",
+    };
+    let week = Lessons { title: "Week 1".into(), items: ["a", "b", "c"].map(item).into() };
+    let mut zip = zip::ZipArchive::new(Cursor::new(week.zip(b"program"))).unwrap();
+    let mut names: Vec<String> = zip.file_names().map(String::from).collect();
+    let mut file = |name: &str| {
+        let mut text = String::new();
+        zip.by_name(name).unwrap().read_to_string(&mut text).unwrap();
+        text
+    };
+    let values = |xml: &str, tag: &str, attribute: &str| -> Vec<String> {
+        let document = roxmltree::Document::parse(xml).unwrap();
+        let nodes = document.descendants().filter(|node| node.tag_name().name() == tag);
+        nodes.filter_map(|node| node.attribute(attribute).map(String::from)).collect()
+    };
+    let manifest = file("imsmanifest.xml");
+    let mut listed = values(&manifest, "file", "href");
+    listed.extend(["imsmanifest.xml".into(), "cmi5.xml".into()]);
+    listed.sort();
+    names.sort();
+    assert_eq!(listed, names);
+    assert_eq!(
+        values(&manifest, "item", "identifierref"),
+        values(&manifest, "resource", "identifier")[..3]
+    );
+    assert_eq!(
+        values(&manifest, "resource", "href"),
+        ["item-1.html", "item-2.html", "item-3.html"]
+    );
+    assert_eq!(values(&file("cmi5.xml"), "au", "masteryScore"), ["0.6", "0.6", "1.0"]);
+    let page = file("item-2.html");
+    assert!(
+        page.contains("faultline.html#/embed/learn/b\"") && page.contains("&lt;b> &amp; co"),
+        "{page}"
+    );
+}
