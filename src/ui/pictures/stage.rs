@@ -8,6 +8,8 @@ use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef, html};
 use faultline_draw::stage::{Ink, Mark, Picture, Target, Touch, svg};
 use faultline_draw::{Point, Rect};
 use faultline_play::lesson::Spotlight;
+use faultline_play::words::{SceneExt, node_name};
+use faultline_sim::Scene;
 
 use crate::browser;
 use crate::number::decimal;
@@ -19,6 +21,7 @@ use crate::state::{Choose, Edit, Msg, Selection, named};
 pub struct PartsStage {
     /// As in [`Stage`](crate::stage::Stage).
     pub who: AttrValue,
+    pub scene: Shared<Scene>,
     pub picture: Shared<Picture>,
     pub spotlight: Spotlight,
     pub selection: Selection,
@@ -79,6 +82,13 @@ impl PartsStage {
             Touch::Message(message) => (None, Some(message.to_string())),
             Touch::Do(_) | Touch::Request(_) => (None, None),
         };
+        // A member of a cluster has the same name as on the ring, which tells its whole state.
+        let name = match touch {
+            Touch::Node(id) if id.letter() == 'n' => {
+                self.scene.node(*id).map(|node| node_name(&self.scene, node))
+            }
+            _ => None,
+        };
         let picture = self.picture.clone();
         let onclick = self.dispatch.reform(move |event: MouseEvent| {
             let target = &picture.touches[number];
@@ -88,7 +98,7 @@ impl PartsStage {
         });
         html! {
             <button type="button" class="part-spot" key={format!("{}-{}", key.0, key.1)} ~style={place} {onclick} data-node={node} data-hit={hit}
-                aria-label={named(&self.who, words)} aria-pressed={selected.to_string()} title={words.clone()}></button>
+                aria-label={named(&self.who, name.as_ref().unwrap_or(words))} aria-pressed={selected.to_string()} title={words.clone()}></button>
         }
     }
 

@@ -145,6 +145,7 @@ impl Player {
         if let Some(picture) = view.picture.as_ref().filter(|_| !self.shows_nodes(side)) {
             return piece(PartsStage {
                 who: AttrValue::from(self.runs.sides()[side].name.clone()),
+                scene: view.scene.clone(),
                 picture: picture.clone(),
                 spotlight,
                 selection: self.choice.selection_in(side),

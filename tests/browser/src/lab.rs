@@ -47,8 +47,9 @@ impl Page {
         // One script in place of five clicks, which would each read the whole accessibility tree.
         self.eval_async(&format!(
             "(async () => {{ for (const css of ['.pace > button', '[data-segment={stride}]', '.transport .step', '[data-segment=Event]', '.pace > button']) {{
+                while (!document.querySelector(css)) await new Promise(requestAnimationFrame);
                 document.querySelector(css).click();
-                await new Promise((next) => setTimeout(next));
+                await new Promise(requestAnimationFrame);
             }}
             }})().then(done);"
         ));

@@ -247,7 +247,7 @@ fn who_subscribes_when_all_is_over_hears_how_it_went() {
 fn a_theme_that_the_host_chooses_is_in_force_at_once_and_for_other_runs_too() {
     let page = Page::blank();
     page.set_size(1280, 800);
-    host(&page, &frame("/embed/lab/bully?seed=1", SANDBOX));
+    host(&page, &frame("/embed/lab/raft?seed=1", SANDBOX));
     greet(&page);
     let theme = "document.documentElement.dataset.theme";
     let size = "document.querySelector('.stage-picture').style.getPropertyValue('--u')";

@@ -54,9 +54,12 @@ impl Student {
             }
             return self.page.click(name);
         }
-        self.goes_to_the_stage();
-        self.presses("Deselect");
-        let first = self.page.focused().expect("something has the focus").name;
+        // On a lab's own picture, the focus selects nothing.
+        if self.page.eval("!!document.querySelector('.parts-stage')") == false {
+            self.goes_to_the_stage();
+            self.presses("Deselect");
+        }
+        let first = self.page.focused().map(|it| it.name).unwrap_or_default();
         if !first.starts_with(name.trim_end_matches('…')) {
             self.page.tab_to(name);
         }

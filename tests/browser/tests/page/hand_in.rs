@@ -21,8 +21,8 @@ fn handed_in(page: &Page, name: &str) -> String {
 }
 
 fn cells(page: &Page) -> Vec<String> {
-    let cells =
-        page.eval("[...document.querySelectorAll('.grade td')].map(cell => cell.textContent)");
+    let cells = page
+        .eval("[...document.querySelectorAll('.grade td')].map(cell => cell.textContent.trim())");
     let cells = cells.as_array().expect("there is a table").iter();
     cells.map(|cell| cell.as_str().unwrap_or_default().to_string()).collect()
 }

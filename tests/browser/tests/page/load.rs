@@ -14,6 +14,9 @@ const LAB: u64 = 800_000;
 /// What the interpreter adds, in the one lab that has it.
 const INTERPRETER: u64 = 1_300_000;
 
+/// What a frame adds: its options, and the messages to and from its host.
+const FRAMING: u64 = 70_000;
+
 /// A run that people share, in the lab that weighs most: it brings what reads acts.
 const SHARED: &str = "#/lab/raft?seed=42&f=k1@1000~r1@1350~p12-345@1700~h@2050";
 
@@ -59,7 +62,8 @@ fn every_lab_that_is_opened_directly_is_within_the_budget() {
         .collect();
     let fits = |(bytes, route): &(u64, String)| {
         let interprets = route.contains("/workbench");
-        (200_000..=LAB + if interprets { INTERPRETER } else { 0 }).contains(bytes)
+        let framing = if route.contains("/embed/") { FRAMING } else { 0 };
+        (200_000..=LAB + framing + if interprets { INTERPRETER } else { 0 }).contains(bytes)
     };
     assert!(sizes.iter().all(fits), "allowed are {LAB}: {sizes:#?}");
 }

@@ -158,6 +158,9 @@ fn plays_a_lab_and_a_lesson(browser: Browser) {
     for rung in ["Give me a hint", "Show me where to look", "Show me how"] {
         page.click(rung);
     }
+    if page.has("Play") {
+        page.click("Play");
+    }
     page.wait_for_text("Three. A write is safe");
     page.click("Next");
     page.wait_for_text("Two sides");
