@@ -41,7 +41,7 @@ pub fn worksheet(
             copy == Copy::Sheet && place < last && matches!(leaf.then, OnPaper::Question(_));
         html.push_str(&card(leaf, copy));
         if turns {
-            html.push_str("<p class=\"turn\">Answer before you turn the page.</p>");
+            html.push_str("<p class=\"turn\">Cover what follows until you have answered.</p>");
         }
     }
     Ok(html + "</article>\n")
@@ -108,7 +108,7 @@ fn ask(mut question: PaperQuestion, copy: Copy) -> String {
         Copy::Key => format!("<div class=\"answer\">{}</div>", paragraphs(&question.answer)),
     };
     let text = escaped(&question.text);
-    format!("{picture}<div class=\"ask\"><h3>{text}</h3><ol>{choices}</ol>{rest}</div>")
+    format!("<div class=\"ask\">{picture}<h3>{text}</h3><ol>{choices}</ol>{rest}</div>")
 }
 
 fn offer(choice: &PaperChoice, copy: Copy) -> String {

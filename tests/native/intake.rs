@@ -204,7 +204,9 @@ fn a_teacher_is_told_what_a_lesson_will_not_do() {
         warnings(&text("hash-in-text.txt")).iter().map(|it| it.line).collect::<Vec<_>>(),
         [4]
     );
-    assert_eq!(check(&text("allow-word.txt"), ALL), []);
+    for name in ["allow-word.txt", "pick-rule-word.txt"] {
+        assert_eq!(check(&text(name), ALL), [], "{name}");
+    }
 }
 
 /// A way in which a file travels. It gives the new name and content.

@@ -32,6 +32,8 @@ pub struct Button {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Spotlight {
     pub nodes: Vec<NodeId>,
+    /// Links, whose ends are also among the nodes.
+    pub links: Vec<(NodeId, NodeId)>,
     /// The names in the [`Key`]s of other parts.
     pub parts: Vec<String>,
 }
@@ -60,13 +62,19 @@ pub struct Ending {
 }
 
 impl Spotlight {
-    /// Resolves each target to a node, to the node that has this role now, or else to the name of a part.
+    /// Resolves each target to a node or the one with this role now, to a link between two (`n1-leader`), or else to the name of a part.
     pub fn new(targets: &[String], run: &dyn Run) -> Spotlight {
         let mut spotlight = Spotlight::default();
+        let node = |word: &str| word.parse().ok().or_else(|| run.find(word));
         for target in targets {
-            match target.parse().ok().or_else(|| run.find(target)) {
-                Some(node) => spotlight.nodes.push(node),
-                None => spotlight.parts.push(target.clone()),
+            let link = target.split_once('-').and_then(|(a, b)| node(a).zip(node(b)));
+            match (node(target), link) {
+                (Some(node), _) => spotlight.nodes.push(node),
+                (None, Some((a, b))) => {
+                    spotlight.nodes.extend([a, b]);
+                    spotlight.links.push((a, b));
+                }
+                (None, None) => spotlight.parts.push(target.clone()),
             }
         }
         spotlight

@@ -245,7 +245,7 @@ impl Hero {
             lit: None,
             pointed: false,
             moving: true,
-            spotlight: Vec::new(),
+            spotlight: Default::default(),
             is_toy: true,
             measured: view.measured.0,
             place: view.places.0.clone(),

@@ -165,7 +165,7 @@ impl Player {
             lit: view.lit_node(self.session(side), lit),
             pointed: lit.is_some(),
             moving: self.playback.is_playing(),
-            spotlight: spotlight.nodes,
+            spotlight,
             is_toy: false,
             measured: view.measured.0,
             place: view.places.0.clone(),

@@ -19,6 +19,7 @@ use crate::browser;
 use crate::piece::{Piece, keyed, piece};
 
 use faultline_draw::{Detail, Flow, NodeCard, Ring, caption, label_of_node, log_rows, traffic};
+use faultline_play::lesson::Spotlight;
 use faultline_play::words::{groups_apart, node_name};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, NodeId, Scene, Step};
@@ -52,7 +53,7 @@ pub struct Stage {
     /// Whether the only trace is of a step that is pointed at.
     pub pointed: bool,
     /// The nodes that a lesson points at.
-    pub spotlight: Vec<NodeId>,
+    pub spotlight: Spotlight,
     /// Whether time runs.
     pub moving: bool,
     /// Whether a click on a node kills or restarts it, and nothing can be selected: as on the front page.
@@ -82,6 +83,7 @@ fn view(props: &Stage) -> Html {
     let (width, height) = (px(ring.width), px(ring.height));
     let view = format!("0 0 {width} {height}");
     let ties = Ties {
+        lit: props.spotlight.links.clone(),
         scene: scene.clone(),
         ring: ring.clone(),
         selection: *selection,
@@ -192,7 +194,7 @@ fn faces(props: &Stage) -> Vec<Face> {
                 && node.view.look != Look::Client,
             is_selected: props.selection == Selection::Node(node.id),
             is_lit: props.lit == Some(node.id) && props.pointed
-                || props.spotlight.contains(&node.id),
+                || props.spotlight.nodes.contains(&node.id),
             group: match &props.groups {
                 Some(groups) => groups.letter(node.id),
                 None => apart.iter().find(|(id, _)| *id == node.id).map(|(_, letter)| *letter),

@@ -16,6 +16,8 @@ use crate::state::{Choose, Groups, Msg, Selection};
 
 #[derive(PartialEq)]
 pub struct Ties {
+    /// The links that a lesson points at.
+    pub lit: Vec<(NodeId, NodeId)>,
     pub scene: Shared<Scene>,
     pub ring: Shared<Ring>,
     pub selection: Selection,
@@ -36,6 +38,7 @@ fn ties(props: &Ties) -> Html {
     let notes = link_notes(&props.scene, &props.ring);
     html! {
         <g class="ties">
+            <g>{ for props.lit.iter().map(|&(a, b)| rim_to_rim(&props.ring, a, b)).map(|(from, to)| line("lit-link", from, to)) }</g>
             <g>{ for props.ring.borders.iter().map(|&(from, to)| crack(from, to, 11.0 * props.ring.unit)) }</g>
             <g>{ for props.ring.regions.iter().map(|region| html! {
                 <text class="region-words" x={px(region.label.x)} y={px(region.label.y)}>{ &region.text }</text>
@@ -74,7 +77,7 @@ fn pairs(scene: &Scene, ring: &Ring) -> Vec<(NodeId, NodeId)> {
 }
 
 fn tie(props: &Ties, a: NodeId, b: NodeId, notes: &[LinkNote]) -> TiePicture {
-    let Ties { scene, ring, selection, groups, dispatch } = props;
+    let Ties { scene, ring, selection, groups, dispatch, .. } = props;
     let apart = groups.as_ref().is_some_and(|groups| groups.are_apart(a, b));
     let is_own = |(from, to): (NodeId, NodeId)| (from, to) == (a, b) || (to, from) == (a, b);
     let own = |link: &&SceneLink| is_own((link.from, link.to));

@@ -277,3 +277,14 @@ fn a_programming_assignment_is_listed_with_its_topic() {
     assert_eq!(ids("raft").last(), Some(&"one-leader-per-term"));
     assert_eq!(ids("workbench"), ["two-winners", "one-crash-too-many"]);
 }
+
+#[test]
+fn a_spotlight_on_a_link_covers_its_ends() {
+    let text =
+        "lesson T\nlab raft seed=1 load=0\nstep A\nwhen agreed: say Look.\nspotlight c1-leader\n";
+    let (playing, session) = Playing::begin(read(text, ALL).unwrap(), 0).unwrap();
+    let ends = (NodeId::client(1), session.find("leader").unwrap());
+    let spotlight = playing.guidance().spotlight;
+    assert_eq!((spotlight.links, spotlight.nodes), (vec![ends], vec![ends.0, ends.1]));
+    assert!(check(&text.replace("c1-", "n9-"), ALL)[0].message.contains("there is no n9"));
+}
