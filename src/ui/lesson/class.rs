@@ -1,6 +1,7 @@
 //! A lesson before a class: large letters, a clicker, and hands that are counted before and after people have talked.
 
 use gloo_events::EventListener;
+use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::html::Scope;
 use yew::prelude::{Callback, Event, Html, MouseEvent, classes, html};
@@ -273,4 +274,19 @@ pub fn code(link: &Link) -> Html {
         Callback::from(move |_: Msg| closes.send_message(LessonMsg::Class(ClassMsg::Code(false))));
     let code = later(vec![&SHARE], move || (SHARE.get().code)(&url));
     html! { <div class="wall">{ dialog("Take this lesson yourself", &close, code) }</div> }
+}
+
+/// Makes the card's text as large as it can be without scrolling, which a clicker cannot do.
+pub fn fit_card() {
+    let card = browser::find(".in-class .lesson-card");
+    let Some(card) = card.and_then(|card| card.dyn_into::<web_sys::HtmlElement>().ok()) else {
+        return;
+    };
+    for factor in ["1", ".92", ".84", ".77", ".7", ".64", ".58"] {
+        // An element always takes a custom property.
+        let _ = card.style().set_property("--fit", factor);
+        if card.scroll_height() <= card.client_height() + 1 {
+            break;
+        }
+    }
 }

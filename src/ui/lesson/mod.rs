@@ -295,6 +295,9 @@ impl Component for Lesson {
     }
 
     fn rendered(&mut self, _ctx: &Context<Lesson>, _first: bool) {
+        if self.class.is_some() {
+            class::fit_card();
+        }
         if let Some(focus) = self.focus.take() {
             browser::focus(focus);
         }

@@ -156,3 +156,23 @@ fn a_class_raises_its_hands_talks_and_raises_them_again_with_a_clicker_alone() {
     page.wait_for_text("Step 1 of 6");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
+
+#[test]
+fn in_class_no_card_is_cut_off_on_a_small_projector() {
+    let page = Page::blank();
+    page.set_size(1024, 768);
+    let all = faultline::play::lesson::LESSONS.iter().map(|lesson| lesson.id);
+    for id in all.filter(|id| crate::sample::is_full() || *id == "who-has-the-newest") {
+        page.goto(&format!("#/learn/{id}?class=on&theme=projector"));
+        page.wait_until("the card", "document.querySelector('.in-class .lesson-card')");
+        for press in 0..12 {
+            page.next_frame();
+            let hidden = page.eval("(card => card.scrollHeight - card.clientHeight)(document.querySelector('.lesson-card'))");
+            assert!(
+                hidden.as_i64() <= Some(1),
+                "{id}, after {press} presses: {hidden} px are cut off"
+            );
+            page.press("PageDown");
+        }
+    }
+}
