@@ -53,7 +53,10 @@ pub fn command(event: &KeyboardEvent, letters: bool) -> Option<Command> {
     };
     let native = matches!(press.key, " " | "Enter") || press.key.starts_with("Arrow");
     let scrolls = press.key.starts_with("Page") && browser::focus_is_in(SCROLLS);
-    if scrolls || native && browser::focus_is_in("[data-dock]") {
+    // Enter presses a part of a picture. On one that is selected already, it leads to the actions.
+    let presses_part =
+        press.key == "Enter" && browser::focus_is_in(".part-spot[aria-pressed=false]");
+    if scrolls || presses_part || native && browser::focus_is_in("[data-dock]") {
         return None;
     }
     let command = keys::command(&press)?;

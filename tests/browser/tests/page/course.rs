@@ -47,13 +47,13 @@ fn what_was_done_is_taken_along_as_a_text_and_stays() {
     page.set_value("What you have done", "> leader-in-the-minority: done\n> slow-or-wrong: step 3");
     page.click("Add this progress");
     page.wait_for_text("You have done 1 of");
-    page.control("1 of 3 done: lesson and challenges of Raft");
+    page.control("1 of 4 done: lesson and challenges of Raft");
     // Whoever begins it again has still done it.
     page.goto("#/learn/leader-in-the-minority");
     page.wait_for_text("How many can fail?");
     page.goto("#/lab/raft");
     page.click("Faultline: all labs");
-    page.control("1 of 3 done: lesson and challenges of Raft");
+    page.control("1 of 4 done: lesson and challenges of Raft");
     page.wait_until("its place in the course", "!!document.activeElement.closest('#course-raft')");
     page.eval("document.querySelector('.resume').click()");
     page.wait_for_text("Step 3 of");

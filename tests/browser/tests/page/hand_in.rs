@@ -140,6 +140,7 @@ fn a_moodle_archive_and_its_worksheet_give_the_sheet_to_upload() {
 #[test]
 fn homework_shows_no_solution_and_keeps_each_learners_work() {
     let page = Page::open("#/learn/what-goes-first");
+    page.set_size(1440, 1000);
     page.choose("Menu", "Share, embed or package");
     page.click("Homework: ask for the learner's name, and show no solutions");
     let link = "[...document.querySelectorAll('input')].some(it => it.value.endsWith('/learn/what-goes-first?homework=1'))";

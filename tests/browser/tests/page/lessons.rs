@@ -87,7 +87,7 @@ fn through_a_lesson(size: (u32, u32)) {
     page.wait_for_text("how many follow");
     page.wait_for_text("3 of 4 predictions right, 1 of 2 tasks solved, 1 shown");
     press(&page, "All lessons");
-    page.control("1 of 3 done: lesson and challenges of Raft");
+    page.control("1 of 4 done: lesson and challenges of Raft");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 

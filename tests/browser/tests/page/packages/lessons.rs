@@ -12,8 +12,10 @@ const LESSON: &str = "lesson Majorities\nlab raft seed=1 load=0\nstep Five\nwhen
     right Four\nwrong Six\nanswer More than half again.\n";
 
 fn own_lesson() -> Item {
-    let query =
-        url::form_urlencoded::Serializer::new(String::new()).append_pair("script", LESSON).finish();
+    let query = url::form_urlencoded::Serializer::new(String::new())
+        .append_pair("script", LESSON)
+        .finish()
+        .replace('+', "%20");
     Item { title: "Majorities".into(), hash: format!("/embed/learn?{query}"), is_challenge: false }
 }
 
