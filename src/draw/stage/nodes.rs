@@ -145,7 +145,7 @@ impl Canvas<'_> {
             let area = free.unwrap_or(areas[3]);
             canvas.sign(area.at(0.0, 0.5).moved(size / 2.0, 0.0), size, Sign::Wrong);
             if free.is_some() {
-                canvas.text(area.at(1.0, 0.5), &text, font, Anchor::End);
+                canvas.text(area.at(0.0, 0.5).moved(size + 6.0, 0.0), &text, font, Anchor::Start);
             }
         });
     }
