@@ -133,6 +133,7 @@ pub static LAB: Lab = Lab {
         "two-histories": "Two histories", 5 minutes;
     },
     earlier: faultline_kit::earlier! {
+        "two-histories" from "523e26e";
         "who-lies" from "523e26e";
     },
     notes: include_str!("notes.md"),

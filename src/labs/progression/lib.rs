@@ -98,6 +98,7 @@ pub static LAB: Lab = Lab {
         "silence-spreads": "Silence spreads", 4 minutes;
     },
     earlier: faultline_kit::earlier! {
+        "silence-spreads" from "523e26e";
         "night-watch" from "523e26e";
         "a-quiet-night-and-a-sale" from "523e26e";
     },

@@ -113,6 +113,7 @@ pub static LAB: Lab = Lab {
         "one-disk-and-one-sector": "One disk and one sector", 4 minutes;
     },
     earlier: faultline_kit::earlier! {
+        "one-disk-and-one-sector" from "523e26e";
         "the-wrong-two" from "523e26e";
         "any-two-of-four" from "523e26e";
     },

@@ -182,7 +182,7 @@ fn sayings(world: &Path, shop: &Gateway, last: Counts) -> Option<Saying> {
             "The simple forms need hardly any thread time.",
         ),
         (_, false) => (
-            format!("{gone}: no {either}, {all}"),
+            format!("{gone}, so the page has no {either}, {all}"),
             "The feature that loses users the least value per millisecond goes first.",
         ),
         (_, true) if last.bad > 0 => (

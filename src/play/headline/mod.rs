@@ -84,7 +84,7 @@ fn calm(scene: &Scene) -> Saying {
         _ if scene.time == Time::ZERO => "Everything is about to begin",
         (true, true) => "Everything works",
         (true, false) => "Everything works again",
-        (false, _) => "The system goes on",
+        (false, _) => "The system keeps running",
     };
     let borne = scene.faults.iter().filter(|fault| !fault.present).count();
     let more = match (sound, borne) {

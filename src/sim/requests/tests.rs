@@ -73,6 +73,9 @@ fn a_wrong_item_keeps_failing_while_other_items_are_served() {
     }
     log.send(Request::new(0, PATIENCE));
     assert_eq!(at(&mut log, 101).service().failing, 3);
+    log.send(Request::new(1, PATIENCE).client(1));
+    log.answer(1, Outcome::Correct);
+    assert_eq!(log.service().failing, 1, "only the item of the stuck request fails");
 }
 
 #[test]

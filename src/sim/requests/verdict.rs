@@ -43,9 +43,12 @@ impl RequestLog {
                 (users, failing.count() as u32, total as u32)
             }
             Audience::Items(users, total) => {
-                let is_silent =
-                    !self.overdue.is_empty() || self.latest.last == Some(Outcome::Unanswered);
-                let failing = self.experiences.iter().filter(|it| is_silent || is_failing(it));
+                // A request that is stuck while others are served fails only its own item.
+                let is_silent = self.latest.last == Some(Outcome::Unanswered);
+                let waits = |item| self.overdue.iter().any(|overdue| overdue.client == item);
+                let items = self.experiences.iter().enumerate();
+                let failing =
+                    items.filter(|(item, it)| is_silent || is_failing(it) || waits(*item));
                 (users, failing.count() as u32, total as u32)
             }
             Audience::Crowd(users) => {

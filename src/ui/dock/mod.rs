@@ -46,6 +46,11 @@ impl Piece for Dock {
     fn html(&self) -> Html {
         let (mode, content) = match (&self.groups, self.selection) {
             (None, Selection::Nothing) => ("idle", self.idle()),
+            // A task's buttons stay at hand while something is selected.
+            (None, _) if self.is_task && self.room != Layout::Phone => {
+                let offers = self.acts.iter().map(|act| self.offer(act, false));
+                ("busy", html! { <>{ selection::actions(self) }<>{ for offers }</></> })
+            }
             (None | Some(_), _) => ("busy", selection::actions(self)),
         };
         html! {

@@ -402,7 +402,7 @@ const POINTS: &[Point] = &[
     (
         "lab toggle seed=1",
         &[("Take away 4 of 9 threads", 6_000)],
-        "4 threads are gone: no recommendations",
+        "4 threads are gone, so the page has no recommendations",
     ),
     (
         "lab heartbeat seed=1",
