@@ -268,11 +268,13 @@ mod tests {
             brotli::BrotliCompress(&mut poster.as_bytes(), &mut packed, &params).unwrap();
             assert!(packed.len() < 4_000, "{}: {} bytes", lab.id, packed.len());
             let preview = usvg::Tree::from_str(&preview(lab).unwrap(), &fonts).unwrap();
-            // The words come after two backgrounds and before the picture, and end to its left.
-            let children = preview.root().children();
-            let (words, width) = (&children[2..children.len() - 1], 590.0);
-            let fits = |line: &usvg::Node| (1.0..width).contains(&line.bounding_box().right());
-            assert!(words.iter().all(fits), "{}: {words:?}", lab.id);
+            let [_background, title, sentence, stage] = preview.root().children() else {
+                panic!("{}: a preview has two lines and a stage", lab.id);
+            };
+            for part in [title, sentence, stage].map(usvg::Node::abs_bounding_box) {
+                let fits = part.right() <= PREVIEW.0 as f32 && part.bottom() <= PREVIEW.1 as f32;
+                assert!(fits && part.width() > 100.0, "{}: {part:?}", lab.id);
+            }
         }
     }
 }

@@ -727,13 +727,16 @@ fn a_second_fault_of_a_node_that_has_recovered_is_told_as_its_own() {
     run.apply(&Input::Crash(N2)).unwrap();
     run_to(&mut run, 900);
     run.apply(&Input::Restart(N2)).unwrap();
-    assert!(stages(&run)[0].contains(&Stage::Recovered), "it is served at once");
+    assert!(!stages(&run)[0].contains(&Stage::Recovered), "the failure may only be pausing");
+    run_to(&mut run, 2_000);
+    assert!(stages(&run)[0].contains(&Stage::Recovered));
     run.apply(&Input::Crash(N2)).unwrap();
     run.apply(&Input::Restart(N2)).unwrap();
-    run_to(&mut run, 3_000);
-    for fault in run.faults() {
+    run_to(&mut run, 4_000);
+    assert_eq!(run.faults().len(), 2);
+    for (fault, restart) in run.faults().iter().zip([900_000, 2_000_000]) {
         let recovered = fault.reached(Stage::Recovered).expect("it has recovered");
-        assert_eq!(recovered.time, Time(900_000));
+        assert_eq!(recovered.time, Time(restart));
         let times = fault.history.iter().filter(|r| r.stage == Stage::Recovered).count();
         assert_eq!(times, 1);
     }
@@ -765,11 +768,10 @@ fn what_is_done_to_a_message_is_there_until_the_message_comes() {
     run.apply(&Input::Delay(id, Span::from_ms(2_000))).unwrap();
     run_to(&mut run, 1_500);
     assert!(run.faults()[0].present);
-    assert_eq!(stages(&run), [[Stage::Introduced, Stage::Latent]]);
+    // The message is overdue, so the fault is active, but nobody needs it.
+    assert_eq!(stages(&run), [[Stage::Introduced, Stage::Activated, Stage::Masked]]);
     run_to(&mut run, 2_100);
     assert!(!run.faults()[0].present);
-    assert_eq!(run.faults()[0].stage(), Stage::Activated);
-    assert!(run.faults()[0].history[2].note.ends_with("arrived at another time"));
 }
 
 #[test]
