@@ -187,7 +187,13 @@ impl Student {
         let new = new.name.trim_start_matches("Node ").split(',').next().expect("it has a number");
         self.sends(new, "put x 222");
         self.acts("Heal the network");
-        self.plays_until("is the leader (term 2)");
+        // The old leader steps down at once, but its log is repaired only some heartbeats later.
+        let clock = "parseFloat(document.querySelector('[data-clock]').textContent)";
+        let healed = self.page.eval(clock);
+        self.presses("Play");
+        self.page.wait_until("the repair", &format!("{clock} > {healed} + 0.3"));
+        self.pauses();
+        self.reads("is the leader (term 2)");
         self.opens_tab("Events");
         self.writes("Find an event", "deletes");
         self.reads("put x 111");
