@@ -12,7 +12,7 @@ use faultline_sim::{Cause, MessageLabel, NodeId, Scene, Step, StepIndex, Time, T
 
 use crate::loss_at;
 
-/// So many routine rounds in a row are folded.
+/// The number of consecutive routine rounds that are folded.
 const ROUNDS_MIN: usize = 3;
 
 /// Up to so many nodes all have a column. Of more, only those that the rows are about, up to the second number.
@@ -38,7 +38,7 @@ pub struct SequenceRow {
     pub content: RowContent,
 }
 
-/// What a row shows.
+/// The content of a row.
 #[derive(Clone, Debug, PartialEq)]
 pub enum RowContent {
     Message {
@@ -67,7 +67,7 @@ pub enum RowContent {
     },
 }
 
-/// What makes an event worth a row.
+/// The reason why an event gets a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
     Fault,

@@ -58,7 +58,7 @@ impl Route {
     /// Whether the page stands in a frame of somebody else's.
     pub fn is_embedded(&self) -> bool {
         match self {
-            Route::Learn(_) | Route::Written(_) => browser::hash().starts_with("/embed/"),
+            Route::Learn(_) | Route::Written(_) => is_framed(),
             _ => matches!(self, Route::Embed { .. } | Route::Compare { framed: true, .. }),
         }
     }
@@ -169,6 +169,11 @@ impl Request {
 pub fn parameter(name: &str) -> Option<String> {
     let hash = browser::hash();
     pairs(hash.split_once('?')?.1).into_iter().find(|(own, _)| own == name).map(|(_, value)| value)
+}
+
+/// Returns whether the present address is that of a frame.
+pub fn is_framed() -> bool {
+    browser::hash().starts_with("/embed/")
 }
 
 /// The address of a lesson.

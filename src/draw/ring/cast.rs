@@ -3,7 +3,7 @@
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Look, NodeId, Panel, Scene};
 
-/// Who stands where, roughly.
+/// The approximate position of each node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cast {
     /// On the ring, in order; or all of the columns.

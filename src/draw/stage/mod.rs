@@ -7,7 +7,7 @@
 //!
 //! Each kind of part is a function in `parts` that returns nested frames. `fit` finds the largest scale at which
 //! they have room, and `wires` connects them afterwards. A picture depends only on the scene and the room, so it is
-//! made anew for every frame of an animation. A mark that was there before has the same key.
+//! rebuilt for every frame of an animation. A mark that was there before has the same key.
 
 mod canvas;
 mod fit;

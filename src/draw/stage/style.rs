@@ -10,7 +10,7 @@ use super::palette::{Paint, palette};
 /// Minimum size of any text, in CSS pixels.
 const FONT_MIN: f64 = 12.0;
 
-/// What all parts of one picture share.
+/// The scene, scale and orientation of one picture.
 #[derive(Clone, Copy)]
 pub(super) struct Style<'a> {
     pub scene: &'a Scene,

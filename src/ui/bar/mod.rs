@@ -13,7 +13,7 @@ use faultline_play::course::lessons_of;
 use crate::parts::menu::Item;
 use crate::parts::{Icon, Menu, brand};
 use crate::piece::Piece;
-use crate::route::{course_hash, lab_hash, learn_hash, teach_hash};
+use crate::route::{course_hash, is_framed, lab_hash, learn_hash, teach_hash};
 use crate::settings::Settings;
 use crate::shared::Shared;
 use crate::state::{Edit, Layout, Msg, Play, Say, Sheet, Show, Tab, Versus};
@@ -75,7 +75,7 @@ impl Piece for Bar {
         let first = html! { for items in moved.into_iter().flatten() { { items }<hr /> } };
         html! {
             <header class="bar">
-                if !is_framed() {
+                if !(is_framed() && matches!(self.subject, Subject::Lesson(..))) {
                     { brand(format!("#{}", course_hash(self.lab.id))) }
                 }
                 { self.title() }
@@ -240,10 +240,4 @@ impl Bar {
             </>
         }
     }
-}
-
-/// Returns whether this is a lesson in a frame, from which nothing leads away.
-fn is_framed() -> bool {
-    let hash = crate::browser::hash();
-    hash.starts_with("/embed/learn")
 }

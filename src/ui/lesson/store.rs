@@ -5,16 +5,13 @@ use std::cell::RefCell;
 use faultline_play::lesson::Saved;
 
 use crate::browser;
+pub use crate::route::is_framed;
 use crate::route::parameter;
 
 thread_local! {
     /// What a lesson in a frame has kept, beginning with the `state` of its address.
     static SAVED: RefCell<Saved> =
         RefCell::new(parameter("state").and_then(|text| Saved::read(&text)).unwrap_or_default());
-}
-
-pub fn is_framed() -> bool {
-    browser::hash().starts_with("/embed/")
 }
 
 pub fn kept(name: &str) -> Option<String> {

@@ -1,4 +1,4 @@
-//! What requests travel on, and what stops them: lanes, levers, walls and barriers.
+//! Lanes for requests, and the levers, walls and barriers that stop them.
 
 use std::f64::consts::PI;
 
