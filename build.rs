@@ -22,12 +22,12 @@ const PACKAGED_PAGE_DIR: &str = "dist";
 
 fn main() {
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
-    if let Err(error) = write(&out) {
+    if let Err(error) = write_page_table(&out) {
         error.to_string().lines().for_each(|line| println!("cargo::error={line}"));
     }
 }
 
-fn write(out: &Path) -> Result<(), Box<dyn Error>> {
+fn write_page_table(out: &Path) -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-env-changed={PAGE_ENV_VAR}");
     let page = match env::var(PAGE_ENV_VAR) {
         _ if env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32" => None,
@@ -35,14 +35,14 @@ fn write(out: &Path) -> Result<(), Box<dyn Error>> {
         Err(_) if Path::new(PACKAGED_PAGE_DIR).join("index.html").exists() => {
             Some(PACKAGED_PAGE_DIR.into())
         }
-        Err(_) if env::var("PROFILE")? == "release" => Some(build(out)?),
+        Err(_) if env::var("PROFILE")? == "release" => Some(build_page(out)?),
         _ => None,
     };
     let mut files = Vec::new();
     if let Some(page) = page {
         println!("cargo::rerun-if-changed={}", page.display());
         let page = page.canonicalize().map_err(|error| format!("{}: {error}", page.display()))?;
-        list(&page, "", &mut files)?;
+        collect_files(&page, "", &mut files)?;
         files.sort();
     }
     let lines = files.iter().map(|(name, file)| format!("({name:?}, include_bytes!({file:?})),\n"));
@@ -51,16 +51,16 @@ fn write(out: &Path) -> Result<(), Box<dyn Error>> {
 
 /// Collects each file in a folder as its name in the site and its path. Skips the precompressed copies, which are only
 /// for web hosts.
-fn list(
+fn collect_files(
     folder: &Path,
-    place: &str,
+    prefix: &str,
     files: &mut Vec<(String, PathBuf)>,
 ) -> Result<(), Box<dyn Error>> {
     for entry in fs::read_dir(folder)? {
         let path = entry?.path();
-        let name = format!("{place}{}", path.file_name().unwrap_or_default().to_string_lossy());
+        let name = format!("{prefix}{}", path.file_name().unwrap_or_default().to_string_lossy());
         if path.is_dir() {
-            list(&path, &format!("{name}/"), files)?;
+            collect_files(&path, &format!("{name}/"), files)?;
         } else if !path.extension().is_some_and(|ending| ending == "br" || ending == "gz") {
             files.push((name, path));
         }
@@ -69,7 +69,7 @@ fn list(
 }
 
 /// Builds the page with `cargo xtask build`, and returns its folder.
-fn build(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
+fn build_page(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
     if !Path::new("xtask").exists() {
         return Err(format!(
             "this package has no page: make it with `cargo xtask package`.\n\

@@ -10,7 +10,7 @@ use faultline::labs;
 use faultline::play::bench::{LAB, LONG_RUN, long_session};
 
 #[test]
-fn a_hundred_thousand_steps_of_raft_are_kept_in_less_than_a_hundred_mebibytes() {
+fn a_raft_history_of_100_000_steps_uses_less_than_100_mib() {
     let before = counting::in_use();
     let mut session = long_session(labs::find(LAB).expect("it is in the catalogue"));
     let kept = counting::in_use() - before;
@@ -25,17 +25,18 @@ fn a_hundred_thousand_steps_of_raft_are_kept_in_less_than_a_hundred_mebibytes() 
 
 /// Each load makes a node's backlog, and therefore each keyframe, grow for as long as the run lasts.
 #[test]
-fn ten_times_the_run_needs_about_ten_times_the_memory() {
+fn memory_grows_linearly_with_run_length() {
     for (lab, name) in
         [("breaker", "pause g1"), ("heartbeat", "slow s1 300ms"), ("raft", "pause n1")]
     {
-        let loads = cost::loads(labs::find(lab).expect("it is in the catalogue"));
+        let loads = cost::workloads(labs::find(lab).expect("it is in the catalogue"));
         let load = loads.iter().find(|load| load.name == name).expect("the lab has this node");
         let (usual, long) = (load.measure(1), load.measure(10));
-        let kept = cost::factor(&usual, &long, |run| run.kept as f64);
+        let kept = cost::growth_factor(&usual, &long, |run| run.retained_bytes as f64);
         assert!(kept < 12.0, "{lab}: {kept} times the memory");
         for (phase, name) in cost::PHASES.iter().enumerate() {
-            let allocated = cost::factor(&usual, &long, |run| run.phases[phase].allocated as f64);
+            let allocated =
+                cost::growth_factor(&usual, &long, |run| run.phases[phase].allocated as f64);
             assert!(allocated < 15.0, "{lab}: {allocated} times the allocations to {name}");
         }
     }

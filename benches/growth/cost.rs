@@ -10,9 +10,9 @@ use faultline::sim::{Input, NodeId, Span, Time};
 
 use crate::counting;
 
-/// The usual length of a run, unless it reaches [`USUAL_STEPS`] earlier.
-const USUAL_LENGTH: Span = Span::from_secs(10);
-const USUAL_STEPS: u64 = 2_000;
+/// The length of a baseline run, unless the run reaches [`BASELINE_STEPS`] earlier.
+const BASELINE_LENGTH: Span = Span::from_secs(10);
+const BASELINE_STEPS: u64 = 2_000;
 
 /// Number of seeks per run.
 const SEEKS: u64 = 16;
@@ -20,13 +20,13 @@ const SEEKS: u64 = 16;
 /// The names of the entries of [`RunCost::phases`].
 pub const PHASES: [&str; 4] = ["run", "record", "seek", "show"];
 
-/// A run of the usual length, which can be repeated to make a longer one.
-pub struct Load {
+/// A run of the baseline length, which can be repeated to make a longer run.
+pub struct Workload {
     /// Name in the report.
     pub name: String,
     setup: Setup,
     length: Span,
-    /// Each repetition applies these again, unless the world rejects them.
+    /// The timed actions. Each repetition applies them again, and skips those that the world rejects.
     actions: Vec<(Time, Input)>,
 }
 
@@ -41,22 +41,23 @@ pub struct Cost {
 /// The cost of a run.
 pub struct RunCost {
     pub steps: u64,
-    /// Simulating it, recording it in a session, seeking in it, and building its last scene and its timeline's data.
+    /// The cost of each phase: simulating the run, recording it in a session, seeking in it, and building its last
+    /// scene and its timeline's data.
     pub phases: [Cost; 4],
     /// Bytes that the session holds at the end.
-    pub kept: usize,
+    pub retained_bytes: usize,
 }
 
 /// Returns a lab's loads: no action, random actions, and faults that never end.
-pub fn loads(lab: &'static Lab) -> Vec<Load> {
+pub fn workloads(lab: &'static Lab) -> Vec<Workload> {
     let setup = Setup::new(lab, 42);
     let mut run = setup.start().expect("the default setup is valid");
-    let end = Time::ZERO + USUAL_LENGTH;
-    while run.next_step() < USUAL_STEPS && run.next_at().is_some_and(|next| next <= end) {
+    let end = Time::ZERO + BASELINE_LENGTH;
+    while run.next_step() < BASELINE_STEPS && run.next_at().is_some_and(|next| next <= end) {
         run.skip();
     }
-    let length = if run.next_step() < USUAL_STEPS { USUAL_LENGTH } else { Span(run.now().0) };
-    let load = |name, actions| Load { name, setup: setup.clone(), length, actions };
+    let length = if run.next_step() < BASELINE_STEPS { BASELINE_LENGTH } else { Span(run.now().0) };
+    let load = |name, actions| Workload { name, setup: setup.clone(), length, actions };
 
     let plan = Attack { time: length, pace: Span(length.0 / 40), wipe: false };
     let random = attack(&setup, 1, plan).expect("the default setup is valid").acts;
@@ -74,7 +75,7 @@ pub fn loads(lab: &'static Lab) -> Vec<Load> {
     loads
 }
 
-impl Load {
+impl Workload {
     /// Measures a run with this many repetitions of the load.
     pub fn measure(&self, repetitions: u64) -> RunCost {
         let end = Time(self.length.0 * repetitions);
@@ -82,7 +83,7 @@ impl Load {
             let offsets = (0..repetitions).map(|round| Span(self.length.0 * round));
             offsets.flat_map(|offset| self.actions.iter().map(move |(at, it)| (*at + offset, it)))
         };
-        let running = cost(|| {
+        let running = measure_cost(|| {
             let mut run = self.setup.start().expect("the setup is valid");
             for (time, input) in actions() {
                 run_until(&mut *run, time);
@@ -93,7 +94,7 @@ impl Load {
 
         let before = counting::in_use();
         let mut session = Session::new(self.setup.clone()).expect("the setup is valid");
-        let recording = cost(|| {
+        let recording = measure_cost(|| {
             for (time, input) in actions() {
                 play_until(&mut session, time);
                 session.act(input.clone()).ok();
@@ -102,13 +103,13 @@ impl Load {
         });
         let (steps, kept) = (session.position(), counting::in_use() - before);
 
-        let showing = cost(|| drop(black_box((session.scene(), session.chips()))));
-        let seeking = cost(|| {
+        let showing = measure_cost(|| drop(black_box((session.scene(), session.chips()))));
+        let seeking = measure_cost(|| {
             for seek in 0..SEEKS {
                 session.seek_step(steps * seek / SEEKS);
             }
         });
-        RunCost { steps, phases: [running, recording, seeking, showing], kept }
+        RunCost { steps, phases: [running, recording, seeking, showing], retained_bytes: kept }
     }
 }
 
@@ -116,15 +117,19 @@ fn play_until(session: &mut Session, time: Time) {
     while session.seek_time(time).halt == Halt::Busy {}
 }
 
-fn cost(work: impl FnOnce()) -> Cost {
+fn measure_cost(work: impl FnOnce()) -> Cost {
     let (start, before) = (Instant::now(), counting::allocated());
     work();
     Cost { seconds: start.elapsed().as_secs_f64(), allocated: counting::allocated() - before }
 }
 
-/// Returns how many times as much the long run costs as the usual one, which has a tenth of its length. If the long run
-/// has more than ten times the steps, the factor is scaled down to ten times.
-pub fn factor(usual: &RunCost, long: &RunCost, of: impl Fn(&RunCost) -> f64) -> f64 {
-    let excess = (long.steps as f64 / (10 * usual.steps) as f64).max(1.0);
-    of(long) / of(usual) / excess
+/// Returns the cost of the long run divided by that of the baseline run, which has a tenth of its length. If the long
+/// run has more than ten times the steps, the result is normalized to ten times the steps.
+pub fn growth_factor(
+    baseline: &RunCost,
+    long: &RunCost,
+    quantity: impl Fn(&RunCost) -> f64,
+) -> f64 {
+    let excess = (long.steps as f64 / (10 * baseline.steps) as f64).max(1.0);
+    quantity(long) / quantity(baseline) / excess
 }

@@ -7,10 +7,10 @@ mod cost;
 #[path = "../world/counting.rs"]
 mod counting;
 
-use cost::{Load, PHASES, RunCost, factor, loads};
+use cost::{PHASES, RunCost, Workload, growth_factor, workloads};
 use faultline::labs;
 
-/// Phases that take less than this many seconds are dominated by noise, so they count as this long.
+/// Minimum time counted for a phase, in seconds. Shorter measurements are dominated by noise.
 const SECONDS_MIN: f64 = 0.001;
 
 fn main() {
@@ -25,28 +25,28 @@ fn main() {
             continue;
         }
         let mut largest = [0.0_f64; 9];
-        for load in loads(lab) {
-            let factors = factors(&load, if has("--long") { 10 } else { 1 });
+        for load in workloads(lab) {
+            let factors = growth_factors(&load, if has("--long") { 10 } else { 1 });
             if has("--all") {
-                print(&format!("{}: {}", lab.id, load.name), &factors);
+                print_row(&format!("{}: {}", lab.id, load.name), &factors);
             }
             largest.iter_mut().zip(factors).for_each(|(max, factor)| *max = max.max(factor));
         }
-        print(lab.id, &largest);
+        print_row(lab.id, &largest);
     }
 }
 
 /// Returns the factors for each phase's time, for each phase's allocations, and for the memory that is kept.
-fn factors(load: &Load, repetitions: u64) -> Vec<f64> {
+fn growth_factors(load: &Workload, repetitions: u64) -> Vec<f64> {
     let (usual, long) = (load.measure(repetitions), load.measure(10 * repetitions));
-    let of = |quantity: &dyn Fn(&RunCost) -> f64| factor(&usual, &long, quantity);
+    let of = |quantity: &dyn Fn(&RunCost) -> f64| growth_factor(&usual, &long, quantity);
     let phases = 0..PHASES.len();
     let times = phases.clone().map(|phase| of(&|run| run.phases[phase].seconds.max(SECONDS_MIN)));
     let bytes = phases.map(|phase| of(&|run| run.phases[phase].allocated as f64));
-    times.chain(bytes).chain([of(&|run| run.kept as f64)]).collect()
+    times.chain(bytes).chain([of(&|run| run.retained_bytes as f64)]).collect()
 }
 
-fn print(name: &str, factors: &[f64]) {
+fn print_row(name: &str, factors: &[f64]) {
     let factors: String = factors.iter().map(|factor| format!("{factor:7.1}")).collect();
     println!("{name:36}{factors}");
 }

@@ -5,6 +5,6 @@ fn main() -> std::process::ExitCode {
     faultline::cli::main()
 }
 
-/// In the browser there is the page.
+/// Does nothing: the WebAssembly build has no command line.
 #[cfg(target_arch = "wasm32")]
 fn main() {}

@@ -9,7 +9,7 @@ use faultline_play::lesson::{self, Card, Checks, Failure, GoalReport, Report};
 use faultline_play::link::Link;
 use faultline_sim::program::ProgramError;
 
-use super::{Code, RunArgs, format_located_error, name, text_of};
+use super::{ExitStatus, RunArgs, display_name, format_located_error, read_text};
 
 /// The address of `faultline serve`, which links point to unless `--site` names another.
 const LOCAL_SITE: &str = "http://127.0.0.1:8080/";
@@ -19,7 +19,7 @@ const LOCAL_SITE: &str = "http://127.0.0.1:8080/";
 struct JsonGoal<'a> {
     goal: &'a str,
     failed_runs: u64,
-    /// The first run that missed it.
+    /// The seed of the first run that missed the goal.
     seed: Option<u64>,
     event: Option<&'a str>,
     error: Option<String>,
@@ -28,7 +28,7 @@ struct JsonGoal<'a> {
 
 /// The last line of the JSON form.
 #[derive(Serialize)]
-struct JsonEnd {
+struct JsonSummary {
     runs: u64,
     passed: u64,
 }
@@ -39,12 +39,12 @@ pub(super) fn check(
     file: &str,
     args: &RunArgs,
     out: &mut impl Write,
-) -> io::Result<Code> {
-    let (title, card) = match card_of(lesson, file, args) {
+) -> io::Result<ExitStatus> {
+    let (title, card) = match load_assignment(lesson, file, args) {
         Ok(found) => found,
         Err(why) => {
             eprintln!("{why}");
-            return Ok(Code::Wrong);
+            return Ok(ExitStatus::InvalidInput);
         }
     };
     let mut checks = Checks::new(&card).expect("the card is an assignment");
@@ -56,18 +56,18 @@ pub(super) fn check(
         for warning in faultline_play::program::warnings(&card.script.setup) {
             eprintln!(
                 "{}:{}: warning: {}",
-                name(file),
+                display_name(file),
                 warning.line().unwrap_or(1),
                 warning.message
             );
         }
-        print(&title, report, file, site, out)?;
+        print_report(&title, report, file, site, out)?;
     }
-    Ok(if report.has_passed() { Code::Well } else { Code::Failed })
+    Ok(if report.has_passed() { ExitStatus::Success } else { ExitStatus::Failed })
 }
 
 /// Returns the lesson's title, and its first assignment with the program in it.
-fn card_of(text: &str, file: &str, args: &RunArgs) -> Result<(String, Card), String> {
+fn load_assignment(text: &str, file: &str, args: &RunArgs) -> Result<(String, Card), String> {
     let changes_run = args.seeds.is_some() || args.variant.is_some() || !args.set.is_empty();
     if changes_run || args.export.is_some() || args.changes {
         return Err(
@@ -80,14 +80,15 @@ fn card_of(text: &str, file: &str, args: &RunArgs) -> Result<(String, Card), Str
         lesson = lesson.with_seed(seed);
     }
     let card = lesson.cards.iter().find(|card| Checks::new(card).is_some());
-    let card =
-        card.ok_or_else(|| format!("{} has no programming assignment", name(&args.script)))?;
-    let card =
-        card.with_program(&text_of(file)?).map_err(|why| format!("{}: {why}", name(file)))?;
+    let card = card
+        .ok_or_else(|| format!("{} has no programming assignment", display_name(&args.script)))?;
+    let card = card
+        .with_program(&read_text(file)?)
+        .map_err(|why| format!("{}: {why}", display_name(file)))?;
     Ok((lesson.title, card))
 }
 
-fn print(
+fn print_report(
     title: &str,
     report: &Report,
     file: &str,
@@ -100,7 +101,8 @@ fn print(
             writeln!(out, "  pass  {text}")?;
             continue;
         };
-        let (seed, event) = (failure.script.setup.seed, event(failure).unwrap_or_default());
+        let (seed, event) =
+            (failure.script.setup.seed, deciding_event(failure).unwrap_or_default());
         writeln!(out, "  FAIL  {text}")?;
         writeln!(
             out,
@@ -119,7 +121,7 @@ fn print(
         out,
         "\nWatch the run with seed {}{hint}:\n{}",
         failure.script.setup.seed,
-        link(failure, site)
+        failure_url(failure, site)
     )
 }
 
@@ -128,7 +130,7 @@ fn print_traceback(error: &ProgramError, file: &str, out: &mut impl Write) -> io
     writeln!(out, "\nTraceback (most recent call last):")?;
     for frame in &error.frames {
         let function = frame.function.as_ref().map_or(String::new(), |name| format!(", in {name}"));
-        writeln!(out, "  File \"{}\", line {}{function}", name(file), frame.line)?;
+        writeln!(out, "  File \"{}\", line {}{function}", display_name(file), frame.line)?;
     }
     writeln!(out, "{}", error.message)
 }
@@ -140,22 +142,22 @@ fn print_json(report: &Report, site: &str, out: &mut impl Write) -> io::Result<(
             goal: &goal.text,
             failed_runs: goal.failures,
             seed: failure.map(|it| it.script.setup.seed),
-            event: failure.and_then(event),
+            event: failure.and_then(deciding_event),
             error: failure.and_then(|it| Some(it.error.as_ref()?.to_string())),
-            link: failure.map(|it| link(it, site)),
+            link: failure.map(|it| failure_url(it, site)),
         };
         writeln!(out, "{}", serde_json::to_string(&goal)?)?;
     }
-    let end = JsonEnd { runs: report.total, passed: report.passed };
+    let end = JsonSummary { runs: report.total, passed: report.passed };
     writeln!(out, "{{\"end\":{}}}", serde_json::to_string(&end)?)
 }
 
-fn event(failure: &Failure) -> Option<&str> {
+fn deciding_event(failure: &Failure) -> Option<&str> {
     failure.missed.event.as_ref().map(|(_, event)| event.as_str())
 }
 
 /// Returns the link that opens a failing run at the event that decided it.
-fn link(failure: &Failure, site: &str) -> String {
+fn failure_url(failure: &Failure, site: &str) -> String {
     let at = failure.missed.event.as_ref().map(|(step, _)| step + 1);
     format!("{}#{}", site.trim_end_matches('#'), Link::of_script(&failure.script, at).short_hash())
 }

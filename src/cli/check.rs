@@ -10,7 +10,7 @@ use faultline_play::jobs::Task;
 use faultline_play::{lesson, script};
 
 use super::progress::{self, TaskListJob};
-use super::{CheckArgs, Code, format_located_error, name, text_of};
+use super::{CheckArgs, ExitStatus, display_name, format_located_error, read_text};
 
 /// A text to check, or the reason why it cannot be read.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -38,7 +38,7 @@ impl Task for Document {
         let errors = match self.text {
             Ok(text) if is_rulebook(&text) => Rulebook::parse(&text)
                 .err()
-                .map(|error| format!("{}: {error}", name(file)))
+                .map(|error| format!("{}: {error}", display_name(file)))
                 .into_iter()
                 .collect(),
             Ok(text) if lesson::is_lesson(&text) => {
@@ -54,21 +54,21 @@ impl Task for Document {
                 }
                 errors_in_lesson(file, &text)
             }
-            Ok(text) => errors_in(file, &text),
+            Ok(text) => errors_in_script(file, &text),
             Err(error) => vec![error],
         };
         Findings { warnings, errors }
     }
 }
 
-pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<Code> {
+pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     let given = args.files.iter().map(|file| Document {
         name: file.clone(),
-        text: text_of(file),
+        text: read_text(file),
         is_built_in: false,
     });
     let tasks: Vec<Document> =
-        if args.files.is_empty() { built_in().collect() } else { given.collect() };
+        if args.files.is_empty() { built_in_documents().collect() } else { given.collect() };
     let (bar, mut job) =
         (progress::bar(tasks.len(), "files"), TaskListJob { tasks, outputs: Vec::new() });
     progress::run(&mut job, |_| bar.inc(1));
@@ -84,10 +84,10 @@ pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<Code> 
         eprintln!("{error}");
     }
     match (&args.files[..], valid) {
-        ([one], 1) => writeln!(out, "{} is valid", name(one))?,
+        ([one], 1) => writeln!(out, "{} is valid", display_name(one))?,
         _ => writeln!(out, "{valid} scripts are valid")?,
     }
-    Ok(if errors.is_empty() { Code::Well } else { Code::Wrong })
+    Ok(if errors.is_empty() { ExitStatus::Success } else { ExitStatus::InvalidInput })
 }
 
 /// Returns whether a text is a `rules.txt` rather than a script, that is, whether it starts with a `[rule]` header.
@@ -97,7 +97,7 @@ fn is_rulebook(text: &str) -> bool {
 }
 
 /// Lists all built-in scripts, lessons and challenges.
-fn built_in() -> impl Iterator<Item = Document> {
+fn built_in_documents() -> impl Iterator<Item = Document> {
     let lessons = catalogue::lessons().iter().chain(catalogue::challenges());
     let lessons = lessons
         .map(|it| (format!("{}/{}", it.lab, it.id), lesson::text_of(it.id).unwrap_or_default()));
@@ -118,7 +118,7 @@ fn built_in_scripts(lab: &'static Lab) -> impl Iterator<Item = (String, &'static
     scenarios.chain(witnesses)
 }
 
-fn errors_in(name: &str, text: &str) -> Vec<String> {
+fn errors_in_script(name: &str, text: &str) -> Vec<String> {
     script::check(text).iter().map(|error| format_located_error(name, error)).collect()
 }
 

@@ -7,28 +7,28 @@ use faultline_play::compare::pairs::{PAIRS, find_pair};
 use faultline_play::compare::{Comparison, Figure, Request, Sweep};
 use faultline_play::script::lab_named;
 
-use super::{Code, CompareArgs, text_of};
+use super::{CompareArgs, ExitStatus, read_text};
 
 /// Number of steps simulated per call of `Comparison::prepare`.
-const SLICE: u64 = 100_000;
+const STEPS_PER_SLICE: u64 = 100_000;
 
-pub(super) fn compare(args: &CompareArgs, out: &mut impl Write) -> io::Result<Code> {
-    let done = if args.table { table(args, out) } else { runs(args, out) };
+pub(super) fn compare(args: &CompareArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
+    let done = if args.table { compare_as_table(args, out) } else { compare_runs(args, out) };
     match done {
-        Ok(written) => written.map(|()| Code::Well),
+        Ok(written) => written.map(|()| ExitStatus::Success),
         Err(error) => {
             eprintln!("{error}");
-            Ok(Code::Wrong)
+            Ok(ExitStatus::InvalidInput)
         }
     }
 }
 
 /// The outer error is invalid user input; the inner one is a failure to write the output.
-type Written = Result<io::Result<()>, String>;
+type CommandResult = Result<io::Result<()>, String>;
 
-fn runs(args: &CompareArgs, out: &mut impl Write) -> Written {
+fn compare_runs(args: &CompareArgs, out: &mut impl Write) -> CommandResult {
     let what = lab_named(&args.what).map_or(args.what.as_str(), |lab| lab.id);
-    let request = Request::read(what, &query(args)?, &catalogue::labs())?;
+    let request = Request::read(what, &query_from_args(args)?, &catalogue::labs())?;
     if request.is_other {
         return Err(request.notices.join("\n"));
     }
@@ -36,15 +36,15 @@ fn runs(args: &CompareArgs, out: &mut impl Write) -> Written {
         eprintln!("{notice}");
     }
     let mut comparison = Comparison::new(request.kind, &request.parts)?;
-    while !comparison.prepare(SLICE) {}
+    while !comparison.prepare(STEPS_PER_SLICE) {}
     Ok(print_comparison(&comparison, out))
 }
 
-fn query(args: &CompareArgs) -> Result<Vec<(String, String)>, String> {
+fn query_from_args(args: &CompareArgs) -> Result<Vec<(String, String)>, String> {
     let mut query = Vec::new();
     let mut add = |name: &str, value: String| query.push((name.to_string(), value));
     if let Some(file) = &args.script {
-        add("script", text_of(file)?);
+        add("script", read_text(file)?);
     }
     let named = [("scenario", &args.scenario), ("witness", &args.witness), ("story", &args.story)];
     for (name, value) in named {
@@ -75,7 +75,7 @@ fn print_comparison(comparison: &Comparison, out: &mut impl Write) -> io::Result
             writeln!(out, "{}", difference.sentence(&sides[0].name, &side.name))?;
         }
     }
-    if let Some(parting) = comparison.parting() {
+    if let Some(parting) = comparison.first_divergence() {
         let outcomes_text = sides.iter().zip(&parting.outcomes);
         let led = comparison.is_led();
         let outcomes_text: Vec<String> = outcomes_text
@@ -105,7 +105,7 @@ fn print_metric(figure: &Figure, names: &[&str], out: &mut impl Write) -> io::Re
     writeln!(out, "  {sign} {:<32} {}", figure.name, cells.collect::<Vec<_>>().join("   "))
 }
 
-fn table(args: &CompareArgs, out: &mut impl Write) -> Written {
+fn compare_as_table(args: &CompareArgs, out: &mut impl Write) -> CommandResult {
     let pair = find_pair(&args.what).ok_or_else(|| {
         let pairs: Vec<&str> = PAIRS.iter().map(|pair| pair.id).collect();
         format!("`{}` has no table; {} has", args.what, pairs.join(", "))

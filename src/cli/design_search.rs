@@ -7,7 +7,7 @@ use faultline_kit::design::{DesignSearch, SearchReport};
 use faultline_play::search::DesignJob;
 use serde_json::json;
 
-use super::{Code, progress};
+use super::{ExitStatus, progress};
 
 /// Runs a search to its end and prints the result. A design that recovers from everything counts as a success.
 pub(super) fn run(
@@ -15,7 +15,7 @@ pub(super) fn run(
     search: &mut dyn DesignSearch,
     as_json: bool,
     out: &mut impl Write,
-) -> io::Result<Code> {
+) -> io::Result<ExitStatus> {
     progress::run_with_spinner(&mut DesignJob { setup, search }, |job| {
         format!("{} runs", job.search.runs())
     });
@@ -37,7 +37,7 @@ pub(super) fn run(
         }
         write!(out, "{}", report.script.as_deref().unwrap_or_default())?;
     }
-    Ok(if report.is_broken { Code::Failed } else { Code::Well })
+    Ok(if report.is_broken { ExitStatus::Failed } else { ExitStatus::Success })
 }
 
 fn to_json(report: &SearchReport) -> serde_json::Value {

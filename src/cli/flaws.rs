@@ -7,18 +7,18 @@ use serde::{Deserialize, Serialize};
 use faultline_kit::{Lab, Variant, Witness, catalogue};
 use faultline_play::jobs::{Task, pause};
 use faultline_play::script::{Action, Script};
-use faultline_play::search::{LASTS, Plan, Progress, RUNS_MAX, Search, Target};
+use faultline_play::search::{DEFAULT_FAILURE_DURATION, Plan, Progress, RUNS_MAX, Search, Target};
 
 use super::progress::{self, TaskListJob};
 
 /// The [effort](Search::effort) that is spent on each flaw.
-const EFFORT: u64 = 5_000_000;
+const EFFORT_PER_FLAW: u64 = 5_000_000;
 /// Number of events in a slice of work.
-const SLICE: u64 = 1_000;
+const EVENTS_PER_SLICE: u64 = 1_000;
 
 /// A witness, by its lab's id and its indexes.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-struct Flaw {
+struct FlawSearchTask {
     lab: String,
     variant: usize,
     witness: usize,
@@ -33,7 +33,7 @@ struct FlawResult {
     witness_acts: usize,
 }
 
-impl Flaw {
+impl FlawSearchTask {
     fn resolve(&self) -> (&'static Lab, &'static Variant, &'static Witness) {
         let lab = catalogue::find(&self.lab).expect("every listed lab is loaded");
         let variant = &lab.variants[self.variant];
@@ -41,7 +41,7 @@ impl Flaw {
     }
 }
 
-impl Task for Flaw {
+impl Task for FlawSearchTask {
     type Output = FlawResult;
 
     fn labs(&self) -> Vec<&'static str> {
@@ -56,11 +56,17 @@ impl Task for Flaw {
             script.lines.iter().filter(|line| matches!(line.act, Action::Input(_))).count();
         let target = Target::read(witness.breaks, lab)
             .expect("a witness names an invariant or a goal of its lab");
-        let plan = Plan { setup: script.setup, target, lasts: LASTS, wipe: false, runs: RUNS_MAX };
+        let plan = Plan {
+            setup: script.setup,
+            target,
+            lasts: DEFAULT_FAILURE_DURATION,
+            wipe: false,
+            runs: RUNS_MAX,
+        };
         let mut search = Search::new(plan).expect("the witness starts");
-        while search.advance(SLICE) {
-            if search.effort() >= EFFORT {
-                search.wind_up();
+        while search.advance(EVENTS_PER_SLICE) {
+            if search.effort() >= EFFORT_PER_FLAW {
+                search.stop_exploring();
             }
             pause().await;
         }
@@ -76,7 +82,7 @@ impl Task for Flaw {
 /// Prints a table of the flaws of these labs, or only of their variants with this name.
 pub(super) fn run(
     labs: &[&'static Lab],
-    only: Option<&str>,
+    variant_name: Option<&str>,
     out: &mut impl Write,
 ) -> io::Result<()> {
     let mut tasks = Vec::new();
@@ -85,9 +91,9 @@ pub(super) fn run(
             .variants
             .iter()
             .enumerate()
-            .filter(|(_, it)| only.is_none_or(|name| name == it.name))
+            .filter(|(_, it)| variant_name.is_none_or(|name| name == it.name))
         {
-            tasks.extend((0..it.witnesses.len()).map(|witness| Flaw {
+            tasks.extend((0..it.witnesses.len()).map(|witness| FlawSearchTask {
                 lab: lab.id.into(),
                 variant,
                 witness,

@@ -9,23 +9,23 @@ use serde::Serialize;
 
 use faultline_play::lesson::is_lesson;
 use faultline_play::lesson::submission::{
-    Attempts, ClassList, FILE_MAX, FILE_TOO_LARGE, Grading, csv, gradebook, is_hidden,
+    AttemptPolicy, ClassList, FILE_MAX, FILE_TOO_LARGE, Grading, csv, gradebook, is_hidden,
     questions_csv,
 };
 
-use super::{Code, GradeArgs, progress, text_of};
+use super::{ExitStatus, GradeArgs, progress, read_text};
 
 /// The last line of the JSON form.
 #[derive(Serialize)]
-struct End {
+struct JsonSummary {
     hand_ins: usize,
     /// The number of submissions whose replay confirms their marks.
     as_claimed: usize,
 }
 
-pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<Code> {
+pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     let class = args.class.as_ref().map(|file| {
-        bytes_of(Path::new(file))
+        read_bytes(Path::new(file))
             .and_then(|bytes| Ok(ClassList::read(&bytes)?))
             .map_err(|why| format!("{file}: {why}"))
     });
@@ -33,7 +33,7 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<Code> 
         Ok(class) => class,
         Err(why) => {
             eprintln!("{why}");
-            return Ok(Code::Wrong);
+            return Ok(ExitStatus::InvalidInput);
         }
     };
     let mut grading = Grading::default();
@@ -53,29 +53,29 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<Code> 
         }
         serde_json::to_writer(
             &mut *out,
-            &BTreeMap::from([("end", End { hand_ins: received, as_claimed })]),
+            &BTreeMap::from([("end", JsonSummary { hand_ins: received, as_claimed })]),
         )?;
         writeln!(out)?;
     } else if let Some(attempt) = &args.gradebook {
         let book = gradebook(
             &rows,
             class.as_ref(),
-            if attempt == "last" { Attempts::Last } else { Attempts::Best },
+            if attempt == "last" { AttemptPolicy::Last } else { AttemptPolicy::Best },
         );
         out.write_all(book.csv.as_bytes())?;
         book.remarks.iter().for_each(|remark| eprintln!("{remark}"));
     } else {
         out.write_all(if args.questions { questions_csv(&rows) } else { csv(&rows) }.as_bytes())?;
     }
-    // Standard output may be redirected into a file.
+    // Print the summary to standard error, because the table on standard output may be redirected into a file.
     eprintln!("{as_claimed} of {received} hand-ins say what their replay gives");
     if rows.len() > received {
         eprintln!("students on the class list who handed in nothing: {}", rows.len() - received);
     }
     Ok(match () {
-        () if !errors.is_empty() => Code::Wrong,
-        () if as_claimed < rows.len() => Code::Failed,
-        () => Code::Well,
+        () if !errors.is_empty() => ExitStatus::InvalidInput,
+        () if as_claimed < rows.len() => ExitStatus::Failed,
+        () => ExitStatus::Success,
     })
 }
 
@@ -83,7 +83,7 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<Code> 
 fn read_files(args: &GradeArgs, grading: &mut Grading) -> Vec<String> {
     let mut errors = Vec::new();
     for file in &args.lesson {
-        match text_of(file) {
+        match read_text(file) {
             Ok(text) if is_lesson(&text) => grading.add_lesson(&text),
             Ok(_) => errors.push(format!("{file}: a lesson begins with `lesson` and its title")),
             Err(why) => errors.push(why),
@@ -91,23 +91,23 @@ fn read_files(args: &GradeArgs, grading: &mut Grading) -> Vec<String> {
     }
     let class = args.class.as_ref().and_then(|file| fs::canonicalize(file).ok());
     for path in &args.files {
-        let files = files_in(Path::new(path)).unwrap_or_else(|error| {
+        let files = list_files(Path::new(path)).unwrap_or_else(|error| {
             errors.push(format!("cannot read {path}: {error}"));
             Vec::new()
         });
         for file in
             files.iter().filter(|file| class.is_none() || fs::canonicalize(file).ok() != class)
         {
-            match bytes_of(file) {
+            match read_bytes(file) {
                 Ok(bytes) => grading.add_file(&file.to_string_lossy(), &bytes),
-                Err(why) => grading.cannot(&file.to_string_lossy(), String::new(), why),
+                Err(why) => grading.add_ungradable(&file.to_string_lossy(), String::new(), why),
             }
         }
     }
     errors
 }
 
-fn bytes_of(file: &Path) -> Result<Vec<u8>, String> {
+fn read_bytes(file: &Path) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let read = match file.metadata() {
         _ if file == Path::new("-") => {
@@ -120,7 +120,7 @@ fn bytes_of(file: &Path) -> Result<Vec<u8>, String> {
 }
 
 /// Returns a file, or all visible files below a folder, sorted by name.
-fn files_in(path: &Path) -> io::Result<Vec<PathBuf>> {
+fn list_files(path: &Path) -> io::Result<Vec<PathBuf>> {
     if path == Path::new("-") || !path.metadata()?.is_dir() {
         return Ok(vec![path.to_path_buf()]);
     }
@@ -130,7 +130,7 @@ fn files_in(path: &Path) -> io::Result<Vec<PathBuf>> {
     let mut files = Vec::new();
     for entry in entries {
         if !entry.file_name().is_some_and(|name| is_hidden(&name.to_string_lossy())) {
-            files.extend(files_in(&entry)?);
+            files.extend(list_files(&entry)?);
         }
     }
     Ok(files)

@@ -396,39 +396,39 @@ pub fn run(page: server::Files) -> ExitCode {
     };
     let done = done.and_then(|code| out.flush().map(|()| code));
     match done {
-        Ok(code) => ExitCode::from(code.number()),
+        Ok(code) => ExitCode::from(code.code()),
         // The reader has closed the pipe, as `head` does.
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("cannot write: {error}");
-            ExitCode::from(Code::Wrong.number())
+            ExitCode::from(ExitStatus::InvalidInput.code())
         }
     }
 }
 
 /// The program's exit status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Code {
-    Well,
+enum ExitStatus {
+    Success,
     /// An invariant was violated, or an expectation was not met.
     Failed,
     /// The script or another argument is invalid.
-    Wrong,
+    InvalidInput,
 }
 
-impl Code {
-    fn number(self) -> u8 {
+impl ExitStatus {
+    fn code(self) -> u8 {
         match self {
-            Code::Well => 0,
-            Code::Failed => 1,
-            Code::Wrong => 2,
+            ExitStatus::Success => 0,
+            ExitStatus::Failed => 1,
+            ExitStatus::InvalidInput => 2,
         }
     }
 }
 
 /// Reads a file, or standard input for `-`, detecting the encodings that Windows editors use. Errors are messages for
 /// the user.
-fn text_of(file: &str) -> Result<String, String> {
+fn read_text(file: &str) -> Result<String, String> {
     // UTF-16 needs two bytes per character, plus a byte order mark.
     let limit = 2 * TEXT_MAX as u64 + 3;
     let mut bytes = Vec::new();
@@ -436,8 +436,8 @@ fn text_of(file: &str) -> Result<String, String> {
         "-" => io::stdin().lock().take(limit).read_to_end(&mut bytes),
         _ => fs::File::open(file).and_then(|open| open.take(limit).read_to_end(&mut bytes)),
     };
-    read.map_err(|error| format!("cannot read {}: {error}", name(file)))?;
-    Ok(faultline_play::lesson::submission::decoded(&bytes).into_owned())
+    read.map_err(|error| format!("cannot read {}: {error}", display_name(file)))?;
+    Ok(faultline_play::lesson::submission::decode_text(&bytes).into_owned())
 }
 
 /// Loads the script of a scenario such as `raft/leader-crash`, or of a file.
@@ -445,15 +445,15 @@ fn load_script(name: &str) -> Result<Script, String> {
     let scenario = name.split_once('/').and_then(|(lab, id)| catalogue::find(lab)?.scenario(id));
     match scenario {
         Some(scenario) => scenario.script.parse().map_err(|error: ScriptError| error.to_string()),
-        None => text_of(name)?.parse().map_err(|error| format_located_error(name, &error)),
+        None => read_text(name)?.parse().map_err(|error| format_located_error(name, &error)),
     }
 }
 
 /// Formats an error as `FILE:LINE:COLUMN: MESSAGE`, which editors and terminals recognize.
 fn format_located_error(file: &str, error: &ScriptError) -> String {
-    format!("{}:{}:{}: {}", name(file), error.line, error.column, error.message)
+    format!("{}:{}:{}: {}", display_name(file), error.line, error.column, error.message)
 }
 
-fn name(file: &str) -> &str {
+fn display_name(file: &str) -> &str {
     if file == "-" { "standard input" } else { file }
 }

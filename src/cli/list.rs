@@ -8,22 +8,25 @@ use faultline_kit::catalogue;
 use faultline_kit::{Definition, Lab, VariantKind};
 use faultline_play::script::{ACTS, VERDICTS, lab_named};
 
-use super::{Code, LabsArgs};
+use super::{ExitStatus, LabsArgs};
 
-pub(super) fn labs(args: &LabsArgs, out: &mut impl Write) -> io::Result<Code> {
+pub(super) fn labs(args: &LabsArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     let shown: Vec<&Lab> = match &args.lab {
         None => catalogue::labs(),
         Some(name) => match lab_named(name) {
             Ok(lab) => catalogue::find(lab.id).into_iter().collect(),
             Err(error) => {
                 eprintln!("{error}");
-                return Ok(Code::Wrong);
+                return Ok(ExitStatus::InvalidInput);
             }
         },
     };
     if args.json {
         let labs = shown.into_iter().map(LabEntry::new).collect();
-        serde_json::to_writer_pretty(&mut *out, &Catalogue { labs, inputs: named(ACTS) })?;
+        serde_json::to_writer_pretty(
+            &mut *out,
+            &Catalogue { labs, inputs: definition_entries(ACTS) },
+        )?;
         writeln!(out)?;
     } else if args.lab.is_some() {
         shown.into_iter().try_for_each(|lab| print_lab(lab, out))?;
@@ -39,7 +42,7 @@ pub(super) fn labs(args: &LabsArgs, out: &mut impl Write) -> io::Result<Code> {
         )?;
         writeln!(out, "\n`faultline labs LAB` shows the details of one lab.")?;
     }
-    Ok(Code::Well)
+    Ok(ExitStatus::Success)
 }
 
 fn print_lab(lab: &Lab, out: &mut impl Write) -> io::Result<()> {
@@ -65,7 +68,7 @@ fn print_lab(lab: &Lab, out: &mut impl Write) -> io::Result<()> {
     }
     print_definitions(out, "Invariants", lab.invariants)?;
     print_definitions(out, "Goals", lab.goals)?;
-    print_definitions(out, "Node selectors", lab.words_for_nodes())?;
+    print_definitions(out, "Node selectors", lab.all_selectors())?;
     print_definitions(out, "Commands", lab.commands)?;
     print_definitions(out, "Lab-specific faults", lab.faults)?;
     writeln!(out, "\nRules:")?;
@@ -99,7 +102,7 @@ fn print_definitions(
 struct Catalogue {
     labs: Vec<LabEntry>,
     /// The actions that every lab accepts.
-    inputs: Vec<Named>,
+    inputs: Vec<DefinitionEntry>,
 }
 
 #[derive(Serialize)]
@@ -111,16 +114,16 @@ struct LabEntry {
     params: Vec<ParamEntry>,
     variants: Vec<VariantEntry>,
     rules: Vec<RuleEntry>,
-    invariants: Vec<Named>,
-    goals: Vec<Named>,
-    selectors: Vec<Named>,
-    commands: Vec<Named>,
-    faults: Vec<Named>,
+    invariants: Vec<DefinitionEntry>,
+    goals: Vec<DefinitionEntry>,
+    selectors: Vec<DefinitionEntry>,
+    commands: Vec<DefinitionEntry>,
+    faults: Vec<DefinitionEntry>,
     scenarios: Vec<ScenarioEntry>,
 }
 
 #[derive(Serialize)]
-struct Named {
+struct DefinitionEntry {
     name: &'static str,
     means: &'static str,
 }
@@ -171,8 +174,13 @@ struct ScenarioEntry {
     script: &'static str,
 }
 
-fn named(definitions: impl IntoIterator<Item = &'static Definition>) -> Vec<Named> {
-    definitions.into_iter().map(|&Definition { name, means }| Named { name, means }).collect()
+fn definition_entries(
+    definitions: impl IntoIterator<Item = &'static Definition>,
+) -> Vec<DefinitionEntry> {
+    definitions
+        .into_iter()
+        .map(|&Definition { name, means }| DefinitionEntry { name, means })
+        .collect()
 }
 
 impl LabEntry {
@@ -208,11 +216,11 @@ impl LabEntry {
             params: params.collect(),
             variants: lab.variants.iter().map(VariantEntry::new).collect(),
             rules: rules.collect(),
-            invariants: named(lab.invariants),
-            goals: named(lab.goals),
-            selectors: named(lab.words_for_nodes()),
-            commands: named(lab.commands),
-            faults: named(lab.faults),
+            invariants: definition_entries(lab.invariants),
+            goals: definition_entries(lab.goals),
+            selectors: definition_entries(lab.all_selectors()),
+            commands: definition_entries(lab.commands),
+            faults: definition_entries(lab.faults),
             scenarios: scenarios.collect(),
         }
     }

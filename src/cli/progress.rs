@@ -8,11 +8,11 @@ use indicatif::{ProgressBar, ProgressStyle};
 use faultline_play::jobs::{self, Job};
 
 /// Returns a bar for `total` items, such as `runs`. It disappears when it is dropped.
-pub(super) fn bar(total: usize, things: &'static str) -> ProgressBar {
+pub(super) fn bar(total: usize, unit: &'static str) -> ProgressBar {
     let style = ProgressStyle::with_template("{bar:30} {pos} of {len} {msg}, {eta} left");
     ProgressBar::new(total as u64)
         .with_style(style.expect("the template is valid"))
-        .with_message(things)
+        .with_message(unit)
 }
 
 /// Runs a job of unknown length. `describe` returns its status text.
@@ -23,10 +23,10 @@ pub(super) fn run_with_spinner<J: Job>(job: &mut J, describe: impl Fn(&J) -> Str
     spinner.finish_and_clear();
 }
 
-/// Runs a job to its end, and calls `watch` whenever it has advanced.
-pub(super) fn run<J: Job>(job: &mut J, mut watch: impl FnMut(&J)) {
+/// Runs a job to its end, and calls `on_progress` whenever it has advanced.
+pub(super) fn run<J: Job>(job: &mut J, mut on_progress: impl FnMut(&J)) {
     jobs::run(job, jobs::cores(), |job| {
-        watch(job);
+        on_progress(job);
         ControlFlow::Continue(())
     });
 }

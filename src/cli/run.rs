@@ -13,11 +13,11 @@ use faultline_play::script::{self, Finding};
 use faultline_play::{Limits, Outcome, Problem, ProblemKind, Script, ScriptError, watch_script};
 use faultline_sim::{Firing, Scene, Step, StepIndex, Time, Violation};
 
-use super::{Code, RunArgs, format_located_error, name, text_of};
+use super::{ExitStatus, RunArgs, display_name, format_located_error, read_text};
 
-pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<Code> {
+pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     let built_in = lesson::text_of(&args.script).filter(|_| args.program.is_some());
-    let text = built_in.map_or_else(|| text_of(&args.script), |text| Ok(text.to_string()));
+    let text = built_in.map_or_else(|| read_text(&args.script), |text| Ok(text.to_string()));
     if let (Ok(text), Some(file)) = (&text, &args.program)
         && lesson::is_lesson(text)
     {
@@ -29,7 +29,7 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<Code> {
             Ok(read) => read,
             Err(why) => {
                 eprintln!("{why}");
-                return Ok(Code::Wrong);
+                return Ok(ExitStatus::InvalidInput);
             }
         };
     if let Some(seeds) = args.seeds {
@@ -53,10 +53,10 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<Code> {
     written?;
     match outcome {
         Ok(outcome) => {
-            // These lines already had a warning.
+            // Skip the script lines for which a warning was already printed.
             let late = outcome.late.iter().filter(|late| !warned.contains(&late.line));
             if exporter.is_none() {
-                print_end(&outcome, &script, args, out)?;
+                print_summary(&outcome, &script, args, out)?;
                 late.for_each(|late| eprintln!("{}", format_problem(late)));
             } else {
                 outcome
@@ -65,11 +65,11 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<Code> {
                     .chain(late)
                     .for_each(|problem| eprintln!("{}", format_problem(problem)));
             }
-            Ok(code(&outcome))
+            Ok(exit_status(&outcome))
         }
         Err(error) => {
             eprintln!("{}", format_located_error(&args.script, &error));
-            Ok(Code::Wrong)
+            Ok(ExitStatus::InvalidInput)
         }
     }
 }
@@ -80,7 +80,7 @@ fn exporter(script: &Script, args: &RunArgs) -> Option<Exporter> {
     Some(Exporter::new(*format, script.setup.lab()))
 }
 
-/// Adds to the error for a missing file what was probably meant.
+/// Appends a hint about the built-in assignments to the error for a missing file.
 fn with_hint(why: String, args: &RunArgs) -> String {
     let is_assignment = |text: &str| text.lines().any(|line| line == "allow program");
     let challenges = catalogue::labs().into_iter().flat_map(|lab| lab.challenges);
@@ -94,7 +94,7 @@ fn with_hint(why: String, args: &RunArgs) -> String {
     }
 }
 
-/// Parses the script and prints its warnings. Also returns the lines that have one.
+/// Parses the script and prints its warnings. Also returns the numbers of the lines that have a warning.
 fn parse_and_warn(text: &str, args: &RunArgs) -> Result<(Script, Vec<usize>), String> {
     if args.script.ends_with(".py") && script::lab_of(text).is_err() {
         return Err(format!(
@@ -103,7 +103,7 @@ fn parse_and_warn(text: &str, args: &RunArgs) -> Result<(Script, Vec<usize>), St
         ));
     }
     let in_file = |error: &ScriptError| format_located_error(&args.script, error);
-    let script = chosen(text.parse().map_err(|error| in_file(&error))?, args)?;
+    let script = apply_overrides(text.parse().map_err(|error| in_file(&error))?, args)?;
     let findings = script::find(&script, text).map_err(|error| in_file(&error))?;
     let fatal: Vec<String> =
         findings.iter().filter(|found| found.is_fatal).map(|found| in_file(&found.error)).collect();
@@ -111,17 +111,17 @@ fn parse_and_warn(text: &str, args: &RunArgs) -> Result<(Script, Vec<usize>), St
         return Err(fatal.join("\n"));
     }
     for Finding { error: ScriptError { line, column, message }, .. } in &findings {
-        eprintln!("{}:{line}:{column}: warning: {message}", name(&args.script));
+        eprintln!("{}:{line}:{column}: warning: {message}", display_name(&args.script));
     }
-    // Settings that cannot work are a fault from the start.
+    // Warn about settings that cannot work. The run reports them as faults that exist from the start.
     for fault in script.setup.start().map_or(Vec::new(), |run| run.faults()) {
-        eprintln!("{}: warning: {}", name(&args.script), fault.what);
+        eprintln!("{}: warning: {}", display_name(&args.script), fault.what);
     }
     Ok((script, findings.iter().map(|found| found.error.line).collect()))
 }
 
-/// Applies the arguments to a script.
-fn chosen(script: Script, args: &RunArgs) -> Result<Script, String> {
+/// Applies the variant, parameters, seed and program from the command line to a script.
+fn apply_overrides(script: Script, args: &RunArgs) -> Result<Script, String> {
     let mut script = match &args.variant {
         Some(variant) => {
             let mut script = Script { digest: None, ..script };
@@ -139,8 +139,8 @@ fn chosen(script: Script, args: &RunArgs) -> Result<Script, String> {
     if let Some(file) = &args.program {
         script
             .setup
-            .set_program(&text_of(file)?)
-            .map_err(|why| format!("{}: {why}", name(file)))?;
+            .set_program(&read_text(file)?)
+            .map_err(|why| format!("{}: {why}", display_name(file)))?;
     }
     if args.seed.is_some() || !args.set.is_empty() || args.program.is_some() {
         script.digest = None;
@@ -148,7 +148,7 @@ fn chosen(script: Script, args: &RunArgs) -> Result<Script, String> {
     Ok(script)
 }
 
-fn code(outcome: &Outcome) -> Code {
+fn exit_status(outcome: &Outcome) -> ExitStatus {
     let failed = |problem: &Problem| match problem.kind {
         ProblemKind::Expectation
         | ProblemKind::NeverReached
@@ -157,11 +157,11 @@ fn code(outcome: &Outcome) -> Code {
         ProblemKind::Refused | ProblemKind::Late => false,
     };
     if !outcome.violations.is_empty() || outcome.problems.iter().any(failed) {
-        Code::Failed
+        ExitStatus::Failed
     } else if outcome.problems.is_empty() {
-        Code::Well
+        ExitStatus::Success
     } else {
-        Code::Wrong
+        ExitStatus::InvalidInput
     }
 }
 
@@ -180,7 +180,7 @@ fn print_step(
         return Ok(());
     }
     writeln!(out, "{:>12}  @{:<5} {}", step.time.to_string(), step.index, narrator.sentence(step))?;
-    // The sentence quotes a program's output only if it is the step's one printed line.
+    // The step's sentence quotes a program's output only if that is a single line. Print any other output below it.
     let printed = step.fired.iter().filter(|firing| firing.rule == PRINT_RULE).count();
     let is_quoted = |firing: &Firing| {
         firing.rule != PRINT_RULE || narrator.sentence(step).contains(&firing.because)
@@ -198,7 +198,7 @@ fn print_step(
 
 /// The last line of the JSON form.
 #[derive(Serialize)]
-struct End<'a> {
+struct JsonSummary<'a> {
     #[serde(rename = "time_us")]
     time: Time,
     steps: StepIndex,
@@ -211,7 +211,7 @@ struct End<'a> {
     goals: BTreeMap<&'static str, bool>,
 }
 
-fn print_end(
+fn print_summary(
     outcome: &Outcome,
     script: &Script,
     args: &RunArgs,
@@ -219,7 +219,7 @@ fn print_end(
 ) -> io::Result<()> {
     let Outcome { steps, time, digest, violations, problems, goals, .. } = outcome;
     if args.json {
-        let end = End {
+        let end = JsonSummary {
             time: *time,
             steps: *steps,
             digest,

@@ -12,14 +12,16 @@ use faultline_play::script::{self, lab_named, values};
 use faultline_play::search::{Counterexample, Plan, Progress, Search, Target};
 use faultline_sim::{StepIndex, Time};
 
-use super::{BreakArgs, Code, design_search, flaws, format_located_error, progress, text_of};
+use super::{
+    BreakArgs, ExitStatus, design_search, flaws, format_located_error, progress, read_text,
+};
 
-pub(super) fn search(args: &BreakArgs, out: &mut impl Write) -> io::Result<Code> {
+pub(super) fn search(args: &BreakArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     if args.flaws {
         return search_flaws(args, out);
     }
     let wants_adversary = args.what.is_some() || args.lasts.is_some() || args.lose_disks;
-    let done = plan(args).and_then(|plan| match plan.setup.lab().designer {
+    let done = plan_from_args(args).and_then(|plan| match plan.setup.lab().designer {
         Some(designer) if !wants_adversary => {
             let mut search = (designer.search)(&plan.setup)?;
             Ok(design_search::run(&plan.setup, search.as_mut(), args.json, out))
@@ -41,12 +43,12 @@ pub(super) fn search(args: &BreakArgs, out: &mut impl Write) -> io::Result<Code>
     });
     done.unwrap_or_else(|error| {
         eprintln!("{error}");
-        Ok(Code::Wrong)
+        Ok(ExitStatus::InvalidInput)
     })
 }
 
-fn plan(args: &BreakArgs) -> Result<Plan, String> {
-    let mut setup = setup_of(&args.lab)?;
+fn plan_from_args(args: &BreakArgs) -> Result<Plan, String> {
+    let mut setup = load_setup(&args.lab)?;
     if let Some(variant) = &args.variant {
         script::choose(&mut setup, "variant", variant)?;
     }
@@ -72,7 +74,7 @@ fn plan(args: &BreakArgs) -> Result<Plan, String> {
 }
 
 /// Returns a lab's default setup, or the setup of a script file.
-fn setup_of(name: &str) -> Result<Setup, String> {
+fn load_setup(name: &str) -> Result<Setup, String> {
     let is_file = name == "-" || Path::new(name).is_file();
     match lab_named(name) {
         Ok(listing) if !is_file => {
@@ -81,7 +83,7 @@ fn setup_of(name: &str) -> Result<Setup, String> {
         }
         Err(no_lab) if !is_file => Err(format!("{no_lab}; nor is there a file of that name")),
         Ok(_) | Err(_) => {
-            let text = text_of(name)?;
+            let text = read_text(name)?;
             let script: Script =
                 text.parse().map_err(|error| format_located_error(name, &error))?;
             Ok(script.setup)
@@ -90,8 +92,8 @@ fn setup_of(name: &str) -> Result<Setup, String> {
 }
 
 #[derive(Serialize)]
-struct Answer<'a> {
-    found: Option<FoundEntry<'a>>,
+struct JsonSearchResult<'a> {
+    found: Option<CounterexampleEntry<'a>>,
     runs: u64,
     events: u64,
     /// The promise that was attacked, or `null` for another target.
@@ -100,7 +102,7 @@ struct Answer<'a> {
 }
 
 #[derive(Serialize)]
-struct FoundEntry<'a> {
+struct CounterexampleEntry<'a> {
     script: String,
     why: &'a str,
     acts: usize,
@@ -118,11 +120,11 @@ fn print_result(
     promise: Option<&str>,
     args: &BreakArgs,
     out: &mut impl Write,
-) -> io::Result<Code> {
+) -> io::Result<ExitStatus> {
     let Progress { runs, events, .. } = searcher.progress();
     let found = searcher.found();
     if args.json {
-        let entry = |found: &'_ Counterexample| FoundEntry {
+        let entry = |found: &'_ Counterexample| CounterexampleEntry {
             script: found.to_string(),
             why: "",
             acts: found.acts.len(),
@@ -131,10 +133,10 @@ fn print_result(
             end: found.end,
             corrected_survives: found.is_survived,
         };
-        let found = found.map(|found| FoundEntry { why: &found.why, ..entry(found) });
+        let found = found.map(|found| CounterexampleEntry { why: &found.why, ..entry(found) });
         serde_json::to_writer(
             &mut *out,
-            &Answer { found, runs, events, promise, remarks: searcher.remarks() },
+            &JsonSearchResult { found, runs, events, promise, remarks: searcher.remarks() },
         )?;
         writeln!(out)?;
     } else if let Some(found) = found {
@@ -148,18 +150,18 @@ fn print_result(
         writeln!(out, "{}", searcher.nothing_found())?;
         searcher.remarks().iter().try_for_each(|remark| writeln!(out, "{remark}"))?;
     }
-    Ok(if found.is_some() { Code::Failed } else { Code::Well })
+    Ok(if found.is_some() { ExitStatus::Failed } else { ExitStatus::Success })
 }
 
-fn search_flaws(args: &BreakArgs, out: &mut impl Write) -> io::Result<Code> {
-    let labs: Vec<&'static Lab> = match (args.lab.as_str(), setup_of(&args.lab)) {
+fn search_flaws(args: &BreakArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
+    let labs: Vec<&'static Lab> = match (args.lab.as_str(), load_setup(&args.lab)) {
         ("all", _) => catalogue::labs(),
         (_, Ok(setup)) => vec![setup.lab()],
         (_, Err(error)) => {
             eprintln!("{error}");
-            return Ok(Code::Wrong);
+            return Ok(ExitStatus::InvalidInput);
         }
     };
     flaws::run(&labs, args.variant.as_deref(), out)?;
-    Ok(Code::Well)
+    Ok(ExitStatus::Success)
 }

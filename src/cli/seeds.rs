@@ -11,10 +11,10 @@ use faultline_play::batch::{
 };
 use faultline_play::{Limits, Script, script};
 
-use super::{Code, RunArgs, format_located_error, progress};
+use super::{ExitStatus, RunArgs, format_located_error, progress};
 
 /// Maximum number of lines in a histogram.
-const LINES_MAX: usize = 24;
+const HISTOGRAM_ROWS_MAX: usize = 24;
 
 /// Length of a histogram's longest bar, in characters.
 const BAR_LENGTH_MAX: usize = 40;
@@ -24,12 +24,12 @@ pub(super) fn run(
     seeds: u64,
     args: &RunArgs,
     out: &mut impl Write,
-) -> io::Result<Code> {
+) -> io::Result<ExitStatus> {
     match build_batch(script, seeds, args) {
-        Ok(mut batch) => play(&mut batch, args, out),
+        Ok(mut batch) => run_batch(&mut batch, args, out),
         Err(error) => {
             eprintln!("{error}");
-            Ok(Code::Wrong)
+            Ok(ExitStatus::InvalidInput)
         }
     }
 }
@@ -44,7 +44,7 @@ fn build_batch(script: Script, seeds: u64, args: &RunArgs) -> Result<Batch, Stri
     if measures.is_empty() {
         measures = Measure::offered(&script, &figures);
     }
-    // Put the `--against` measure last, where `play` expects it.
+    // Put the `--against` measure last, where `run_batch` expects it.
     if let Some(text) = &args.against {
         let against = Measure::read(text, lab, &figures)?;
         measures.retain(|measure| *measure != against);
@@ -72,18 +72,19 @@ fn build_batch(script: Script, seeds: u64, args: &RunArgs) -> Result<Batch, Stri
     batch.map_err(|error| format_located_error(&args.script, &error))
 }
 
-fn play(batch: &mut Batch, args: &RunArgs, out: &mut impl Write) -> io::Result<Code> {
-    let (bar, mut printed) = (progress::bar(batch.all(), "runs"), 0);
+fn run_batch(batch: &mut Batch, args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
+    let (bar, mut printed) = (progress::bar(batch.total_runs(), "runs"), 0);
     progress::run_printing(batch, &bar, |batch| {
         let new = &batch.played()[std::mem::replace(&mut printed, batch.played().len())..];
         bar.set_position(printed as u64);
         match args.json {
-            true => bar.suspend(|| new.iter().try_for_each(|played| line(out, "run", played))),
+            true => bar
+                .suspend(|| new.iter().try_for_each(|played| write_json_line(out, "run", played))),
             false => Ok(()),
         }
     })?;
     match (args.json, &args.measure[..]) {
-        (true, _) => line(out, "end", &End::of(batch))?,
+        (true, _) => write_json_line(out, "end", &JsonSummary::from_batch(batch))?,
         (false, _) if batch.sweep().is_some() => {
             print_curves(batch, args.against.as_ref().map(|_| batch.measures().len() - 1), out)?;
         }
@@ -98,17 +99,17 @@ fn play(batch: &mut Batch, args: &RunArgs, out: &mut impl Write) -> io::Result<C
     if !args.json {
         print_failures(batch, out)?;
     }
-    Ok(if failed { Code::Failed } else { Code::Well })
+    Ok(if failed { ExitStatus::Failed } else { ExitStatus::Success })
 }
 
-fn line(out: &mut impl Write, name: &str, value: &impl Serialize) -> io::Result<()> {
+fn write_json_line(out: &mut impl Write, name: &str, value: &impl Serialize) -> io::Result<()> {
     serde_json::to_writer(&mut *out, &BTreeMap::from([(name, value)]))?;
     writeln!(out)
 }
 
 /// The last line of the JSON output.
 #[derive(Serialize)]
-struct End {
+struct JsonSummary {
     setups: Vec<String>,
     measures: Vec<MeasureEntry>,
     /// Indexed by measure, then by setup.
@@ -135,23 +136,27 @@ struct DistributionEntry {
     beyond: usize,
 }
 
-impl End {
-    fn of(batch: &Batch) -> End {
-        let mut end = End { setups: Vec::new(), measures: Vec::new(), spreads: Vec::new() };
+impl JsonSummary {
+    fn from_batch(batch: &Batch) -> JsonSummary {
+        let mut end = JsonSummary { setups: Vec::new(), measures: Vec::new(), spreads: Vec::new() };
         end.setups.extend(batch.setups().iter().map(Setup::to_string));
-        for (place, measure) in batch.measures().iter().enumerate() {
+        for (index, measure) in batch.measures().iter().enumerate() {
             let (name, unit) = (measure.to_string(), measure.unit());
             end.measures.push(MeasureEntry { name, unit });
-            end.spreads
-                .push(distributions(batch, place).iter().map(DistributionEntry::of).collect());
+            end.spreads.push(
+                distributions(batch, index)
+                    .iter()
+                    .map(DistributionEntry::from_distribution)
+                    .collect(),
+            );
         }
         end
     }
 }
 
 impl DistributionEntry {
-    fn of(spread: &Distribution) -> DistributionEntry {
-        let buckets = Buckets::fitting(spread, LINES_MAX);
+    fn from_distribution(spread: &Distribution) -> DistributionEntry {
+        let buckets = Buckets::fitting(spread, HISTOGRAM_ROWS_MAX);
         let (counts, beyond) = spread.counts(buckets);
         DistributionEntry {
             runs: spread.runs(),
@@ -169,17 +174,20 @@ impl DistributionEntry {
 }
 
 fn distributions(batch: &Batch, measure: usize) -> Vec<Distribution> {
-    (0..batch.setups().len()).map(|setup| batch.spread(setup, measure)).collect()
+    (0..batch.setups().len()).map(|setup| batch.distribution(setup, measure)).collect()
 }
 
 /// Prints one line per measure and setup. If there are several setups, a numbered list of them comes first.
 fn print_summary(batch: &Batch, out: &mut impl Write) -> io::Result<()> {
     let setups = batch.setups();
     let several = setups.len() > 1;
-    for (place, setup) in setups.iter().enumerate().filter(|_| several) {
-        let words =
-            if place == 0 { without_seed(setup) } else { setup_difference(setup, &setups[0]) };
-        writeln!(out, "setup {}: {words}", place + 1)?;
+    for (index, setup) in setups.iter().enumerate().filter(|_| several) {
+        let words = if index == 0 {
+            format_without_seed(setup)
+        } else {
+            setup_difference(setup, &setups[0])
+        };
+        writeln!(out, "setup {}: {words}", index + 1)?;
     }
     let row = |out: &mut dyn Write, name: &str, setup: &str, cells: [String; 6]| {
         write!(out, "{name:<28}")?;
@@ -191,8 +199,8 @@ fn print_summary(batch: &Batch, out: &mut impl Write) -> io::Result<()> {
     };
     let heads = ["runs", "never", "least", "median", "90 %", "most"].map(str::to_string);
     row(out, "measure", "setup", heads)?;
-    for (place, measure) in batch.measures().iter().enumerate() {
-        let spreads = distributions(batch, place);
+    for (index, measure) in batch.measures().iter().enumerate() {
+        let spreads = distributions(batch, index);
         // Skip a duration that never occurred, or that was zero in every run.
         let is_informative = |spread: &Distribution| spread.values().iter().any(|value| *value > 0);
         if matches!(measure, Measure::Between(..)) && !spreads.iter().any(is_informative) {
@@ -225,9 +233,9 @@ fn print_curves(batch: &Batch, over: Option<usize>, out: &mut impl Write) -> io:
     let other = over.map(|over| &measures[over]);
     let against = other.map_or_else(String::new, |other| format!(" against {other}"));
     let wide = if other.is_some() { 28 } else { 14 };
-    let printed = measures.iter().enumerate().filter(|(place, _)| Some(*place) != over);
-    for (place, measure) in printed {
-        let Some(curves) = Curves::new(batch, place, over) else { continue };
+    let printed = measures.iter().enumerate().filter(|(index, _)| Some(*index) != over);
+    for (index, measure) in printed {
+        let Some(curves) = Curves::new(batch, index, over) else { continue };
         // Skip a measure that has no median.
         if curves.lines.iter().all(|line| line.medians.iter().all(Option::is_none)) {
             continue;
@@ -235,7 +243,7 @@ fn print_curves(batch: &Batch, over: Option<usize>, out: &mut impl Write) -> io:
         writeln!(out, "{measure}{against}, medians over {}", sweep.param().name)?;
         for (number, setup) in batch.setups().iter().step_by(values.len()).enumerate() {
             let words = match number {
-                0 => without_seed(setup),
+                0 => format_without_seed(setup),
                 _ => setup_difference(setup, &batch.setups()[0]),
             };
             writeln!(out, "  {}: {words}", number + 1)?;
@@ -266,7 +274,7 @@ fn print_histogram(batch: &Batch, measure: usize, out: &mut impl Write) -> io::R
     let name = &batch.measures()[measure];
     let spreads = distributions(batch, measure);
     for (setup, spread) in batch.setups().iter().zip(&spreads) {
-        writeln!(out, "{name}, {} runs of {}", spread.runs(), without_seed(setup))?;
+        writeln!(out, "{name}, {} runs of {}", spread.runs(), format_without_seed(setup))?;
         let words = |percent| match spread.quantile(percent) {
             Some(value) => name.words(value),
             None => "never".to_string(),
@@ -280,14 +288,14 @@ fn print_histogram(batch: &Batch, measure: usize, out: &mut impl Write) -> io::R
             words(99),
             words(100)
         )?;
-        bars(name, spread, out)?;
+        print_bars(name, spread, out)?;
         writeln!(out)?;
     }
     Ok(())
 }
 
-fn bars(name: &Measure, spread: &Distribution, out: &mut impl Write) -> io::Result<()> {
-    let buckets = Buckets::fitting(spread, LINES_MAX);
+fn print_bars(name: &Measure, spread: &Distribution, out: &mut impl Write) -> io::Result<()> {
+    let buckets = Buckets::fitting(spread, HISTOGRAM_ROWS_MAX);
     let (counts, beyond) = spread.counts(buckets);
     let longest = counts.iter().copied().max().unwrap_or(0).max(beyond).max(spread.never()).max(1);
     let bar = |count: usize| "█".repeat((count * BAR_LENGTH_MAX).div_ceil(longest));
@@ -299,9 +307,9 @@ fn bars(name: &Measure, spread: &Distribution, out: &mut impl Write) -> io::Resu
         let bar = bar(count);
         writeln!(out as &mut dyn Write, "  {from:>14} {count:>5} {percent:>6} {bar}")
     };
-    for (place, count) in counts.iter().enumerate() {
-        let end = buckets.start(place + 1) - 1;
-        row(out, name.words(buckets.start(place)), *count, Some(end))?;
+    for (index, count) in counts.iter().enumerate() {
+        let end = buckets.start(index + 1) - 1;
+        row(out, name.words(buckets.start(index)), *count, Some(end))?;
     }
     if beyond > 0 {
         row(out, format!("{} …", name.words(buckets.end())), beyond, Some(u64::MAX))?;
@@ -313,7 +321,7 @@ fn bars(name: &Measure, spread: &Distribution, out: &mut impl Write) -> io::Resu
 }
 
 /// Formats a setup in script syntax without its seed, which differs between runs.
-fn without_seed(setup: &Setup) -> String {
+fn format_without_seed(setup: &Setup) -> String {
     let text = setup.to_string();
     let words: Vec<&str> = text.split(' ').filter(|word| !word.starts_with("seed=")).collect();
     words.join(" ")
@@ -326,12 +334,12 @@ fn print_failures(batch: &Batch, out: &mut impl Write) -> io::Result<()> {
         } else {
             String::new()
         };
-        let place = format!("Seed {}{setup}", played.seed);
+        let label = format!("Seed {}{setup}", played.seed);
         for invariant in &played.violations {
-            writeln!(out, "{place} violates {invariant}.")?;
+            writeln!(out, "{label} violates {invariant}.")?;
         }
         for problem in &played.problems {
-            writeln!(out, "{place}: {problem}.")?;
+            writeln!(out, "{label}: {problem}.")?;
         }
     }
     Ok(())

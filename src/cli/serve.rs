@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use clap::Args;
 
-use super::Code;
+use super::ExitStatus;
 use super::server::{Files, Server, Site};
 
 const NO_PAGE: &str = "\
@@ -22,16 +22,16 @@ pub struct ServeArgs {
     pub no_open: bool,
 }
 
-pub(super) fn serve(page: Files, args: &ServeArgs, out: &mut impl Write) -> io::Result<Code> {
+pub(super) fn serve(page: Files, args: &ServeArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     if page.is_empty() {
         eprintln!("{NO_PAGE}");
-        return Ok(Code::Wrong);
+        return Ok(ExitStatus::InvalidInput);
     }
     if let Err(error) = open(Site::Files(page), args, out) {
         eprintln!("{error}");
-        return Ok(Code::Wrong);
+        return Ok(ExitStatus::InvalidInput);
     }
-    Ok(Code::Well)
+    Ok(ExitStatus::Success)
 }
 
 /// Opens a site in the browser, and serves it until the process exits.

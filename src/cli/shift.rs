@@ -9,7 +9,7 @@ use faultline_kit::catalogue;
 use faultline_play::lesson;
 use faultline_play::outage::{Dashboard, Plan, Shift};
 
-use super::{Code, format_located_error, text_of};
+use super::{ExitStatus, format_located_error, read_text};
 
 #[derive(Args)]
 pub(super) struct ShiftArgs {
@@ -27,24 +27,24 @@ pub(super) struct ShiftArgs {
 }
 
 /// Returns exit status 0 whatever the result of the shift, and 2 if it cannot be played.
-pub(super) fn shift(args: &ShiftArgs, out: &mut impl Write) -> io::Result<Code> {
+pub(super) fn shift(args: &ShiftArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     let shift = match play_shift(args) {
         Ok(shift) => shift,
         Err(error) => {
             eprintln!("{error}");
-            return Ok(Code::Wrong);
+            return Ok(ExitStatus::InvalidInput);
         }
     };
     let (dashboard, summary) = (shift.dashboard(), shift.summary());
-    print(&dashboard, out)?;
-    let (result, budget) = (summary.result(), dashboard.budget.total);
-    writeln!(out, "{result}; {} of {budget} min of the error budget used", summary.spent)?;
-    Ok(Code::Well)
+    print_dashboard(&dashboard, out)?;
+    let (result, budget) = (summary.describe_result(), dashboard.budget.total);
+    writeln!(out, "{result}; {} of {budget} min of the error budget used", summary.budget_spent)?;
+    Ok(ExitStatus::Success)
 }
 
 fn play_shift(args: &ShiftArgs) -> Result<Shift, String> {
     let built_in = lesson::text_of(&args.outage).filter(|_| !Path::new(&args.outage).exists());
-    let text = built_in.map_or_else(|| text_of(&args.outage), |text| Ok(text.into()))?;
+    let text = built_in.map_or_else(|| read_text(&args.outage), |text| Ok(text.into()))?;
     let lesson = lesson::read(&text, &catalogue::labs())
         .map_err(|it| format_located_error(&args.outage, &it))?;
     let outage =
@@ -56,7 +56,7 @@ fn play_shift(args: &ShiftArgs) -> Result<Shift, String> {
 }
 
 /// Prints a row of readings for each minute, followed by that minute's messages.
-fn print(dashboard: &Dashboard, out: &mut impl Write) -> io::Result<()> {
+fn print_dashboard(dashboard: &Dashboard, out: &mut impl Write) -> io::Result<()> {
     let width = |title: &str| title.chars().count().max(8);
     write!(out, "time ")?;
     for series in &dashboard.charts {

@@ -9,17 +9,17 @@ use faultline_play::export::zip;
 use faultline_play::{Script, Session};
 use faultline_sim::{Span, Time};
 
-use super::{Code, SlidesArgs, load_script};
+use super::{ExitStatus, SlidesArgs, load_script};
 
-pub(super) fn slides(args: &SlidesArgs, out: &mut impl Write) -> io::Result<Code> {
+pub(super) fn slides(args: &SlidesArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     match write_file(args) {
         Ok(summary) => {
             writeln!(out, "{summary}")?;
-            Ok(Code::Well)
+            Ok(ExitStatus::Success)
         }
         Err(error) => {
             eprintln!("{error}");
-            Ok(Code::Wrong)
+            Ok(ExitStatus::InvalidInput)
         }
     }
 }

@@ -10,17 +10,17 @@ use faultline_play::Session;
 use faultline_play::headline::{headline, suggested_actions};
 use faultline_sim::{Span, Time};
 
-use super::{Code, StageArgs, load_script};
+use super::{ExitStatus, StageArgs, load_script};
 
-pub(super) fn stage(args: &StageArgs, out: &mut impl Write) -> io::Result<Code> {
+pub(super) fn stage(args: &StageArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     match render(args) {
         Ok(text) => {
             out.write_all(text.as_bytes())?;
-            Ok(Code::Well)
+            Ok(ExitStatus::Success)
         }
         Err(message) => {
             eprintln!("{message}");
-            Ok(Code::Wrong)
+            Ok(ExitStatus::InvalidInput)
         }
     }
 }
@@ -38,7 +38,7 @@ fn render(args: &StageArgs) -> Result<String, String> {
     let mut session = Session::play_script(&script).map_err(|error| format!("{error}"))?;
     session.seek_time(Time::ZERO + time);
     if args.time {
-        return Ok(cost(&session, width, height));
+        return Ok(measure_frame_cost(&session, width, height));
     }
     let (lab, scene) = (script.setup.lab(), session.scene());
     let (heading, acts) = (headline(lab, &scene), suggested_actions(lab, &scene));
@@ -56,7 +56,7 @@ fn render(args: &StageArgs) -> Result<String, String> {
 }
 
 /// Measures the mean time to compute a scene and its picture.
-fn cost(session: &Session, width: f64, height: f64) -> String {
+fn measure_frame_cost(session: &Session, width: f64, height: f64) -> String {
     const REPETITIONS: u32 = 500;
     let scene = session.scene();
     let start = Instant::now();

@@ -7,17 +7,17 @@ use faultline_kit::catalogue;
 use faultline_play::ScriptError;
 use faultline_play::lesson::{self, paper};
 
-use super::{Code, WorksheetArgs, format_located_error, text_of};
+use super::{ExitStatus, WorksheetArgs, format_located_error, read_text};
 
-pub(super) fn worksheet(args: &WorksheetArgs, out: &mut impl Write) -> io::Result<Code> {
+pub(super) fn worksheet(args: &WorksheetArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     match render_worksheet(args) {
         Ok(html) => {
             out.write_all(html.as_bytes())?;
-            Ok(Code::Well)
+            Ok(ExitStatus::Success)
         }
         Err(message) => {
             eprintln!("{message}");
-            Ok(Code::Wrong)
+            Ok(ExitStatus::InvalidInput)
         }
     }
 }
@@ -25,15 +25,16 @@ pub(super) fn worksheet(args: &WorksheetArgs, out: &mut impl Write) -> io::Resul
 fn render_worksheet(args: &WorksheetArgs) -> Result<String, String> {
     let name = &args.lesson;
     let known = lesson::text_of(name);
-    let text = known.map_or_else(|| text_of(name), |text| Ok(text.to_string())).map_err(|why| {
-        format!("{why}; nor is there a lesson of that name, such as `leader-in-the-minority`")
-    })?;
+    let text =
+        known.map_or_else(|| read_text(name), |text| Ok(text.to_string())).map_err(|why| {
+            format!("{why}; nor is there a lesson of that name, such as `leader-in-the-minority`")
+        })?;
     let lesson = lesson::read(&text, &catalogue::labs())
         .map_err(|error| format_located_error(name, &error))?;
     let link = args.site.as_ref().map(|site| {
         let place = match known {
             Some(_) => format!("/learn/{name}"),
-            None => paper::link_of(&lesson).place(),
+            None => paper::link_of(&lesson).share_route(),
         };
         format!("{}/#{place}", site.trim_end_matches('/'))
     });

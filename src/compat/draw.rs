@@ -4,9 +4,10 @@ pub use faultline_draw::*;
 #[doc(hidden)]
 pub use faultline_draw::{
     ActionField as ActField, ArrowEnd as SlantEnd, BarFill as Ink, ChartLabel as Words,
-    DensityBin as Heap, Direction as Toward, MessageArrow as Slant, RingLink as Tie,
-    VerticalLine as Upright, action_fields as act_fields, action_text as act_words,
-    short_badge as in_brief,
+    DataMiniature as Newest, DensityBin as Heap, Direction as Toward, MessageArrow as Slant,
+    RingLink as Tie, SingleMessage as Single, VerticalLine as Upright, action_fields as act_fields,
+    action_text as act_words, count_call_results as passages, describe_panel as chart_name,
+    message_path as way, short_badge as in_brief,
 };
 
 /// Layout and painting of a lab's stage. See [`faultline_draw::stage`].
@@ -15,7 +16,8 @@ pub mod stage {
     #[doc(hidden)]
     pub use faultline_draw::stage::{
         ClickAction as Touch, Headline as Saying, MarkShape as Ink, PartKind as What,
-        Priority as Weight, StepArrow as Way, SuggestedAction as Act, TimelineMarker as Post,
+        PictureScale as Grain, Priority as Weight, StepArrow as Way, SuggestedAction as Act,
+        TimelineMarker as Post, ZOOM_MIN as SHRINKS_TO,
     };
 }
 
@@ -31,4 +33,11 @@ pub mod worksheet {
     #[doc(hidden)]
     pub use faultline_draw::worksheet::Edition as Copy;
     pub use faultline_draw::worksheet::*;
+}
+
+/// The image in a link preview. See [`faultline_draw::preview`].
+pub mod preview {
+    #[doc(hidden)]
+    pub use faultline_draw::preview::initial_picture as first;
+    pub use faultline_draw::preview::*;
 }

@@ -62,8 +62,8 @@ pub mod path {
     #[doc(hidden)]
     pub use faultline_kit::path::{
         AfterCall as Verdict, CallResult as Over, Capacity as Room, Dequeue as Next, PathCx as At,
-        PathNode as Part, Rejection as Turned, callees_in_chain as calls_of_row,
-        forwarded_outcome as passed_on, next_service as behind,
+        PathNode as Part, Rejection as Turned, SequenceMap as Numbered, Validity as Nature,
+        callees_in_chain as calls_of_row, forwarded_outcome as passed_on, next_service as behind,
     };
 
     #[doc(hidden)]
@@ -74,7 +74,8 @@ pub mod path {
         pub use faultline_kit::path::flow::*;
         #[doc(hidden)]
         pub use faultline_kit::path::flow::{
-            LifetimeCount as Lasting, active_node as acting, unhealthy_node as ailing,
+            LifetimeCount as Lasting, RECENT_BUCKETS as RECENT, active_node as acting,
+            unhealthy_node as ailing,
         };
     }
 
@@ -95,6 +96,43 @@ pub mod path {
         };
     }
 
+    /// The health of a service. See [`faultline_kit::path::health`].
+    pub mod health {
+        #[doc(hidden)]
+        pub use faultline_kit::path::health::HEALTHY as WELL;
+        pub use faultline_kit::path::health::*;
+    }
+
+    /// Latency percentiles. See [`faultline_kit::path::latency`].
+    pub mod latency {
+        #[doc(hidden)]
+        pub use faultline_kit::path::latency::PERCENTILES as SHOWN;
+        pub use faultline_kit::path::latency::*;
+    }
+
+    /// Arrivals, work and deadlines. See [`faultline_kit::path::load`].
+    pub mod load {
+        #[doc(hidden)]
+        pub use faultline_kit::path::load::DeadlineQueue as Agenda;
+        pub use faultline_kit::path::load::*;
+    }
+
+    /// Requests and replies. See [`faultline_kit::path::message`].
+    pub mod message {
+        #[doc(hidden)]
+        pub use faultline_kit::path::message::Validity as Nature;
+        pub use faultline_kit::path::message::*;
+    }
+
+    /// The clients' measurements. See [`faultline_kit::path::meter`].
+    pub mod meter {
+        pub use faultline_kit::path::meter::*;
+        #[doc(hidden)]
+        pub use faultline_kit::path::meter::{
+            ClientLatencies as Waits, LATENCY_BUCKET_WIDTH as WAITS_WIDTH, LATENCY_BUCKETS as WAITS,
+        };
+    }
+
     /// Outcomes by request class. See [`faultline_kit::path::shares`].
     pub mod shares {
         #[doc(hidden)]
@@ -107,15 +145,17 @@ pub mod path {
         pub use faultline_kit::path::stage::*;
         #[doc(hidden)]
         pub use faultline_kit::path::stage::{
-            PoolUsage as Room, describe_state as does, recent_outcomes as fates,
-            repair_action as cure,
+            PoolUsage as Room, describe_state as does, lane_between as way, no_letter as plain,
+            pool_usage as room, recent_outcomes as fates, repair_action as cure,
         };
     }
 }
 
 /// Numbered records and their client. See [`faultline_kit::records`].
 pub mod records {
-    #[doc(hidden)]
-    pub use faultline_kit::records::RecordProtocol as User;
     pub use faultline_kit::records::*;
+    #[doc(hidden)]
+    pub use faultline_kit::records::{
+        ClientSettings as Pace, ClientTimer as Wait, RecordProtocol as User,
+    };
 }

@@ -122,7 +122,8 @@ pub mod search {
     pub use faultline_play::search::*;
     #[doc(hidden)]
     pub use faultline_play::search::{
-        AttackResult as Attacked, Counterexample as Found, Search as Hunt, TimedInput as Act,
+        AttackResult as Attacked, Counterexample as Found, DEFAULT_FAILURE_DURATION as LASTS,
+        Search as Hunt, TimedInput as Act,
     };
 }
 
@@ -132,7 +133,7 @@ pub mod words {
     #[doc(hidden)]
     pub use faultline_play::words::{
         format_clock as clock_words, format_kind as kind_words, format_metric as metric_words,
-        partition_groups as groups_apart,
+        format_span as brief, partition_groups as groups_apart, spoken_name as plain,
     };
 }
 

@@ -1,19 +1,21 @@
 //! The deterministic simulation. See [`faultline_sim`].
 
+#[doc(hidden)]
+pub use faultline_sim::SentMessage as Sent;
 pub use faultline_sim::*;
 
 /// The fault ledger. See [`faultline_sim::faults`].
 pub mod faults {
-    #[doc(hidden)]
-    pub use faultline_sim::faults::FaultStage as Stage;
     pub use faultline_sim::faults::*;
+    #[doc(hidden)]
+    pub use faultline_sim::faults::{FaultStage as Stage, HistoryEntry as Reached};
 }
 
 /// The linearizability checker. See [`faultline_sim::linearizability`].
 pub mod linearizability {
-    #[doc(hidden)]
-    pub use faultline_sim::linearizability::RegisterOp as Act;
     pub use faultline_sim::linearizability::*;
+    #[doc(hidden)]
+    pub use faultline_sim::linearizability::{PENDING_MAX as UNDER_WAY_MAX, RegisterOp as Act};
 }
 
 /// A lab's stage as plain data. See [`faultline_sim::stage`].
@@ -24,6 +26,20 @@ pub mod stage {
         ClickAction as Touch, Headline as Saying, PartKind as What, Priority as Weight,
         StepArrow as Way, SuggestedAction as Act, TimelineMarker as Post,
     };
+}
+
+/// Tables and gauges as plain data. See [`faultline_sim::panel`].
+pub mod panel {
+    pub use faultline_sim::panel::*;
+    #[doc(hidden)]
+    pub use faultline_sim::panel::{BreakerState as Lever, format_time as moment};
+}
+
+/// The record of each step. See [`faultline_sim::trace`].
+pub mod trace {
+    #[doc(hidden)]
+    pub use faultline_sim::trace::SentMessage as Sent;
+    pub use faultline_sim::trace::*;
 }
 
 /// Views of a world as plain data. See [`faultline_sim::view`].

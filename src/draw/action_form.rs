@@ -30,13 +30,13 @@ pub enum FieldKind {
 pub const GROUPS: [&str; 3] = ["A", "B", "C"];
 
 /// Splits an action such as `link n1 n2 loss=20%` into fields. `nodes` lists all nodes of the run.
-pub fn action_fields(words: &str, nodes: &[String]) -> Vec<ActionField> {
-    let (verb, rest) = words.split_once(' ').unwrap_or((words, ""));
+pub fn action_fields(action: &str, nodes: &[String]) -> Vec<ActionField> {
+    let (verb, rest) = action.split_once(' ').unwrap_or((action, ""));
     let mut fields = vec![field("Act", verb, FieldKind::Verb)];
     if verb == "partition" {
         let group_of = |node: &String| {
-            let place = rest.split('|').position(|group| group.split(' ').any(|word| word == node));
-            place.and_then(|place| GROUPS.get(place)).copied().unwrap_or_default()
+            let index = rest.split('|').position(|group| group.split(' ').any(|word| word == node));
+            index.and_then(|index| GROUPS.get(index)).copied().unwrap_or_default()
         };
         fields.extend(nodes.iter().map(|node| field(node, group_of(node), FieldKind::Group)));
         return fields;
@@ -45,16 +45,16 @@ pub fn action_fields(words: &str, nodes: &[String]) -> Vec<ActionField> {
     while !rest.is_empty() {
         let (word, after) = rest.split_once(' ').unwrap_or((rest, ""));
         let is_node = nodes.iter().any(|node| node == word);
-        let own = fields.len() == 1;
+        let is_first_argument = fields.len() == 1;
         match (verb, word.split_once('=')) {
             ("link", Some((name, value))) => fields.push(field(name, value, FieldKind::Setting)),
-            (_, _) if is_node && (own || matches!(verb, "cut" | "heal" | "link")) => {
-                let label = if own { "Node" } else { "To node" };
+            (_, _) if is_node && (is_first_argument || matches!(verb, "cut" | "heal" | "link")) => {
+                let label = if is_first_argument { "Node" } else { "To node" };
                 fields.push(field(label, word, FieldKind::Node));
             }
             // The remainder is lab-specific text or a single value.
-            (_, _) if !own || verb == "set" || after.is_empty() => {
-                fields.push(field(value_label(verb, own), rest, FieldKind::Text));
+            (_, _) if !is_first_argument || verb == "set" || after.is_empty() => {
+                fields.push(field(value_label(verb, is_first_argument), rest, FieldKind::Text));
                 return fields;
             }
             (_, _) => fields.push(field("Message", word, FieldKind::Text)),
@@ -96,17 +96,17 @@ fn field(label: &str, value: &str, kind: FieldKind) -> ActionField {
     ActionField { label: label.to_string(), value: value.to_string(), kind }
 }
 
-fn value_label(verb: &str, own: bool) -> &'static str {
+fn value_label(verb: &str, is_first_argument: bool) -> &'static str {
     match verb {
         "slow" => "Each event takes",
         "slow-disk" => "Each write takes",
         "skew" => "Clock off by",
-        "delay" if !own => "Later by",
+        "delay" if !is_first_argument => "Later by",
         "fire" => "Timer",
         "command" => "Command",
         "fault" => "Fault",
         "set" => "Parameter and value",
-        _ if own => "Message",
+        _ if is_first_argument => "Message",
         _ => "Value",
     }
 }
@@ -119,7 +119,7 @@ mod tests {
         ["n1", "n2", "n3", "c1"].map(String::from).to_vec()
     }
 
-    fn kinds(words: &str) -> Vec<(String, String)> {
+    fn labelled_values(words: &str) -> Vec<(String, String)> {
         let fields = action_fields(words, &nodes());
         fields.into_iter().skip(1).map(|field| (field.label, field.value)).collect()
     }
@@ -149,12 +149,21 @@ mod tests {
     #[test]
     fn each_editable_word_has_its_own_field() {
         let pair = |label: &str, value: &str| (label.to_string(), value.to_string());
-        assert_eq!(kinds("slow n3 50ms"), [pair("Node", "n3"), pair("Each event takes", "50ms")]);
-        assert_eq!(kinds("delay m17 20ms"), [pair("Message", "m17"), pair("Later by", "20ms")]);
-        assert_eq!(kinds("command c1 put x 1"), [pair("Node", "c1"), pair("Command", "put x 1")]);
-        let link = kinds("link n1 n2 loss=20%");
+        assert_eq!(
+            labelled_values("slow n3 50ms"),
+            [pair("Node", "n3"), pair("Each event takes", "50ms")]
+        );
+        assert_eq!(
+            labelled_values("delay m17 20ms"),
+            [pair("Message", "m17"), pair("Later by", "20ms")]
+        );
+        assert_eq!(
+            labelled_values("command c1 put x 1"),
+            [pair("Node", "c1"), pair("Command", "put x 1")]
+        );
+        let link = labelled_values("link n1 n2 loss=20%");
         assert_eq!(link, [pair("Node", "n1"), pair("To node", "n2"), pair("loss", "20%")]);
-        let groups = kinds("partition n1 | n2 n3");
+        let groups = labelled_values("partition n1 | n2 n3");
         assert_eq!(groups[..3], [pair("n1", "A"), pair("n2", "B"), pair("n3", "B")]);
         assert_eq!(groups[3], pair("c1", ""));
     }

@@ -5,7 +5,7 @@ use faultline_play::words::{cropped, role_badge};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, Scene};
 
-use crate::card::{Newest, NodeCard};
+use crate::card::{DataMiniature, NodeCard};
 use crate::ring::{Detail, Point, Ring, Seat, Side};
 use crate::stage::{Anchor, Paint, text_metrics};
 
@@ -42,7 +42,10 @@ pub fn caption(scene: &Scene, ring: &Ring, node: &SceneNode, seat: &Seat) -> Vec
         Side::Right => (room.left, Anchor::Start),
         Side::Above | Side::Below => (room.left + room.width / 2.0, Anchor::Middle),
     };
-    let lines = [title(node, &card), detail(node, &card)].into_iter().zip(sizes).enumerate();
+    let lines = [title_alternatives(node, &card), detail_alternatives(node, &card)]
+        .into_iter()
+        .zip(sizes)
+        .enumerate();
     lines
         .filter_map(|(index, ((forms, paint), (size, base)))| {
             let (size, is_title) = (size * ring.unit, index == 0);
@@ -54,14 +57,19 @@ pub fn caption(scene: &Scene, ring: &Ring, node: &SceneNode, seat: &Seat) -> Vec
 }
 
 /// Returns the first of these alternatives that fits, or else the last one cropped to fit.
-fn first_that_fits(forms: &[String], size: f64, is_bold: bool, room: f64) -> Option<String> {
-    let last = forms.last().filter(|last| !last.is_empty())?;
+fn first_that_fits(
+    alternatives: &[String],
+    size: f64,
+    is_bold: bool,
+    max_width: f64,
+) -> Option<String> {
+    let last = alternatives.last().filter(|last| !last.is_empty())?;
     let shortened = (2..last.chars().count()).rev().map(|count| cropped(last, count));
-    forms
+    alternatives
         .iter()
         .cloned()
         .chain(shortened)
-        .find(|text| text_metrics::width(text, size, is_bold) <= room)
+        .find(|text| text_metrics::width(text, size, is_bold) <= max_width)
 }
 
 /// Returns whether a node is a client of a leader's job. Its role is its current activity, such as "holds lock".
@@ -69,7 +77,7 @@ fn is_job_client(node: &SceneNode) -> bool {
     node.view.look == Look::Client && node.id.letter() == 'w'
 }
 
-fn title(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint) {
+fn title_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint) {
     let id = node.id;
     match (node.condition, node.view.look) {
         (Condition::Down, _) => {
@@ -94,7 +102,7 @@ fn title(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint) {
     }
 }
 
-fn detail(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint) {
+fn detail_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint) {
     let soft = |text: String| (vec![text], Paint::Soft);
     match node.condition {
         Condition::Down if node.view.look == Look::Leader => return soft("was the leader".into()),
@@ -127,8 +135,8 @@ fn detail(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint) {
         (Some(belief), _) if !belief.right && belief.about != "leader" => {
             (vec![format!("wrong about {}", belief.about), "mistaken".into()], Paint::BadInk)
         }
-        (_, Newest::Level { percent, .. }) => soft(format!("{percent} % full")),
-        (_, Newest::State(state)) => soft((*state).into()),
+        (_, DataMiniature::Level { percent, .. }) => soft(format!("{percent} % full")),
+        (_, DataMiniature::State(state)) => soft((*state).into()),
         // A leader's title already implies which node it believes to be the leader.
         _ => soft(
             role_badge(node)

@@ -24,7 +24,7 @@ pub struct NodeCard {
     /// The node's main belief, if it has one and is not down.
     pub crown: Option<BeliefCrown>,
     /// A miniature of the node's data.
-    pub strip: Newest,
+    pub strip: DataMiniature,
 }
 
 /// A node's belief, and whether it is correct.
@@ -42,7 +42,7 @@ pub struct BeliefCrown {
 
 /// A miniature of a node's latest data.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Newest {
+pub enum DataMiniature {
     /// The node has no suitable panel.
     Nothing,
     /// The last few entries of a log, oldest first.
@@ -91,7 +91,13 @@ impl NodeCard {
         }
         let ordinary = |state: &String| state != "paused" && state != "crashed";
         states.extend(node_states(node).into_iter().filter(ordinary));
-        NodeCard { role, states, half: half(node), crown: crown(node), strip: strip(node) }
+        NodeCard {
+            role,
+            states,
+            half: membership_label(node),
+            crown: main_belief(node),
+            strip: data_miniature(node),
+        }
     }
 
     /// Returns the shortest summary: the node's problem if it has one, and otherwise its role.
@@ -115,7 +121,7 @@ pub fn short_badge(badge: &str) -> Option<String> {
 }
 
 /// Returns the membership label on a node's rim; see `NodeCard::half`.
-fn half(node: &SceneNode) -> Option<&'static str> {
+fn membership_label(node: &SceneNode) -> Option<&'static str> {
     match node.standing? {
         Standing::VotesInBoth => Some("both"),
         Standing::VotesInNew => Some("new"),
@@ -126,13 +132,13 @@ fn half(node: &SceneNode) -> Option<&'static str> {
 }
 
 /// Returns a node's main belief. A node that is down has none.
-fn crown(node: &SceneNode) -> Option<BeliefCrown> {
+fn main_belief(node: &SceneNode) -> Option<BeliefCrown> {
     let belief = node.beliefs.first().filter(|_| node.condition != Condition::Down)?;
     if node.beliefs.len() > 1 && belief.about != "leader" {
         return Some(monitor_summary(node));
     }
     let (believes, whom) = match &belief.believes {
-        // The stage has only enough space for a node's name.
+        // Use the short word `none` on the stage, which only has space for a node's name.
         Value::None => ("none".to_string(), "nobody".to_string()),
         value => (value.to_string(), value.to_string()),
     };
@@ -165,12 +171,12 @@ fn monitor_summary(node: &SceneNode) -> BeliefCrown {
     BeliefCrown { about, believes, right: false, note }
 }
 
-fn strip(node: &SceneNode) -> Newest {
-    node.panels.iter().find_map(newest).unwrap_or(Newest::Nothing)
+fn data_miniature(node: &SceneNode) -> DataMiniature {
+    node.panels.iter().find_map(panel_miniature).unwrap_or(DataMiniature::Nothing)
 }
 
 /// Returns the miniature of a panel, or `None` if that kind of panel is unreadable at such a size.
-fn newest(panel: &Panel) -> Option<Newest> {
+fn panel_miniature(panel: &Panel) -> Option<DataMiniature> {
     Some(match panel {
         Panel::Log { first, entries, committed, .. } => {
             let entry = |(place, entry): (u64, &faultline_sim::panel::LogEntry)| StripEntry {
@@ -179,21 +185,21 @@ fn newest(panel: &Panel) -> Option<Newest> {
                 committed: place <= *committed,
             };
             let all: Vec<StripEntry> = (*first..).zip(entries).map(entry).collect();
-            Newest::Log(all[all.len().saturating_sub(LOG_ENTRIES_SHOWN)..].to_vec())
+            DataMiniature::Log(all[all.len().saturating_sub(LOG_ENTRIES_SHOWN)..].to_vec())
         }
         Panel::Gauge { scale, value, max, .. } => {
-            level(*value, *max, scale.digits(*value), scale.digits(*max))
+            level_miniature(*value, *max, scale.digits(*value), scale.digits(*max))
         }
         Panel::Pools { pools, .. } => match pools.as_slice() {
             [only] => {
                 let (busy, places) = (only.busy(), only.places);
-                level(busy, places, busy.to_string(), places.to_string())
+                level_miniature(busy, places, busy.to_string(), places.to_string())
             }
-            several => Newest::Levels(
+            several => DataMiniature::Levels(
                 several.iter().map(|pool| (pool.name, percent(pool.busy(), pool.places))).collect(),
             ),
         },
-        Panel::Switch { lever, .. } => Newest::State(lever.word()),
+        Panel::Switch { lever, .. } => DataMiniature::State(lever.word()),
         Panel::Queue { .. }
         | Panel::Page { .. }
         | Panel::Table { .. }
@@ -203,10 +209,10 @@ fn newest(panel: &Panel) -> Option<Newest> {
     })
 }
 
-fn level(value: u64, max: u64, short: String, most: String) -> Newest {
+fn level_miniature(value: u64, max: u64, short: String, most: String) -> DataMiniature {
     let both = format!("{short}/{most}");
     let text = if both.len() > LEVEL_CHARS_MAX { short } else { both };
-    Newest::Level { percent: percent(value, max), text }
+    DataMiniature::Level { percent: percent(value, max), text }
 }
 
 fn percent(value: u64, max: u64) -> u64 {
@@ -230,10 +236,10 @@ mod tests {
         let mut scene = scene(2);
         let opinion = |about, right| Belief { about, ..belief(right) };
         scene.nodes[0].beliefs = vec![opinion("n2", true), opinion("n3", true)];
-        let crown = crown(&scene.nodes[0]).expect("it has opinions");
+        let crown = main_belief(&scene.nodes[0]).expect("it has opinions");
         assert_eq!((crown.believes.as_str(), crown.right), ("all", true));
         scene.nodes[0].beliefs.extend([opinion("n4", false), opinion("n5", false)]);
-        let crown = super::crown(&scene.nodes[0]).expect("it has opinions");
+        let crown = super::main_belief(&scene.nodes[0]).expect("it has opinions");
         assert_eq!((crown.believes.as_str(), crown.right), ("n4 +1", false));
         assert!(
             crown.note.starts_with("is wrong about 2 of 4 nodes: believes that n4 is n5"),
@@ -315,8 +321,8 @@ mod tests {
             NodeCard::new(&scene, &scene.nodes[0]).strip
         };
         let full = strip(vec![pool("A", 10), pool("B", 1)]);
-        assert_eq!(full, Newest::Levels(vec![("A", 100), ("B", 10)]));
-        let one = Newest::Level { percent: 40, text: "4/10".into() };
+        assert_eq!(full, DataMiniature::Levels(vec![("A", 100), ("B", 10)]));
+        let one = DataMiniature::Level { percent: 40, text: "4/10".into() };
         assert_eq!(strip(vec![pool("Threads", 4)]), one);
     }
 
@@ -327,7 +333,7 @@ mod tests {
             (1..=6).map(|term| LogEntry { term, text: "x".into() }).collect();
         scene.nodes[0].panels =
             vec![Panel::Log { title: "log", first: 3, entries, committed: 6, applied: 5 }];
-        let Newest::Log(entries) = NodeCard::new(&scene, &scene.nodes[0]).strip else {
+        let DataMiniature::Log(entries) = NodeCard::new(&scene, &scene.nodes[0]).strip else {
             panic!("no log")
         };
         let marks: Vec<_> = entries.iter().map(|e| (e.index, e.term, e.committed)).collect();

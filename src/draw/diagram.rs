@@ -165,8 +165,8 @@ impl Diagram {
             slants: message_arrows(scene, steps),
             ..Diagram::without_slants(from, to, scene, steps, looks)
         };
-        crop(&mut diagram.slants, |arrow| arrow.ends_at >= from && arrow.sent_at <= to);
-        crop(&mut diagram.points, |_| true);
+        retain_newest(&mut diagram.slants, |arrow| arrow.ends_at >= from && arrow.sent_at <= to);
+        retain_newest(&mut diagram.points, |_| true);
         diagram
     }
 
@@ -185,8 +185,8 @@ impl Diagram {
             lanes: lanes(from, to, scene, steps, looks),
             slants: Vec::new(),
             points: points(scene, steps),
-            failing: failing(from, to, scene),
-            faults: faults(from, to, scene),
+            failing: failure_intervals(from, to, scene),
+            faults: fault_intervals(from, to, scene),
             moments: Vec::new(),
             density: None,
         }
@@ -213,7 +213,7 @@ impl Diagram {
     }
 }
 
-fn crop<T>(all: &mut Vec<T>, keep: impl Fn(&T) -> bool) {
+fn retain_newest<T>(all: &mut Vec<T>, keep: impl Fn(&T) -> bool) {
     all.retain(keep);
     let extra = all.len().saturating_sub(MARKS_MAX);
     all.drain(..extra);
@@ -237,7 +237,7 @@ impl LaneTracer {
     }
 
     /// Applies the old or the new value of a change. `looks` maps each role to its look.
-    fn take(&mut self, field: &str, value: &Value, looks: &BTreeMap<&'static str, Look>) {
+    fn apply_change(&mut self, field: &str, value: &Value, looks: &BTreeMap<&'static str, Look>) {
         match (field, value) {
             ("role", Value::Word(role)) => {
                 let look = looks.get(role).copied().unwrap_or(Look::Follower);
@@ -271,18 +271,18 @@ fn lanes(
         };
         for step in steps[..done].iter().rev().filter(|step| step.node == Some(node.id)) {
             for change in step.changes.iter().rev() {
-                tracer.take(change.field, &change.old, looks);
+                tracer.apply_change(change.field, &change.old, looks);
             }
         }
         let waits = node.timers.iter().filter(|_| node.condition != Condition::Down);
         let timers = waits.map(|timer| (timer.set_at, timer.due, timer.name.clone())).collect();
-        Lane { timers, ..trace(tracer, from, to, steps, looks) }
+        Lane { timers, ..trace_lane(tracer, from, to, steps, looks) }
     };
     scene.nodes.iter().map(lane).collect()
 }
 
 /// Builds a node's lane by replaying the steps from its state at `from`.
-fn trace(
+fn trace_lane(
     mut tracer: LaneTracer,
     from: Time,
     to: Time,
@@ -295,7 +295,7 @@ fn trace(
     for step in steps.iter().filter(|step| step.node == Some(id)) {
         let before = tracer.state();
         for change in &step.changes {
-            tracer.take(change.field, &change.new, looks);
+            tracer.apply_change(change.field, &change.new, looks);
             if change.field == tracer.badge {
                 lane.badges.push((step.time, change.new.to_string()));
             }
@@ -310,32 +310,34 @@ fn trace(
 }
 
 fn message_arrows(scene: &Scene, steps: &[Rc<Step>]) -> Vec<MessageArrow> {
-    let mut slants: BTreeMap<MsgId, MessageArrow> = BTreeMap::new();
+    let mut arrows: BTreeMap<MsgId, MessageArrow> = BTreeMap::new();
     for step in steps {
         let ahead = step.index >= scene.next_step;
         match &step.cause {
-            Cause::Deliver(message) => end(&mut slants, message, step, ArrowEnd::Arrived, scene),
+            Cause::Deliver(message) => {
+                record_arrow_end(&mut arrows, message, step, ArrowEnd::Arrived, scene)
+            }
             Cause::Undelivered { message, why } => {
-                end(&mut slants, message, step, ArrowEnd::Lost(*why), scene);
+                record_arrow_end(&mut arrows, message, step, ArrowEnd::Lost(*why), scene);
             }
             Cause::Start | Cause::Timer(_) | Cause::Input { .. } | Cause::Held(_) => {}
         }
         for sent in &step.sent {
             let arrow = in_flight_message(&sent.message, sent.fate, ahead);
-            slants.insert(sent.message.id, MessageArrow { sent_in: Some(step.index), ..arrow });
+            arrows.insert(sent.message.id, MessageArrow { sent_in: Some(step.index), ..arrow });
         }
     }
     for flight in &scene.messages {
         let arrow = in_flight_message(&flight.message, flight.fate, false);
         // Keep the actual outcome if it is already known because the learner has rewound.
-        slants.entry(flight.message.id).and_modify(|known| {
+        arrows.entry(flight.message.id).and_modify(|known| {
             if known.step.is_none() {
                 *known = MessageArrow { sent_in: known.sent_in, ..arrow.clone() };
             }
         });
-        slants.entry(flight.message.id).or_insert(arrow);
+        arrows.entry(flight.message.id).or_insert(arrow);
     }
-    slants.into_values().collect()
+    arrows.into_values().collect()
 }
 
 fn in_flight_message(message: &Envelope, fate: DeliveryOutcome, ahead: bool) -> MessageArrow {
@@ -347,8 +349,8 @@ fn in_flight_message(message: &Envelope, fate: DeliveryOutcome, ahead: bool) -> 
 }
 
 /// Records that a message arrives or is lost in this step.
-fn end(
-    slants: &mut BTreeMap<MsgId, MessageArrow>,
+fn record_arrow_end(
+    arrows: &mut BTreeMap<MsgId, MessageArrow>,
     message: &Envelope,
     step: &Step,
     end: ArrowEnd,
@@ -357,11 +359,11 @@ fn end(
     let Envelope { id, from, to, kind, sent_at, .. } = *message;
     let text = message.text.clone();
     let ahead = sent_at > scene.time;
-    let sent_in = slants.get(&id).and_then(|known| known.sent_in);
+    let sent_in = arrows.get(&id).and_then(|known| known.sent_in);
     let (ends_at, step) = (step.time, Some(step.index));
     let arrow =
         MessageArrow { id, kind, text, from, to, sent_at, ends_at, end, sent_in, step, ahead };
-    slants.insert(id, arrow);
+    arrows.insert(id, arrow);
 }
 
 fn points(scene: &Scene, steps: &[Rc<Step>]) -> Vec<Point> {
@@ -390,10 +392,10 @@ fn points(scene: &Scene, steps: &[Rc<Step>]) -> Vec<Point> {
 }
 
 /// Returns the intervals in which users were not served.
-fn failing(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
+fn failure_intervals(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
     let last = scene.failures.len().saturating_sub(1);
-    let stretch = |(place, &(start, end)): (usize, &(Time, Time))| {
-        let lasts = scene.service.failed && place == last;
+    let stretch = |(index, &(start, end)): (usize, &(Time, Time))| {
+        let lasts = scene.service.failed && index == last;
         let end = if lasts { scene.time } else { end };
         let text = format!("{} fail", scene.service.users);
         let here = end >= from && start <= to;
@@ -402,7 +404,7 @@ fn failing(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
     scene.failures.iter().enumerate().filter_map(stretch).collect()
 }
 
-fn faults(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
+fn fault_intervals(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
     let stretch = |fault: &FaultRecord| {
         let start = fault.introduced().time;
         let end = if fault.present { scene.time } else { fault.ended.unwrap_or(start) };
@@ -419,7 +421,7 @@ fn faults(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
 mod tests {
     use super::*;
     use faultline_sim::fixtures::scene;
-    use faultline_sim::trace::{Change, Sent};
+    use faultline_sim::trace::{Change, SentMessage};
 
     fn step(index: u64, ms: u64, node: u8, cause: Cause) -> Step {
         Step {
@@ -489,8 +491,11 @@ mod tests {
     fn a_message_is_drawn_from_its_send_time_to_its_actual_end() {
         let mut sends = step(1, 10, 1, Cause::Timer("t".into()));
         let message = envelope(1, 10, 30);
-        sends.sent =
-            vec![Sent { message: message.clone(), fate: DeliveryOutcome::Lost, copy_of: None }];
+        sends.sent = vec![SentMessage {
+            message: message.clone(),
+            fate: DeliveryOutcome::Lost,
+            copy_of: None,
+        }];
         let lost = Cause::Undelivered { message, why: Loss::Lost };
         let all = diagram(vec![sends, step(2, 35, 2, lost)], 3);
         assert_eq!(all.slants.len(), 1);

@@ -36,9 +36,9 @@ mod cursor;
 mod density;
 mod diagram;
 mod legend;
+mod link_labels;
 mod logs;
-mod notes;
-mod pictures;
+mod panel_summary;
 mod pills;
 pub mod preview;
 pub mod qr;
@@ -54,7 +54,7 @@ pub mod worksheet;
 
 pub use action_form::{ActionField, FieldKind, GROUPS, action_fields, action_text};
 pub use caption::{CaptionLine, caption};
-pub use card::{BeliefCrown, Newest, NodeCard, StripEntry, short_badge};
+pub use card::{BeliefCrown, DataMiniature, NodeCard, StripEntry, short_badge};
 pub use chart::{
     Bar, BarFill, Chart, ChartLabel, Limit, Polyline, SAMPLE as CHART_SAMPLE, Tick, VerticalLine,
     WIDTH as CHART_WIDTH, chart, spark_line,
@@ -65,13 +65,16 @@ pub use diagram::{
     ArrowEnd, Diagram, Lane, LaneState, MessageArrow, Point as LanePoint, PointKind, Stretch,
 };
 pub use legend::{Sign, legend};
+pub use link_labels::{LinkNote, link_notes};
 pub use logs::{LOG_COLUMNS, LogCell, LogRow, log_rows};
-pub use notes::{LinkNote, link_notes};
-pub use pictures::{Tank, chart_name, passages};
+pub use panel_summary::{Tank, count_call_results, describe_panel};
 pub use pills::{Pill, pill_half, pills};
 pub use reader::DiagramReader;
-pub use ring::{Card, Detail, Point, Rect, Region, Ring, RingLink, Seat, Side, line, way, zigzag};
+pub use ring::{
+    Card, Detail, Point, Rect, Region, Ring, RingLink, Seat, Side, line, message_path, zigzag,
+};
 pub use traffic::{
-    ARRIVED_AT, Amount, FlightPath, Flow, LABEL_SIZE, Label, Single, Traffic, flight_at, label_at,
-    label_of_node, label_rect, loss_at, loss_position, stage_label, streams, tag, traffic,
+    ARRIVED_AT, Amount, FlightPath, Flow, LABEL_SIZE, Label, SingleMessage, Traffic, flight_at,
+    label_at, label_of_node, label_rect, loss_at, loss_position, stage_label, streams, tag,
+    traffic,
 };

@@ -37,15 +37,15 @@ pub fn log_rows(scene: &Scene) -> Vec<LogRow> {
             matches!(node.view.look, Look::Leader | Look::Candidate | Look::Follower)
         })
     };
-    let end = members().filter_map(|node| entries(node).last()).map(|(index, ..)| index).max();
+    let end = members().filter_map(|node| log_entries(node).last()).map(|(index, ..)| index).max();
     let start = end.unwrap_or_default().saturating_sub(LOG_COLUMNS) + 1;
     let row = |node: &SceneNode| {
         let is_down = node.condition == Condition::Down;
-        let cells = entries(node).filter_map(|(index, entry, is_committed)| {
+        let cells = log_entries(node).filter_map(|(index, entry, is_committed)| {
             let column = index.checked_sub(start)?;
             let is_committed = is_committed
-                || is_down && members().flat_map(entries).any(|it| it == (index, entry, true));
-            Some(LogCell { column, text: brief(&entry.text), is_committed })
+                || is_down && members().flat_map(log_entries).any(|it| it == (index, entry, true));
+            Some(LogCell { column, text: abbreviate_entry(&entry.text), is_committed })
         });
         LogRow { node: node.id, is_down, cells: cells.collect() }
     };
@@ -53,7 +53,7 @@ pub fn log_rows(scene: &Scene) -> Vec<LogRow> {
 }
 
 /// Returns each entry with its index, and whether it is committed.
-fn entries(node: &SceneNode) -> impl Iterator<Item = (u64, &LogEntry, bool)> {
+fn log_entries(node: &SceneNode) -> impl Iterator<Item = (u64, &LogEntry, bool)> {
     let log = node.panels.iter().find_map(|panel| match panel {
         Panel::Log { first, entries, committed, .. } => Some((*first, entries, *committed)),
         _ => None,
@@ -64,7 +64,7 @@ fn entries(node: &SceneNode) -> impl Iterator<Item = (u64, &LogEntry, bool)> {
 }
 
 /// Abbreviates an entry to what distinguishes it from its neighbours.
-fn brief(text: &str) -> String {
+fn abbreviate_entry(text: &str) -> String {
     match text.split(' ').collect::<Vec<_>>()[..] {
         ["put", key, value] => cropped(&format!("{key}={value}"), 6),
         // The records of the leader's jobs.

@@ -1,6 +1,6 @@
 //! Positions the numbers on message flows so that they overlap neither nodes nor each other.
 
-use super::ring::{Point, Rect, Ring, offset_sideways, way};
+use super::ring::{Point, Rect, Ring, message_path, offset_sideways};
 use super::traffic::{Amount, Flow};
 
 /// Candidate positions along a flow. Those near the sender come first, which keeps the numbers of the two directions
@@ -25,19 +25,19 @@ pub struct Pill {
 impl Pill {
     /// Returns the pill's bounding box at the text scale `unit`.
     pub fn rect(&self, unit: f64) -> Rect {
-        pill_at(self.at, self.half, unit)
+        pill_rect(self.at, self.half, unit)
     }
 }
 
 /// Returns the bounding box of a pill whose half width at the default text size is `half`.
-pub fn pill_at(at: Point, half: f64, unit: f64) -> Rect {
+pub fn pill_rect(at: Point, half: f64, unit: f64) -> Rect {
     let (wide, high) = (half * unit, 9.5 * unit);
     Rect { left: at.x - wide, top: at.y - high, right: at.x + wide, bottom: at.y + high }
 }
 
 /// Returns half the width of a pill with this text.
-pub fn pill_half(letters: &str) -> f64 {
-    match letters.chars().count() {
+pub fn pill_half(text: &str) -> f64 {
+    match text.chars().count() {
         0..=2 => 13.5,
         3 => 17.0,
         4 => 21.0,
@@ -49,7 +49,7 @@ pub fn pill_half(letters: &str) -> f64 {
 pub fn pills(flows: &[Flow], ring: &Ring) -> Vec<Pill> {
     let mut pills: Vec<Pill> = Vec::new();
     let mut place = |flow: &Flow, words: String, losing: bool| {
-        let way = way(ring, flow.from, flow.to);
+        let way = message_path(ring, flow.from, flow.to);
         let half = pill_half(&words);
         let sides: &[f64] =
             if losing { &[LOSS_LABEL_OFFSET, 2.0 * LOSS_LABEL_OFFSET] } else { &[0.0] };
@@ -58,7 +58,7 @@ pub fn pills(flows: &[Flow], ring: &Ring) -> Vec<Pill> {
                 let at = offset_sideways(way.0.towards(way.1, share), way, side * ring.unit);
                 let pill = Pill { at, half, words: words.clone(), losing };
                 let rect = pill.rect(ring.unit);
-                let taken = pills.iter().any(|other| other.rect(ring.unit).meets(&rect));
+                let taken = pills.iter().any(|other| other.rect(ring.unit).overlaps(&rect));
                 if ring.is_free(&rect) && !taken {
                     return pills.push(pill);
                 }

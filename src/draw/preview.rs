@@ -22,7 +22,7 @@ pub const BEGIN: Time = Time(600_000);
 const MESSAGES_MAX: usize = 12;
 
 /// Returns the thumbnail of a lab at [`BEGIN`], or an empty string if the lab cannot start.
-pub fn first(lab: &'static Lab) -> String {
+pub fn initial_picture(lab: &'static Lab) -> String {
     let Ok(mut session) = Session::new(Setup::new(lab, 1)) else { return String::new() };
     session.seek_time(BEGIN);
     picture(&session.scene())
@@ -32,7 +32,7 @@ pub fn first(lab: &'static Lab) -> String {
 pub fn file(lab: &'static Lab) -> String {
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {HEIGHT}\"><g id=\"card\">{}</g></svg>\n",
-        first(lab)
+        initial_picture(lab)
     )
 }
 
@@ -41,8 +41,8 @@ pub fn picture(scene: &Scene) -> String {
     let ring = Ring::small(&scene.nodes, WIDTH as f64, HEIGHT as f64);
     let mut svg = String::from("<path stroke=\"var(--wire,#d3d1ca)\" d=\"");
     for tie in &ring.ties {
-        let ((x1, y1), (x2, y2)) = (whole(ring.at(tie.a)), whole(ring.at(tie.b)));
-        put(&mut svg, format_args!("M{x1} {y1}L{x2} {y2}"));
+        let ((x1, y1), (x2, y2)) = (to_pixels(ring.at(tie.a)), to_pixels(ring.at(tie.b)));
+        append(&mut svg, format_args!("M{x1} {y1}L{x2} {y2}"));
     }
     svg.push_str("\"/>");
     for flight in scene.messages.iter().take(MESSAGES_MAX) {
@@ -50,9 +50,9 @@ pub fn picture(scene: &Scene) -> String {
         let way = message.arrives_at.since(message.sent_at).us().max(1) as f64;
         let gone = scene.time.since(message.sent_at).us() as f64 / way;
         let at = ring.at(message.from).towards(ring.at(message.to), gone.clamp(0.15, 0.85));
-        let (x, y) = whole(at);
+        let (x, y) = to_pixels(at);
         let (x, y) = (x - 6, y - 4);
-        put(
+        append(
             &mut svg,
             format_args!(
                 "<rect fill=\"var(--ink,#171a21)\" x=\"{x}\" y=\"{y}\" width=\"12\" height=\"8\" rx=\"4\"/>"
@@ -74,9 +74,9 @@ pub fn picture(scene: &Scene) -> String {
             Look::Leader | Look::Candidate | Look::Follower => size,
             Look::Client | Look::Server | Look::Store | Look::Relay => size / 3,
         };
-        let (x, y) = whole(ring.at(node.id));
+        let (x, y) = to_pixels(ring.at(node.id));
         let (left, top, wide) = (x - size, y - size, 2 * size);
-        put(
+        append(
             &mut svg,
             format_args!(
                 "<rect fill=\"{fill}\" stroke=\"var(--edge,#828792)\" stroke-width=\"1.5\" x=\"{left}\" y=\"{top}\" width=\"{wide}\" height=\"{wide}\" rx=\"{round}\""
@@ -92,17 +92,17 @@ pub fn picture(scene: &Scene) -> String {
             | Look::Relay => "/>",
         });
         if node.view.look == Look::Leader {
-            crown(&mut svg, x, y, size / 2);
+            draw_crown(&mut svg, x, y, size / 2);
         }
     }
     svg
 }
 
 /// Draws the leader's crown.
-fn crown(svg: &mut String, x: i64, y: i64, half: i64) {
+fn draw_crown(svg: &mut String, x: i64, y: i64, half: i64) {
     let (left, right, high, low) = (x - half, x + half, y - half * 2 / 3, y + half * 2 / 3);
     let (a, b) = (x - half / 2, x + half / 2);
-    put(
+    append(
         svg,
         format_args!(
             "<path fill=\"var(--on-solid,#fff)\" d=\"M{left} {high}L{a} {y}L{x} {high}L{b} {y}L{right} {high}V{low}H{left}Z\"/>"
@@ -110,11 +110,11 @@ fn crown(svg: &mut String, x: i64, y: i64, half: i64) {
     );
 }
 
-fn whole(at: Point) -> (i64, i64) {
+fn to_pixels(at: Point) -> (i64, i64) {
     (at.x as i64, at.y as i64)
 }
 
-fn put(svg: &mut String, part: std::fmt::Arguments<'_>) {
+fn append(svg: &mut String, part: std::fmt::Arguments<'_>) {
     // Writing to a `String` cannot fail.
     let _ = svg.write_fmt(part);
 }

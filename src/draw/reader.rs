@@ -16,19 +16,19 @@ const DENSE_FROM: u64 = 600;
 const DENSE_UNTIL: u64 = 400;
 
 /// Maximum number of events that can be distinguished on a printed page.
-const PAPER_MAX: u64 = 260;
+const PRINTED_EVENTS_MAX: u64 = 260;
 
 /// Maximum number of turning points in a dense diagram. The newest are kept.
-const TURNING_MAX: usize = 60;
+const TURNING_POINTS_MAX: usize = 60;
 
 /// Builds the diagrams of successive windows of a run, and caches what they have in common.
 #[derive(Default)]
 pub struct DiagramReader {
     /// The look of each role seen so far.
     looks: BTreeMap<&'static str, Look>,
-    dense: bool,
+    is_dense: bool,
     /// The cached turning points, and the run that they belong to.
-    turning: BTreeMap<StepIndex, Rc<Step>>,
+    turning_point_cache: BTreeMap<StepIndex, Rc<Step>>,
     run: Option<RunId>,
 }
 
@@ -38,8 +38,8 @@ impl DiagramReader {
     pub fn read(&mut self, session: &mut Session, scene: &Scene, from: Time, to: Time) -> Diagram {
         let range = session.marks().between(from, to);
         let events = range.end - range.start;
-        self.dense = events >= if self.dense { DENSE_UNTIL } else { DENSE_FROM };
-        match self.dense {
+        self.is_dense = events >= if self.is_dense { DENSE_UNTIL } else { DENSE_FROM };
+        match self.is_dense {
             true => self.read_dense(session, scene, (from, to), range),
             false => self.read_each(session, scene, (from, to), range),
         }
@@ -53,7 +53,7 @@ impl DiagramReader {
         window: (Time, Time),
         steps: Range<StepIndex>,
     ) -> Diagram {
-        match steps.end - steps.start > PAPER_MAX {
+        match steps.end - steps.start > PRINTED_EVENTS_MAX {
             true => self.read_dense(session, scene, window, steps),
             false => self.read_each(session, scene, window, steps),
         }
@@ -68,7 +68,7 @@ impl DiagramReader {
         steps: Range<StepIndex>,
     ) -> Diagram {
         self.record_looks(scene);
-        let steps = self.turning(session, steps);
+        let steps = self.turning_points(session, steps);
         self.learn_new_roles(session, &steps);
         let nodes: Vec<_> = scene.nodes.iter().map(|node| node.id).collect();
         let density = Density::new(session.marks(), from, to, &nodes);
@@ -93,22 +93,22 @@ impl DiagramReader {
     }
 
     /// Returns the newest turning points among these steps, in order.
-    fn turning(&mut self, session: &mut Session, range: Range<StepIndex>) -> Vec<Rc<Step>> {
+    fn turning_points(&mut self, session: &mut Session, range: Range<StepIndex>) -> Vec<Rc<Step>> {
         let run = Some(session.run_id());
         if self.run != run {
-            self.turning.clear();
+            self.turning_point_cache.clear();
             self.run = run;
         }
-        self.turning.retain(|step, _| range.contains(step));
+        self.turning_point_cache.retain(|step, _| range.contains(step));
         let marks = session.marks().range(range).filter(|(_, mark)| mark.turning);
         let all: Vec<StepIndex> = marks.map(|(step, _)| step).collect();
-        let newest = &all[all.len().saturating_sub(TURNING_MAX)..];
+        let newest = &all[all.len().saturating_sub(TURNING_POINTS_MAX)..];
         let mut read = |&index: &StepIndex| {
-            if let Some(step) = self.turning.get(&index) {
+            if let Some(step) = self.turning_point_cache.get(&index) {
                 return Some(step.clone());
             }
             let step = session.step_at(index)?;
-            self.turning.insert(index, step.clone());
+            self.turning_point_cache.insert(index, step.clone());
             Some(step)
         };
         newest.iter().filter_map(&mut read).collect()

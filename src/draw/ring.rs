@@ -4,10 +4,10 @@
 //! Of several arrangements, the layout chooses the one that shows the most detail without overlaps. It depends only on
 //! the nodes, the partition and the available space, so no other event makes a node jump.
 
+mod arrangement;
 mod boxes;
-mod cast;
 mod regions;
-mod seating;
+mod structure;
 #[cfg(test)]
 mod tests;
 
@@ -15,8 +15,8 @@ use faultline_sim::view::SceneNode;
 use faultline_sim::{NodeId, Scene};
 
 pub use boxes::{Card, Rect, Side};
-use cast::LayoutStructure;
 pub use regions::{Region, zigzag};
+use structure::LayoutStructure;
 
 /// A position on the stage.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -70,7 +70,7 @@ pub struct Ring {
     pub logs: Option<Rect>,
     /// Whether messages are labelled with their protocol names instead of plain language.
     pub protocol_names: bool,
-    cast: LayoutStructure,
+    structure: LayoutStructure,
 }
 
 /// The amount of text next to each node.
@@ -117,38 +117,62 @@ pub struct RingLink {
 impl Ring {
     /// Lays out nodes on a stage of this size. `unit` is the text scale, which is 1 by default.
     pub fn new(nodes: &[SceneNode], width: f64, height: f64, unit: f64) -> Ring {
-        seating::best_layout(&LayoutStructure::new(nodes), (width, height), unit)
+        arrangement::best_layout(&LayoutStructure::new(nodes), (width, height), unit)
     }
 
     /// Like [`Ring::new`], but separates the sides of a partition.
-    pub fn of_scene(scene: &Scene, width: f64, height: f64, unit: f64) -> Ring {
-        seating::best_layout(&LayoutStructure::of_scene(scene), (width, height), unit)
+    pub fn from_scene(scene: &Scene, width: f64, height: f64, unit: f64) -> Ring {
+        arrangement::best_layout(&LayoutStructure::from_scene(scene), (width, height), unit)
     }
 
     /// Returns a new layout if the nodes, the size or the text scale have changed, and `None` otherwise.
-    pub fn renewed(&self, nodes: &[SceneNode], width: f64, height: f64, unit: f64) -> Option<Ring> {
+    pub fn relayout_for_nodes(
+        &self,
+        nodes: &[SceneNode],
+        width: f64,
+        height: f64,
+        unit: f64,
+    ) -> Option<Ring> {
         self.update_layout(&LayoutStructure::new(nodes), (width, height), unit)
     }
 
-    /// Like [`Ring::renewed`], but also returns a new layout when a partition begins or ends.
-    pub fn renewed_for(&self, scene: &Scene, width: f64, height: f64, unit: f64) -> Option<Ring> {
-        self.update_layout(&LayoutStructure::of_scene(scene), (width, height), unit)
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `relayout_for_nodes`")]
+    pub fn renewed(&self, nodes: &[SceneNode], width: f64, height: f64, unit: f64) -> Option<Ring> {
+        self.relayout_for_nodes(nodes, width, height, unit)
     }
 
-    fn update_layout(&self, cast: &LayoutStructure, size: (f64, f64), unit: f64) -> Option<Ring> {
-        let is_same = ((self.width, self.height), self.unit, &self.cast) == (size, unit, cast);
+    /// Like [`Ring::relayout_for_nodes`], but also returns a new layout when a partition begins or ends.
+    pub fn relayout_for_scene(
+        &self,
+        scene: &Scene,
+        width: f64,
+        height: f64,
+        unit: f64,
+    ) -> Option<Ring> {
+        self.update_layout(&LayoutStructure::from_scene(scene), (width, height), unit)
+    }
+
+    fn update_layout(
+        &self,
+        structure: &LayoutStructure,
+        size: (f64, f64),
+        unit: f64,
+    ) -> Option<Ring> {
+        let is_same =
+            ((self.width, self.height), self.unit, &self.structure) == (size, unit, structure);
         // A client's links, if any are shown, come last.
         let last = self.ties.last().map(|tie| tie.a);
         let protocol_names = self.protocol_names;
         (!is_same).then(|| Ring {
             protocol_names,
-            ..seating::best_layout(cast, size, unit).reaching(last)
+            ..arrangement::best_layout(structure, size, unit).reaching(last)
         })
     }
 
     /// Returns the radius of a node.
     pub fn radius_of(&self, id: NodeId) -> f64 {
-        let is_client = self.cast.clients.contains(&id) && self.cast.columns.is_empty();
+        let is_client = self.structure.clients.contains(&id) && self.structure.columns.is_empty();
         if is_client { self.client_radius() } else { self.radius }
     }
 
@@ -158,7 +182,7 @@ impl Ring {
 
     /// Returns a layout without captions, for a thumbnail.
     pub fn small(nodes: &[SceneNode], width: f64, height: f64) -> Ring {
-        seating::small(nodes, (width, height))
+        arrangement::thumbnail_layout(nodes, (width, height))
     }
 
     /// Returns a node's seat, or `None` if the node is not in the layout.
@@ -174,7 +198,7 @@ impl Ring {
 
     /// Returns the bounding boxes of a seat: the node including its timer arc, and its caption if it has one.
     pub fn boxes(&self, seat: &Seat) -> Vec<Rect> {
-        let outside = if seat.outside { boxes::BARE_RIM } else { boxes::TIMER_ARC_SPACE };
+        let outside = if seat.outside { boxes::RIM_SPACE } else { boxes::TIMER_ARC_SPACE };
         let mut boxes = vec![Rect::around(seat.at, self.radius_of(seat.id) + outside * self.unit)];
         if seat.card.height > 0.0 {
             boxes.push(seat.card.rect());
@@ -185,8 +209,8 @@ impl Ring {
     /// Returns whether a box is inside the stage and overlaps no node, no caption and not the table of logs.
     pub fn is_free(&self, rect: &Rect) -> bool {
         rect.is_within(self.width, self.height)
-            && self.logs.is_none_or(|logs| !logs.meets(rect))
-            && self.seats.iter().all(|seat| self.boxes(seat).iter().all(|own| !own.meets(rect)))
+            && self.logs.is_none_or(|logs| !logs.overlaps(rect))
+            && self.seats.iter().all(|seat| self.boxes(seat).iter().all(|own| !own.overlaps(rect)))
     }
 }
 
@@ -197,7 +221,7 @@ const LINK_GAP: f64 = 15.0;
 const MESSAGE_OFFSET: f64 = 3.0;
 
 /// Returns the straight path of a message between two nodes.
-pub fn way(ring: &Ring, from: NodeId, to: NodeId) -> (Point, Point) {
+pub fn message_path(ring: &Ring, from: NodeId, to: NodeId) -> (Point, Point) {
     let (a, b) = line(ring, from, to);
     let lane = MESSAGE_OFFSET * ring.unit;
     (offset_sideways(a, (a, b), lane), offset_sideways(b, (a, b), lane))

@@ -13,11 +13,11 @@ use faultline_sim::{Cause, MessageLabel, NodeId, Scene, Step, StepIndex, Time, T
 use crate::loss_at;
 
 /// Minimum number of consecutive routine rounds that are folded into one row.
-const ROUNDS_MIN: usize = 3;
+const FOLDED_ROUNDS_MIN: usize = 3;
 
-/// With up to `ALL_COLUMNS` nodes, each has a column. Otherwise only the nodes in the visible rows do, up to
-/// `COLUMNS_MAX`.
-const ALL_COLUMNS: usize = 6;
+/// With up to `SHOW_ALL_NODES_MAX` nodes, every node has a column. Otherwise only the nodes in the visible rows have
+/// one, up to `COLUMNS_MAX`.
+const SHOW_ALL_NODES_MAX: usize = 6;
 const COLUMNS_MAX: usize = 8;
 
 /// Maximum number of rows up to the current step, and after it.
@@ -30,7 +30,7 @@ pub struct Sequence {
     /// The nodes that have a column, from left to right.
     pub columns: Vec<NodeId>,
     /// The rows, oldest first.
-    pub rows: Vec<SequenceRow>,
+    pub step_rows: Vec<SequenceRow>,
 }
 
 /// One row of the diagram. Clicking it seeks to just after its step.
@@ -117,9 +117,9 @@ impl Sequence {
         let only = options.selected.filter(|_| scene.nodes.len() > COLUMNS_MAX);
         let rows_of = |steps: &[Rc<Step>]| {
             let runs = steps.chunk_by(|one, next| is_routine(one) && is_routine(next));
-            let rows = runs.flat_map(|run| match folded(run, options) {
+            let rows = runs.flat_map(|run| match folded_row(run, options) {
                 Some(row) => vec![row],
-                None => run.iter().flat_map(|step| rows(lab, scene, step)).collect(),
+                None => run.iter().flat_map(|step| step_rows(lab, scene, step)).collect(),
             });
             let is_wanted = |row: &SequenceRow| {
                 only.is_none_or(|id| row.nodes().is_empty() || row.nodes().contains(&id))
@@ -138,10 +138,13 @@ impl Sequence {
             rows_of(past).into_iter().rev().take(ROWS_BEFORE).take_while(&mut fits).collect();
         rows.reverse();
         rows.extend(rows_of(future).into_iter().take(ROWS_AFTER).take_while(&mut fits));
-        name_once(&mut rows);
-        let shows_all = scene.nodes.len() <= ALL_COLUMNS;
+        remove_repeated_names(&mut rows);
+        let shows_all = scene.nodes.len() <= SHOW_ALL_NODES_MAX;
         let ids = scene.nodes.iter().map(|node| node.id);
-        Sequence { columns: ids.filter(|id| shows_all || columns.contains(id)).collect(), rows }
+        Sequence {
+            columns: ids.filter(|id| shows_all || columns.contains(id)).collect(),
+            step_rows: rows,
+        }
     }
 }
 
@@ -158,7 +161,7 @@ impl SequenceRow {
     }
 
     /// Describes the row in one sentence without a full stop.
-    pub fn words(&self) -> String {
+    pub fn description(&self) -> String {
         match &self.content {
             RowContent::Message { from, to, label, .. } => {
                 format!("{from} to {to}: {}", label.text)
@@ -193,12 +196,12 @@ fn is_routine(step: &Step) -> bool {
 }
 
 /// Returns a single summary row for these steps, if they contain enough routine rounds to be folded.
-fn folded(steps: &[Rc<Step>], options: SequenceOptions) -> Option<SequenceRow> {
+fn folded_row(steps: &[Rc<Step>], options: SequenceOptions) -> Option<SequenceRow> {
     let begins_round =
         |step: &&Rc<Step>| matches!(step.cause, Cause::Timer(_)) && !step.sent.is_empty();
     let rounds: Vec<&Rc<Step>> = steps.iter().filter(begins_round).collect();
     let first = rounds.first()?;
-    if rounds.len() < ROUNDS_MIN || !options.folds || options.unfolded == Some(first.index) {
+    if rounds.len() < FOLDED_ROUNDS_MIN || !options.folds || options.unfolded == Some(first.index) {
         return None;
     }
     let sender = first.node.filter(|_| rounds.iter().all(|step| step.node == first.node));
@@ -208,7 +211,7 @@ fn folded(steps: &[Rc<Step>], options: SequenceOptions) -> Option<SequenceRow> {
     Some(SequenceRow { step: first.index, time: first.time, content })
 }
 
-fn rows(lab: &Lab, scene: &Scene, step: &Step) -> Vec<SequenceRow> {
+fn step_rows(lab: &Lab, scene: &Scene, step: &Step) -> Vec<SequenceRow> {
     let messages = step.sent.iter().map(|sent| {
         let message = &sent.message;
         let is_flying = scene.messages.iter().any(|flight| flight.message.id == message.id);
@@ -218,11 +221,11 @@ fn rows(lab: &Lab, scene: &Scene, step: &Step) -> Vec<SequenceRow> {
         let (label, name) = (labels::message(message), Some(format_kind(message)));
         RowContent::Message { from: message.from, to: message.to, label, name, travelled }
     });
-    let contents = event(lab, step).into_iter().chain(messages);
+    let contents = event_content(lab, step).into_iter().chain(messages);
     contents.map(|content| SequenceRow { step: step.index, time: step.time, content }).collect()
 }
 
-fn event(lab: &Lab, step: &Step) -> Option<RowContent> {
+fn event_content(lab: &Lab, step: &Step) -> Option<RowContent> {
     // A node that becomes a candidate or a leader obviously drops its old leader, so omit that change.
     let has_own_role =
         step.changes.iter().any(|it| it.field == "role" && it.new.to_string() != "follower");
@@ -263,7 +266,7 @@ fn event(lab: &Lab, step: &Step) -> Option<RowContent> {
 }
 
 /// Keeps the protocol name only on the first message of each kind, and only if it differs from the label.
-fn name_once(rows: &mut [SequenceRow]) {
+fn remove_repeated_names(rows: &mut [SequenceRow]) {
     let mut named = Vec::new();
     for row in rows {
         if let RowContent::Message { name, label, .. } = &mut row.content {

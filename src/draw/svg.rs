@@ -46,12 +46,16 @@ pub fn diagram(session: &mut Session, options: &DiagramOptions) -> String {
     let mut steps = session.marks().between(options.from, options.to);
     steps.start = steps.start.max(steps.end.saturating_sub(STEPS_MAX));
     let here = (session.position(), session.clock());
-    let diagram = drawn(session, steps, options);
+    let diagram = read_diagram(session, steps, options);
     session.back_to(here);
-    picture(&diagram, options)
+    render_document(&diagram, options)
 }
 
-fn drawn(session: &mut Session, range: Range<StepIndex>, options: &DiagramOptions) -> Diagram {
+fn read_diagram(
+    session: &mut Session,
+    range: Range<StepIndex>,
+    options: &DiagramOptions,
+) -> Diagram {
     session.seek_step(range.end);
     let scene = session.scene();
     let window = (options.from, options.to);
@@ -62,35 +66,35 @@ fn drawn(session: &mut Session, range: Range<StepIndex>, options: &DiagramOption
 struct Colours {
     leader: &'static str,
     candidate: &'static str,
-    message: &'static str,
+    draw_message: &'static str,
     lost: &'static str,
     action: &'static str,
-    words: &'static str,
+    text: &'static str,
     violation: &'static str,
-    failing: &'static str,
+    draw_failures: &'static str,
 }
 
 const COLOURS: Colours = Colours {
     leader: "#2450d8",
     candidate: "#b87c00",
-    message: "#565b67",
+    draw_message: "#565b67",
     lost: "#bd340c",
     action: "#d43c0c",
-    words: "#bd340c",
+    text: "#bd340c",
     violation: "#b3002d",
-    failing: "#d43c0c",
+    draw_failures: "#d43c0c",
 };
 
 /// Colours for a black-and-white printer.
 const MONOCHROME: Colours = Colours {
     leader: "#000",
     candidate: "#000",
-    message: "#333",
+    draw_message: "#333",
     lost: "#000",
     action: "#000",
-    words: "#000",
+    text: "#000",
     violation: "#000",
-    failing: "#555",
+    draw_failures: "#555",
 };
 
 /// The mapping from times and lanes to image coordinates.
@@ -100,10 +104,10 @@ struct Axes {
     width: i64,
     top: i64,
     /// The distance between two lifelines.
-    lane: i64,
-    lanes: usize,
+    lane_pitch: i64,
+    lane_count: usize,
     /// Everything after this time is left blank.
-    until: Time,
+    blank_after: Time,
     colours: &'static Colours,
 }
 
@@ -117,35 +121,35 @@ impl Axes {
     }
 
     fn y(&self, row: usize) -> i64 {
-        (self.top + self.lane / 2 + self.lane * row as i64) * 10
+        (self.top + self.lane_pitch / 2 + self.lane_pitch * row as i64) * 10
     }
 
     /// Returns the y coordinate between the lifelines and the time labels.
-    fn foot(&self) -> i64 {
-        self.top + self.lane * self.lanes.max(1) as i64
+    fn bottom(&self) -> i64 {
+        self.top + self.lane_pitch * self.lane_count.max(1) as i64
     }
 
     fn height(&self) -> i64 {
-        self.foot() + MARGIN_BOTTOM
+        self.bottom() + MARGIN_BOTTOM
     }
 }
 
 /// Formats a coordinate that is given in tenths.
-fn px(tenths: i64) -> String {
+fn format_tenths(tenths: i64) -> String {
     let sign = if tenths < 0 { "-" } else { "" };
     let (whole, rest) = (tenths.abs() / 10, tenths.abs() % 10);
     if rest == 0 { format!("{sign}{whole}") } else { format!("{sign}{whole}.{rest}") }
 }
 
-fn picture(diagram: &Diagram, options: &DiagramOptions) -> String {
+fn render_document(diagram: &Diagram, options: &DiagramOptions) -> String {
     let axes = Axes {
         from: diagram.from,
         span: diagram.to.since(diagram.from),
         width: WIDTH,
         top: MARGIN_TOP,
-        lane: LANE_PITCH,
-        lanes: diagram.lanes.len(),
-        until: diagram.to,
+        lane_pitch: LANE_PITCH,
+        lane_count: diagram.lanes.len(),
+        blank_after: diagram.to,
         colours: &COLOURS,
     };
     let height = axes.height();
@@ -157,7 +161,7 @@ fn picture(diagram: &Diagram, options: &DiagramOptions) -> String {
         escape_xml(&options.title),
         escape_xml(&options.title),
     );
-    lines(diagram, &axes, options.blank, &mut svg);
+    draw_contents(diagram, &axes, options.blank, &mut svg);
     svg.push_str("</svg>\n");
     svg
 }
@@ -170,9 +174,9 @@ pub fn on_paper(diagram: &Diagram, until: Time) -> String {
         span: diagram.to.since(diagram.from),
         width: PRINT_SIZE.0,
         top: 24,
-        lane: (PRINT_SIZE.1 / lanes.max(1) as i64).clamp(26, 50),
-        lanes,
-        until,
+        lane_pitch: (PRINT_SIZE.1 / lanes.max(1) as i64).clamp(26, 50),
+        lane_count: lanes,
+        blank_after: until,
         colours: &MONOCHROME,
     };
     let (width, height) = (PRINT_SIZE.0, axes.height());
@@ -182,9 +186,9 @@ pub fn on_paper(diagram: &Diagram, until: Time) -> String {
          <title>Space–time diagram from {} to {}</title>\n",
         diagram.from, diagram.to,
     );
-    lines(diagram, &axes, false, &mut svg);
+    draw_contents(diagram, &axes, false, &mut svg);
     if until < diagram.to {
-        let (x, foot) = (px(axes.x(until)), axes.foot());
+        let (x, foot) = (format_tenths(axes.x(until)), axes.bottom());
         svg.push_str(&format!(
             "<path d=\"M{x} 16V{foot}\" stroke=\"#000\" stroke-width=\"2\"/>\n\
              <text x=\"{x}\" y=\"12\" text-anchor=\"middle\" font-weight=\"600\">now</text>\n"
@@ -198,47 +202,48 @@ pub fn on_paper(diagram: &Diagram, until: Time) -> String {
 /// space for 700 by 960.
 const PRINT_SIZE: (i64, i64) = (700, 300);
 
-fn lines(diagram: &Diagram, axes: &Axes, blank: bool, svg: &mut String) {
-    failing(diagram, axes, svg);
+fn draw_contents(diagram: &Diagram, axes: &Axes, blank: bool, svg: &mut String) {
+    draw_failures(diagram, axes, svg);
     draw_time_axis(axes, svg);
     for (row, lane) in diagram.lanes.iter().enumerate() {
-        lifeline(lane, row, axes, svg);
+        draw_lifeline(lane, row, axes, svg);
     }
-    bins(diagram, axes, svg);
+    draw_density(diagram, axes, svg);
     if !blank {
         // Label only one message of each broadcast.
         let mut named: BTreeSet<(NodeId, &'static str, Time)> = BTreeSet::new();
         let is_labelled = diagram.slants.len() <= axes.width as usize / 15;
         for arrow in &diagram.slants {
             let first = named.insert((arrow.from, arrow.kind, arrow.sent_at));
-            message(arrow, diagram, axes, is_labelled && first, svg);
+            draw_message(arrow, diagram, axes, is_labelled && first, svg);
         }
     }
-    points(diagram, axes, svg);
+    draw_points(diagram, axes, svg);
 }
 
 /// Draws the message counts of a dense diagram: arrivals above each lifeline, and losses below it.
-fn bins(diagram: &Diagram, axes: &Axes, svg: &mut String) {
+fn draw_density(diagram: &Diagram, axes: &Axes, svg: &mut String) {
     let Some(density) = &diagram.density else { return };
     let most = i64::from(density.most.max(1));
-    let high = |count: u32| i64::from(count) * (axes.lane / 2 - 2) * 10 / most;
+    let high = |count: u32| i64::from(count) * (axes.lane_pitch / 2 - 2) * 10 / most;
     for (row, bins) in density.lanes.iter().enumerate() {
         let y = axes.y(row);
-        for bin in bins.iter().filter(|bin| bin.at < axes.until) {
+        for bin in bins.iter().filter(|bin| bin.at < axes.blank_after) {
             let (x, end) = (axes.x(bin.at).max(MARGIN_LEFT * 10), axes.x(bin.at + density.stretch));
-            let (up, down, wide) = (high(bin.arrived), high(bin.lost), px((end - x - 10).max(10)));
+            let (up, down, wide) =
+                (high(bin.arrived), high(bin.lost), format_tenths((end - x - 10).max(10)));
             svg.push_str(&format!(
                 "<path d=\"M{} {}h{wide}v{}h-{wide}z\" fill=\"#999\"/>",
-                px(x),
-                px(y - up),
-                px(up),
+                format_tenths(x),
+                format_tenths(y - up),
+                format_tenths(up),
             ));
             if down > 0 {
                 svg.push_str(&format!(
                     "<path d=\"M{} {}h{wide}v{}h-{wide}z\"/>",
-                    px(x),
-                    px(y),
-                    px(down)
+                    format_tenths(x),
+                    format_tenths(y),
+                    format_tenths(down)
                 ));
             }
         }
@@ -246,18 +251,18 @@ fn bins(diagram: &Diagram, axes: &Axes, svg: &mut String) {
 }
 
 /// Shades and labels the intervals in which users were not served.
-fn failing(diagram: &Diagram, axes: &Axes, svg: &mut String) {
+fn draw_failures(diagram: &Diagram, axes: &Axes, svg: &mut String) {
     for stretch in &diagram.failing {
         let (from, to) = (axes.x(stretch.from), axes.x(stretch.to));
-        let (top, Colours { failing, words, .. }) = (axes.top, axes.colours);
+        let (top, Colours { draw_failures: failing, text: words, .. }) = (axes.top, axes.colours);
         svg.push_str(&format!(
             "<rect x=\"{}\" y=\"{top}\" width=\"{}\" height=\"{}\" fill=\"{failing}\" \
              fill-opacity=\"0.14\"/>\n<text x=\"{}\" y=\"{}\" font-size=\"12\" \
              fill=\"{words}\">{}</text>\n",
-            px(from),
-            px((to - from).max(10)),
-            axes.foot() - top,
-            px(from + 40),
+            format_tenths(from),
+            format_tenths((to - from).max(10)),
+            axes.bottom() - top,
+            format_tenths(from + 40),
             top - 4,
             escape_xml(&stretch.text),
         ));
@@ -271,10 +276,10 @@ fn draw_time_axis(axes: &Axes, svg: &mut String) {
         .flat_map(|power| round.map(|digit| digit * 10_u64.pow(power)))
         .find(|tick| axes.span.us() / tick <= axes.width as u64 / 100)
         .unwrap_or(u64::MAX);
-    let (top, foot) = (axes.top, axes.foot());
+    let (top, foot) = (axes.top, axes.bottom());
     let mut time = axes.from.0.div_ceil(tick) * tick;
     while time <= axes.from.0 + axes.span.us() {
-        let x = px(axes.x(Time(time)));
+        let x = format_tenths(axes.x(Time(time)));
         svg.push_str(&format!(
             "<path d=\"M{x} {top}V{foot}\" stroke=\"#e5e3dc\"/>\n<text x=\"{x}\" y=\"{}\" \
              text-anchor=\"middle\" font-size=\"12\" fill=\"#565b67\">{}</text>\n",
@@ -285,23 +290,24 @@ fn draw_time_axis(axes: &Axes, svg: &mut String) {
     }
 }
 
-fn lifeline(lane: &Lane, row: usize, axes: &Axes, svg: &mut String) {
+fn draw_lifeline(lane: &Lane, row: usize, axes: &Axes, svg: &mut String) {
     let y = axes.y(row);
     svg.push_str(&format!(
         "<text x=\"{}\" y=\"{}\" text-anchor=\"end\" font-weight=\"600\">{}</text>\n",
         MARGIN_LEFT - 12,
-        px(y + 45),
+        format_tenths(y + 45),
         lane.id,
     ));
-    if axes.until < axes.from + axes.span {
-        let (from, to) = (px(axes.x(axes.until)), px(axes.x(axes.from + axes.span)));
-        svg.push_str(&format!("<path d=\"M{from} {}H{to}\" stroke=\"#bbb\"/>\n", px(y)));
+    if axes.blank_after < axes.from + axes.span {
+        let (from, to) =
+            (format_tenths(axes.x(axes.blank_after)), format_tenths(axes.x(axes.from + axes.span)));
+        svg.push_str(&format!("<path d=\"M{from} {}H{to}\" stroke=\"#bbb\"/>\n", format_tenths(y)));
     }
-    for (from, to, state) in lane.states.iter().filter(|(from, ..)| *from < axes.until) {
+    for (from, to, state) in lane.states.iter().filter(|(from, ..)| *from < axes.blank_after) {
         let start = axes.x(*from);
-        let (from, to) = (px(start), px(axes.x((*to).min(axes.until))));
+        let (from, to) = (format_tenths(start), format_tenths(axes.x((*to).min(axes.blank_after))));
         let mut line = |y: i64, style: &str| {
-            svg.push_str(&format!("<path d=\"M{from} {}H{to}\" {style}/>\n", px(y)));
+            svg.push_str(&format!("<path d=\"M{from} {}H{to}\" {style}/>\n", format_tenths(y)));
         };
         match state {
             LaneState::Role(Look::Leader) => {
@@ -322,13 +328,13 @@ fn lifeline(lane: &Lane, row: usize, axes: &Axes, svg: &mut String) {
             }
             LaneState::Down => {
                 line(y, "stroke=\"#d3d1ca\" stroke-width=\"1\" stroke-dasharray=\"1 7\"");
-                svg.push_str(&cross(start, y, 7));
+                svg.push_str(&cross_path(start, y, 7));
             }
         }
     }
     let busy = lane.badges.len() > 20;
-    for (time, badge) in lane.badges.iter().filter(|(time, _)| !busy && *time <= axes.until) {
-        let (x, y) = (px(axes.x(*time) + 30), px(y - 80));
+    for (time, badge) in lane.badges.iter().filter(|(time, _)| !busy && *time <= axes.blank_after) {
+        let (x, y) = (format_tenths(axes.x(*time) + 30), format_tenths(y - 80));
         svg.push_str(&format!(
             "<text x=\"{x}\" y=\"{y}\" font-size=\"11\" fill=\"#565b67\">{}</text>\n",
             escape_xml(badge)
@@ -336,22 +342,22 @@ fn lifeline(lane: &Lane, row: usize, axes: &Axes, svg: &mut String) {
     }
 }
 
-fn message(
+fn draw_message(
     arrow: &MessageArrow,
     diagram: &Diagram,
     axes: &Axes,
     is_labelled: bool,
     svg: &mut String,
 ) {
-    if arrow.sent_at > axes.until {
+    if arrow.sent_at > axes.blank_after {
         return;
     }
     let (x1, y1) = (axes.x(arrow.sent_at), axes.y(diagram.row(arrow.from)));
     let (mut x2, mut y2) = (axes.x(arrow.ends_at), axes.y(diagram.row(arrow.to)));
     // The message is still in flight at `until`, so its outcome stays hidden.
-    let open = arrow.ends_at > axes.until;
+    let open = arrow.ends_at > axes.blank_after;
     if open {
-        let known = axes.x(axes.until);
+        let known = axes.x(axes.blank_after);
         (x2, y2) = (known, y1 + (y2 - y1) * (known - x1) / (x2 - x1).max(1));
     }
     let dead = !open
@@ -366,30 +372,34 @@ fn message(
         // End a lost message short of its receiver.
         (x2, y2) = (x1 + (x2 - x1) * 8 / 10, y1 + (y2 - y1) * 8 / 10);
     }
-    let stroke = if dead { axes.colours.lost } else { axes.colours.message };
+    let stroke = if dead { axes.colours.lost } else { axes.colours.draw_message };
     svg.push_str(&format!(
         "<g><title>{} {} to {}: {}</title><path d=\"M{} {}L{} {}\" stroke=\"{stroke}\"/>",
         arrow.kind,
         arrow.from,
         arrow.to,
         escape_xml(&arrow.text),
-        px(x1),
-        px(y1),
-        px(x2),
-        px(y2),
+        format_tenths(x1),
+        format_tenths(y1),
+        format_tenths(x2),
+        format_tenths(y2),
     ));
     if dead {
-        svg.push_str(&cross(x2, y2, 5));
+        svg.push_str(&cross_path(x2, y2, 5));
     } else if !open {
-        svg.push_str(&format!("<circle cx=\"{}\" cy=\"{}\" r=\"2.5\"/>", px(x2), px(y2)));
+        svg.push_str(&format!(
+            "<circle cx=\"{}\" cy=\"{}\" r=\"2.5\"/>",
+            format_tenths(x2),
+            format_tenths(y2)
+        ));
     }
     if is_labelled {
         let (x, y) = (x1 + (x2 - x1) * 3 / 10, y1 + (y2 - y1) * 3 / 10);
         svg.push_str(&format!(
             "<text x=\"{}\" y=\"{}\" font-size=\"10\" stroke=\"#fff\" stroke-width=\"3\" \
              paint-order=\"stroke\">{}</text>",
-            px(x + 30),
-            px(y),
+            format_tenths(x + 30),
+            format_tenths(y),
             arrow.kind,
         ));
     }
@@ -397,19 +407,19 @@ fn message(
 }
 
 /// Draws the inputs and violations, each as a marker at its node or as a line across all lanes.
-fn points(diagram: &Diagram, axes: &Axes, svg: &mut String) {
-    let (top_of_all, foot) = (axes.top, axes.foot());
-    for point in diagram.points.iter().filter(|point| point.time <= axes.until) {
+fn draw_points(diagram: &Diagram, axes: &Axes, svg: &mut String) {
+    let (top_of_all, foot) = (axes.top, axes.bottom());
+    for point in diagram.points.iter().filter(|point| point.time <= axes.blank_after) {
         let fill = match point.kind {
             PointKind::Input => axes.colours.action,
             PointKind::Violation => axes.colours.violation,
             PointKind::Timer | PointKind::Start | PointKind::Held | PointKind::Arrival => continue,
         };
-        let x = px(axes.x(point.time));
+        let x = format_tenths(axes.x(point.time));
         let (mark, words) = match point.node {
             Some(node) => {
                 let y = axes.y(diagram.row(node));
-                let top = px(y - 60);
+                let top = format_tenths(y - 60);
                 (format!("M{x} {top}l6 6l-6 6l-6 -6z\" fill=\"{fill}"), y + 200)
             }
             None => (format!("M{x} {top_of_all}V{foot}\" stroke-dasharray=\"5 4"), foot * 10 - 40),
@@ -420,18 +430,18 @@ fn points(diagram: &Diagram, axes: &Axes, svg: &mut String) {
              paint-order=\"stroke\">{}</text></g>\n",
             point.time,
             escape_xml(&point.text),
-            px(axes.x(point.time) + 40),
-            px(words),
-            axes.colours.words,
+            format_tenths(axes.x(point.time) + 40),
+            format_tenths(words),
+            axes.colours.text,
             escape_xml(&point.text),
         ));
     }
 }
 
 /// Returns a cross centred on a point, with arms of length `arm`.
-fn cross(x: i64, y: i64, arm: i64) -> String {
-    let (left, top) = (px(x - arm * 10), px(y - arm * 10));
-    let right = px(x + arm * 10);
+fn cross_path(x: i64, y: i64, arm: i64) -> String {
+    let (left, top) = (format_tenths(x - arm * 10), format_tenths(y - arm * 10));
+    let right = format_tenths(x + arm * 10);
     let across = 2 * arm;
     format!(
         "<path d=\"M{left} {top}l{across} {across}M{right} {top}l-{across} {across}\" \
@@ -457,10 +467,11 @@ pub fn key_interval(steps: &[Rc<Step>], messages: usize) -> (Time, Time) {
         before
     });
     let fault = steps.get(first).map_or(Time::ZERO, |step| step.time);
-    let span = included.last().map_or(Span::ZERO, |step| step.time.since(fault)).max(SPAN_MIN);
+    let span =
+        included.last().map_or(Span::ZERO, |step| step.time.since(fault)).max(KEY_INTERVAL_MIN);
     let around = Span(span.us() / 6);
     (Time(fault.0.saturating_sub(around.us())), fault + span + around)
 }
 
-/// The minimum length of that window. A shorter one would show nothing.
-const SPAN_MIN: Span = Span::from_ms(20);
+/// The minimum length of the window that `key_interval` returns. A shorter window would show nothing.
+const KEY_INTERVAL_MIN: Span = Span::from_ms(20);

@@ -41,7 +41,7 @@ fn round_spans() -> impl Iterator<Item = u64> {
 impl TimeScale {
     /// Returns the scale for a run that is known up to `known`. It ends at the scenario's `length` if that is long
     /// enough, and otherwise at the next round time.
-    pub fn whole(known: Time, length: Option<Time>) -> TimeScale {
+    pub fn for_run(known: Time, length: Option<Time>) -> TimeScale {
         let round =
             || Time(round_spans().find(|us| *us >= known.0.max(SPAN_MIN.us())).unwrap_or(u64::MAX));
         let to =
@@ -50,7 +50,7 @@ impl TimeScale {
     }
 
     /// Returns a time's position as a fraction of the scale. It is outside 0 to 1 for a time that is not shown.
-    pub fn share(&self, time: Time) -> f64 {
+    pub fn fraction(&self, time: Time) -> f64 {
         (time.0 as f64 - self.from.0 as f64) / self.to.since(self.from).us().max(1) as f64
     }
 
@@ -65,10 +65,10 @@ impl TimeScale {
     /// Returns the bars of a run, for a scale that is `width` pixels wide. Even a single failure gets a visible bar.
     pub fn bars(&self, history: &RequestHistory, width: f64) -> Vec<RequestBar> {
         let (interval, counts) = history.intervals();
-        let interval_share = self.share(self.from + interval);
+        let interval_share = self.fraction(self.from + interval);
         let merged = (BAR_PITCH / width.max(1.0) / interval_share).ceil().max(1.0) as usize;
         let sums = counts.chunks(merged).enumerate().map(|(index, counts)| {
-            let left = self.share(Time(interval.us() * (index * merged) as u64));
+            let left = self.fraction(Time(interval.us() * (index * merged) as u64));
             let (served, failed): (u64, u64) = (
                 counts.iter().map(|it| it.served()).sum(),
                 counts.iter().map(|it| it.harmed()).sum(),
@@ -93,13 +93,12 @@ impl TimeScale {
     }
 }
 
-/// Groups markers that would overlap. `places` are their sorted positions in pixels, and each group is a range of
-/// indices.
-pub fn clusters(places: &[f64], width: f64) -> Vec<std::ops::Range<usize>> {
+/// Groups markers that would overlap. `positions` are in pixels and must be sorted. Each group is a range of indices.
+pub fn group_overlapping(positions: &[f64], width: f64) -> Vec<std::ops::Range<usize>> {
     let mut clusters: Vec<std::ops::Range<usize>> = Vec::new();
-    for (index, place) in places.iter().enumerate() {
+    for (index, position) in positions.iter().enumerate() {
         match clusters.last_mut() {
-            Some(last) if place - places[last.start] < width => last.end = index + 1,
+            Some(last) if position - positions[last.start] < width => last.end = index + 1,
             Some(_) | None => clusters.push(index..index + 1),
         }
     }
@@ -112,7 +111,8 @@ mod tests {
 
     #[test]
     fn the_scale_ends_with_the_scenario_or_at_the_next_round_time() {
-        let end = |known, length: Option<u64>| TimeScale::whole(Time(known), length.map(Time)).to.0;
+        let end =
+            |known, length: Option<u64>| TimeScale::for_run(Time(known), length.map(Time)).to.0;
         assert_eq!(end(0, Some(6_300_000)), 6_300_000);
         assert_eq!(end(6_300_001, Some(6_300_000)), 10_000_000);
         assert_eq!(
@@ -124,7 +124,7 @@ mod tests {
     #[test]
     fn ticks_are_round_and_spaced_apart() {
         let labels = |width| {
-            let ticks = TimeScale::whole(Time::ZERO, None).ticks(width);
+            let ticks = TimeScale::for_run(Time::ZERO, None).ticks(width);
             ticks.into_iter().map(|(_, label)| label).collect::<Vec<_>>()
         };
         assert_eq!(labels(850.0), ["0 s", "0.5 s", "1 s", "1.5 s", "2 s"]);
@@ -133,6 +133,6 @@ mod tests {
 
     #[test]
     fn markers_that_would_overlap_form_one_group() {
-        assert_eq!(clusters(&[0.0, 0.0, 29.0, 31.0, 100.0], 30.0), [0..3, 3..4, 4..5]);
+        assert_eq!(group_overlapping(&[0.0, 0.0, 29.0, 31.0, 100.0], 30.0), [0..3, 3..4, 4..5]);
     }
 }

@@ -7,17 +7,17 @@ use faultline_sim::trace::{Cause, Loss};
 use faultline_sim::view::{DeliveryOutcome, Envelope, Flight};
 use faultline_sim::{MessageLabel, MsgId, NodeId, Scene, Step, Time, Topic};
 
-use super::notes::link_notes;
+use super::link_labels::link_notes;
 use super::pills::{Pill, pills};
-use super::ring::{Point, Rect, Ring, Seat, way};
+use super::ring::{Point, Rect, Ring, Seat, message_path};
 use super::stage::text_metrics;
 use faultline_play::labels;
 use faultline_play::words::{format_kind, initials};
 
 /// Minimum number of messages in one direction of a link that are drawn as a flow.
-const FLOW_MIN: usize = 5;
-/// With more messages than this in total, every link with at least two is drawn as a flow.
-const SINGLES_MAX: usize = 40;
+const FLOW_MESSAGES_MIN: usize = 5;
+/// Maximum total number of messages before every link with at least two messages is drawn as a flow.
+const SINGLE_MESSAGES_MAX: usize = 40;
 /// While paused, the messages of a flow are also drawn as dots, if there are at most this many in total.
 const DOTS_MAX: usize = 200;
 /// The fraction of its path at which a message ends if it hits a cut, is lost by the link, or is refused by the
@@ -32,13 +32,13 @@ const LABELS_MAX: usize = 4;
 pub const LABEL_SIZE: f64 = 14.0;
 pub const LABEL_HALF_HEIGHT: f64 = 14.0;
 /// The fraction of its path at which a message is drawn when the user prefers reduced motion.
-const STILL_FRACTION: f64 = 0.5;
+const REDUCED_MOTION_FRACTION: f64 = 0.5;
 
 /// The messages in flight, laid out for the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Traffic {
     /// The messages that are drawn individually, in drawing order.
-    pub singles: Vec<Single>,
+    pub singles: Vec<SingleMessage>,
     /// The busy links, which are drawn as flows.
     pub flows: Vec<Flow>,
     /// The numbers on the flows.
@@ -49,7 +49,7 @@ pub struct Traffic {
 
 /// A message that is drawn individually.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Single {
+pub struct SingleMessage {
     /// The message's identifier.
     pub id: MsgId,
     /// The label, such as "Vote for me?". Empty if the message is drawn as a dot.
@@ -117,17 +117,21 @@ pub fn streams(steps: &[Rc<Step>], since: Time, now: Time) -> Vec<Flow> {
         messages.push(message);
         *all_lost += lost;
     }
-    let rate = |count: u64| two_digits((count * 1_000_000).div_ceil(time));
+    let rate = |count: u64| round_to_two_digits((count * 1_000_000).div_ceil(time));
     let flow = |((from, to), (messages, lost)): ((NodeId, NodeId), (Vec<&Envelope>, u64))| {
         let arrived = rate(messages.len() as u64 - lost);
         let kind = most_common_kind(messages.iter().map(|message| message.kind));
         Flow { from, to, amount: Amount::Rate { arrived, lost: rate(lost) }, kind }
     };
-    links.into_iter().filter(|(_, (messages, _))| messages.len() >= FLOW_MIN).map(flow).collect()
+    links
+        .into_iter()
+        .filter(|(_, (messages, _))| messages.len() >= FLOW_MESSAGES_MIN)
+        .map(flow)
+        .collect()
 }
 
 /// Rounds to two significant digits, so that a constantly changing number stays readable.
-fn two_digits(number: u64) -> u64 {
+fn round_to_two_digits(number: u64) -> u64 {
     let mut unit = 1;
     while number / unit >= 100 {
         unit *= 10;
@@ -152,7 +156,7 @@ pub fn traffic(
     for flight in &scene.messages {
         links.entry((flight.message.from, flight.message.to)).or_default().push(flight);
     }
-    let least = if scene.messages.len() > SINGLES_MAX { 2 } else { FLOW_MIN };
+    let least = if scene.messages.len() > SINGLE_MESSAGES_MAX { 2 } else { FLOW_MESSAGES_MIN };
     let is_flow = |flights: &[&Flight]| streams.is_some() || flights.len() >= least;
     let mut flows = streams.unwrap_or_default().to_vec();
     for (&(from, to), flights) in links.iter().filter(|(_, flights)| is_flow(flights)) {
@@ -186,20 +190,21 @@ pub fn traffic(
         }
         let MessageLabel { text, topic, is_reply } = stage_label(message, ring);
         let at = flight_at(flight, ring, scene.time, false);
-        let (room, way) = (label_rect(at, &text, ring.unit), way(ring, message.from, message.to));
+        let (room, way) =
+            (label_rect(at, &text, ring.unit), message_path(ring, message.from, message.to));
         let is_wanted = !in_flow && topic != Topic::Routine && labelled < LABELS_MAX;
-        let has_words = is_chosen || is_wanted && has_room(&room, ring, &taken);
+        let has_words = is_chosen || is_wanted && is_unobstructed(&room, ring, &taken);
         if has_words {
             taken.push(room);
             labelled += 1;
         }
-        let fate = visible(flight.fate);
+        let fate = visible_status(flight.fate);
         let note = fate.map(str::to_string).or_else(|| is_chosen.then(|| format_kind(message)));
-        let label = note.filter(|_| !in_flow).and_then(|note| free_label(ring, at, note, &taken));
+        let label = note.filter(|_| !in_flow).and_then(|note| place_label(ring, at, note, &taken));
         taken.extend(label.iter().map(|(_, rect)| *rect));
         let (tag, label) =
             (if has_words { text.into() } else { String::new() }, label.map(|(it, _)| it));
-        singles.push(Single { id: message.id, tag, topic, is_reply, way, fate, label });
+        singles.push(SingleMessage { id: message.id, tag, topic, is_reply, way, fate, label });
     }
     // Draw labels on top of dots.
     singles.sort_by_key(|single| (!single.tag.is_empty(), single.id));
@@ -207,17 +212,18 @@ pub fn traffic(
 }
 
 /// Returns whether a label covers no node, no caption and no other label.
-fn has_room(label: &Rect, ring: &Ring, taken: &[Rect]) -> bool {
+fn is_unobstructed(label: &Rect, ring: &Ring, taken: &[Rect]) -> bool {
     let is_clear = |seat: &Seat| {
         let nearest = Point {
             x: seat.at.x.clamp(label.left, label.right),
             y: seat.at.y.clamp(label.top, label.bottom),
         };
-        nearest.distance(seat.at) >= ring.radius_of(seat.id) - 2.0 && !seat.card.rect().meets(label)
+        nearest.distance(seat.at) >= ring.radius_of(seat.id) - 2.0
+            && !seat.card.rect().overlaps(label)
     };
     label.is_within(ring.width, ring.height)
         && ring.seats.iter().all(is_clear)
-        && taken.iter().all(|other| !other.meets(label))
+        && taken.iter().all(|other| !other.overlaps(label))
 }
 
 /// Returns a message's label, which is its protocol name if the ring is set to show those.
@@ -239,15 +245,15 @@ pub fn label_rect(at: Point, text: &str, unit: f64) -> Rect {
 
 /// Returns a message's shortest name, for a crowded diagram: `RV`, or `4/7` for a piece of a transfer.
 pub fn tag(message: &Envelope) -> String {
-    message.part.map_or_else(|| initials(message.kind), in_parts)
+    message.part.map_or_else(|| initials(message.kind), format_part)
 }
 
-fn in_parts((part, of): (u32, u32)) -> String {
+fn format_part((part, of): (u32, u32)) -> String {
     format!("{part}/{of}")
 }
 
 /// Returns the status that is shown for a message in flight, if any.
-fn visible(fate: DeliveryOutcome) -> Option<&'static str> {
+fn visible_status(fate: DeliveryOutcome) -> Option<&'static str> {
     match fate {
         DeliveryOutcome::Travelling
         | DeliveryOutcome::Lost
@@ -270,7 +276,7 @@ fn most_common_kind(kinds: impl Iterator<Item = &'static str>) -> &'static str {
 /// Places a text above or below a point on a link. Returns `None` if it would cover a node, a caption or a `taken`
 /// area.
 pub fn label_at(ring: &Ring, at: Point, text: String, taken: &[Rect]) -> Option<Label> {
-    free_label(ring, at, text, taken).map(|(label, _)| label)
+    place_label(ring, at, text, taken).map(|(label, _)| label)
 }
 
 /// Places a word above or below a node that has no caption, and adds its area to `taken`. Returns `None` if there is no
@@ -278,14 +284,14 @@ pub fn label_at(ring: &Ring, at: Point, text: String, taken: &[Rect]) -> Option<
 pub fn label_of_node(ring: &Ring, seat: &Seat, text: &str, taken: &mut Vec<Rect>) -> Option<Label> {
     let (label, rect) = [ring.radius, -ring.radius].into_iter().find_map(|rim| {
         let at = Point { y: seat.at.y + rim, ..seat.at };
-        let (label, rect) = free_label(ring, at, text.to_string(), taken)?;
+        let (label, rect) = place_label(ring, at, text.to_string(), taken)?;
         Some((Label { below: label.below + rim, ..label }, rect))
     })?;
     taken.push(rect);
     Some(label)
 }
 
-pub(super) fn free_label(
+pub(super) fn place_label(
     ring: &Ring,
     at: Point,
     text: String,
@@ -297,7 +303,7 @@ pub(super) fn free_label(
         let base = at.y + below;
         let (top, bottom) = (base - 11.0 * ring.unit, base + 3.0 * ring.unit);
         let rect = Rect { left: at.x - half, top, right: at.x + half, bottom };
-        let free = ring.is_free(&rect) && !taken.iter().any(|other| other.meets(&rect));
+        let free = ring.is_free(&rect) && !taken.iter().any(|other| other.overlaps(&rect));
         free.then_some((below, rect))
     });
     found.map(|(below, rect)| (Label { below, text }, rect))
@@ -311,7 +317,7 @@ pub fn flight_at(flight: &Flight, ring: &Ring, now: Time, still: bool) -> Point 
 /// The precomputed path of one message, which makes each animation frame cheap.
 #[derive(Clone, Copy, Debug)]
 pub struct FlightPath {
-    way: (Point, Point),
+    endpoints: (Point, Point),
     times: (Time, Time),
     /// The fractions of the path between which the message is drawn, so that its label stays clear of both nodes and of
     /// a cut.
@@ -323,7 +329,8 @@ impl FlightPath {
     /// Computes the path of a message on this ring.
     pub fn new(flight: &Flight, ring: &Ring) -> FlightPath {
         let message = &flight.message;
-        let (way, label) = (way(ring, message.from, message.to), stage_label(message, ring));
+        let (way, label) =
+            (message_path(ring, message.from, message.to), stage_label(message, ring));
         let room = label_rect(Point { x: 0.0, y: 0.0 }, &label.text, ring.unit);
         let (across, down) =
             ((way.1.x - way.0.x).abs().max(1.0), (way.1.y - way.0.y).abs().max(1.0));
@@ -331,7 +338,7 @@ impl FlightPath {
         let inset =
             inset.filter(|inset| *inset < 0.45 && label.topic != Topic::Routine).unwrap_or(0.0);
         let end = match flight.fate {
-            DeliveryOutcome::Cut => ring.cut_share(message.from, message.to) - 0.04,
+            DeliveryOutcome::Cut => ring.cut_fraction(message.from, message.to) - 0.04,
             DeliveryOutcome::Lost | DeliveryOutcome::Overflow => LOST_FRACTION,
             DeliveryOutcome::Travelling
             | DeliveryOutcome::Waiting
@@ -341,7 +348,7 @@ impl FlightPath {
         let limits = (inset.min(end), end.min(1.0 - inset));
         let (times, is_waiting) =
             ((message.sent_at, message.arrives_at), flight.fate == DeliveryOutcome::Waiting);
-        FlightPath { way, times, limits, is_waiting }
+        FlightPath { endpoints: way, times, limits, is_waiting }
     }
 
     /// Returns the message's position at a time. Pass `still` for reduced motion.
@@ -349,10 +356,12 @@ impl FlightPath {
         let whole = self.times.1.since(self.times.0).us().max(1) as f64;
         let gone = match (self.is_waiting, still) {
             (true, _) => 1.0,
-            (false, true) => STILL_FRACTION,
+            (false, true) => REDUCED_MOTION_FRACTION,
             (false, false) => (now.since(self.times.0).us() as f64 / whole).min(1.0),
         };
-        self.way.0.towards(self.way.1, self.limits.0 + (self.limits.1 - self.limits.0) * gone)
+        self.endpoints
+            .0
+            .towards(self.endpoints.1, self.limits.0 + (self.limits.1 - self.limits.0) * gone)
     }
 }
 
@@ -362,9 +371,12 @@ pub const ARRIVED_AT: f64 = 0.97;
 /// Returns the position of the cross for a lost message, or `None` if this cause is not a loss.
 pub fn loss_position(cause: &Cause, ring: &Ring) -> Option<Point> {
     let Cause::Undelivered { message, why } = cause else { return None };
-    let share =
-        if *why == Loss::Cut { ring.cut_share(message.from, message.to) } else { loss_at(*why).1 };
-    let (from, to) = way(ring, message.from, message.to);
+    let share = if *why == Loss::Cut {
+        ring.cut_fraction(message.from, message.to)
+    } else {
+        loss_at(*why).1
+    };
+    let (from, to) = message_path(ring, message.from, message.to);
     Some(from.towards(to, share))
 }
 
@@ -400,7 +412,7 @@ mod tests {
         Flight { message, fate }
     }
 
-    fn crowd(per_link: &[(u8, u8, u64)]) -> (Scene, Ring) {
+    fn scene_with_messages(per_link: &[(u8, u8, u64)]) -> (Scene, Ring) {
         let mut scene = scene(5);
         let mut id = 0;
         for &(from, to, count) in per_link {
@@ -415,7 +427,7 @@ mod tests {
 
     #[test]
     fn a_link_that_carries_many_messages_shows_a_flow_with_their_number() {
-        let (scene, ring) = crowd(&[(1, 2, 9), (2, 1, 2)]);
+        let (scene, ring) = scene_with_messages(&[(1, 2, 9), (2, 1, 2)]);
         let shown = traffic(&scene, &ring, Some(MsgId(3)), false, None, &[]);
         let (from, to) = (NodeId::server(1), NodeId::server(2));
         let flow = Flow { from, to, amount: Amount::Now(9), kind: "RequestVote" };
@@ -436,12 +448,12 @@ mod tests {
         let all: Vec<(u8, u8, u64)> = (1..=5)
             .flat_map(|from| (1..=5).filter(move |&to| to != from).map(move |to| (from, to, 1)))
             .collect();
-        let (mut scene, ring) = crowd(&all);
+        let (mut scene, ring) = scene_with_messages(&all);
         for ms in 0..20 {
             scene.time = Time(1_240_100 + ms * 1_000);
             let singles = traffic(&scene, &ring, None, true, None, &[]).singles;
             assert_eq!(singles.len(), all.len());
-            let room = |single: &Single| {
+            let room = |single: &SingleMessage| {
                 let at = flight_at(&scene.messages[single.id.0 as usize], &ring, scene.time, false);
                 label_rect(at, &single.tag, 1.0)
             };
@@ -449,15 +461,15 @@ mod tests {
                 singles.iter().filter(|it| it.tag == "Vote for me?").map(room).collect();
             assert!((1..=4).contains(&rooms.len()), "{} labels", rooms.len());
             for (index, room) in rooms.iter().enumerate() {
-                assert!(rooms[..index].iter().all(|other| !other.meets(room)));
-                assert!(ring.seats.iter().all(|seat| !seat.card.rect().meets(room)));
+                assert!(rooms[..index].iter().all(|other| !other.overlaps(room)));
+                assert!(ring.seats.iter().all(|seat| !seat.card.rect().overlaps(room)));
             }
         }
     }
 
     #[test]
     fn a_heartbeat_is_a_dot_and_protocol_names_replace_plain_labels() {
-        let (mut scene, mut ring) = crowd(&[(1, 3, 1)]);
+        let (mut scene, mut ring) = scene_with_messages(&[(1, 3, 1)]);
         let tag = |scene: &Scene, ring: &Ring| {
             traffic(scene, ring, None, false, None, &[]).singles.remove(0).tag
         };
@@ -470,8 +482,8 @@ mod tests {
 
     #[test]
     fn a_message_ends_halfway_at_a_cut_and_later_if_it_is_lost() {
-        let (_, ring) = crowd(&[]);
-        let way = way(&ring, NodeId::server(1), NodeId::server(3));
+        let (_, ring) = scene_with_messages(&[]);
+        let way = message_path(&ring, NodeId::server(1), NodeId::server(3));
         let share = |fate| {
             let at = flight_at(&flight(0, 1, 3, fate), &ring, Time(1_260_000), false);
             (way.0.distance(at) / way.0.distance(way.1) * 100.0).round() as u64

@@ -35,14 +35,14 @@ pub fn worksheet(
     link: Option<&str>,
     edition: Edition,
 ) -> Result<String, (usize, String)> {
-    let mut html = format!("<article class=\"worksheet\">{}", head(lesson, link, edition));
+    let mut html = format!("<article class=\"worksheet\">{}", header_html(lesson, link, edition));
     let cards = paper_cards(lesson)?;
     let last = cards.len().saturating_sub(1);
-    for (place, paper_card) in cards.into_iter().enumerate() {
+    for (index, paper_card) in cards.into_iter().enumerate() {
         let turns = edition == Edition::Sheet
-            && place < last
+            && index < last
             && matches!(paper_card.then, PaperPrompt::Question(_));
-        html.push_str(&card(paper_card, edition));
+        html.push_str(&card_html(paper_card, edition));
         if turns {
             html.push_str("<p class=\"turn\">Cover what follows until you have answered.</p>");
         }
@@ -60,7 +60,7 @@ pub fn document(lesson: &Lesson, worksheet: &str) -> String {
     )
 }
 
-fn head(lesson: &Lesson, link: Option<&str>, edition: Edition) -> String {
+fn header_html(lesson: &Lesson, link: Option<&str>, edition: Edition) -> String {
     let lab = lesson.cards[0].script.setup.lab().title;
     let name = match edition {
         Edition::Sheet => "<p class=\"name\"><span>Name</span><span>Date</span></p>",
@@ -78,12 +78,12 @@ fn head(lesson: &Lesson, link: Option<&str>, edition: Edition) -> String {
     format!("<header><div><h1>{title}</h1><p>{lab}{minutes}</p>{name}</div>{code}</header>")
 }
 
-fn card(paper_card: PaperCard, edition: Edition) -> String {
+fn card_html(paper_card: PaperCard, edition: Edition) -> String {
     let mut html = String::from("<section>");
     if let Some(heading) = &paper_card.heading {
         html.push_str(&format!("<h2>{}</h2>", escape_xml(heading)));
     }
-    html.push_str(&paragraphs(&paper_card.texts));
+    html.push_str(&paragraphs_html(&paper_card.texts));
     html.push_str(&match paper_card.then {
         PaperPrompt::Nothing => String::new(),
         PaperPrompt::Question(question) => question_html(*question, edition),
@@ -92,7 +92,7 @@ fn card(paper_card: PaperCard, edition: Edition) -> String {
     html + "</section>"
 }
 
-fn paragraphs(texts: &[String]) -> String {
+fn paragraphs_html(texts: &[String]) -> String {
     texts.iter().map(|text| format!("<p>{}</p>", escape_xml(text))).collect()
 }
 
@@ -104,12 +104,14 @@ fn blank_lines(lines: usize) -> String {
 // ---- questions ----
 
 fn question_html(mut question: PaperQuestion, edition: Edition) -> String {
-    let picture = picture(&mut question.run, question.asked, edition);
+    let picture = question_figure(&mut question.run, question.asked, edition);
     let choices: String =
         question.choices.iter().map(|choice| choice_html(choice, edition)).collect();
     let rest = match edition {
         Edition::Sheet => format!("<p>Why do you think so?</p>{}", blank_lines(2)),
-        Edition::Key => format!("<div class=\"answer\">{}</div>", paragraphs(&question.answer)),
+        Edition::Key => {
+            format!("<div class=\"answer\">{}</div>", paragraphs_html(&question.answer))
+        }
     };
     let text = escape_xml(&question.text);
     format!("<div class=\"ask\">{picture}<h3>{text}</h3><ol>{choices}</ol>{rest}</div>")
@@ -134,7 +136,7 @@ fn choice_html(choice: &PaperChoice, edition: Edition) -> String {
 
 /// Returns the stage at a question, or at its answer for the key. Labs with a ring of nodes get a space–time diagram
 /// instead.
-fn picture(run: &mut Session, (position, asked): (u64, Time), edition: Edition) -> String {
+fn question_figure(run: &mut Session, (position, asked): (u64, Time), edition: Edition) -> String {
     let answered = run.clock();
     let after = answered.since(asked);
     let before =
@@ -152,14 +154,14 @@ fn picture(run: &mut Session, (position, asked): (u64, Time), edition: Edition) 
         if edition == Edition::Sheet {
             scene.stage.conceal();
         }
-        return stage(&scene);
+        return stage_figure(&scene);
     }
     let diagram = DiagramReader::default().read_for_paper(run, &scene, (from, to), start..end);
     let svg = on_paper(&diagram, until);
     format!("<figure>{svg}<figcaption>{}</figcaption></figure>", legend(&diagram).join(" · "))
 }
 
-fn stage(scene: &Scene) -> String {
+fn stage_figure(scene: &Scene) -> String {
     let (width, height) = (900.0, 330.0);
     let elements = crate::slides::stage_elements(scene, width, height);
     format!(
@@ -172,18 +174,19 @@ fn stage(scene: &Scene) -> String {
 fn legend(diagram: &Diagram) -> Vec<&'static str> {
     let mut states = diagram.lanes.iter().flat_map(|lane| &lane.states);
     let has = |wanted: fn(LaneState) -> bool| states.clone().any(|(.., state)| wanted(*state));
-    let leads = has(|state| state == LaneState::Role(Look::Leader));
-    let stands = has(|state| state == LaneState::Role(Look::Candidate));
-    let rests = states.any(|(.., state)| matches!(state, LaneState::Down | LaneState::Paused));
+    let has_leader = has(|state| state == LaneState::Role(Look::Leader));
+    let has_candidate = has(|state| state == LaneState::Role(Look::Candidate));
+    let has_stopped_node =
+        states.any(|(.., state)| matches!(state, LaneState::Down | LaneState::Paused));
     let lost = diagram.slants.iter().any(|slant| matches!(slant.end, ArrowEnd::Lost(_)));
     let words = [
         (true, "Time goes to the right"),
         (!diagram.slants.is_empty(), "Slanting line: a message"),
         (lost, "✕ at its end: it is lost"),
         (diagram.density.is_some(), "Grey: how many messages arrive; black: how many do not"),
-        (leads, "Double line: leader"),
-        (stands, "Dashes: candidate"),
-        (rests, "Dots: crashed or paused"),
+        (has_leader, "Double line: leader"),
+        (has_candidate, "Dashes: candidate"),
+        (has_stopped_node, "Dots: crashed or paused"),
     ];
     words.into_iter().filter(|(there, _)| *there).map(|(_, words)| words).collect()
 }
@@ -194,26 +197,31 @@ fn task_html(task: &PaperTask, edition: Edition) -> String {
     let list = |texts: &[String]| -> String {
         texts.iter().map(|text| format!("<li>{}</li>", escape_xml(text))).collect()
     };
-    let (mut may, solution) = match &task.program {
+    let (mut allowed, solution) = match &task.program {
         Some(program) => {
             ("changing the program".into(), format!("<pre>{}</pre>", escape_xml(program)))
         }
         None => (task.allowed.join(", "), format!("<ol>{}</ol>", list(&task.solution))),
     };
     if let Some(acts) = task.acts {
-        may.push_str(&format!("; at most {acts} {}", if acts == 1 { "action" } else { "actions" }));
+        allowed.push_str(&format!(
+            "; at most {acts} {}",
+            if acts == 1 { "action" } else { "actions" }
+        ));
     }
     if let Some(time) = task.time {
-        may.push_str(&format!("; within {time}"));
+        allowed.push_str(&format!("; within {time}"));
     }
     let rest = match edition {
         Edition::Sheet => format!("<p>What do you do, and why does it work?</p>{}", blank_lines(4)),
         Edition::Key => format!(
             "<div class=\"answer\"><p>One way:</p>{solution}{}</div>",
-            paragraphs(&task.done)
+            paragraphs_html(&task.done)
         ),
     };
     let (text, goals) = (escape_xml(&task.text), list(&task.goals));
-    let may = escape_xml(&may);
-    format!("<div class=\"ask\"><h3>{text}</h3><ul>{goals}</ul><p>Allowed: {may}.</p>{rest}</div>")
+    let allowed = escape_xml(&allowed);
+    format!(
+        "<div class=\"ask\"><h3>{text}</h3><ul>{goals}</ul><p>Allowed: {allowed}.</p>{rest}</div>"
+    )
 }

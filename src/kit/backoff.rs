@@ -37,7 +37,7 @@ choices! {
 
 /// The policy for the delays between attempts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Waits {
+pub struct BackoffPolicy {
     /// How the delay grows.
     pub backoff: Backoff,
     /// How the delay is randomized.
@@ -51,9 +51,9 @@ pub struct Waits {
 /// Maximum delay added by additive jitter.
 const ADDITIVE_JITTER_MAX: Span = Span::from_secs(1);
 
-impl Waits {
+impl BackoffPolicy {
     /// Returns the delay before retry number `retry` (zero-based), without jitter.
-    pub fn wait(&self, retry: u32) -> Span {
+    pub fn nominal_delay(&self, retry: u32) -> Span {
         let doubled = || {
             let factor = 1_u64.checked_shl(retry.min(63)).unwrap_or(u64::MAX);
             Span(self.base.us().saturating_mul(factor))
@@ -66,38 +66,50 @@ impl Waits {
         }
     }
 
-    /// Returns the minimum and maximum delay before retry number `retry`, where `before` is the previous delay. The
-    /// delay is uniform in this range, except that decorrelated jitter then applies the cap.
-    pub fn delay_range(&self, retry: u32, before: Span) -> (Span, Span) {
-        let wait = self.wait(retry);
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `nominal_delay`")]
+    pub fn wait(&self, retry: u32) -> Span {
+        self.nominal_delay(retry)
+    }
+
+    /// Returns the minimum and maximum delay before retry number `retry`, given the `previous` delay. The delay is
+    /// uniform in this range, except that decorrelated jitter then applies the cap.
+    pub fn delay_range(&self, retry: u32, previous: Span) -> (Span, Span) {
+        let wait = self.nominal_delay(retry);
         match self.jitter {
             Jitter::None => (wait, wait),
             Jitter::Additive => (wait, wait + ADDITIVE_JITTER_MAX),
             Jitter::Equal => (Span(wait.us() / 2), wait),
             Jitter::Full => (Span::ZERO, wait),
             Jitter::Decorrelated => {
-                let before = before.max(self.base);
-                (self.base, Span(before.us().saturating_mul(3)))
+                let previous = previous.max(self.base);
+                (self.base, Span(previous.us().saturating_mul(3)))
             }
         }
     }
 
     /// Returns the delay for the random number `unit`, which is uniform in (0, 1).
-    pub fn draw(&self, retry: u32, before: Span, unit: f64) -> Span {
-        let (least, most) = self.delay_range(retry, before);
+    pub fn sample_delay(&self, retry: u32, previous: Span, unit: f64) -> Span {
+        let (least, most) = self.delay_range(retry, previous);
         let drawn = least + Span((most.since(least).us() as f64 * unit) as u64);
         match self.jitter {
             Jitter::Decorrelated => drawn.min(self.cap),
             Jitter::None | Jitter::Additive | Jitter::Equal | Jitter::Full => drawn,
         }
     }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `sample_delay`")]
+    pub fn draw(&self, retry: u32, before: Span, unit: f64) -> Span {
+        self.sample_delay(retry, before, unit)
+    }
 }
 
-trait Since {
+trait SpanExt {
     fn since(self, earlier: Span) -> Span;
 }
 
-impl Since for Span {
+impl SpanExt for Span {
     fn since(self, earlier: Span) -> Span {
         Span(self.us().saturating_sub(earlier.us()))
     }

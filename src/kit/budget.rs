@@ -27,7 +27,7 @@ pub struct Budget {
     /// Current balance, in thousandths of a token.
     tokens: u64,
     /// Deposit per request for `Kind::Ratio`, in thousandths of a token.
-    share: u64,
+    deposit_per_request: u64,
 }
 
 /// The cost of a retry, in thousandths of a token. The AWS quota refunds it if the retry succeeds.
@@ -41,7 +41,7 @@ impl Cost {
 
 /// An event that can change a caller's budget.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Entry {
+pub enum BudgetEvent {
     /// A request begins.
     Request,
     /// A call failed with a retryable error. A6 excludes other errors, such as INVALID_ARGUMENT, because an invalid
@@ -59,18 +59,18 @@ pub enum Entry {
 /// One token, in the unit of balances.
 pub const TOKEN: u64 = 1_000;
 const AWS_CAPACITY: u64 = 500 * TOKEN;
-const AWS_RETRY: u64 = 5 * TOKEN;
-const AWS_TIMEOUT: u64 = 10 * TOKEN;
+const AWS_RETRY_COST: u64 = 5 * TOKEN;
+const AWS_TIMEOUT_COST: u64 = 10 * TOKEN;
 const GRPC_CAPACITY: u64 = 10 * TOKEN;
-const GRPC_SUCCESS: u64 = TOKEN / 10;
+const GRPC_SUCCESS_DEPOSIT: u64 = TOKEN / 10;
 /// Initial balance of the ratio budget, so that a caller with little traffic can still retry.
 const RATIO_RESERVE: u64 = 10 * TOKEN;
 const RATIO_CAPACITY: u64 = 100 * TOKEN;
 
-impl Entry {
-    /// Returns the entry for a retry after `outcome`.
-    pub fn after(outcome: Outcome) -> Entry {
-        Entry::Retry { after_timeout: outcome == Outcome::TimedOut }
+impl BudgetEvent {
+    /// Returns the event for a retry after `outcome`.
+    pub fn retry_after(outcome: Outcome) -> BudgetEvent {
+        BudgetEvent::Retry { after_timeout: outcome == Outcome::TimedOut }
     }
 }
 
@@ -83,12 +83,12 @@ impl Budget {
             Kind::Aws => AWS_CAPACITY,
             Kind::Grpc => GRPC_CAPACITY,
         };
-        Budget { kind, tokens, share: percent * TOKEN / 100 }
+        Budget { kind, tokens, deposit_per_request: percent * TOKEN / 100 }
     }
 
     /// Returns whether the budget has this kind and ratio.
-    pub fn is(&self, (kind, percent): (Kind, u64)) -> bool {
-        self.kind == kind && self.share == percent * TOKEN / 100
+    pub fn has_settings(&self, (kind, percent): (Kind, u64)) -> bool {
+        self.kind == kind && self.deposit_per_request == percent * TOKEN / 100
     }
 
     /// Returns the balance, in thousandths of a token.
@@ -106,26 +106,29 @@ impl Budget {
         }
     }
 
-    /// Books `entry` against the budget and returns its cost. Returns `None` for a retry that the budget does not
-    /// allow.
-    pub fn book(&mut self, entry: Entry) -> Option<Cost> {
+    /// Applies an event to the budget and returns its cost. Returns `None` for a retry that the budget does not allow.
+    pub fn apply(&mut self, entry: BudgetEvent) -> Option<Cost> {
         let free = Some(Cost::ZERO);
         match (self.kind, entry) {
-            (Kind::Ratio, Entry::Request) => self.deposit(self.share),
-            (Kind::Ratio, Entry::Retry { .. }) => return self.withdraw(TOKEN),
-            (Kind::Aws, Entry::Success(Cost::ZERO)) => self.deposit(TOKEN),
-            (Kind::Aws, Entry::Success(Cost(cost_paid))) => self.deposit(cost_paid),
-            (Kind::Aws, Entry::Retry { after_timeout: true }) => return self.withdraw(AWS_TIMEOUT),
-            (Kind::Aws, Entry::Retry { after_timeout: false }) => return self.withdraw(AWS_RETRY),
-            (Kind::Grpc, Entry::Failure) => self.tokens = self.tokens.saturating_sub(TOKEN),
-            (Kind::Grpc, Entry::Success(_)) => self.deposit(GRPC_SUCCESS),
-            (Kind::Grpc, Entry::Retry { .. }) => {
+            (Kind::Ratio, BudgetEvent::Request) => self.deposit(self.deposit_per_request),
+            (Kind::Ratio, BudgetEvent::Retry { .. }) => return self.withdraw(TOKEN),
+            (Kind::Aws, BudgetEvent::Success(Cost::ZERO)) => self.deposit(TOKEN),
+            (Kind::Aws, BudgetEvent::Success(Cost(cost_paid))) => self.deposit(cost_paid),
+            (Kind::Aws, BudgetEvent::Retry { after_timeout: true }) => {
+                return self.withdraw(AWS_TIMEOUT_COST);
+            }
+            (Kind::Aws, BudgetEvent::Retry { after_timeout: false }) => {
+                return self.withdraw(AWS_RETRY_COST);
+            }
+            (Kind::Grpc, BudgetEvent::Failure) => self.tokens = self.tokens.saturating_sub(TOKEN),
+            (Kind::Grpc, BudgetEvent::Success(_)) => self.deposit(GRPC_SUCCESS_DEPOSIT),
+            (Kind::Grpc, BudgetEvent::Retry { .. }) => {
                 return free.filter(|_| self.tokens * 2 > GRPC_CAPACITY);
             }
             (Kind::None, _)
-            | (Kind::Ratio, Entry::Failure | Entry::Success(_))
-            | (Kind::Aws, Entry::Request | Entry::Failure)
-            | (Kind::Grpc, Entry::Request) => {}
+            | (Kind::Ratio, BudgetEvent::Failure | BudgetEvent::Success(_))
+            | (Kind::Aws, BudgetEvent::Request | BudgetEvent::Failure)
+            | (Kind::Grpc, BudgetEvent::Request) => {}
         }
         free
     }

@@ -40,7 +40,7 @@ pub struct Listed {
 
 /// The catalogue entry of an outage. Nothing that the page shows of it may reveal the cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ListedOutage {
+pub struct OutageEntry {
     /// The outage's neutral id, such as `outage-3`, and its title, which names a symptom.
     pub listed: Listed,
     /// The kind of service and the year: `A cloud database, 2015`.
@@ -54,8 +54,9 @@ pub struct ListedOutage {
 #[derive(Clone, Copy)]
 pub struct Outages {
     /// Their catalogue entries.
-    pub entries: &'static [ListedOutage],
-    /// Their texts, in the same order. They are apart so that the page can list the entries without them.
+    pub entries: &'static [OutageEntry],
+    /// The outages' texts, in the same order. They are stored separately, so that the page can list the entries without
+    /// loading the texts.
     pub texts: &'static [&'static str],
 }
 
@@ -69,7 +70,7 @@ pub struct Catalogue {
     /// An entry for each challenge.
     pub challenges: &'static [Listed],
     /// The entries of each lab's outages.
-    pub outages: &'static [&'static [ListedOutage]],
+    pub outages: &'static [&'static [OutageEntry]],
     /// Returns the labs that can be started now. On the page, which downloads labs on demand, this may be a subset.
     pub loaded: fn() -> Vec<&'static Lab>,
 }
@@ -95,7 +96,7 @@ pub fn challenges() -> &'static [Listed] {
 }
 
 /// Returns an entry for each outage, in the order of their numbers.
-pub fn outages() -> Vec<&'static ListedOutage> {
+pub fn outages() -> Vec<&'static OutageEntry> {
     let mut outages: Vec<_> = faultline_catalogue().outages.iter().copied().flatten().collect();
     outages.sort_by_key(|outage| (outage.listed.id.len(), outage.listed.id));
     outages
@@ -205,12 +206,12 @@ macro_rules! exercises {
 }
 
 /// Declares [`Lab::outages`]. With `outages! { in "retry"; 3: "A shop, 2017", "Logins fail", 8 minutes, "0099"; }`
-/// the text is `outages/outage-3.txt`. The last item is [`ListedOutage::failures`], which a test computes.
+/// the text is `outages/outage-3.txt`. The last item is [`OutageEntry::failures`], which a test computes.
 #[macro_export]
 macro_rules! outages {
     (in $lab:literal; $($number:literal: $setting:literal, $title:literal, $minutes:literal minutes, $failures:literal;)*) => {
         $crate::catalogue::Outages {
-            entries: &[$($crate::catalogue::ListedOutage {
+            entries: &[$($crate::catalogue::OutageEntry {
                 listed: $crate::catalogue::Listed {
                     id: concat!("outage-", $number),
                     lab: $lab,

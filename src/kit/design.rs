@@ -26,9 +26,9 @@ pub struct Designer {
 
 /// Takes the text, the subject of the form, the key of the control and its value. Returns a valid text, or the reason
 /// why the change is refused.
-pub type EditFn = fn(&str, Subject, &str, &str) -> Result<Edited, String>;
+pub type EditFn = fn(&str, Subject, &str, &str) -> Result<FormEdit, String>;
 
-/// Takes the words after `goal design`, the setup that the lesson gives, and the learner's setup.
+/// Starts an audit. Takes the arguments of `goal design`, the lesson's setup, and the learner's setup.
 pub type AuditFn = fn(&str, &Setup, &Setup) -> Result<Box<dyn Audit>, String>;
 
 /// An error in a design's text, with its position.
@@ -64,7 +64,7 @@ pub enum Subject {
 
 /// The result of a change in a form.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Edited {
+pub struct FormEdit {
     /// The new text.
     pub text: String,
     /// The subject to show next, such as a part that was added.
@@ -97,7 +97,7 @@ pub struct Section {
     pub title: String,
     /// The controls.
     pub controls: Vec<Control>,
-    /// Whether it is closed at first.
+    /// Whether the section is initially collapsed.
     pub is_folded: bool,
 }
 
@@ -128,7 +128,7 @@ pub enum Control {
     Slider(Slider),
     /// One of a few values.
     Choice {
-        /// The key.
+        /// The key that identifies the control in an edit.
         key: String,
         /// The label.
         label: &'static str,
@@ -139,7 +139,7 @@ pub enum Control {
     },
     /// A switch, whose value is `on` or `off`.
     Switch {
-        /// The key.
+        /// The key that identifies the control in an edit.
         key: String,
         /// The label.
         label: &'static str,
@@ -148,7 +148,7 @@ pub enum Control {
     },
     /// A text field for one word.
     Name {
-        /// The key.
+        /// The key that identifies the control in an edit.
         key: String,
         /// The label.
         label: &'static str,
@@ -157,7 +157,7 @@ pub enum Control {
     },
     /// A button, which sends its key without a value.
     Button {
-        /// The key.
+        /// The key that identifies the control in an edit.
         key: String,
         /// The label.
         label: String,
@@ -188,11 +188,12 @@ pub enum Control {
     },
 }
 
-/// One run of a [`DesignSearch`]. Each call plays at most the given number of events, and the last returns the result.
+/// One run of a [`DesignSearch`]. Each call simulates at most the given number of events, and returns the result once
+/// the run has finished.
 pub type DesignRun = Box<dyn FnMut(u64) -> Option<Vec<u64>>>;
 
-/// A search that consists of independent runs. Either [advance](DesignSearch::advance) it, or play its
-/// [upcoming](DesignSearch::upcoming) runs elsewhere. Only the search itself interprets their keys and results.
+/// A search that consists of independent runs. Either [advance](DesignSearch::advance) it, or execute its
+/// [upcoming](DesignSearch::upcoming) runs on other threads. Their keys and results are opaque to the caller.
 pub trait DesignSearch {
     /// Lists the key of the run that is needed now, followed by those that will probably be needed next.
     fn upcoming(&self) -> Vec<u64>;
@@ -233,7 +234,7 @@ pub struct SearchReport {
     pub events: u64,
 }
 
-/// The check of a design against one goal of a lesson. It runs in slices.
+/// The check of a design against one goal of a lesson. It runs incrementally.
 pub trait Audit {
     /// Plays at most this many events. Returns the result once it is known; an error says why the goal is missed.
     fn poll(&mut self, events: u64) -> Option<Result<(), String>>;
@@ -241,29 +242,29 @@ pub trait Audit {
     fn search(&self) -> Option<&dyn DesignSearch> {
         None
     }
-    /// Passes a result on to that search: see [`DesignSearch::accept`].
+    /// Passes a run's result to the search that the check is waiting for; see [`DesignSearch::accept`].
     fn accept_trial(&mut self, _result: &[u64]) {}
 }
 
 /// Title of the [table](Panel::Table) in [`Scene::panels`] with a row of metrics for each node that is not down. Counts
 /// and latency cover the last whole second.
-pub const PART_FIGURES: &str = "Parts in the last second";
+pub const PART_METRICS_TITLE: &str = "Parts in the last second";
 
 /// The title of the table that [`GoalStatus::table`] makes.
-const GOALS: &str = "Goals in the last five seconds";
+const GOALS_TITLE: &str = "Goals in the last five seconds";
 
 /// The state of one goal of a design.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct GoalStatus {
-    /// The users or the queue that it applies to.
+    /// The group of users or the queue that the goal applies to.
     pub part: NodeId,
-    /// The share that must be served in time.
+    /// The fraction of requests that must be served in time.
     pub share: Ppm,
     /// The time limit.
     pub within: Span,
     /// Number of requests in the goal's current window.
     pub total: u64,
-    /// How many of them were served in time.
+    /// Number of requests in the window that were served in time.
     pub in_time: u64,
 }
 
@@ -285,14 +286,14 @@ impl GoalStatus {
             ]
         };
         Panel::Table {
-            title: GOALS,
+            title: GOALS_TITLE,
             columns: vec!["part", "goal", "within", "requests", "in time"],
             rows: goals.map(row).collect(),
         }
     }
 
     /// Returns the goals that a scene shows.
-    pub fn of(scene: &Scene) -> Vec<GoalStatus> {
+    pub fn from_scene(scene: &Scene) -> Vec<GoalStatus> {
         let goal = |row: &Vec<Value>| match &row[..] {
             [
                 Value::Node(part),
@@ -310,7 +311,7 @@ impl GoalStatus {
             _ => None,
         };
         let rows = scene.panels.iter().filter_map(|panel| match panel {
-            Panel::Table { title: GOALS, rows, .. } => Some(rows),
+            Panel::Table { title: GOALS_TITLE, rows, .. } => Some(rows),
             _ => None,
         });
         rows.flatten().filter_map(goal).collect()

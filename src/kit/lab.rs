@@ -43,13 +43,14 @@ pub struct Lab {
     /// The properties that “Break it for me” offers to attack. The first that applies to a setup is the default.
     pub promises: &'static [crate::Promise],
     /// The lab's keywords that select a node, such as `leader`. Every lab also supports [`DOWN`]; see
-    /// [`Lab::words_for_nodes`].
+    /// [`Lab::all_selectors`].
     pub selectors: &'static [Definition],
     /// The commands that nodes accept. Each name is the command's syntax, such as `put KEY VALUE`.
     pub commands: &'static [Definition],
     /// The lab-specific faults, named by their syntax like the commands.
     pub faults: &'static [Definition],
-    /// The nodes that each command and fault applies to. One that no target names applies to every node.
+    /// The nodes that each command and fault applies to. A command or fault that is not listed here applies to every
+    /// node.
     pub targets: &'static [Recipients],
     /// Returns the maximum number of nodes that may ever have a lab-specific fault if the invariants are to hold.
     pub liars_max: fn(&Setup) -> usize,
@@ -126,10 +127,16 @@ impl Lab {
     };
 
     /// Returns all selectors of the lab: its own, and [`DOWN`].
-    pub fn words_for_nodes(&self) -> impl Iterator<Item = &'static Definition> + use<> {
+    pub fn all_selectors(&self) -> impl Iterator<Item = &'static Definition> + use<> {
         let own = self.selectors;
         let has_down = own.iter().any(|definition| definition.name == DOWN.name);
         own.iter().chain((!has_down).then_some(&DOWN))
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `all_selectors`")]
+    pub fn words_for_nodes(&self) -> impl Iterator<Item = &'static Definition> + use<> {
+        self.all_selectors()
     }
 
     /// Returns the variant with this name, if any.

@@ -13,16 +13,17 @@ use faultline_sim::Span;
 pub struct Promise {
     /// The attack in plain words, as an imperative without a full stop: `Charge a card twice`.
     pub challenge: &'static str,
-    /// The invariant or goal that fails, or `not` and a goal that must not last.
+    /// The name of the invariant or goal that the attack must break, or `not GOAL` if the attack must keep that goal
+    /// true.
     pub breaks: &'static str,
     /// The failure as a clause, for a lab whose headline does not describe it: `a record is lost`. It may be empty.
     pub outcome: &'static str,
-    /// How long a goal must fail to count.
-    pub lasts: Span,
+    /// How long a goal must stay unmet to count as a failure.
+    pub min_duration: Span,
     /// How long a fault may need to take effect.
-    pub patience: Span,
-    /// The allowed actions, by keyword and optionally node: `crash`, `flip s1`, `set rate`. Repairs are always allowed. If it is empty, the
-    /// search uses faults of nodes and links, and the lab's own faults and commands.
+    pub effect_delay: Span,
+    /// The allowed actions, each a keyword with an optional node: `crash`, `flip s1`, `set rate`. Repairs are always
+    /// allowed. If the list is empty, the search uses node and link faults, and the lab's own faults and commands.
     pub actions: &'static [&'static str],
     /// Whether a failure counts only after all faults have ended.
     pub outlasts_faults: bool,
@@ -48,8 +49,8 @@ impl Promise {
             challenge,
             breaks,
             outcome: "",
-            lasts: Span::from_ms(1),
-            patience: Span::from_secs(6),
+            min_duration: Span::from_ms(1),
+            effect_delay: Span::from_secs(6),
             actions: &[],
             outlasts_faults: false,
             assumption: None,
@@ -57,23 +58,23 @@ impl Promise {
     }
 
     /// Sets the [`outcome`](Promise::outcome).
-    pub const fn so_that(self, outcome: &'static str) -> Promise {
+    pub const fn with_outcome(self, outcome: &'static str) -> Promise {
         Promise { outcome, ..self }
     }
 
-    /// Sets [`lasts`](Promise::lasts).
+    /// Sets [`min_duration`](Promise::min_duration).
     pub const fn lasting(self, lasts: Span) -> Promise {
-        Promise { lasts, ..self }
+        Promise { min_duration: lasts, ..self }
     }
 
     /// Requires the failure to last this long after all faults have ended.
     pub const fn outlasting_faults_by(self, lasts: Span) -> Promise {
-        Promise { lasts, outlasts_faults: true, ..self }
+        Promise { min_duration: lasts, outlasts_faults: true, ..self }
     }
 
-    /// Sets [`patience`](Promise::patience).
-    pub const fn within(self, patience: Span) -> Promise {
-        Promise { patience, ..self }
+    /// Sets [`effect_delay`](Promise::effect_delay).
+    pub const fn with_effect_delay(self, effect_delay: Span) -> Promise {
+        Promise { effect_delay, ..self }
     }
 
     /// Sets the allowed [`actions`](Promise::actions).

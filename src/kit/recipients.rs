@@ -4,10 +4,11 @@ use faultline_sim::NodeId;
 
 use crate::{Definition, Lab};
 
-/// A set of nodes, and the commands and faults that apply to them. The page offers a node only those.
+/// A set of nodes, and the commands and faults that apply to them. For each node, the page offers only the commands and
+/// faults that apply.
 ///
-/// A lab's tests check its targets against real runs: each target must accept its commands and faults, and every other
-/// node must refuse or ignore them.
+/// A lab's tests check these declarations against real runs: each node in the set must accept the commands and faults,
+/// and every other node must refuse or ignore them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Recipients {
     nodes: Nodes,

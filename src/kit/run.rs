@@ -75,7 +75,7 @@ pub trait Run {
         &[]
     }
 
-    /// Returns whether a script that says `name` means messages of this kind.
+    /// Returns whether `name` in a script matches messages of this kind.
     fn is_kind(&self, kind: &str, name: &str) -> bool {
         kind == name
     }

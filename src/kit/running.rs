@@ -43,7 +43,7 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
 
     /// Runs the spec on the last step and updates the ledger. Returns a violation if it is the first one of its
     /// invariant.
-    fn judge(&mut self) -> Option<Violation> {
+    fn check_last_step(&mut self) -> Option<Violation> {
         let broken = self.spec.observe(&self.world).err();
         let known = |broken: &Broken| {
             self.violations.iter().any(|known| known.invariant == broken.invariant)
@@ -59,7 +59,7 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         let (error, violated) = (spec.error(world), broken.as_ref().map(Broken::to_string));
         let is_repairing = spec.is_repairing(world);
         world.judge_step(Findings { error, violated, requests, is_repairing, settle });
-        self.plan_next_change(now);
+        self.update_next_change(now);
         let Broken { invariant, why } = broken?;
         let last = self.world.last();
         let violation = Violation { invariant, why, step: last.index, time: last.time };
@@ -67,14 +67,14 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         Some(violation)
     }
 
-    fn plan_next_change(&mut self, now: Time) {
+    fn update_next_change(&mut self, now: Time) {
         let of_faults = self.world.ledger().next_change(now, &self.requests);
         self.next_change = Time::earliest(of_faults, self.requests.next_change());
     }
 
     /// Applies each deadline up to `time` at its exact instant. The verdicts therefore do not depend on how often the
     /// clock is advanced, and a client that waits in an idle system is still seen to fail.
-    fn pass_time(&mut self, time: Option<Time>) {
+    fn apply_deadlines_until(&mut self, time: Option<Time>) {
         while let Some(due) = self.next_change.filter(|due| Some(*due) <= time) {
             let Running { spec, world, requests, .. } = self;
             let (error, settle) = (spec.error(world), spec.settle(world));
@@ -82,7 +82,7 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
             let is_repairing = spec.is_repairing(world);
             let findings = Findings { error, violated: None, requests, is_repairing, settle };
             world.judge_between_steps(findings, due);
-            self.plan_next_change(due);
+            self.update_next_change(due);
         }
     }
 
@@ -92,8 +92,8 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
     }
 
     /// Returns the step that was just recorded, completed with its violation and its fault stage changes.
-    fn recorded(&mut self) -> Box<Step> {
-        let violation = self.judge();
+    fn finish_recorded_step(&mut self) -> Box<Step> {
+        let violation = self.check_last_step();
         let mut step = self.world.take_record().expect("the step was recorded");
         step.faults = self.world.ledger().fresh().to_vec();
         step.violation = violation;
@@ -115,27 +115,27 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
     }
 
     fn step(&mut self) -> Option<Box<Step>> {
-        self.pass_time(self.world.next_at());
-        self.world.step(true).then(|| self.recorded())
+        self.apply_deadlines_until(self.world.next_at());
+        self.world.step(true).then(|| self.finish_recorded_step())
     }
 
     fn skip(&mut self) -> bool {
-        self.pass_time(self.world.next_at());
+        self.apply_deadlines_until(self.world.next_at());
         let stepped = self.world.step(false);
         if stepped {
-            self.judge();
+            self.check_last_step();
         }
         stepped
     }
 
     fn wait_until(&mut self, time: Time) {
-        self.pass_time(Some(time));
+        self.apply_deadlines_until(Some(time));
         self.world.wait_until(time);
     }
 
     fn apply(&mut self, input: &Input) -> Result<Box<Step>, InputError> {
         self.world.apply(input, true)?;
-        Ok(self.recorded())
+        Ok(self.finish_recorded_step())
     }
 
     fn scene(&self) -> Scene {
@@ -220,7 +220,8 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         let mut rules = self.world.fired().peekable();
         let node = rules.peek().and(self.world.last().node)?;
         let mut digest = faultline_sim::Digest::default();
-        // Zero is a fixed point of the digest, so the first rule of an enum needs a marker.
+        // Hashing zeros leaves the empty digest unchanged, so prefix each rule with 1. Otherwise an enum's first
+        // variant would have no effect.
         rules.for_each(|rule| std::hash::Hash::hash(&(1u8, rule), &mut digest));
         Some((node, digest.value()))
     }

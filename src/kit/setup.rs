@@ -17,18 +17,18 @@ pub struct Setup {
     pub seed: u64,
     variant: &'static Variant,
     /// The parameters that differ from their default.
-    chosen: BTreeMap<&'static str, u64>,
+    overrides: BTreeMap<&'static str, u64>,
     /// The learner's program, if it differs from the lab's default.
     program: Option<Arc<str>>,
 }
 
 /// Maximum length of a learner's program, in bytes.
-const PROGRAM_MAX: usize = 100_000;
+const PROGRAM_BYTES_MAX: usize = 100_000;
 
 impl Setup {
     /// Creates a setup with the lab's corrected variant and its default parameters.
     pub fn new(lab: &'static Lab, seed: u64) -> Setup {
-        Setup { lab, seed, variant: &lab.variants[0], chosen: BTreeMap::new(), program: None }
+        Setup { lab, seed, variant: &lab.variants[0], overrides: BTreeMap::new(), program: None }
     }
 
     /// Returns the lab that this setup starts.
@@ -58,11 +58,11 @@ impl Setup {
 
     /// Sets a parameter to a value in the parameter's own unit. The error states what is allowed.
     pub fn set_param(&mut self, name: &str, value: u64) -> Result<(), String> {
-        let param = check(self.lab.id, self.lab.params, name, value)?;
+        let param = check_param(self.lab.id, self.lab.params, name, value)?;
         if value == param.default {
-            self.chosen.remove(param.name);
+            self.overrides.remove(param.name);
         } else {
-            self.chosen.insert(param.name, value);
+            self.overrides.insert(param.name, value);
         }
         Ok(())
     }
@@ -73,7 +73,7 @@ impl Setup {
             Some(param) => param.default,
             None => panic!("{} has no parameter {name}", self.lab.id),
         };
-        self.chosen.get(name).copied().unwrap_or_else(default)
+        self.overrides.get(name).copied().unwrap_or_else(default)
     }
 
     /// Returns a parameter's value as written in scripts. The name `variant` gives the variant's name.
@@ -100,8 +100,11 @@ impl Setup {
         let Some(own) = self.lab.program else {
             return Err(format!("the nodes of {} cannot be programmed", self.lab.id));
         };
-        if text.len() > PROGRAM_MAX {
-            return Err(format!("the program is too long: at most {} kB", PROGRAM_MAX / 1_000));
+        if text.len() > PROGRAM_BYTES_MAX {
+            return Err(format!(
+                "the program is too long: at most {} kB",
+                PROGRAM_BYTES_MAX / 1_000
+            ));
         }
         if let Some(designer) = self.lab.designer {
             (designer.check)(text).map_err(|error| error.to_string())?;
@@ -130,7 +133,7 @@ impl Setup {
 impl fmt::Display for Setup {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "lab {} seed={}", self.lab.id, self.seed)?;
-        for (name, value) in &self.chosen {
+        for (name, value) in &self.overrides {
             let param = self.lab.param(name).expect("only parameters of the lab are chosen");
             write!(f, " {name}={}", param.text(*value))?;
         }
@@ -153,7 +156,7 @@ impl PartialEq for Setup {
         self.lab == other.lab
             && self.seed == other.seed
             && self.variant.name == other.variant.name
-            && self.chosen == other.chosen
+            && self.overrides == other.overrides
             && self.program == other.program
     }
 }
@@ -165,14 +168,14 @@ pub fn check_live_param(
     name: &str,
     value: u64,
 ) -> Result<(), String> {
-    let param = check(lab, params, name, value)?;
+    let param = check_param(lab, params, name, value)?;
     if param.live {
         return Ok(());
     }
     Err(format!("`{name}` can only be chosen at the start"))
 }
 
-fn check(
+fn check_param(
     lab: &str,
     params: &'static [Param],
     name: &str,

@@ -1,8 +1,8 @@
 //! Text helpers: converting Rust names to script keywords (`AdoptsLower` to `adopts-lower`), and formatting lists.
 
 /// Formats a list for a sentence: `n1`, `n1 and n2`, `n1, n2 and n3`. An empty list gives an empty string.
-pub fn listed<T: ToString>(things: &[T]) -> String {
-    let words: Vec<String> = things.iter().map(T::to_string).collect();
+pub fn listed<T: ToString>(items: &[T]) -> String {
+    let words: Vec<String> = items.iter().map(T::to_string).collect();
     match &words[..] {
         [] => String::new(),
         [only] => only.clone(),
@@ -49,8 +49,8 @@ pub const fn lower<const LENGTH: usize>(name: &str) -> [u8; LENGTH] {
 
 /// Returns the text with a capital first letter.
 pub fn capitalized(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
+    let mut chars = text.chars();
+    chars.next().map_or_else(String::new, |first| first.to_uppercase().chain(chars).collect())
 }
 
 #[cfg(test)]
@@ -58,14 +58,14 @@ mod tests {
     use super::listed;
 
     #[test]
-    fn a_list_ends_with_and() {
+    fn the_last_list_item_is_joined_with_and() {
         let all = ["n1", "n2", "n3"];
         let lists: Vec<String> = (0..=3).map(|count| listed(&all[..count])).collect();
         assert_eq!(lists, ["", "n1", "n1 and n2", "n1, n2 and n3"]);
     }
 
     #[test]
-    fn each_capital_begins_a_word() {
+    fn script_word_converts_camel_case_to_kebab_case() {
         assert_eq!(script_word!(Bounded), "bounded");
         assert_eq!(script_word!(InARow), "in-a-row");
         assert_eq!(script_word!(Gradient2), "gradient2");

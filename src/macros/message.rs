@@ -12,7 +12,7 @@ pub fn expand(input: &DeriveInput) -> syn::Result<TokenStream> {
         return Err(syn::Error::new(name.span(), message));
     };
     let variants: Vec<_> = data.variants.iter().map(|variant| &variant.ident).collect();
-    let kinds: Vec<_> = variants.iter().map(|variant| kind(&variant.to_string())).collect();
+    let kinds: Vec<_> = variants.iter().map(|variant| kind_name(&variant.to_string())).collect();
     let (parameters, arguments, bounds) = input.generics.split_for_impl();
     Ok(quote! {
         impl #parameters ::faultline_sim::Message for #name #arguments #bounds {
@@ -28,13 +28,13 @@ pub fn expand(input: &DeriveInput) -> syn::Result<TokenStream> {
 }
 
 /// Converts `PingReq` to `PING-REQ`.
-fn kind(variant: &str) -> String {
+fn kind_name(variant: &str) -> String {
     let mut kind = String::new();
-    for letter in variant.chars() {
-        if letter.is_uppercase() && !kind.is_empty() {
+    for character in variant.chars() {
+        if character.is_uppercase() && !kind.is_empty() {
             kind.push('-');
         }
-        kind.extend(letter.to_uppercase());
+        kind.extend(character.to_uppercase());
     }
     kind
 }

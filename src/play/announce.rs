@@ -55,7 +55,11 @@ impl Level {
     }
 
     /// Returns the last of `steps` that this level announces during playback, and the number of announced steps.
-    pub fn told(self, marks: &Marks, steps: Range<StepIndex>) -> Option<(StepIndex, u64)> {
+    pub fn last_announced(
+        self,
+        marks: &Marks,
+        steps: Range<StepIndex>,
+    ) -> Option<(StepIndex, u64)> {
         let wanted = |turning: bool| match self {
             Level::Off => false,
             Level::KeyEvents => turning,
@@ -63,6 +67,12 @@ impl Level {
         };
         let told = marks.range(steps).filter(|(_, mark)| wanted(mark.turning));
         told.fold(None, |last, (step, _)| Some((step, last.map_or(1, |(_, count)| count + 1))))
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `last_announced`")]
+    pub fn told(self, marks: &Marks, steps: Range<StepIndex>) -> Option<(StepIndex, u64)> {
+        self.last_announced(marks, steps)
     }
 }
 
@@ -79,7 +89,7 @@ impl Announcer {
     pub fn answer(&mut self, text: &str, now: u64) -> String {
         self.pending = None;
         self.announced_at = Some(now);
-        brief(text)
+        truncate_words(text)
     }
 
     /// Announces a requested report immediately and in full, discarding any pending events.
@@ -107,12 +117,12 @@ impl Announcer {
             0 | 1 => text,
             count => format!("{count} events. Last: {text}"),
         };
-        Some(brief(&text))
+        Some(truncate_words(&text))
     }
 }
 
 /// Truncates `text` to [`WORDS_MAX`] words, at the end of a sentence if possible.
-fn brief(text: &str) -> String {
+fn truncate_words(text: &str) -> String {
     let words: Vec<&str> = text.split_whitespace().collect();
     if words.len() <= WORDS_MAX {
         return words.join(" ");
@@ -161,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_discards_pending_events() {
+    fn announcing_an_action_discards_pending_events() {
         let mut announcer = Announcer::default();
         announcer.answer("Playing.", 0);
         announcer.happened("n2 stands.".into(), 1, 100);

@@ -25,35 +25,45 @@ pub struct Workload {
 pub const LAB: &str = "raft";
 
 /// Number of events per iteration.
-const EVENTS: u64 = 20_000;
+const EVENTS_PER_ITERATION: u64 = 20_000;
 
 /// Length of the run in the seek benchmark, in steps.
 pub const LONG_RUN: u64 = 100_000;
 
 /// All benchmarks, in report order.
 pub static WORKLOADS: &[Workload] = &[
-    Workload { id: "raft/skip", lab: LAB, elements: EVENTS, prepare: skip },
-    Workload { id: "raft/record", lab: LAB, elements: EVENTS, prepare: record },
-    Workload { id: "raft/seek", lab: LAB, elements: 1, prepare: seek },
-    Workload { id: "raft/500 acts", lab: LAB, elements: 500, prepare: |lab| acts(lab, 500) },
-    Workload { id: "raft/5000 acts", lab: LAB, elements: 5_000, prepare: |lab| acts(lab, 5_000) },
-    Workload { id: "breaker/minute", lab: "breaker", elements: 60, prepare: simulate_minute },
+    Workload { id: "raft/skip", lab: LAB, elements: EVENTS_PER_ITERATION, prepare: bench_skip },
+    Workload { id: "raft/record", lab: LAB, elements: EVENTS_PER_ITERATION, prepare: bench_record },
+    Workload { id: "raft/seek", lab: LAB, elements: 1, prepare: bench_seek },
+    Workload {
+        id: "raft/500 acts",
+        lab: LAB,
+        elements: 500,
+        prepare: |lab| bench_link_actions(lab, 500),
+    },
+    Workload {
+        id: "raft/5000 acts",
+        lab: LAB,
+        elements: 5_000,
+        prepare: |lab| bench_link_actions(lab, 5_000),
+    },
+    Workload { id: "breaker/minute", lab: "breaker", elements: 60, prepare: bench_breaker_minute },
     Workload {
         id: "system/requests",
         lab: "system",
-        elements: REQUESTS,
-        prepare: |lab| requests(lab, THREE_NODES),
+        elements: REQUESTS_PER_ITERATION,
+        prepare: |lab| bench_requests(lab, THREE_NODE_DESIGN),
     },
     Workload {
         id: "system/largest",
         lab: "system",
-        elements: REQUESTS,
-        prepare: |lab| requests(lab, TWELVE_NODES),
+        elements: REQUESTS_PER_ITERATION,
+        prepare: |lab| bench_requests(lab, TWELVE_NODE_DESIGN),
     },
 ];
 
 /// Returns a setup with five nodes and three clients that pause only 1 ms between requests.
-fn busy(lab: &'static Lab) -> Setup {
+fn busy_setup(lab: &'static Lab) -> Setup {
     let mut setup = Setup::new(lab, 42);
     for (param, value) in [("nodes", 5), ("clients", 3), ("think_ms", 1)] {
         setup.set_param(param, value).expect("the lab has this parameter");
@@ -62,17 +72,17 @@ fn busy(lab: &'static Lab) -> Setup {
 }
 
 fn warmed_up_run(lab: &'static Lab) -> Box<dyn Run> {
-    let mut run = busy(lab).start().expect("the setup is valid");
+    let mut run = busy_setup(lab).start().expect("the setup is valid");
     run_until(&mut *run, Time::ZERO + Span::from_secs(1));
     run
 }
 
 /// Processes events without recording them. Invariants and the fault ledger are still updated.
-fn skip(lab: &'static Lab) -> Box<dyn FnMut()> {
+fn bench_skip(lab: &'static Lab) -> Box<dyn FnMut()> {
     let warm = warmed_up_run(lab);
     Box::new(move || {
         let mut run = warm.snapshot();
-        for _ in 0..EVENTS {
+        for _ in 0..EVENTS_PER_ITERATION {
             assert!(run.skip());
         }
         assert!(run.violations().is_empty());
@@ -80,11 +90,11 @@ fn skip(lab: &'static Lab) -> Box<dyn FnMut()> {
 }
 
 /// Processes events and records each step in full, as the page does.
-fn record(lab: &'static Lab) -> Box<dyn FnMut()> {
+fn bench_record(lab: &'static Lab) -> Box<dyn FnMut()> {
     let warm = warmed_up_run(lab);
     Box::new(move || {
         let mut run = warm.snapshot();
-        for _ in 0..EVENTS {
+        for _ in 0..EVENTS_PER_ITERATION {
             assert!(run.step().is_some());
         }
     })
@@ -92,9 +102,9 @@ fn record(lab: &'static Lab) -> Box<dyn FnMut()> {
 
 /// Parses a link with `count` actions, plays it to the end and encodes it again. The cost per action should not depend
 /// on `count`.
-fn acts(lab: &'static Lab, count: usize) -> Box<dyn FnMut()> {
+fn bench_link_actions(lab: &'static Lab, count: usize) -> Box<dyn FnMut()> {
     let turns = ["k1", "r1", "p12-345", "h"];
-    let act = |place: usize| format!("{}@{}", turns[place % turns.len()], 1_000 + 350 * place);
+    let act = |index: usize| format!("{}@{}", turns[index % turns.len()], 1_000 + 350 * index);
     let acts: Vec<String> = (0..count).map(act).collect();
     let query = [("f".to_string(), acts.join("~"))];
     Box::new(move || {
@@ -110,7 +120,7 @@ fn acts(lab: &'static Lab, count: usize) -> Box<dyn FnMut()> {
 
 /// Simulates one more minute of 1,000 requests per second through a circuit breaker on each iteration, without
 /// recording.
-fn simulate_minute(lab: &'static Lab) -> Box<dyn FnMut()> {
+fn bench_breaker_minute(lab: &'static Lab) -> Box<dyn FnMut()> {
     let mut setup = Setup::new(lab, 42);
     for (param, value) in [("rate", 1_000), ("threads", 100)] {
         setup.set_param(param, value).expect("the lab has this parameter");
@@ -124,12 +134,12 @@ fn simulate_minute(lab: &'static Lab) -> Box<dyn FnMut()> {
 }
 
 /// Number of users' requests per iteration: 20 seconds at the highest rate.
-const REQUESTS: u64 = 6_000;
+const REQUESTS_PER_ITERATION: u64 = 6_000;
 
-const THREE_NODES: &str = "users people rate=300\nservice web threads=16\ndatabase db threads=16\npeople -> web\nweb -> db";
+const THREE_NODE_DESIGN: &str = "users people rate=300\nservice web threads=16\ndatabase db threads=16\npeople -> web\nweb -> db";
 
 /// A design with the most nodes and the highest rate. Each request reaches eight of its nodes or more.
-const TWELVE_NODES: &str = "users people rate=300
+const TWELVE_NODE_DESIGN: &str = "users people rate=300
 balancer lb probe=deep
 service web replicas=3 threads=40 calls=together
 service shard replicas=3 threads=16
@@ -146,19 +156,19 @@ items -> db
 jobs -> worker";
 
 /// Simulates the users' requests to a design.
-fn requests(lab: &'static Lab, design: &str) -> Box<dyn FnMut()> {
+fn bench_requests(lab: &'static Lab, design: &str) -> Box<dyn FnMut()> {
     let mut setup = Setup::new(lab, 42);
     setup.set_program(design).expect("the design is valid");
     Box::new(move || {
         let mut run = setup.start().expect("the setup is valid");
-        run_until(&mut *run, Time::ZERO + Span::from_secs(REQUESTS / 300));
+        run_until(&mut *run, Time::ZERO + Span::from_secs(REQUESTS_PER_ITERATION / 300));
         assert!(run.violations().is_empty());
     })
 }
 
 /// Returns a session that has run for [`LONG_RUN`] steps.
 pub fn long_session(lab: &'static Lab) -> Session {
-    let mut session = Session::new(busy(lab)).expect("the setup is valid");
+    let mut session = Session::new(busy_setup(lab)).expect("the setup is valid");
     while session.position() < LONG_RUN {
         session.seek_step(LONG_RUN);
     }
@@ -166,7 +176,7 @@ pub fn long_session(lab: &'static Lab) -> Session {
 }
 
 /// Seeks to a random step of a long run.
-fn seek(lab: &'static Lab) -> Box<dyn FnMut()> {
+fn bench_seek(lab: &'static Lab) -> Box<dyn FnMut()> {
     let mut session = long_session(lab);
     let mut jumps = 0;
     Box::new(move || {

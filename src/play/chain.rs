@@ -6,7 +6,7 @@ use faultline_sim::{Service, Span, StepIndex};
 
 use crate::labels;
 use crate::strip::{Cell, strip_row};
-use crate::words::brief;
+use crate::words::format_span;
 
 /// One step of the chain.
 #[derive(Clone, Debug, PartialEq)]
@@ -75,7 +75,7 @@ fn detail(lab: &Lab, fault: &FaultRecord, cell: &Cell) -> String {
     };
     let after = match cell.gap {
         None | Some(Span::ZERO) => "at once".to_string(),
-        Some(gap) => format!("after {}", brief(gap)),
+        Some(gap) => format!("after {}", format_span(gap)),
     };
     match cell.stage {
         FaultStage::Introduced if fault.has(FaultStage::Activated) => {
@@ -83,7 +83,7 @@ fn detail(lab: &Lab, fault: &FaultRecord, cell: &Cell) -> String {
         }
         FaultStage::Introduced => format!("{}, dormant", labels::fault(lab, &fault.what)),
         // The note is in the present tense, but detection or recovery may have made it false.
-        FaultStage::Error if has_moved_on(fault, reached.step) => {
+        FaultStage::Error if is_detected_or_recovered_after(fault, reached.step) => {
             format!("at first, {}", reached.note)
         }
         FaultStage::Error | FaultStage::Masked => reached.note.clone(),
@@ -92,7 +92,7 @@ fn detail(lab: &Lab, fault: &FaultRecord, cell: &Cell) -> String {
 }
 
 /// Returns whether the fault was detected or recovered from after this step.
-fn has_moved_on(fault: &FaultRecord, step: StepIndex) -> bool {
+fn is_detected_or_recovered_after(fault: &FaultRecord, step: StepIndex) -> bool {
     let later = [FaultStage::Detected, FaultStage::Recovered].map(|stage| fault.reached(stage));
     later.into_iter().flatten().any(|reached| reached.step > step)
 }

@@ -62,7 +62,7 @@ fn an_edit_replays_a_bounded_number_of_steps() {
     setup.set_param("greet_ms", 1).unwrap();
     let mut session = Session::new(setup).unwrap();
     session.seek_time(ms(1));
-    session.act_in_words("command n1 add 1").unwrap();
+    session.act_from_text("command n1 add 1").unwrap();
 
     // An edit must replay a run of this length in full.
     session.seek_far(100_000);
@@ -73,7 +73,7 @@ fn an_edit_replays_a_bounded_number_of_steps() {
 
     session.seek_far(REPLAY_MAX + 10_000);
     let late = session.clock();
-    session.act_in_words("command n2 add 1").unwrap();
+    session.act_from_text("command n2 add 1").unwrap();
     let changed = session.edit_chip(0, &ChipEdit::Delete).unwrap();
     assert_eq!(changed.refused.len(), 1, "it is kept for later: {:?}", changed.refused);
     assert!(session.clock() < late);
@@ -93,9 +93,9 @@ fn actions_from_another_run_are_added_as_one_edit() {
     let mut other = Session::new(Setup::new(&RING, 1)).unwrap();
     for (at, act) in [(300, "pause n2"), (700, "resume n2")] {
         other.seek_time(ms(at));
-        other.act_in_words(act).unwrap();
+        other.act_from_text(act).unwrap();
     }
-    let changed = session.add_deeds(other.deeds()).unwrap();
+    let changed = session.add_actions(other.learner_actions()).unwrap();
     assert_eq!((changed.kept, session.runs().len()), (first, 2));
     assert_eq!(
         chips_text(&session),
@@ -106,7 +106,7 @@ fn actions_from_another_run_are_added_as_one_edit() {
 }
 
 #[test]
-fn a_chip_may_be_moved_over_others_and_back() {
+fn moving_a_chip_past_others_and_back_restores_the_run() {
     let mut session = session();
     session.act(Input::Pause(n(3))).unwrap();
     let digest = session.digest();
@@ -249,7 +249,7 @@ fn clearing_faults_keeps_other_actions() {
 }
 
 #[test]
-fn a_line_of_a_script_becomes_the_learners_when_it_is_changed() {
+fn an_edited_script_line_becomes_a_learner_action() {
     let story = script("lab ring\n500ms crash n2\n+300ms restart n2\n").unwrap();
     for time in [300, 500, 600] {
         let mut session = Session::play_script(&story).unwrap();
@@ -322,7 +322,7 @@ fn starting_over_keeps_the_script_and_drops_learner_actions() {
 }
 
 /// Asserts that `change` fails and leaves the session unchanged. Returns the error message.
-fn refused<T>(
+fn assert_rejected<T>(
     session: &mut Session,
     change: impl FnOnce(&mut Session) -> Result<T, InputError>,
 ) -> String {
@@ -343,7 +343,7 @@ fn forbidden_actions_cannot_be_performed_edited_or_undone() {
     session.forbid(Rc::new(|_| Some("look only".into())));
     let ways: [RunEdit; 8] = [
         |session| session.act(Input::Crash(n(2))).map(drop),
-        |session| session.act_in_words("crash first").map(drop),
+        |session| session.act_from_text("crash first").map(drop),
         |session| session.input_of("crash n2").map(drop),
         |session| session.add_chip(ms(500), "crash first").map(drop),
         |session| session.edit_chip(0, &change(ms(400), "crash n1")).map(drop),
@@ -352,7 +352,7 @@ fn forbidden_actions_cannot_be_performed_edited_or_undone() {
         |session| session.permit_chip(0),
     ];
     for way in ways {
-        assert_eq!(refused(&mut session, way), "look only");
+        assert_eq!(assert_rejected(&mut session, way), "look only");
     }
 }
 
@@ -364,7 +364,7 @@ fn an_allowed_action_cannot_be_edited_into_a_forbidden_one() {
         _ => None,
     }));
     let cut = change(ms(200), "cut n1 n2");
-    assert_eq!(refused(&mut session, |session| session.edit_chip(0, &cut)), "no cuts");
+    assert_eq!(assert_rejected(&mut session, |session| session.edit_chip(0, &cut)), "no cuts");
     session.edit_chip(0, &change(ms(300), "crash n2")).unwrap();
     assert_eq!(chips_text(&session)[0], "crash n2 @ 0.300s");
 }

@@ -27,9 +27,9 @@ const MATCHES_AFTER: usize = 80;
 
 /// Number of events per chunk, and of chunks per call. A text search scans fewer chunks, because it must describe each
 /// event.
-const CHUNK: StepIndex = 256;
-const CHUNKS: StepIndex = 400;
-const TEXT_CHUNKS: StepIndex = 8;
+const EVENTS_PER_CHUNK: StepIndex = 256;
+const CHUNKS_PER_CALL: StepIndex = 400;
+const TEXT_CHUNKS_PER_CALL: StepIndex = 8;
 
 /// The state of an incremental search.
 #[derive(Debug, Default)]
@@ -46,34 +46,34 @@ impl Finder {
     /// Continues the search. Returns true if it is unfinished and should be called again.
     pub fn look(&mut self, session: &mut Session, filter: &LogFilter) -> bool {
         let (run, position, known) = (session.run_id(), session.position(), session.marks().len());
-        let chunks = if filter.words.is_empty() { CHUNKS } else { TEXT_CHUNKS };
-        let near = self.scanned.start..=self.scanned.end + chunks * CHUNK;
+        let chunks = if filter.words.is_empty() { CHUNKS_PER_CALL } else { TEXT_CHUNKS_PER_CALL };
+        let near = self.scanned.start..=self.scanned.end + chunks * EVENTS_PER_CHUNK;
         let same = self.run == Some(run) && self.filter == *filter && self.scanned.end <= known;
         if !same || !near.contains(&position) {
             let (filter, scanned) = (filter.clone(), position..position);
             *self = Finder { filter, run: Some(run), scanned, found: VecDeque::new() };
         }
         for _ in 0..chunks {
-            let before = self.before(position);
+            let before = self.matches_before(position);
             let (start, end) = (self.scanned.start, self.scanned.end);
             let lacks_earlier = before < MATCHES_BEFORE && start > 0;
             let lacks_later = self.found.len() - before < MATCHES_AFTER && end < known;
             // First scan up to the current position, then backwards, then ahead.
             if end < position || lacks_later && !lacks_earlier {
-                let chunk = end..known.min(end + CHUNK);
+                let chunk = end..known.min(end + EVENTS_PER_CHUNK);
                 self.scanned.end = chunk.end;
-                let matching = self.matching(session, chunk);
+                let matching = self.matching_steps(session, chunk);
                 self.found.extend(matching);
             } else if lacks_earlier {
-                let chunk = start.saturating_sub(CHUNK)..start;
+                let chunk = start.saturating_sub(EVENTS_PER_CHUNK)..start;
                 self.scanned.start = chunk.start;
-                let matching = self.matching(session, chunk);
+                let matching = self.matching_steps(session, chunk);
                 matching.into_iter().rev().for_each(|step| self.found.push_front(step));
             } else {
                 return false;
             }
             // Drop matches that have fallen far behind the current position.
-            while self.before(position) > 2 * MATCHES_BEFORE + CHUNK as usize {
+            while self.matches_before(position) > 2 * MATCHES_BEFORE + EVENTS_PER_CHUNK as usize {
                 self.scanned.start = self.found.pop_front().map_or(0, |step| step + 1);
             }
         }
@@ -82,7 +82,7 @@ impl Finder {
 
     /// Returns the matches nearest to `position`, in order.
     pub fn around(&self, position: StepIndex) -> impl Iterator<Item = StepIndex> {
-        let before = self.before(position);
+        let before = self.matches_before(position);
         self.found
             .iter()
             .copied()
@@ -91,11 +91,11 @@ impl Finder {
     }
 
     /// Returns the number of matches before `position`.
-    fn before(&self, position: StepIndex) -> usize {
+    fn matches_before(&self, position: StepIndex) -> usize {
         self.found.partition_point(|step| *step < position)
     }
 
-    fn matching(&self, session: &mut Session, steps: Range<StepIndex>) -> Vec<StepIndex> {
+    fn matching_steps(&self, session: &mut Session, steps: Range<StepIndex>) -> Vec<StepIndex> {
         let LogFilter { key_events, node, kind, words } = &self.filter;
         let fits = |(_, mark): &(StepIndex, &Mark)| {
             (!key_events || mark.turning)
@@ -127,7 +127,7 @@ mod tests {
     use faultline_sim::{Input, Span};
 
     /// Returns a run of at least 30,000 events, in which n1 crashes and restarts early on.
-    fn long() -> Session {
+    fn long_session() -> Session {
         let mut session = Session::new(Setup::new(&RING, 1)).unwrap();
         session.play_for(Span::from_ms(500), 10_000);
         session.act(Input::Crash(NodeId::server(1))).unwrap();
@@ -138,7 +138,7 @@ mod tests {
         session
     }
 
-    fn all(session: &mut Session, filter: &LogFilter) -> Vec<StepIndex> {
+    fn find_all(session: &mut Session, filter: &LogFilter) -> Vec<StepIndex> {
         let mut finder = Finder::default();
         while finder.look(session, filter) {}
         finder.around(session.position()).collect()
@@ -146,19 +146,19 @@ mod tests {
 
     #[test]
     fn an_event_is_found_however_old_it_is() {
-        let mut session = long();
+        let mut session = long_session();
         let crash = session.marks().range(0..100).find(|it| it.1.kind == MarkKind::Input);
         let crash = crash.expect("the crash was recorded").0;
         let words = session.step_at(crash).map(|step| session.sentence(&step)).unwrap();
         let filter = LogFilter { words: words.to_uppercase(), ..LogFilter::default() };
-        assert_eq!(all(&mut session, &filter), [crash], "{words}");
+        assert_eq!(find_all(&mut session, &filter), [crash], "{words}");
         let filter = LogFilter { kind: Some(MarkKind::Input), ..LogFilter::default() };
-        assert_eq!(all(&mut session, &filter), [crash, crash + 1]);
+        assert_eq!(find_all(&mut session, &filter), [crash, crash + 1]);
     }
 
     #[test]
     fn an_empty_filter_matches_the_events_around_each_position() {
-        let mut session = long();
+        let mut session = long_session();
         let mut finder = Finder::default();
         let end = session.end().0;
         for position in [end, 10_000, 10_100, 9_000, 3, end - 50] {

@@ -29,7 +29,11 @@ impl Term {
 }
 
 /// Defines a term in common use.
-const fn word(name: &'static str, means: &'static str, labs: &'static [&'static str]) -> Term {
+const fn common_term(
+    name: &'static str,
+    means: &'static str,
+    labs: &'static [&'static str],
+) -> Term {
     Term { name, means, source: "", labs }
 }
 
@@ -48,7 +52,7 @@ const ONGARO: &str = "Ongaro and Ousterhout 2014";
 const CHANDRA: &str = "Chandra and Toueg 1996";
 const NYGARD: &str = "Nygard, Release It!, 2018";
 
-const CHAIN_TERMS: &[Term] = &[
+const FAULT_TERMS: &[Term] = &[
     cited_term(
         "fault",
         "A cause that may do harm: a crash, a cut cable, a wrong line of code.",
@@ -68,20 +72,20 @@ const CHAIN_TERMS: &[Term] = &[
         "Schlichting and Schneider 1983",
         &["heartbeat"],
     ),
-    word(
+    common_term(
         "service level indicator",
         "A measure of a service's quality as users see it: here, how many of them are served successfully.",
         &[],
     ),
 ];
 
-const WORLD_TERMS: &[Term] = &[
-    word(
+const SIMULATION_TERMS: &[Term] = &[
+    common_term(
         "node",
         "A process with a clock, memory and perhaps a disk. It learns about other nodes only through messages.",
         &[],
     ),
-    word(
+    common_term(
         "event",
         "One step of the simulation: a message arrives, a timer fires, or you perform an action. Events \
          happen one at a time.",
@@ -94,39 +98,43 @@ const WORLD_TERMS: &[Term] = &[
         "Lamport 1978",
         &[],
     ),
-    word(
+    common_term(
         "simulated time",
         "The time inside the simulation. It is exact, and independent of real time.",
         &[],
     ),
-    word("latency", "The time that a message takes to arrive.", &[]),
-    word(
+    common_term("latency", "The time that a message takes to arrive.", &[]),
+    common_term(
         "partition",
         "The network splits into groups that cannot reach each other.",
         &["raft", "bully"],
     ),
-    word("one-way cut", "A link that carries messages one way only.", &["bully", "heartbeat"]),
-    word(
+    common_term(
+        "one-way cut",
+        "A link that carries messages one way only.",
+        &["bully", "heartbeat"],
+    ),
+    common_term(
         "crash",
         "A node stops and loses everything that is not on its disk. It may be restarted.",
         &["raft"],
     ),
-    word(
+    common_term(
         "pause",
         "A node stops for a while, as in a long garbage collection, and then continues without noticing.",
         &["heartbeat", "raft"],
     ),
-    word(
+    common_term(
         "clock skew",
         "How much faster or slower than true time a clock runs, in parts per million.",
         &["raft"],
     ),
-    word(
+    common_term(
         "durable state",
         "The data that a node stores on disk, which survives a crash.",
         &["raft"],
     ),
-    word(
+    common_term(
         "timeout",
         "The time after which a node stops waiting and assumes that no message will come. That assumption \
          may be wrong.",
@@ -135,7 +143,7 @@ const WORLD_TERMS: &[Term] = &[
 ];
 
 const AGREEMENT_TERMS: &[Term] = &[
-    word(
+    common_term(
         "leader",
         "The node that makes decisions for the whole cluster, until another node replaces it.",
         &["raft", "bully"],
@@ -146,28 +154,28 @@ const AGREEMENT_TERMS: &[Term] = &[
         ONGARO,
         &["raft"],
     ),
-    word(
+    common_term(
         "majority",
         "More than half. Any two majorities share a member, so a later majority always learns what an \
          earlier one decided.",
         &["raft"],
     ),
-    word(
+    common_term(
         "quorum",
         "The minimum number of members needed for a decision; in Raft, a majority.",
         &["raft", "bully"],
     ),
-    word(
+    common_term(
         "split brain",
         "Two nodes act as leader at the same time.",
         &["bully", "raft", "redundancy"],
     ),
-    word(
+    common_term(
         "failover",
         "A standby takes over the work of a node that has failed.",
         &["redundancy", "replication"],
     ),
-    word("replication lag", "How far a replica is behind its primary.", &["replication"]),
+    common_term("replication lag", "How far a replica is behind its primary.", &["replication"]),
     cited_term(
         "Byzantine fault",
         "A node behaves arbitrarily: it may lie, and even tell different nodes different things.",
@@ -211,21 +219,21 @@ const AGREEMENT_TERMS: &[Term] = &[
         "Gray and Cheriton 1989",
         &["raft"],
     ),
-    word(
+    common_term(
         "fencing token",
         "A number that grows with each holder of a lock. Storage refuses smaller ones.",
         &["raft", "bully"],
     ),
 ];
 
-const PATH_TERMS: &[Term] = &[
+const REQUEST_TERMS: &[Term] = &[
     cited_term(
         "circuit breaker",
         "Calls to a failing service are rejected at once for a while; then a few are let through to test it.",
         NYGARD,
         &["breaker"],
     ),
-    word(
+    common_term(
         "retry",
         "Sending a request again after it fails. This helps with transient faults, but makes an overload worse.",
         &["retry"],
@@ -242,19 +250,19 @@ const PATH_TERMS: &[Term] = &[
         "Brooker 2015",
         &["retry"],
     ),
-    word("retry budget", "A bound on the share of calls that may be retries.", &["retry"]),
+    common_term("retry budget", "A bound on the share of calls that may be retries.", &["retry"]),
     cited_term(
         "bulkhead",
         "A separate thread pool for each dependency, so that a slow one cannot take threads from the others.",
         NYGARD,
         &["bulkhead"],
     ),
-    word(
+    common_term(
         "load shedding",
         "Rejecting some requests early, so that the others are served in time.",
         &["shed"],
     ),
-    word(
+    common_term(
         "goodput",
         "The number of requests per second that are served successfully and in time. Throughput also counts \
          the late ones.",
@@ -272,22 +280,22 @@ const PATH_TERMS: &[Term] = &[
         "Little 1961",
         &["bulkhead", "shed"],
     ),
-    word(
+    common_term(
         "99th percentile",
         "The time within which 99 of 100 requests are answered.",
         &["retry", "shed"],
     ),
-    word(
+    common_term(
         "feature toggle",
         "A switch that lets an operator turn part of a service off and on while it runs.",
         &["toggle"],
     ),
-    word(
+    common_term(
         "graceful degradation",
         "Providing a reduced service that keeps the most important features working.",
         &["toggle"],
     ),
-    word(
+    common_term(
         "idempotent",
         "A request is idempotent if repeating it has the same effect as executing it once.",
         &["retry", "toggle"],
@@ -295,7 +303,7 @@ const PATH_TERMS: &[Term] = &[
 ];
 
 const DETECTION_TERMS: &[Term] = &[
-    word(
+    common_term(
         "heartbeat",
         "A short message that a node sends at a fixed interval to show that it is up.",
         &["heartbeat"],
@@ -306,7 +314,7 @@ const DETECTION_TERMS: &[Term] = &[
         CHANDRA,
         &["detectors"],
     ),
-    word(
+    common_term(
         "suspicion",
         "The belief that a node has failed, because it has been silent for too long.",
         &["heartbeat", "swim"],
@@ -336,72 +344,76 @@ const DETECTION_TERMS: &[Term] = &[
         "Das, Gupta and Motivala 2002",
         &["swim"],
     ),
-    word("liveness check", "Asks whether a process should be restarted.", &["health"]),
-    word("readiness check", "Asks whether a server should be sent requests now.", &["health"]),
-    word(
+    common_term("liveness check", "Asks whether a process should be restarted.", &["health"]),
+    common_term(
+        "readiness check",
+        "Asks whether a server should be sent requests now.",
+        &["health"],
+    ),
+    common_term(
         "supervisor",
         "A process that restarts its children when they crash, and gives up if that does not help.",
         &["supervisor"],
     ),
-    word(
+    common_term(
         "escalation",
         "A supervisor that gives up reports the failure to its own supervisor, once.",
         &["supervisor"],
     ),
 ];
 
-const PAGE: &[Term] = &[
-    word(
+const FAULTLINE_TERMS: &[Term] = &[
+    common_term(
         "lab",
         "One system to break: its protocol, its settings, its rules and its scenarios.",
         &[],
     ),
-    word(
+    common_term(
         "variant",
         "A version of the lab's protocol: corrected, as printed in the course, or with one deliberate bug.",
         &[],
     ),
-    word(
+    common_term(
         "script",
         "A text that lists the actions and their times. Together with the seed, it determines the \
         whole run.",
         &[],
     ),
-    word(
+    common_term(
         "seed",
         "The number that starts the random generator: the same seed and the same actions give the same run.",
         &[],
     ),
-    word(
+    common_term(
         "run",
         "One history. If you change something in the past, a new run begins, and the earlier one is saved.",
         &[],
     ),
-    word("invariant", "A property that must hold after every event.", &[]),
-    word(
+    common_term("invariant", "A property that must hold after every event.", &[]),
+    common_term(
         "goal",
         "A property that may be false for a while, but must hold again once all faults are over.",
         &[],
     ),
-    word(
+    common_term(
         "witness",
         "A script that breaks an invariant or a goal in a flawed variant, but not in the corrected one.",
         &[],
     ),
 ];
 
-/// All terms except the fault stages, which come from [`stages`].
+/// All terms except the fault stages, which come from [`stage_terms`].
 static CHAPTERS: &[Chapter] = &[
-    Chapter { title: "From fault to recovery", terms: CHAIN_TERMS },
-    Chapter { title: "The simulated world", terms: WORLD_TERMS },
+    Chapter { title: "From fault to recovery", terms: FAULT_TERMS },
+    Chapter { title: "The simulated world", terms: SIMULATION_TERMS },
     Chapter { title: "Leaders and logs", terms: AGREEMENT_TERMS },
-    Chapter { title: "Handling requests", terms: PATH_TERMS },
+    Chapter { title: "Handling requests", terms: REQUEST_TERMS },
     Chapter { title: "Detection and restarts", terms: DETECTION_TERMS },
-    Chapter { title: "Faultline's own terms", terms: PAGE },
+    Chapter { title: "Faultline's own terms", terms: FAULTLINE_TERMS },
 ];
 
 /// Returns the fault stages as terms, named as in the fault strip.
-fn stages() -> Vec<Term> {
+fn stage_terms() -> Vec<Term> {
     let of = |stage| cited_term("", stage_meaning(stage), AVIZIENIS, &[]);
     STAGES.into_iter().map(|stage| Term { name: stage.word(), ..of(stage) }).collect()
 }
@@ -412,7 +424,7 @@ pub fn chapters() -> Vec<(&'static str, Vec<Term>)> {
         CHAPTERS.iter().map(|chapter| (chapter.title, chapter.terms.to_vec())).collect();
     if let Some((_, first)) = all.first_mut() {
         let rest = first.split_off(1);
-        first.extend(stages());
+        first.extend(stage_terms());
         first.extend(rest);
     }
     all

@@ -23,14 +23,14 @@ const MESSAGES_MAX: usize = 300_000;
 
 /// Number of in-flight messages that the keyframes may hold at the start of a run, and in addition for each step. A
 /// backlog that keeps growing would otherwise make their memory grow quadratically, up to [`MESSAGES_MAX`].
-const BACKLOG_FIRST: usize = 2_000;
+const INITIAL_BACKLOG_MAX: usize = 2_000;
 const BACKLOG_PER_STEP: usize = 2;
 
 /// Initial distance between keyframes, in steps.
-const INTERVAL_FIRST: StepIndex = 64;
+const INITIAL_KEYFRAME_INTERVAL: StepIndex = 64;
 
 /// Number of recorded steps per cache block.
-const BLOCK: StepIndex = 256;
+const STEPS_PER_BLOCK: StepIndex = 256;
 
 /// Maximum number of cached blocks. The least recently used one is evicted first.
 const BLOCKS_MAX: usize = 32;
@@ -73,46 +73,46 @@ pub(super) struct History {
     end: Time,
     blocks: BTreeMap<StepIndex, Block>,
     /// Access counter for evicting the least recently used block.
-    uses: u64,
+    access_counter: u64,
 }
 
 #[derive(Clone)]
 struct Keyframe {
     /// Position of the snapshot.
-    at: StepIndex,
+    position: StepIndex,
     /// Number of in-flight messages in the snapshot.
     messages: usize,
     run: Rc<dyn Run>,
 }
 
-/// Consecutive recorded steps starting at a multiple of [`BLOCK`]. A block may be incomplete.
+/// Consecutive recorded steps starting at a multiple of [`STEPS_PER_BLOCK`]. A block may be incomplete.
 #[derive(Clone, Default)]
 struct Block {
     steps: Vec<Rc<Step>>,
-    used: u64,
+    last_used: u64,
 }
 
 impl Keyframe {
-    fn of(run: &dyn Run) -> Keyframe {
+    fn capture(run: &dyn Run) -> Keyframe {
         let messages = run.snapshot_weight();
-        Keyframe { at: run.next_step(), messages, run: Rc::from(run.snapshot()) }
+        Keyframe { position: run.next_step(), messages, run: Rc::from(run.snapshot()) }
     }
 }
 
 impl History {
     /// Creates an empty history. `run` must be freshly started from `setup`.
     pub fn new(setup: Setup, run: &dyn Run) -> History {
-        let start = Keyframe::of(run);
+        let start = Keyframe::capture(run);
         History {
             setup: Rc::new(setup),
             inputs: SharedVec::default(),
             marks: Marks::default(),
             keyframes: vec![start],
-            interval: INTERVAL_FIRST,
+            interval: INITIAL_KEYFRAME_INTERVAL,
             tip: None,
             end: Time::ZERO,
             blocks: BTreeMap::new(),
-            uses: 0,
+            access_counter: 0,
         }
     }
 
@@ -149,8 +149,8 @@ impl History {
 
     /// Returns the input applied at this step, if any.
     pub fn input_at(&self, step: StepIndex) -> Option<&Recorded> {
-        let place = self.inputs.partition_point(|recorded| recorded.step < step);
-        self.inputs.get(place).filter(|recorded| recorded.step == step)
+        let index = self.inputs.partition_point(|recorded| recorded.step < step);
+        self.inputs.get(index).filter(|recorded| recorded.step == step)
     }
 
     /// Appends the step that `run` has just taken, with the input that caused it, if any.
@@ -162,10 +162,10 @@ impl History {
         self.marks.push(Mark::of(&step));
         self.end = step.time;
         self.tip = None;
-        self.keep(Rc::new(*step));
+        self.cache_step(Rc::new(*step));
         if self.len().is_multiple_of(self.interval) {
-            self.keyframes.push(Keyframe::of(run));
-            self.thin_out();
+            self.keyframes.push(Keyframe::capture(run));
+            self.thin_keyframes();
         }
     }
 
@@ -179,7 +179,7 @@ impl History {
     }
 
     /// Saves `run` as the tip if it is at the end. Called before seeking elsewhere.
-    pub fn leave(&mut self, run: Box<dyn Run>) {
+    pub fn save_tip(&mut self, run: Box<dyn Run>) {
         if run.next_step() == self.len() {
             self.tip = Some(Rc::from(run));
         }
@@ -191,8 +191,8 @@ impl History {
     }
 
     /// Reconstructs the run at `position`. Its clock is between the previous step's time and `time`.
-    pub fn at(&self, position: StepIndex, time: Time) -> Box<dyn Run> {
-        let mut run = self.nearest(position, time);
+    pub fn run_at(&self, position: StepIndex, time: Time) -> Box<dyn Run> {
+        let mut run = self.nearest_snapshot(position, time);
         while run.next_step() < position {
             self.skip(run.as_mut());
         }
@@ -202,10 +202,10 @@ impl History {
     /// Returns the history up to `position` and `time`, as the start of a new run.
     pub fn fork(&self, position: StepIndex, time: Time) -> History {
         let mut fork = self.clone();
-        fork.marks = self.marks.before(position);
+        fork.marks = self.marks.truncated_to(position);
         let kept = self.inputs.partition_point(|recorded| recorded.step < position);
         fork.inputs.truncate(kept);
-        fork.keyframes.retain(|keyframe| keyframe.at <= position);
+        fork.keyframes.retain(|keyframe| keyframe.position <= position);
         fork.tip = None;
         fork.end = time;
         fork.blocks.retain(|&start, _| start < position);
@@ -224,8 +224,8 @@ impl History {
         let mut steps = Vec::new();
         let mut next = range.start;
         while next < end {
-            let start = next - next % BLOCK;
-            let until = end.min(start + BLOCK);
+            let start = next - next % STEPS_PER_BLOCK;
+            let until = end.min(start + STEPS_PER_BLOCK);
             let block = self.block(start, until);
             steps.extend_from_slice(&block[(next - start) as usize..(until - start) as usize]);
             next = until;
@@ -234,13 +234,13 @@ impl History {
     }
 
     /// Returns the total number of messages in all keyframes.
-    pub fn messages_kept(&self) -> usize {
+    pub fn keyframe_message_count(&self) -> usize {
         self.keyframes.iter().map(|keyframe| keyframe.messages).sum()
     }
 
     /// Returns the number of keyframes and of cached blocks.
     #[cfg(test)]
-    pub fn kept(&self) -> (usize, usize) {
+    pub fn cache_sizes(&self) -> (usize, usize) {
         (self.keyframes.len(), self.blocks.len())
     }
 
@@ -266,35 +266,35 @@ impl History {
     }
 
     /// Returns the latest snapshot at or before both `position` and `time`.
-    fn nearest(&self, position: StepIndex, time: Time) -> Box<dyn Run> {
+    fn nearest_snapshot(&self, position: StepIndex, time: Time) -> Box<dyn Run> {
         if let Some(tip) = &self.tip
             && position >= self.len()
             && tip.now() <= time
         {
             return tip.snapshot();
         }
-        let after = self.keyframes.partition_point(|keyframe| keyframe.at <= position);
+        let after = self.keyframes.partition_point(|keyframe| keyframe.position <= position);
         self.keyframes[after - 1].run.snapshot()
     }
 
-    fn thin_out(&mut self) {
-        let backlog_max = BACKLOG_FIRST + BACKLOG_PER_STEP * self.len() as usize;
+    fn thin_keyframes(&mut self) {
+        let backlog_max = INITIAL_BACKLOG_MAX + BACKLOG_PER_STEP * self.len() as usize;
         let too_heavy = |history: &History| {
             history.keyframes.len() > KEYFRAMES_MAX
-                || history.messages_kept() > MESSAGES_MAX
+                || history.keyframe_message_count() > MESSAGES_MAX
                 || history.snapshots().map(|run| run.messages_in_flight()).sum::<usize>()
                     > backlog_max
         };
         while too_heavy(self) && self.keyframes.len() > 2 {
             self.interval *= 2;
             let interval = self.interval;
-            self.keyframes.retain(|keyframe| keyframe.at.is_multiple_of(interval));
+            self.keyframes.retain(|keyframe| keyframe.position.is_multiple_of(interval));
         }
     }
 
     /// Caches a new step, provided that its block holds all the preceding ones.
-    fn keep(&mut self, step: Rc<Step>) {
-        let start = step.index - step.index % BLOCK;
+    fn cache_step(&mut self, step: Rc<Step>) {
+        let start = step.index - step.index % STEPS_PER_BLOCK;
         let before = (step.index - start) as usize;
         if before == 0 {
             self.evict_if_full();
@@ -303,8 +303,8 @@ impl History {
         if let Some(block) = self.blocks.get_mut(&start)
             && block.steps.len() == before
         {
-            self.uses += 1;
-            block.used = self.uses;
+            self.access_counter += 1;
+            block.last_used = self.access_counter;
             block.steps.push(step);
         }
     }
@@ -315,7 +315,7 @@ impl History {
         let have = self.blocks.get(&start).map_or(0, |block| block.steps.len());
         if have < wanted {
             let first = start + have as StepIndex;
-            let mut run = self.at(first, self.marks.time_at(first));
+            let mut run = self.run_at(first, self.marks.time_at(first));
             let fresh: Vec<Rc<Step>> =
                 (have..wanted).map(|_| Rc::new(*self.replay(run.as_mut()))).collect();
             if have == 0 {
@@ -323,15 +323,15 @@ impl History {
             }
             self.blocks.entry(start).or_default().steps.extend(fresh);
         }
-        self.uses += 1;
+        self.access_counter += 1;
         let block = self.blocks.get_mut(&start).expect("the block was just filled");
-        block.used = self.uses;
+        block.last_used = self.access_counter;
         &block.steps
     }
 
     fn evict_if_full(&mut self) {
         if self.blocks.len() >= BLOCKS_MAX {
-            let oldest = self.blocks.iter().min_by_key(|(_, block)| block.used);
+            let oldest = self.blocks.iter().min_by_key(|(_, block)| block.last_used);
             let oldest = oldest.map(|(&start, _)| start);
             self.blocks.remove(&oldest.expect("there are blocks"));
         }

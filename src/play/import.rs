@@ -4,7 +4,7 @@ use serde::Deserialize;
 
 use faultline_kit::Lab;
 
-use super::script::{Reviewed, ScriptError, TEXT_MAX, TEXT_MAX_IN_WORDS, lab_of, review};
+use super::script::{Reviewed, ScriptError, TEXT_MAX, TEXT_MAX_LABEL, lab_of, review};
 
 /// Maximum file size in bytes, enough for the JSON export of a few hundred thousand steps.
 pub const FILE_MAX: usize = 256 << 20;
@@ -33,11 +33,11 @@ pub fn import(text: &str) -> Result<Import, String> {
     }
     let script = match text.trim_start_matches(['\u{feff}', ' ', '\n', '\r', '\t']).starts_with('{')
     {
-        true => of_json_lines(text)?,
+        true => script_from_json_lines(text)?,
         false => text.to_string(),
     };
     if script.len() > TEXT_MAX {
-        return Err(format!("the script is too long: at most {TEXT_MAX_IN_WORDS}"));
+        return Err(format!("the script is too long: at most {TEXT_MAX_LABEL}"));
     }
     let lab = lab_of(&script)?.id;
     Ok(Import { lab, script })
@@ -54,7 +54,7 @@ struct End {
     script: String,
 }
 
-fn of_json_lines(text: &str) -> Result<String, String> {
+fn script_from_json_lines(text: &str) -> Result<String, String> {
     let last = text.lines().rev().find(|line| !line.trim().is_empty()).unwrap_or_default();
     let read = serde_json::from_str::<LastLine>(last);
     read.map(|last| last.end.script).map_err(|_| {

@@ -77,13 +77,13 @@ pub fn choice(lab: &Lab, param: &Param, word: &str) -> String {
 }
 
 /// Returns the label of a fault in the chain: "n4 crashed" for `crash n4`.
-pub fn fault(lab: &Lab, what: &str) -> String {
-    match what.split_once(' ') {
+pub fn fault(lab: &Lab, text: &str) -> String {
+    match text.split_once(' ') {
         Some(("crash", node)) => format!("{node} crashed"),
         Some(("pause", node)) => format!("{node} paused"),
         Some(("partition", groups)) if groups.split(' ').count() > 3 => "network split".into(),
-        Some(("partition" | "cut" | "link" | "command" | "fault" | "set", _)) => action(lab, what),
-        _ => what.into(),
+        Some(("partition" | "cut" | "link" | "command" | "fault" | "set", _)) => action(lab, text),
+        _ => text.into(),
     }
 }
 
@@ -98,7 +98,7 @@ pub fn setting(param: &Param, value: u64) -> String {
 
 /// Returns the label that the lab gave a message, or else one derived from its kind.
 pub fn message(message: &Envelope) -> MessageLabel {
-    let mut label = message.label.clone().unwrap_or_else(|| of_kind(message.kind));
+    let mut label = message.label.clone().unwrap_or_else(|| message_kind(message.kind));
     if let Some((part, of)) = message.part {
         label.text = format!("{} {part}/{of}", label.text).into();
     }
@@ -106,15 +106,19 @@ pub fn message(message: &Envelope) -> MessageLabel {
 }
 
 /// Returns the label of a kind of message: "Not leader" for `NotLeader`, "Ping req" for `PING-REQ`.
-pub fn of_kind(kind: &str) -> MessageLabel {
+pub fn message_kind(kind: &str) -> MessageLabel {
     let mut words = String::new();
     let mut after_small = false;
-    for letter in kind.chars() {
-        if after_small && letter.is_uppercase() {
+    for character in kind.chars() {
+        if after_small && character.is_uppercase() {
             words.push(' ');
         }
-        after_small = letter.is_lowercase();
-        words.push(if matches!(letter, '-' | '_') { ' ' } else { letter.to_ascii_lowercase() });
+        after_small = character.is_lowercase();
+        words.push(if matches!(character, '-' | '_') {
+            ' '
+        } else {
+            character.to_ascii_lowercase()
+        });
     }
     let topic =
         if matches!(&*words, "heartbeat" | "ping" | "ack") { Topic::Routine } else { Topic::Work };
@@ -174,10 +178,10 @@ mod tests {
     }
 
     #[test]
-    fn kinds_of_messages_are_spelled_out() {
-        assert_eq!(of_kind("NotLeader"), MessageLabel::request(Topic::Work, "Not leader"));
-        assert_eq!(of_kind("PRE-PREPARE"), MessageLabel::request(Topic::Work, "Pre prepare"));
-        assert_eq!(of_kind("ACK"), MessageLabel::reply(Topic::Routine, "Ack"));
+    fn message_kinds_get_readable_labels() {
+        assert_eq!(message_kind("NotLeader"), MessageLabel::request(Topic::Work, "Not leader"));
+        assert_eq!(message_kind("PRE-PREPARE"), MessageLabel::request(Topic::Work, "Pre prepare"));
+        assert_eq!(message_kind("ACK"), MessageLabel::reply(Topic::Routine, "Ack"));
     }
 
     #[test]

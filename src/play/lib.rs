@@ -48,7 +48,6 @@ pub mod course;
 pub mod embed;
 pub mod export;
 mod finder;
-mod following;
 pub mod glossary;
 pub mod headline;
 mod history;
@@ -64,6 +63,7 @@ pub mod program;
 mod runner;
 mod samples;
 pub mod script;
+mod script_progress;
 mod script_runner;
 #[cfg(test)]
 mod script_runner_tests;

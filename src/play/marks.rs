@@ -107,7 +107,7 @@ impl Marks {
     }
 
     /// Returns the marks before a position.
-    pub(super) fn before(&self, step: StepIndex) -> Marks {
+    pub(super) fn truncated_to(&self, step: StepIndex) -> Marks {
         let mut before = self.clone();
         before.0.truncate(step.min(self.len()) as usize);
         before

@@ -15,7 +15,7 @@ use faultline_sim::{
 };
 
 /// Maximum number of words for a node's reaction. Further rules are omitted.
-const WORDS_MAX: usize = 10;
+const REACTION_WORDS_MAX: usize = 10;
 
 /// The rule that fires for each line that a learner's program prints.
 pub const PRINT_RULE: &str = "print";
@@ -24,20 +24,20 @@ pub const PRINT_RULE: &str = "print";
 #[derive(Clone, Debug)]
 pub struct Narrator {
     /// The `say:` text of each rule, by rule name.
-    says: BTreeMap<&'static str, &'static str>,
+    rule_texts: BTreeMap<&'static str, &'static str>,
 }
 
 impl Narrator {
     /// Creates a narrator from the lab's rules.
     pub fn new(lab: &Lab) -> Narrator {
-        let mut narrator = Narrator { says: BTreeMap::new() };
+        let mut narrator = Narrator { rule_texts: BTreeMap::new() };
         // Scan only the `say:` lines, so that opening a lab does not need the full rulebook parser.
         let mut rule = "";
         for line in lab.rules.lines() {
             if let Some(name) = line.strip_prefix('[') {
                 rule = name.trim_end_matches(']');
             } else if let Some(say) = line.strip_prefix("say: ") {
-                narrator.says.insert(rule, say);
+                narrator.rule_texts.insert(rule, say);
             }
         }
         narrator
@@ -45,9 +45,9 @@ impl Narrator {
 
     /// Describes a step.
     pub fn sentence(&self, step: &Step) -> String {
-        let mut sentence = event(step);
+        let mut sentence = describe_cause(step);
         sentence.push_str(&self.reaction(step));
-        let facts = facts(step, &sentence);
+        let facts = describe_changes(step, &sentence);
         if !facts.is_empty() {
             sentence.push_str(&format!(" ({})", facts.join(", ")));
         }
@@ -60,7 +60,7 @@ impl Narrator {
         let is_news =
             |it: &&StageChange| step.violation.is_none() || it.stage == FaultStage::Failure;
         if let Some(change) = most_important(&step.faults).filter(is_news) {
-            sentence.push_str(&stage(change));
+            sentence.push_str(&describe_stage_change(change));
         }
         capitalized(&sentence)
     }
@@ -80,7 +80,7 @@ impl Narrator {
                 (false, _) => format!(", {narrated}"),
             };
         }
-        match (sent(step), &step.cause) {
+        match (describe_sent(step), &step.cause) {
             (Some(sent), _) if by_timer => format!(": it sends {sent}"),
             (Some(sent), _) => format!(" and sends {sent}"),
             (None, Cause::Deliver(_)) if step.changes.is_empty() => "; nothing changes".into(),
@@ -88,14 +88,14 @@ impl Narrator {
         }
     }
 
-    /// Returns the distinct `say:` texts of the rules that fired, up to [`WORDS_MAX`] words.
+    /// Returns the distinct `say:` texts of the rules that fired, up to [`REACTION_WORDS_MAX`] words.
     fn narration_texts(&self, step: &Step) -> Vec<String> {
         let mut says: Vec<String> = Vec::new();
         let mut words = 0;
         let printed = step.fired.iter().filter(|firing| firing.rule == PRINT_RULE).count();
         let several = format!("prints {printed} lines");
         for firing in &step.fired {
-            let Some(say) = self.says.get(firing.rule) else { continue };
+            let Some(say) = self.rule_texts.get(firing.rule) else { continue };
             // A sentence has no room for a program's output. The console has all of it.
             let say = if firing.rule == PRINT_RULE && printed > 1 { &several } else { *say };
             // A reason after a colon does not count towards the limit.
@@ -104,7 +104,7 @@ impl Narrator {
             if says.contains(&say) {
                 continue;
             }
-            if words > WORDS_MAX && !says.is_empty() {
+            if words > REACTION_WORDS_MAX && !says.is_empty() {
                 break;
             }
             says.push(say);
@@ -114,7 +114,7 @@ impl Narrator {
 }
 
 /// Describes the step's cause, without the node's reaction.
-fn event(step: &Step) -> String {
+fn describe_cause(step: &Step) -> String {
     let node = || step.node.map_or_else(String::new, |node| node.to_string());
     match &step.cause {
         Cause::Start => format!("{} starts", node()),
@@ -124,9 +124,9 @@ fn event(step: &Step) -> String {
             let message = message.as_ref();
             let words = message
                 .map(|Envelope { kind, from, to, .. }| format!("{kind} from {from} to {to}"));
-            act(input, words.as_deref().unwrap_or("a message"))
+            describe_input(input, words.as_deref().unwrap_or("a message"))
         }
-        Cause::Undelivered { message, why } => lost(message, *why),
+        Cause::Undelivered { message, why } => describe_loss(message, *why),
         Cause::Held(Held::Message(Envelope { kind, from, to, .. })) => {
             format!("{kind} from {from} waits at {to}, which is paused")
         }
@@ -136,7 +136,7 @@ fn event(step: &Step) -> String {
     }
 }
 
-fn lost(Envelope { kind, from, to, .. }: &Envelope, why: Loss) -> String {
+fn describe_loss(Envelope { kind, from, to, .. }: &Envelope, why: Loss) -> String {
     match why {
         Loss::Lost => format!("{kind} from {from} to {to} is lost on the way"),
         Loss::Cut => format!("{kind} from {from} to {to} is lost: the link is cut"),
@@ -152,7 +152,7 @@ fn lost(Envelope { kind, from, to, .. }: &Envelope, why: Loss) -> String {
 }
 
 /// Describes an input. `message` describes the message that it targets, if any.
-fn act(input: &Input, message: &str) -> String {
+fn describe_input(input: &Input, message: &str) -> String {
     match input {
         Input::Crash(node) => format!("{node} crashes"),
         Input::Restart(node) => format!("{node} restarts"),
@@ -182,7 +182,7 @@ fn act(input: &Input, message: &str) -> String {
             format!("the network is partitioned: {}", groups.join(" apart from "))
         }
         Input::Link(from, to, settings) => {
-            format!("the link from {from} to {to} now {}", link(settings))
+            format!("the link from {from} to {to} now {}", describe_link(settings))
         }
         Input::Drop(_) => format!("{message} is dropped"),
         Input::Duplicate(_) => format!("{message} is duplicated"),
@@ -197,7 +197,7 @@ fn act(input: &Input, message: &str) -> String {
 }
 
 /// Describes a link's settings: `takes 5 ms to 15 ms and loses 20%`.
-fn link(settings: &LinkSettings) -> String {
+fn describe_link(settings: &LinkSettings) -> String {
     let takes = match settings.latency {
         Latency::Constant(span) => format!("takes {span}"),
         Latency::Uniform { min, max } => format!("takes {min} to {max}"),
@@ -215,7 +215,7 @@ fn link(settings: &LinkSettings) -> String {
 }
 
 /// Describes the first kind of message that the step sent, and its recipients.
-fn sent(step: &Step) -> Option<String> {
+fn describe_sent(step: &Step) -> Option<String> {
     let originals = || step.sent.iter().filter(|sent| sent.copy_of.is_none());
     let kind = originals().next()?.message.kind;
     let of_kind = originals().filter(|sent| sent.message.kind == kind);
@@ -224,7 +224,7 @@ fn sent(step: &Step) -> Option<String> {
 }
 
 /// Describes the step's notable changes, except those that the sentence `so_far` already mentions.
-fn facts(step: &Step, so_far: &str) -> Vec<String> {
+fn describe_changes(step: &Step, so_far: &str) -> Vec<String> {
     let said =
         |word: &str| so_far.split(|c: char| !c.is_ascii_alphanumeric()).any(|known| known == word);
     let fact = |change: &Change| match (change.field, &change.new) {
@@ -255,7 +255,7 @@ fn most_important(changes: &[StageChange]) -> Option<&StageChange> {
     changes.iter().filter(|change| weight(change) > 0).max_by_key(weight)
 }
 
-fn stage(change: &StageChange) -> String {
+fn describe_stage_change(change: &StageChange) -> String {
     let StageChange { fault, stage, note, .. } = change;
     match (fault, note.as_str()) {
         (Some(fault), "") => format!(" {}: {fault}.", capitalized(stage.word())),
@@ -386,7 +386,7 @@ when sent Hello n2 *: corrupt it
     }
 
     #[test]
-    fn a_turning_point_is_named() {
+    fn a_turning_point_is_narrated_with_its_state_change() {
         let steps = narrated("lab ring\n2s stop\n", Step::is_turning_point);
         assert_eq!(steps.len(), 3, "{steps:#?}");
         assert!(

@@ -19,7 +19,7 @@ pub struct Mark {
     pub line: usize,
     /// Why it is highlighted.
     pub kind: MarkKind,
-    /// The nodes that it concerns: "n2 stopped here".
+    /// Short label that names the affected nodes: "n2 stopped here".
     pub label: String,
     /// The error or warning. It is empty where nodes only wait.
     pub message: String,

@@ -52,8 +52,14 @@ impl Outcome {
     }
 
     /// Returns whether the script ran without problems and without invariant violations.
-    pub fn is_well(&self) -> bool {
+    pub fn is_success(&self) -> bool {
         self.problems.is_empty() && self.violations.is_empty()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `is_success`")]
+    pub fn is_well(&self) -> bool {
+        self.is_success()
     }
 
     /// Returns whether the goal with this name held at the end.
@@ -113,7 +119,7 @@ impl Player {
     pub fn new(script: &Script, limits: Limits, recording: bool) -> Result<Player, ScriptError> {
         let run = start(script)?;
         let runner = ScriptRunner::new(Rc::new(script.clone()), run.as_ref());
-        let recording = recording || runner.listens();
+        let recording = recording || runner.needs_step_records();
         let lab = script.setup.lab();
         let (problems, late) = (Vec::new(), Vec::new());
         Ok(Player { run, runner, limits, recording, problems, late, lab })
@@ -128,11 +134,11 @@ impl Player {
         if self.run.next_step() >= self.limits.steps {
             return None;
         }
-        let until = until(&self.runner, self.limits);
+        let until = deadline(&self.runner, self.limits);
         let (line, step) = (self.runner.state().line(), self.run.next_step());
         let turn = turn(self.run.as_mut(), Some(&mut self.runner), until, self.recording);
         if self.runner.state().line() > line {
-            self.late.extend(self.runner.late(line, step));
+            self.late.extend(self.runner.late_problem(line, step));
         }
         match &turn {
             Turn::Problem(problem) => self.problems.push(problem.clone()),
@@ -145,7 +151,7 @@ impl Player {
     /// Ends the run and returns its outcome.
     pub fn finish(mut self) -> Outcome {
         let run = self.run;
-        self.problems.extend(self.runner.at_end(run.as_ref()));
+        self.problems.extend(self.runner.final_problem(run.as_ref()));
         let holds = |goal: &Definition| (goal.name, run.holds(goal.name) == Some(true));
         let counts =
             |goal: &&Definition| goal.name == self.lab.recovers_to || run.applies(goal.name);
@@ -167,8 +173,8 @@ pub(super) fn start(script: &Script) -> Result<Box<dyn Run>, ScriptError> {
 }
 
 /// Returns the time at which the run ends unless another line runs first.
-fn until(runner: &ScriptRunner, limits: Limits) -> Time {
-    match runner.waits_for().map(|line| &line.trigger) {
+fn deadline(runner: &ScriptRunner, limits: Limits) -> Time {
+    match runner.next_line().map(|line| &line.trigger) {
         None => runner.done_at() + limits.settle,
         // A recorded position is always reached eventually, unless it is beyond the step limit.
         Some(Trigger::Before(step)) if *step <= limits.steps => Time(u64::MAX),
@@ -199,7 +205,7 @@ pub(super) struct ScriptedInput {
     pub line: usize,
     pub input: Input,
     /// Whether another event was due at the same time.
-    pub crowded: bool,
+    pub has_event_due: bool,
 }
 
 /// Processes the next event or script line, provided that it is due by `until`.
@@ -209,29 +215,32 @@ pub(super) fn turn(
     until: Time,
     recording: bool,
 ) -> Turn {
-    let Some(runner) = runner else { return event(run, None, until, recording) };
-    match runner.due(run) {
+    let Some(runner) = runner else { return run_next_event(run, None, until, recording) };
+    match runner.next_due_time(run) {
         Some(due) if due <= until => {
             run.wait_until(due);
-            cue(run, runner)
+            run_due_line(run, runner)
         }
-        Some(_) | None => event(run, Some(runner), until, recording),
+        Some(_) | None => run_next_event(run, Some(runner), until, recording),
     }
 }
 
-fn cue(run: &mut dyn Run, runner: &mut ScriptRunner) -> Turn {
-    match runner.take(run) {
+fn run_due_line(run: &mut dyn Run, runner: &mut ScriptRunner) -> Turn {
+    match runner.execute_due_line(run) {
         Cue::Nothing => Turn::Nothing,
         Cue::Stop => Turn::Stop,
         Cue::Problem(problem) => Turn::Problem(problem),
         Cue::Input { line, input } => {
-            let crowded = is_crowded(run);
+            let crowded = has_event_due_now(run);
             match run.apply(&input) {
                 Ok(step) => {
                     runner.observe(Some(&step), run);
-                    Turn::Step { step, scripted: Some(ScriptedInput { line, input, crowded }) }
+                    Turn::Step {
+                        step,
+                        scripted: Some(ScriptedInput { line, input, has_event_due: crowded }),
+                    }
                 }
-                Err(error) => match runner.refused(line, &error.0, run) {
+                Err(error) => match runner.handle_rejection(line, &error.0, run) {
                     Some(problem) => Turn::Problem(problem),
                     None => Turn::Nothing,
                 },
@@ -241,11 +250,11 @@ fn cue(run: &mut dyn Run, runner: &mut ScriptRunner) -> Turn {
 }
 
 /// Returns whether an event is still due at the current time, so that the time alone does not identify the position.
-pub(super) fn is_crowded(run: &dyn Run) -> bool {
+pub(super) fn has_event_due_now(run: &dyn Run) -> bool {
     run.next_at().is_some_and(|next| next <= run.now())
 }
 
-fn event(
+fn run_next_event(
     run: &mut dyn Run,
     runner: Option<&mut ScriptRunner>,
     until: Time,

@@ -14,7 +14,7 @@ pub const METRICS_MAX: usize = 4;
 type SampleList = Vec<(Time, Vec<u64>)>;
 
 /// Binary-searches for the sample at `time`.
-fn place(taken: &SampleList, time: Time) -> Result<usize, usize> {
+fn find_sample(taken: &SampleList, time: Time) -> Result<usize, usize> {
     taken.binary_search_by_key(&time, |(time, _)| *time)
 }
 
@@ -22,7 +22,7 @@ fn place(taken: &SampleList, time: Time) -> Result<usize, usize> {
 #[derive(Clone, Debug, Default)]
 pub struct Samples {
     run: Option<RunId>,
-    taken: SampleList,
+    samples: SampleList,
     /// The samples of the other runs, most recently shown last.
     others: Vec<(RunId, SampleList)>,
     /// The time and values of the latest sample.
@@ -37,24 +37,24 @@ impl Samples {
         self.run != Some(run)
     }
 
-    /// Switches to `run`. `left` is its parent and fork time, if it is a fork. `known` supplies samples for the parts
-    /// that were never displayed, because the run was replayed at once or opened in the middle.
+    /// Switches to `run`. `fork_point` is its parent and fork time, if it is a fork. `known` supplies samples for the
+    /// parts that were never displayed, because the run was replayed at once or opened in the middle.
     pub fn open(
         &mut self,
         run: RunId,
-        left: Option<(RunId, Time)>,
+        fork_point: Option<(RunId, Time)>,
         known: impl Iterator<Item = (Time, Vec<Metric>)>,
     ) {
         if let Some(old) = self.run.replace(run) {
-            self.others.push((old, std::mem::take(&mut self.taken)));
+            self.others.push((old, std::mem::take(&mut self.samples)));
         }
-        let of = |run: RunId| self.others.iter().position(|(other, _)| *other == run);
-        match (of(run), left) {
-            (Some(own), _) => self.taken = self.others.remove(own).1,
+        let index_of = |run: RunId| self.others.iter().position(|(other, _)| *other == run);
+        match (index_of(run), fork_point) {
+            (Some(own), _) => self.samples = self.others.remove(own).1,
             (None, Some((from, time))) => {
-                if let Some(place) = of(from) {
-                    let before = self.others[place].1.iter().take_while(|taken| taken.0 < time);
-                    self.taken = before.cloned().collect();
+                if let Some(index) = index_of(from) {
+                    let before = self.others[index].1.iter().take_while(|taken| taken.0 < time);
+                    self.samples = before.cloned().collect();
                 }
             }
             (None, None) => {}
@@ -63,8 +63,8 @@ impl Samples {
             self.others.remove(0);
         }
         for (time, metrics) in known {
-            if let Err(free) = place(&self.taken, time) {
-                self.taken.insert(free, (time, values(&metrics)));
+            if let Err(free) = find_sample(&self.samples, time) {
+                self.samples.insert(free, (time, values(&metrics)));
             }
         }
     }
@@ -73,23 +73,23 @@ impl Samples {
     pub fn note(&mut self, now: Time, metrics: &[Metric]) {
         let values = values(metrics);
         self.last = Some((now, values.clone()));
-        match place(&self.taken, now) {
-            Ok(own) => self.taken[own].1 = values,
+        match find_sample(&self.samples, now) {
+            Ok(own) => self.samples[own].1 = values,
             Err(free) => {
-                let near = free.checked_sub(1).map(|place| self.taken[place].0);
+                let near = free.checked_sub(1).map(|index| self.samples[index].0);
                 if near.is_some_and(|near| now.since(near) < self.min_interval) {
                     return;
                 }
-                self.taken.insert(free, (now, values));
+                self.samples.insert(free, (now, values));
             }
         }
-        if self.taken.len() > SAMPLES_MAX {
+        if self.samples.len() > SAMPLES_MAX {
             let mut odd = false;
-            self.taken.retain(|_| {
+            self.samples.retain(|_| {
                 odd = !odd;
                 odd
             });
-            let span = match (self.taken.first(), self.taken.last()) {
+            let span = match (self.samples.first(), self.samples.last()) {
                 (Some((first, _)), Some((last, _))) => last.since(*first),
                 (Some(_), None) | (None, _) => Span::ZERO,
             };
@@ -100,17 +100,17 @@ impl Samples {
     /// Returns one time-series panel per metric, up to the latest sample.
     pub fn panels(&self, metrics: &[Metric]) -> Vec<Panel> {
         let Some((now, last)) = &self.last else { return Vec::new() };
-        let series = |(place, metric): (usize, &Metric)| {
-            let before = self.taken.iter().take_while(|taken| taken.0 < *now);
+        let series = |(index, metric): (usize, &Metric)| {
+            let before = self.samples.iter().take_while(|taken| taken.0 < *now);
             let values = before.map(|(time, values)| (*time, values)).chain([(*now, last)]);
-            let points = values.filter_map(|(time, values)| Some((time, *values.get(place)?)));
+            let points = values.filter_map(|(time, values)| Some((time, *values.get(index)?)));
             // A manual substring search, as in `sim::network`.
             let name = metric.name.as_bytes();
-            let says =
+            let name_contains =
                 |unit: &str| (0..=name.len()).any(|at| name[at..].starts_with(unit.as_bytes()));
             let (unit, shift) = match metric.unit {
                 "µs" => ("s", 6),
-                unit if says(unit) => ("", 0),
+                unit if name_contains(unit) => ("", 0),
                 unit => (unit, 0),
             };
             Panel::Series {
@@ -156,8 +156,8 @@ mod tests {
     }
 
     /// Opens a run without any precomputed samples.
-    fn open(samples: &mut Samples, run: u32, left: Option<(RunId, Time)>) {
-        samples.open(RunId(run), left, std::iter::empty());
+    fn open(samples: &mut Samples, run: u32, fork_point: Option<(RunId, Time)>) {
+        samples.open(RunId(run), fork_point, std::iter::empty());
     }
 
     #[test]

@@ -20,7 +20,7 @@ pub(super) struct ScriptRunner {
     script: Rc<Script>,
     state: State,
     /// Whether any line has a `sent` trigger.
-    listens: bool,
+    has_sent_trigger: bool,
 }
 
 /// The interpreter's progress through a script.
@@ -37,7 +37,7 @@ pub(super) struct State {
     /// Firings of `every` lines that must run before the next event.
     pending: VecDeque<Firing>,
     /// The messages that were just sent and that no line has consumed yet.
-    fresh: Vec<SentMessage>,
+    unmatched_messages: Vec<SentMessage>,
     firings: u32,
     stopped: bool,
     /// Indexes of the lines to skip the next time that they are due.
@@ -58,7 +58,7 @@ struct ArmedLine {
 #[derive(Clone, Copy, Debug)]
 struct Firing {
     line: usize,
-    it: Option<MsgId>,
+    message: Option<MsgId>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -71,7 +71,7 @@ struct SentMessage {
 
 /// An instruction from the script to the run's owner.
 pub(super) enum Cue {
-    /// Apply this input. If the run rejects it, call [`ScriptRunner::refused`].
+    /// Apply this input. If the run rejects it, call [`ScriptRunner::handle_rejection`].
     Input { line: usize, input: Input },
     /// End the run here.
     Stop,
@@ -130,8 +130,9 @@ impl State {
 impl ScriptRunner {
     pub fn new(script: Rc<Script>, run: &dyn Run) -> ScriptRunner {
         let listens = listens(&script);
-        let mut runner = ScriptRunner { script, state: State::default(), listens };
-        runner.look(run);
+        let mut runner =
+            ScriptRunner { script, state: State::default(), has_sent_trigger: listens };
+        runner.update_ready(run);
         runner
     }
 
@@ -141,10 +142,10 @@ impl ScriptRunner {
         let mut runner = self.clone();
         runner.state = state.clone();
         if let Some(last) = last {
-            runner.state.fresh.clear();
+            runner.state.unmatched_messages.clear();
             runner.record_sent_messages(last);
         }
-        runner.look(run);
+        runner.update_ready(run);
         runner
     }
 
@@ -158,10 +159,10 @@ impl ScriptRunner {
         if std::mem::take(&mut self.state.stopped) {
             self.state.line -= 1;
         }
-        self.listens = listens(&script);
+        self.has_sent_trigger = listens(&script);
         self.script = script;
         self.state.version += 1;
-        self.look(run);
+        self.update_ready(run);
     }
 
     /// Returns the script being run.
@@ -174,17 +175,17 @@ impl ScriptRunner {
     }
 
     /// Returns whether the runner needs the record of every step, to match `sent` triggers.
-    pub fn listens(&self) -> bool {
-        self.listens
+    pub fn needs_step_records(&self) -> bool {
+        self.has_sent_trigger
     }
 
     /// Returns the next line, or `None` if the script has finished.
-    pub fn waits_for(&self) -> Option<&Line> {
+    pub fn next_line(&self) -> Option<&Line> {
         if self.state.stopped { None } else { self.script.lines.get(self.state.line) }
     }
 
     /// Returns the lines that have run or were skipped as invalid.
-    pub fn behind(&self) -> &[Line] {
+    pub fn completed_lines(&self) -> &[Line] {
         self.lines().0
     }
 
@@ -199,7 +200,7 @@ impl ScriptRunner {
     }
 
     /// Returns the time at which a line is due, or `None` if an event comes first or no lines remain.
-    pub fn due(&self, run: &dyn Run) -> Option<Time> {
+    pub fn next_due_time(&self, run: &dyn Run) -> Option<Time> {
         let now = run.now();
         if self.state.stopped {
             return None;
@@ -212,7 +213,7 @@ impl ScriptRunner {
             let idle = run.next_at().is_none_or(|next| next > time);
             idle.then_some(time.max(now))
         };
-        match &self.waits_for()?.trigger {
+        match &self.next_line()?.trigger {
             Trigger::At(time) => moment(*time),
             Trigger::After(span) => moment(self.state.done_at + *span),
             Trigger::Before(step) => (run.next_step() >= *step).then_some(now),
@@ -221,28 +222,30 @@ impl ScriptRunner {
         }
     }
 
-    /// Executes the line that is due. The run's clock must be at the time that [`due`](ScriptRunner::due) returned.
-    pub fn take(&mut self, run: &dyn Run) -> Cue {
+    /// Executes the line that is due. The run's clock must be at the time that [`ScriptRunner::next_due_time`] returned.
+    pub fn execute_due_line(&mut self, run: &dyn Run) -> Cue {
         self.state.version += 1;
         if let Some(firing) = self.state.pending.pop_front() {
             return self.fire(firing, run);
         }
-        let place = self.state.line;
+        let index = self.state.line;
         self.state.line += 1;
         self.state.done_at = run.now();
         self.state.ready = false;
         let script = Rc::clone(&self.script);
-        match &script.lines[place].trigger {
+        match &script.lines[index].trigger {
             Trigger::Every(condition) => {
-                self.arm(place, condition, run);
-                self.look(run);
+                self.arm(index, condition, run);
+                self.update_ready(run);
                 Cue::Nothing
             }
             Trigger::When(condition) => {
-                let it = self.take_fresh(condition, run);
-                self.act(place, it, run)
+                let it = self.take_matching_message(condition, run);
+                self.execute_action(index, it, run)
             }
-            Trigger::At(_) | Trigger::After(_) | Trigger::Before(_) => self.act(place, None, run),
+            Trigger::At(_) | Trigger::After(_) | Trigger::Before(_) => {
+                self.execute_action(index, None, run)
+            }
         }
     }
 
@@ -269,11 +272,11 @@ impl ScriptRunner {
         if self.check_armed_lines(step, run) {
             self.state.version += 1;
         }
-        self.look(run);
+        self.update_ready(run);
     }
 
     /// Returns the problem to report for a rejected input. Rejections of `every` lines are expected and not reported.
-    pub fn refused(&mut self, line: usize, why: &str, run: &dyn Run) -> Option<Problem> {
+    pub fn handle_rejection(&mut self, line: usize, why: &str, run: &dyn Run) -> Option<Problem> {
         self.observe(None, run);
         let line = &self.script.lines[line];
         if let Trigger::Every(_) = line.trigger {
@@ -285,7 +288,7 @@ impl ScriptRunner {
 
     /// Returns a problem if the line with this zero-based index has just run later than written. `step` is the position
     /// at which it ran.
-    pub fn late(&self, line: usize, step: StepIndex) -> Option<Problem> {
+    pub fn late_problem(&self, line: usize, step: StepIndex) -> Option<Problem> {
         let line = &self.script.lines[line];
         let time = self.state.done_at;
         let is_late = match line.trigger {
@@ -301,8 +304,8 @@ impl ScriptRunner {
     }
 
     /// Returns any problem at the end of the run: a line that was never reached, or a digest mismatch.
-    pub fn at_end(&self, run: &dyn Run) -> Option<Problem> {
-        if let Some(line) = self.waits_for() {
+    pub fn final_problem(&self, run: &dyn Run) -> Option<Problem> {
+        if let Some(line) = self.next_line() {
             let message = format!("`{line}` was never reached");
             return Some(problem(ProblemKind::NeverReached, line.number, message, run));
         }
@@ -314,17 +317,17 @@ impl ScriptRunner {
 
     // ---- internals ----
 
-    fn arm(&mut self, place: usize, condition: &Condition, run: &dyn Run) {
-        let mut armed = ArmedLine { line: place, held: false };
+    fn arm(&mut self, index: usize, condition: &Condition, run: &dyn Run) {
+        let mut armed = ArmedLine { line: index, held: false };
         if let Condition::Sent { .. } = condition {
-            for fresh in &self.state.fresh {
-                if fresh.is(condition, run) {
-                    self.state.pending.push_back(Firing { line: place, it: Some(fresh.id) });
+            for fresh in &self.state.unmatched_messages {
+                if fresh.matches(condition, run) {
+                    self.state.pending.push_back(Firing { line: index, message: Some(fresh.id) });
                 }
             }
         } else if holds(condition, run) {
             armed.held = true;
-            self.state.pending.push_back(Firing { line: place, it: None });
+            self.state.pending.push_back(Firing { line: index, message: None });
         }
         self.state.armed.push(armed);
     }
@@ -341,43 +344,44 @@ impl ScriptRunner {
             );
             return Cue::Problem(problem(ProblemKind::Limit, line.number, message, run));
         }
-        match self.act(firing.line, firing.it, run) {
+        match self.execute_action(firing.line, firing.message, run) {
             // An `every` line fires often, so an occasional rejection is not an error in the script.
             Cue::Problem(Problem { kind: ProblemKind::Refused, .. }) => Cue::Nothing,
             cue => cue,
         }
     }
 
-    fn act(&mut self, place: usize, it: Option<MsgId>, run: &dyn Run) -> Cue {
-        if let Some(passed) = self.state.skipped.iter().position(|&line| line == place) {
+    fn execute_action(&mut self, index: usize, it: Option<MsgId>, run: &dyn Run) -> Cue {
+        if let Some(passed) = self.state.skipped.iter().position(|&line| line == index) {
             self.state.skipped.remove(passed);
-            self.look(run);
+            self.update_ready(run);
             return Cue::Nothing;
         }
         let script = Rc::clone(&self.script);
-        let Line { number, act, .. } = &script.lines[place];
+        let Line { number, act, .. } = &script.lines[index];
         match act {
             Action::Stop => {
                 self.state.stopped = true;
                 Cue::Stop
             }
             Action::Say(_) => {
-                self.look(run);
+                self.update_ready(run);
                 Cue::Nothing
             }
             Action::Expect(condition) if holds(condition, run) => {
-                self.look(run);
+                self.update_ready(run);
                 Cue::Nothing
             }
             Action::Expect(condition) => {
-                self.look(run);
+                self.update_ready(run);
                 let message = format!("expected `{condition}`, {}", actual_state(condition, run));
                 Cue::Problem(problem(ProblemKind::Expectation, *number, message, run))
             }
-            Action::Input(template) => match template.input(&RunNames { run, it }) {
-                Ok(input) => Cue::Input { line: place, input },
+            Action::Input(template) => match template.input(&RunNames { run, trigger_message: it })
+            {
+                Ok(input) => Cue::Input { line: index, input },
                 Err(why) => {
-                    self.look(run);
+                    self.update_ready(run);
                     let message = format!("`{template}` cannot be applied now: {why}");
                     Cue::Problem(problem(ProblemKind::Refused, *number, message, run))
                 }
@@ -386,11 +390,11 @@ impl ScriptRunner {
     }
 
     /// Re-evaluates the next line's condition.
-    fn look(&mut self, run: &dyn Run) {
+    fn update_ready(&mut self, run: &dyn Run) {
         let script = Rc::clone(&self.script);
         self.state.ready = match script.lines.get(self.state.line).map(|line| &line.trigger) {
             Some(Trigger::When(condition @ Condition::Sent { .. })) => {
-                self.state.fresh.iter().any(|fresh| fresh.is(condition, run))
+                self.state.unmatched_messages.iter().any(|fresh| fresh.matches(condition, run))
             }
             Some(Trigger::When(condition)) => holds(condition, run),
             Some(Trigger::At(_) | Trigger::After(_) | Trigger::Before(_) | Trigger::Every(_))
@@ -400,14 +404,14 @@ impl ScriptRunner {
 
     /// Records the messages that a step sent. An input's messages are added to those of the preceding event.
     fn record_sent_messages(&mut self, step: &Step) {
-        if !self.listens {
+        if !self.has_sent_trigger {
             return;
         }
         let by_input = matches!(step.cause, Cause::Input { .. });
         if !by_input {
-            self.state.fresh.clear();
+            self.state.unmatched_messages.clear();
         }
-        self.state.fresh.extend(sent(step));
+        self.state.unmatched_messages.extend(triggering_messages(step));
     }
 
     fn check_armed_lines(&mut self, step: Option<&Step>, run: &dyn Run) -> bool {
@@ -421,9 +425,9 @@ impl ScriptRunner {
         for armed in armed {
             let Trigger::Every(condition) = &script.lines[armed.line].trigger else { continue };
             if let Condition::Sent { .. } = condition {
-                for fresh in step.into_iter().flat_map(sent) {
-                    if fresh.is(condition, run) {
-                        pending.push_back(Firing { line: armed.line, it: Some(fresh.id) });
+                for fresh in step.into_iter().flat_map(triggering_messages) {
+                    if fresh.matches(condition, run) {
+                        pending.push_back(Firing { line: armed.line, message: Some(fresh.id) });
                         changed = true;
                     }
                 }
@@ -432,16 +436,17 @@ impl ScriptRunner {
             let held = std::mem::replace(&mut armed.held, holds(condition, run));
             changed |= held != armed.held;
             if armed.held && !held {
-                pending.push_back(Firing { line: armed.line, it: None });
+                pending.push_back(Firing { line: armed.line, message: None });
             }
         }
         changed
     }
 
-    fn take_fresh(&mut self, condition: &Condition, run: &dyn Run) -> Option<MsgId> {
+    fn take_matching_message(&mut self, condition: &Condition, run: &dyn Run) -> Option<MsgId> {
         let Condition::Sent { .. } = condition else { return None };
-        let place = self.state.fresh.iter().position(|fresh| fresh.is(condition, run))?;
-        Some(self.state.fresh.remove(place).id)
+        let index =
+            self.state.unmatched_messages.iter().position(|fresh| fresh.matches(condition, run))?;
+        Some(self.state.unmatched_messages.remove(index).id)
     }
 }
 
@@ -457,9 +462,9 @@ fn listens(script: &Script) -> bool {
 
 /// Returns the messages of a step that can match a `sent` trigger. Copies made by an input are excluded, or duplicating
 /// every message would never end.
-fn sent(step: &Step) -> impl Iterator<Item = SentMessage> {
+fn triggering_messages(step: &Step) -> impl Iterator<Item = SentMessage> {
     let by_input = matches!(step.cause, Cause::Input { .. });
-    let own = move |sent: &&faultline_sim::Sent| !(by_input && sent.copy_of.is_some());
+    let own = move |sent: &&faultline_sim::SentMessage| !(by_input && sent.copy_of.is_some());
     step.sent.iter().filter(own).map(|sent| {
         let faultline_sim::view::Envelope { id, from, to, kind, .. } = sent.message;
         SentMessage { id, kind, from, to }
@@ -467,7 +472,7 @@ fn sent(step: &Step) -> impl Iterator<Item = SentMessage> {
 }
 
 impl SentMessage {
-    fn is(&self, condition: &Condition, run: &dyn Run) -> bool {
+    fn matches(&self, condition: &Condition, run: &dyn Run) -> bool {
         let Condition::Sent { kind, from, to } = condition else { return false };
         let fits = |party: &Party, node: NodeId| match party {
             Party::Anybody => true,
@@ -487,7 +492,7 @@ pub(super) fn holds(condition: &Condition, run: &dyn Run) -> bool {
         }
         Condition::MeansSome(selector) => run.find(selector).is_some(),
         Condition::Goal(goal) => run.holds(goal) == Some(true),
-        Condition::Shows(node, what) => shows(*node, what, run) == Some(true),
+        Condition::Shows(node, what) => field_matches(*node, what, run) == Some(true),
         Condition::Verdict(verdict) => verdict.holds(run),
         Condition::Not(condition) => !holds(condition, run),
     }
@@ -495,7 +500,7 @@ pub(super) fn holds(condition: &Condition, run: &dyn Run) -> bool {
 
 /// Returns whether a node's field has the value in `what`, or any non-empty value if `what` is only a field name.
 /// Returns `None` if the node has no such field.
-pub(super) fn shows(node: NodeId, what: &str, run: &dyn Run) -> Option<bool> {
+pub(super) fn field_matches(node: NodeId, what: &str, run: &dyn Run) -> Option<bool> {
     let scene = run.scene();
     scene.nodes.iter().find(|shown| node.covers(shown.id))?.view.fields.iter().find_map(|field| {
         match what.strip_prefix(field.name)? {
@@ -526,7 +531,7 @@ fn actual_state(condition: &Condition, run: &dyn Run) -> String {
         }
         Condition::Sent { .. } | Condition::Goal(_) => "but it does not hold".into(),
         Condition::Shows(node, _) => format!("but {node} shows something else"),
-        Condition::Verdict(verdict) => format!("but {}", verdict.facts(run)),
+        Condition::Verdict(verdict) => format!("but {}", verdict.describe_actual(run)),
         Condition::Not(condition) => match **condition {
             Condition::Verdict(_) => actual_state(condition, run),
             Condition::MeansSome(selector) => actual_state(&Condition::MeansSome(selector), run),
@@ -540,19 +545,19 @@ fn problem(kind: ProblemKind, line: usize, message: String, run: &dyn Run) -> Pr
 }
 
 /// Resolves an action against the current state of the run.
-pub(super) fn input_now(said: &Template, run: &dyn Run) -> Result<Input, String> {
-    said.input(&RunNames { run, it: None })
+pub(super) fn resolve_input(template: &Template, run: &dyn Run) -> Result<Input, String> {
+    template.input(&RunNames { run, trigger_message: None })
 }
 
 /// Resolves names against a running lab.
 struct RunNames<'a> {
     run: &'a dyn Run,
-    it: Option<MsgId>,
+    trigger_message: Option<MsgId>,
 }
 
 impl Names for RunNames<'_> {
     fn node(&self, word: &str) -> Result<NodeId, String> {
-        // The lab comes first, because the name of a part can look like an id.
+        // Ask the lab first, because the name of a design's component can look like a node id.
         self.run.find(word).or_else(|| word.parse().ok()).ok_or_else(|| match word == DOWN.name {
             true => "no node is down now".into(),
             false => format!("there is no {word} now"),
@@ -560,7 +565,7 @@ impl Names for RunNames<'_> {
     }
 
     fn message(&self, word: &str) -> Result<MsgId, String> {
-        match (word, self.it) {
+        match (word, self.trigger_message) {
             ("it", Some(it)) => Ok(it),
             _ => word.parse(),
         }

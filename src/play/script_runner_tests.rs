@@ -33,7 +33,7 @@ fn an_absolute_time_waits_for_all_earlier_events() {
 }
 
 #[test]
-fn a_wait_begins_when_the_line_before_is_done() {
+fn a_relative_delay_counts_from_the_previous_line() {
     let (inputs, ..) = play("lab ring\nwhen first: crash n1\n+250ms crash n2\n+1s stop\n");
     assert_eq!(inputs[1].1.since(inputs[0].1), faultline_sim::Span::from_ms(250));
 }
@@ -171,6 +171,6 @@ fn the_same_script_on_another_variant_breaks_its_invariant() {
     let good = script("lab ring\n1s stop\n").unwrap();
     let bad = good.with_variant("double").unwrap();
     let run = |script| crate::run_script(script, Limits::default()).unwrap();
-    assert!(run(&good).is_well() && run(&bad).has_broken("even-handed"));
+    assert!(run(&good).is_success() && run(&bad).has_broken("even-handed"));
     assert!(good.with_variant("none").is_err());
 }

@@ -15,12 +15,12 @@ use super::search::{Attack, attack};
 
 /// Returns the number of runs for a catalogue of `labs` labs.
 pub const fn runs(labs: usize) -> u64 {
-    PER_LAB * labs as u64 + PRINTED
+    RUNS_PER_LAB * labs as u64 + AS_PRINTED_RUNS
 }
 
-/// The first runs cycle through the labs, and the last ones through the printed Python classes.
-const PER_LAB: u64 = 5;
-const PRINTED: u64 = 5;
+/// Number of runs per lab. These runs come first, followed by those of the as-printed Python classes.
+const RUNS_PER_LAB: u64 = 5;
+const AS_PRINTED_RUNS: u64 = 5;
 
 /// The result of one self-test run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,9 +55,10 @@ pub fn run(n: u64, labs: &[&'static Lab]) -> Outcome {
 
 /// Returns the setup of the `n`th run.
 pub fn setup(n: u64, labs: &[&'static Lab]) -> Setup {
-    let first_printed = PER_LAB * catalogue::listing().len() as u64;
+    let first_printed = RUNS_PER_LAB * catalogue::listing().len() as u64;
     let programmed = labs.iter().find(|lab| lab.program.is_some() && lab.designer.is_none());
-    if let Some(lab) = programmed.filter(|_| (first_printed..first_printed + PRINTED).contains(&n))
+    if let Some(lab) =
+        programmed.filter(|_| (first_printed..first_printed + AS_PRINTED_RUNS).contains(&n))
     {
         let mut setup = Setup::new(lab, n);
         setup.set_variant("as-printed").expect("its classes are the course's");

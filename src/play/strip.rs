@@ -1,9 +1,9 @@
 //! The fault strip, which shows each fault's progress from introduction to recovery.
 
-use faultline_sim::faults::{FaultRecord, FaultStage, Reached};
+use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
 use faultline_sim::{Scene, Span, StepIndex};
 
-use super::words::{brief, format_clock};
+use super::words::{format_clock, format_span};
 
 /// One fault's row: six main stages and at most one side exit.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,7 +22,7 @@ pub struct Cell {
     /// Whether the stage is pending, passed or current.
     pub state: CellState,
     /// When the stage was reached and by which node, if it was.
-    pub reached: Option<Reached>,
+    pub reached: Option<HistoryEntry>,
     /// Time from the fault's introduction to this stage.
     pub gap: Option<Span>,
     /// The first step after which the strip shows it as reached.
@@ -36,8 +36,8 @@ impl Cell {
         let Some(reached) = &self.reached else { return String::new() };
         let when = match self.gap {
             None => format_clock(reached.time),
-            Some(Span::ZERO) => brief(Span::ZERO),
-            Some(gap) => format!("+{}", brief(gap)),
+            Some(Span::ZERO) => format_span(Span::ZERO),
+            Some(gap) => format!("+{}", format_span(gap)),
         };
         match reached.by {
             None => when,
@@ -91,7 +91,7 @@ pub fn strip_row(fault: Option<&FaultRecord>) -> StripRow {
     let cells = MAIN_STAGES
         .into_iter()
         .map(|stage| {
-            let reached = fault.and_then(|fault| current_round(fault, stage)).cloned();
+            let reached = fault.and_then(|fault| reached_in_current_episode(fault, stage)).cloned();
             let state = match (&reached, current) {
                 (None, _) => CellState::Ahead,
                 (Some(_), Some(now)) if now == stage => CellState::Now,
@@ -100,14 +100,14 @@ pub fn strip_row(fault: Option<&FaultRecord>) -> StripRow {
             cell(stage, state, reached, fault)
         })
         .collect();
-    let exit = fault.and_then(exit);
+    let exit = fault.and_then(side_exit_cell);
     StripRow { cells, exit }
 }
 
 fn cell(
     stage: FaultStage,
     state: CellState,
-    reached: Option<Reached>,
+    reached: Option<HistoryEntry>,
     fault: Option<&FaultRecord>,
 ) -> Cell {
     let times = reached.as_ref().zip(fault).filter(|_| stage != FaultStage::Introduced);
@@ -152,16 +152,16 @@ pub const ROWS_MAX: usize = 3;
 /// Returns the indexes of the faults to show, oldest first. It prefers the selected fault, then ongoing faults, then
 /// the newest.
 pub fn strip_faults(faults: &[FaultRecord], chosen: Option<usize>) -> Vec<usize> {
-    let mut shown: Vec<usize> = chosen.filter(|&place| place < faults.len()).into_iter().collect();
+    let mut shown: Vec<usize> = chosen.filter(|&index| index < faults.len()).into_iter().collect();
     for over in [false, true] {
-        for place in (0..faults.len()).rev() {
-            let same = is_over(&faults[place]) == over;
-            if same && shown.len() < ROWS_MAX && !shown.contains(&place) {
-                shown.push(place);
+        for index in (0..faults.len()).rev() {
+            let same = is_over(&faults[index]) == over;
+            if same && shown.len() < ROWS_MAX && !shown.contains(&index) {
+                shown.push(index);
             }
         }
     }
-    (0..faults.len()).filter(|place| shown.contains(place)).collect()
+    (0..faults.len()).filter(|index| shown.contains(index)).collect()
 }
 
 /// Returns whether a fault has ended and has no remaining effects.
@@ -170,7 +170,7 @@ fn is_over(fault: &FaultRecord) -> bool {
         && matches!(fault.stage(), FaultStage::Recovered | FaultStage::Masked | FaultStage::Latent)
 }
 
-fn exit(fault: &FaultRecord) -> Option<Cell> {
+fn side_exit_cell(fault: &FaultRecord) -> Option<Cell> {
     let reached = fault.history.iter().rev().find(|reached| {
         matches!(reached.stage, FaultStage::Latent | FaultStage::Masked | FaultStage::FalseAlarm)
     })?;
@@ -185,11 +185,11 @@ fn exit(fault: &FaultRecord) -> Option<Cell> {
 }
 
 /// Returns the latest occurrence of a stage, ignoring earlier episodes that had already recovered.
-fn current_round(fault: &FaultRecord, stage: FaultStage) -> Option<&Reached> {
+fn reached_in_current_episode(fault: &FaultRecord, stage: FaultStage) -> Option<&HistoryEntry> {
     if matches!(stage, FaultStage::Introduced | FaultStage::Activated) {
         return fault.reached(stage);
     }
-    let mut round: Vec<&Reached> = Vec::new();
+    let mut round: Vec<&HistoryEntry> = Vec::new();
     for reached in &fault.history {
         let recovered = round.iter().any(|reached| reached.stage == FaultStage::Recovered);
         if recovered && matches!(reached.stage, FaultStage::Error | FaultStage::Failure) {
@@ -206,7 +206,7 @@ mod tests {
     use faultline_sim::{FaultId, Time};
 
     fn fault(history: &[(FaultStage, u64)]) -> FaultRecord {
-        let history = history.iter().map(|&(stage, ms)| Reached {
+        let history = history.iter().map(|&(stage, ms)| HistoryEntry {
             stage,
             time: Time(ms * 1_000),
             step: ms,

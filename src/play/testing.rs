@@ -101,7 +101,7 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let latency = Latency::Uniform { min: Span::from_ms(5), max: Span::from_ms(15) };
     let link = LinkSettings::reliable(latency);
     let world = World::<Node>::new(setup.seed, roster, config, link);
-    Ok(Box::new(Running::<Node, Watch>::new(world)))
+    Ok(Box::new(Running::<Node, RingSpec>::new(world)))
 }
 
 #[derive(Clone)]
@@ -221,8 +221,8 @@ impl Protocol for Node {
     fn on_timer(&mut self, _: Timer, cx: &mut Cx<'_, Self>) {
         cx.fire(Rule::Greet, || "it is time".into());
         let peers = cx.peers().len() as u64;
-        let place = cx.pick(peers) as usize;
-        let peer = cx.peers()[place];
+        let index = cx.pick(peers) as usize;
+        let peer = cx.peers()[index];
         self.asked += 1;
         cx.send(peer, Msg::Hello(self.asked));
         let greet = cx.config().greet;
@@ -255,11 +255,11 @@ impl Protocol for Node {
 }
 
 #[derive(Clone)]
-pub struct Watch;
+pub struct RingSpec;
 
-impl Spec<Node> for Watch {
-    fn new(_: &World<Node>) -> Watch {
-        Watch
+impl Spec<Node> for RingSpec {
+    fn new(_: &World<Node>) -> RingSpec {
+        RingSpec
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {

@@ -54,17 +54,17 @@ pub fn partition_groups(scene: &Scene) -> Vec<(NodeId, char)> {
     };
     for node in partition.what.split(' ').skip(1).flat_map(members) {
         let known = firsts.iter().position(|&first| joined(first, node));
-        let place = known.unwrap_or(firsts.len());
+        let index = known.unwrap_or(firsts.len());
         if known.is_none() {
             firsts.push(node);
         }
-        groups.push((node, char::from(b'A' + place as u8)));
+        groups.push((node, char::from(b'A' + index as u8)));
     }
     groups
 }
 
 /// Returns a node's spoken name: `node 3` or `client 1`.
-pub fn plain(id: NodeId) -> String {
+pub fn spoken_name(id: NodeId) -> String {
     let word = if id.letter() == 'c' { "client" } else { "node" };
     match id.letter() {
         'n' | 'c' => format!("{word} {}", id.number()),
@@ -97,13 +97,13 @@ pub fn node_states(node: &SceneNode) -> Vec<String> {
         states.push(format!("slow disk, {}", node.slow_disk));
     }
     if node.skew_ppm != 0 {
-        states.push(format!("clock {}", percent(node.skew_ppm)));
+        states.push(format!("clock {}", format_percent(node.skew_ppm)));
     }
     states
 }
 
 /// Formats parts per million as a percentage: 5000 is "+0.5 %". Avoids floats, whose formatting code is large.
-fn percent(ppm: i32) -> String {
+fn format_percent(ppm: i32) -> String {
     let (sign, parts) = (if ppm < 0 { '-' } else { '+' }, ppm.unsigned_abs());
     let text = format!("{sign}{}.{:04}", parts / 10_000, parts % 10_000);
     format!("{} %", text.trim_end_matches('0').trim_end_matches('.'))
@@ -111,7 +111,7 @@ fn percent(ppm: i32) -> String {
 
 /// Returns a node's accessible name: "Node 3, candidate, term 4, up, cut from n1 and n2".
 pub fn node_name(scene: &Scene, node: &SceneNode) -> String {
-    let mut name = capital(&plain(node.id));
+    let mut name = capital(&spoken_name(node.id));
     let mut add = |part: &str| {
         name.push_str(", ");
         name.push_str(part);
@@ -191,7 +191,7 @@ pub fn format_metric(metric: &Metric) -> String {
     let Metric { name, unit, value } = *metric;
     match unit {
         "µs" if value == 0 => "0 ms".to_string(),
-        "µs" => brief(Span(value)),
+        "µs" => format_span(Span(value)),
         // The name already includes the unit, as in "elections" or "messages".
         unit if unit.is_empty() || name.contains(unit) => value.to_string(),
         unit if value == 1 => format!("1 {}", unit.trim_end_matches('s')),
@@ -255,11 +255,11 @@ pub fn initials(kind: &str) -> String {
 }
 
 /// Truncates a text to at most `letters` characters, ending in `…` if it was shortened.
-pub fn cropped(text: &str, letters: usize) -> String {
-    match text.char_indices().nth(letters) {
+pub fn cropped(text: &str, max_chars: usize) -> String {
+    match text.char_indices().nth(max_chars) {
         None => text.to_string(),
         Some(_) => {
-            let kept: String = text.chars().take(letters.saturating_sub(1)).collect();
+            let kept: String = text.chars().take(max_chars.saturating_sub(1)).collect();
             format!("{}…", kept.trim_end())
         }
     }
@@ -291,7 +291,7 @@ pub fn format_clock(time: Time) -> String {
 }
 
 /// Formats a duration with at most three digits: `199 ms`, `1.2 s`, or `at once` for zero.
-pub fn brief(span: Span) -> String {
+pub fn format_span(span: Span) -> String {
     match span.us() {
         0 => "at once".to_string(),
         us if us < 1_000 => format!("{us} µs"),
@@ -342,7 +342,7 @@ mod tests {
     }
 
     /// Partitions the first `first` nodes from the others, and records the fault as `what`.
-    fn part(scene: &mut Scene, what: &str, first: u8) {
+    fn partition(scene: &mut Scene, what: &str, first: u8) {
         for (one, other) in (1..=first).flat_map(|one| (first + 1..=5).map(move |two| (one, two))) {
             cut(scene, one, other);
             cut(scene, other, one);
@@ -361,7 +361,7 @@ mod tests {
     #[test]
     fn groups_keep_their_letters_while_links_between_them_are_cut() {
         let mut scene = scene(5);
-        part(&mut scene, "partition n3 n4 n5 | n1 n2", 2);
+        partition(&mut scene, "partition n3 n4 n5 | n1 n2", 2);
         let letters = |scene: &Scene| {
             let groups = partition_groups(scene);
             groups.iter().map(|(node, letter)| format!("{node}{letter}")).collect::<String>()
@@ -376,13 +376,13 @@ mod tests {
     #[test]
     fn a_single_cut_link_forms_no_groups() {
         let mut scene = scene(5);
-        part(&mut scene, "partition n1 | n2", 1);
+        partition(&mut scene, "partition n1 | n2", 1);
         assert!(partition_groups(&scene).is_empty());
     }
 
     #[test]
     fn times_omit_unneeded_digits() {
-        let brief = |us| brief(Span(us));
+        let brief = |us| format_span(Span(us));
         assert_eq!(brief(0), "at once");
         assert_eq!(brief(198_690), "198 ms");
         assert_eq!(brief(8_420), "8.4 ms");

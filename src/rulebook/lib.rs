@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn a_malformed_book_is_refused_with_its_line() {
+    fn a_parse_error_names_the_line_or_rule() {
         assert!(Rulebook::parse("[a\n").unwrap_err().starts_with("line 1"));
         assert!(Rulebook::parse("x\n").unwrap_err().starts_with("line 1"));
         assert!(Rulebook::parse("[a]\ncite: x\n").unwrap_err().contains("[a]"));

@@ -30,7 +30,7 @@ const READ_TIMEOUT: Duration = Duration::from_secs(30);
 const INDEX: &str = "index.html";
 
 /// Maximum size of a request's line and headers, in bytes.
-const HEAD_MAX: u64 = 64 * 1024;
+const REQUEST_HEAD_BYTES_MAX: u64 = 64 * 1024;
 
 /// Paths within the site, such as `lab/raft/index.html`, with their contents. Must be sorted by path.
 pub type Files = &'static [(&'static str, &'static [u8])];
@@ -49,7 +49,7 @@ pub enum Site {
 /// Each connection gets its own thread and one response. With a thread pool, idle connections that a browser keeps open
 /// could block other requests.
 pub struct Server {
-    accepting: thread::JoinHandle<()>,
+    accept_thread: thread::JoinHandle<()>,
     address: SocketAddr,
     prefix: String,
 }
@@ -70,7 +70,7 @@ impl Server {
                 });
             }
         });
-        Ok(Server { accepting, address, prefix: prefix.to_owned() })
+        Ok(Server { accept_thread: accepting, address, prefix: prefix.to_owned() })
     }
 
     /// Returns the site's root URL.
@@ -80,7 +80,7 @@ impl Server {
 
     /// Blocks until the process exits.
     pub fn wait(self) {
-        let _ = self.accepting.join();
+        let _ = self.accept_thread.join();
     }
 }
 
@@ -96,7 +96,7 @@ impl Request {
     /// Reads the request line and headers. Returns `None` if they are malformed or incomplete.
     fn read(connection: &TcpStream) -> io::Result<Option<Request>> {
         connection.set_read_timeout(Some(READ_TIMEOUT))?;
-        let mut lines = BufReader::new(connection.take(HEAD_MAX)).lines();
+        let mut lines = BufReader::new(connection.take(REQUEST_HEAD_BYTES_MAX)).lines();
         let Some(first) = lines.next().transpose()? else { return Ok(None) };
         let mut words = first.split(' ').map(str::to_owned);
         let (Some(method), Some(url)) = (words.next(), words.next()) else { return Ok(None) };
@@ -170,7 +170,7 @@ impl Site {
 
 fn handle(connection: &TcpStream, site: &Site, prefix: &str) -> io::Result<()> {
     let Some(request) = Request::read(connection)? else { return Ok(()) };
-    let path = path(&request.url, prefix);
+    let path = site_path(&request.url, prefix);
     let found = path.map(|path| site.find(&path, &request)).transpose()?.flatten();
     let missing = || Resource { mime: "text/plain", encoding: None, body: b"not found".into() };
     match found {
@@ -207,7 +207,7 @@ fn respond(
 }
 
 /// Returns the site-relative path of a URL, or `None` if it points outside the site.
-fn path(url: &str, prefix: &str) -> Option<PathBuf> {
+fn site_path(url: &str, prefix: &str) -> Option<PathBuf> {
     let path = url.split(['?', '#']).next()?.strip_prefix('/')?.strip_prefix(prefix)?;
     let path = Path::new(path);
     path.components().all(|part| matches!(part, Component::Normal(_))).then(|| path.to_owned())
@@ -235,25 +235,25 @@ mod tests {
 
     #[test]
     fn paths_outside_the_site_are_rejected() {
-        assert_eq!(path("/page.js?v=1", ""), Some("page.js".into()));
-        assert_eq!(path("/sub/a/b.css", "sub/"), Some("a/b.css".into()));
-        assert_eq!(path("/sub/", "sub/"), Some("".into()));
-        assert_eq!(path("/page.js", "sub/"), None);
-        assert_eq!(path("/../Cargo.toml", ""), None);
-        assert_eq!(path("//etc/passwd", ""), None);
+        assert_eq!(site_path("/page.js?v=1", ""), Some("page.js".into()));
+        assert_eq!(site_path("/sub/a/b.css", "sub/"), Some("a/b.css".into()));
+        assert_eq!(site_path("/sub/", "sub/"), Some("".into()));
+        assert_eq!(site_path("/page.js", "sub/"), None);
+        assert_eq!(site_path("/../Cargo.toml", ""), None);
+        assert_eq!(site_path("//etc/passwd", ""), None);
     }
 
     /// Requests a path, and returns the status line and the body.
-    fn get(server: &Server, address: &str) -> (String, String) {
+    fn get(server: &Server, path: &str) -> (String, String) {
         let mut connection = TcpStream::connect(server.address).unwrap();
-        write!(connection, "GET {address} HTTP/1.1\r\nAccept-Encoding: gzip\r\n\r\n").unwrap();
+        write!(connection, "GET {path} HTTP/1.1\r\nAccept-Encoding: gzip\r\n\r\n").unwrap();
         let response = io::read_to_string(connection).unwrap();
         let (head, body) = response.split_once("\r\n\r\n").unwrap();
         (head.lines().next().unwrap().to_owned(), body.to_owned())
     }
 
     #[test]
-    fn a_site_inside_the_program_is_served_like_a_folder() {
+    fn embedded_files_are_served_like_a_folder() {
         let files: Files =
             &[("index.html", b"front"), ("lab/raft/index.html", b"raft"), ("sw.js", b"worker")];
         let server = Server::start(Site::Files(files), 0, "").unwrap();

@@ -100,8 +100,9 @@ impl NodeId {
             | self.number as u64
     }
 
-    /// Returns the seed of the node's random stream. A single part keeps its stream when it gets replicas.
-    pub(super) const fn key(self) -> u64 {
+    /// Returns the seed of the node's random stream. An unreplicated named node shares the seed of replica 1, so adding
+    /// replicas keeps its stream.
+    pub(super) const fn rng_key(self) -> u64 {
         if self.number == 0 { self.replica(1).packed() } else { self.packed() }
     }
 }

@@ -118,6 +118,6 @@ pub use requests::{Audience, Outcome, Request, RequestLog};
 pub use shared_vec::SharedVec;
 pub use spec::{Broken, Service, Spec, Violation};
 pub use time::{Span, Time};
-pub use trace::{Cause, Change, Digest, Firing, Held, Loss, Sent, Step};
+pub use trace::{Cause, Change, Digest, Firing, Held, Loss, SentMessage, Step};
 pub use view::{Belief, Condition, Field, Look, Metric, NodeView, Scene, Standing, Value};
 pub use world::World;

@@ -122,16 +122,16 @@ impl fmt::Display for Latency {
             Latency::Constant(span) => f.write_str(&span.to_script()),
             Latency::Uniform { min, max } => write!(f, "{}..{}", min.to_script(), max.to_script()),
             Latency::LogNormal { median, sigma } => {
-                write!(f, "lognormal:{},{}", median.to_script(), thousandths(*sigma))
+                write!(f, "lognormal:{},{}", median.to_script(), format_thousandths(*sigma))
             }
             Latency::Pareto { min, alpha } => {
-                write!(f, "pareto:{},{}", min.to_script(), thousandths(*alpha))
+                write!(f, "pareto:{},{}", min.to_script(), format_thousandths(*alpha))
             }
         }
     }
 }
 
-fn thousandths(value: u32) -> String {
+fn format_thousandths(value: u32) -> String {
     format!("{}.{:03}", value / 1_000, value % 1_000)
 }
 
@@ -214,9 +214,9 @@ mod tests {
     use super::*;
     use crate::rng::Purpose;
 
-    fn draws(latency: Latency) -> Vec<u64> {
+    fn sorted_samples(latency: Latency) -> Vec<u64> {
         let mut all: Vec<u64> = (0..10_000)
-            .map(|place| latency.draw(&mut Rng::new(1, Purpose::Outside(9), place)).0)
+            .map(|index| latency.draw(&mut Rng::new(1, Purpose::Outside(9), index)).0)
             .collect();
         all.sort_unstable();
         all
@@ -225,19 +225,19 @@ mod tests {
     #[test]
     fn latencies_follow_their_distributions() {
         let ms = Span::from_ms;
-        assert!(draws(Latency::Constant(ms(10))).iter().all(|&us| us == 10_000));
+        assert!(sorted_samples(Latency::Constant(ms(10))).iter().all(|&us| us == 10_000));
 
-        let uniform = draws(Latency::Uniform { min: ms(5), max: ms(15) });
+        let uniform = sorted_samples(Latency::Uniform { min: ms(5), max: ms(15) });
         assert!(uniform[0] >= 5_000 && uniform[9_999] <= 15_000);
         assert!((9_800..10_200).contains(&uniform[5_000]), "{}", uniform[5_000]);
 
         // The median is exp(µ); the 84th percentile one sigma above it.
-        let log_normal = draws(Latency::LogNormal { median: ms(10), sigma: 500 });
+        let log_normal = sorted_samples(Latency::LogNormal { median: ms(10), sigma: 500 });
         assert!((9_800..10_200).contains(&log_normal[5_000]));
         assert!((16_000..17_000).contains(&log_normal[8_413]), "{}", log_normal[8_413]);
 
         // P(X > x) = (min/x)^alpha, so the 75th percentile at alpha 2 is twice the minimum.
-        let pareto = draws(Latency::Pareto { min: ms(5), alpha: 2_000 });
+        let pareto = sorted_samples(Latency::Pareto { min: ms(5), alpha: 2_000 });
         assert!(pareto[0] >= 5_000 && (9_800..10_200).contains(&pareto[7_500]));
     }
 

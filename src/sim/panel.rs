@@ -106,7 +106,7 @@ pub enum Panel {
         /// The panel's heading.
         title: &'static str,
         /// The breaker's current state.
-        lever: Lever,
+        lever: BreakerState,
         /// When the breaker entered this state.
         since: Time,
         /// The reason for the state: "6 of 10 calls failed".
@@ -213,7 +213,7 @@ pub struct Demand {
 
 impl Demand {
     const ARRIVALS: Scale = Scale { unit: "a second", decimals: 1 };
-    const PLACES: Scale = Scale { unit: "", decimals: 1 };
+    const SLOTS: Scale = Scale { unit: "", decimals: 1 };
 
     /// Returns the number of slots needed, in tenths: the arrival rate times the holding time.
     pub fn tenths(self) -> u64 {
@@ -223,14 +223,14 @@ impl Demand {
     /// Formats the calculation: `5.0 a second × 10 s = 50.0`.
     pub fn words(self) -> String {
         let (arrivals, needed) = (Demand::ARRIVALS.text(self.in_ten_seconds), self.tenths());
-        format!("{arrivals} × {} = {}", self.held, Demand::PLACES.digits(needed))
+        format!("{arrivals} × {} = {}", self.held, Demand::SLOTS.digits(needed))
     }
 }
 
 /// The state of a [`Panel::Switch`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Lever {
+pub enum BreakerState {
     /// All calls pass.
     Closed,
     /// All calls are rejected.
@@ -239,13 +239,13 @@ pub enum Lever {
     HalfOpen,
 }
 
-impl Lever {
+impl BreakerState {
     /// Returns the state's name as shown to users, such as `half-open`.
     pub fn word(self) -> &'static str {
         match self {
-            Lever::Closed => "closed",
-            Lever::Open => "open",
-            Lever::HalfOpen => "half-open",
+            BreakerState::Closed => "closed",
+            BreakerState::Open => "open",
+            BreakerState::HalfOpen => "half-open",
         }
     }
 }
@@ -349,7 +349,7 @@ pub struct PanelTable {
 }
 
 /// Formats a time for a table, rounded to the nearest millisecond.
-pub fn moment(time: Time) -> String {
+pub fn format_time(time: Time) -> String {
     Time((time.0 + 500) / 1_000 * 1_000).to_string()
 }
 
@@ -358,9 +358,15 @@ pub const NOW: &str = "now";
 
 impl Panel {
     /// Returns whether the panel changes with the clock, even if no event occurs.
-    pub fn tells_the_time(&self) -> bool {
+    pub fn changes_with_clock(&self) -> bool {
         let Panel::Curve { marks, .. } = self else { return false };
         marks.iter().any(|mark| mark.name == NOW)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `changes_with_clock`")]
+    pub fn tells_the_time(&self) -> bool {
+        self.changes_with_clock()
     }
 
     /// Returns the panel's heading.
@@ -403,9 +409,9 @@ impl Panel {
             }
             Panel::Table { columns, rows, .. } => (columns.clone(), rows.clone()),
             Panel::Gauge { scale, value, max, marks, .. } => {
-                let mut rows = vec![named("now", scale.text(*value))];
-                rows.extend(marks.iter().map(|mark| named(mark.name, scale.text(mark.at))));
-                rows.push(named("at most", scale.text(*max)));
+                let mut rows = vec![labelled_row("now", scale.text(*value))];
+                rows.extend(marks.iter().map(|mark| labelled_row(mark.name, scale.text(mark.at))));
+                rows.push(labelled_row("at most", scale.text(*max)));
                 (vec!["what", "value"], rows)
             }
             Panel::Pools { pools, .. } => {
@@ -446,7 +452,11 @@ impl Panel {
                     line.points
                         .iter()
                         .map(|(time, value)| {
-                            vec![line.name.into(), moment(*time).into(), scale.text(*value).into()]
+                            vec![
+                                line.name.into(),
+                                format_time(*time).into(),
+                                scale.text(*value).into(),
+                            ]
                         })
                         .collect::<Vec<_>>()
                 };
@@ -456,7 +466,7 @@ impl Panel {
                 let count = |what| recent.iter().filter(|it| **it == what).count() as u64;
                 let row = vec![
                     lever.word().into(),
-                    moment(*since).into(),
+                    format_time(*since).into(),
                     note.clone().into(),
                     count(Passage::Succeeded).into(),
                     count(Passage::Failed).into(),
@@ -496,7 +506,7 @@ impl Panel {
     }
 }
 
-fn named(name: &'static str, value: String) -> Vec<Value> {
+fn labelled_row(name: &'static str, value: String) -> Vec<Value> {
     vec![name.into(), value.into()]
 }
 

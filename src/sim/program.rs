@@ -25,11 +25,11 @@ pub struct ProgramState {
 pub struct NodeProgram {
     /// The node.
     pub node: NodeId,
-    /// The line in which it waits or has stopped, starting at 1.
+    /// The line at which the program is waiting or has stopped, starting at 1.
     pub line: Option<usize>,
-    /// The error that has stopped it.
+    /// The error that stopped the program, if any.
     pub error: Option<ProgramError>,
-    /// A probable mistake that does not stop it.
+    /// A warning about a probable bug that does not stop the program.
     pub warning: Option<ProgramError>,
 }
 

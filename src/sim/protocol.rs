@@ -263,21 +263,21 @@ impl<P: Protocol> Cx<'_, P> {
 
     /// Returns a random number in `0..n`, drawn by the world and recorded in the step.
     pub fn pick(&mut self, n: u64) -> u64 {
-        let place = *self.draws;
+        let position = *self.draws;
         *self.draws += 1;
-        self.draw(Purpose::Node(self.me), place, n)
+        self.draw(Purpose::Node(self.me), position, n)
     }
 
     /// Like [`Cx::pick`], for the behaviour of the node's users: when they send requests, and which ones. Users have a
-    /// separate random stream, so the node's own draws do not change their behaviour. `place` is the position in that
+    /// separate random stream, so the node's own draws do not change their behaviour. `position` is the index into that
     /// stream, and is incremented.
-    pub fn pick_for_users(&mut self, place: &mut u64, n: u64) -> u64 {
-        *place += 1;
-        self.draw(Purpose::Users(self.me), *place, n)
+    pub fn pick_for_users(&mut self, position: &mut u64, n: u64) -> u64 {
+        *position += 1;
+        self.draw(Purpose::Users(self.me), *position, n)
     }
 
-    fn draw(&mut self, purpose: Purpose, place: u64, n: u64) -> u64 {
-        let drawn = Rng::new(self.seed, purpose, place).below(n);
+    fn draw(&mut self, purpose: Purpose, position: u64, n: u64) -> u64 {
+        let drawn = Rng::new(self.seed, purpose, position).below(n);
         if self.recording {
             self.effects.picks.push(drawn);
         }
@@ -293,23 +293,23 @@ impl<P: Protocol> Cx<'_, P> {
     /// Reports that a rule has fired. `because` describes the facts that triggered it, and is called only if the step
     /// is being recorded.
     pub fn fire(&mut self, rule: P::Rule, because: impl FnOnce() -> String) {
-        if self.fired(rule) {
-            let is_read = self.effects.because.len() < REASONS_MAX;
-            self.because(if is_read { because() } else { String::new() });
+        if self.record_rule(rule) {
+            let is_read = self.effects.reasons.len() < REASONS_MAX;
+            self.record_reason(if is_read { because() } else { String::new() });
         }
     }
 
     /// Records the rule, and returns whether an explanation is needed. This is separate from [`fire`](Cx::fire) to keep
     /// the code small, since `fire` is instantiated for every call site.
     #[inline(never)]
-    fn fired(&mut self, rule: P::Rule) -> bool {
+    fn record_rule(&mut self, rule: P::Rule) -> bool {
         self.effects.fired.push(rule);
         self.recording
     }
 
     #[inline(never)]
-    fn because(&mut self, because: String) {
-        self.effects.because.push(because);
+    fn record_reason(&mut self, because: String) {
+        self.effects.reasons.push(because);
     }
 
     /// Reports that this node now considers `node` failed. A node names itself when it finds a fault in itself. The
@@ -321,7 +321,7 @@ impl<P: Protocol> Cx<'_, P> {
     /// Reports that a [dormant](Protocol::is_dormant) fault in this node has an effect now. `injected_in` is the value of
     /// [`unique`](Cx::unique) in the step that injected the fault. Only the first call counts.
     pub fn activate_dormant_fault(&mut self, injected_in: StepIndex) {
-        self.effects.reports().dormant.push((injected_in, false));
+        self.effects.reports().dormant_changes.push((injected_in, false));
     }
 
     #[doc(hidden)]
@@ -332,7 +332,7 @@ impl<P: Protocol> Cx<'_, P> {
 
     /// Reports that the dormant fault injected in step `injected_in` is gone from this node.
     pub fn cure_dormant_fault(&mut self, injected_in: StepIndex) {
-        self.effects.reports().dormant.push((injected_in, true));
+        self.effects.reports().dormant_changes.push((injected_in, true));
     }
 
     #[doc(hidden)]
@@ -342,21 +342,21 @@ impl<P: Protocol> Cx<'_, P> {
     }
 
     /// Reports that [latent](Protocol::is_latent) faults of this node have an effect now. This applies to the faults
-    /// whose text starts with `words`, or to all of them if `words` is empty. Only the first call counts.
-    pub fn activate_fault(&mut self, words: impl Into<Cow<'static, str>>) {
-        self.effects.reports().activations.push(words.into());
+    /// whose text starts with `prefix`, or to all of them if `prefix` is empty. Only the first call counts.
+    pub fn activate_fault(&mut self, prefix: impl Into<Cow<'static, str>>) {
+        self.effects.reports().activations.push(prefix.into());
     }
 
-    /// Reports that a check has found one of this node's faults. `injected_in` selects a [dormant](Protocol::is_dormant)
-    /// one, and `how` describes the check.
-    pub fn detect_fault(&mut self, injected_in: Option<StepIndex>, how: String) {
-        self.effects.reports().detections.push((injected_in, how));
+    /// Reports that a check has found one of this node's faults. `injected_in` selects a
+    /// [dormant](Protocol::is_dormant) fault, and `description` describes the check.
+    pub fn detect_fault(&mut self, injected_in: Option<StepIndex>, description: String) {
+        self.effects.reports().detections.push((injected_in, description));
     }
 
     /// Reports that this node has noticed trouble without knowing its source. This counts as detecting the fault that
     /// is doing harm now, if there is one.
-    pub fn report_detection(&mut self, how: String) {
-        self.effects.reports().noticed = Some(how);
+    pub fn report_detection(&mut self, description: String) {
+        self.effects.reports().unattributed_detection = Some(description);
     }
 
     /// Reports that a request to `node` has had no answer for `waited`.
@@ -401,11 +401,12 @@ pub(super) struct Effects<P: Protocol> {
     pub saved: Option<P::Durable>,
     pub sends: Vec<(NodeId, P::Msg)>,
     pub timers: Vec<TimerEffect<P::Timer>>,
-    /// `None` after most steps. Boxed, so that those steps clear one word.
+    /// The handler's reports, which are `None` after most steps. Boxed, so that clearing them in those steps writes
+    /// only one word.
     pub reports: Option<Box<Reports>>,
     pub fired: Vec<P::Rule>,
     /// The explanation of each rule in `fired`. Empty unless the step is being recorded.
-    pub because: Vec<String>,
+    pub reasons: Vec<String>,
     pub picks: Vec<u64>,
 }
 
@@ -417,7 +418,7 @@ impl<P: Protocol> Effects<P> {
             timers: Vec::new(),
             reports: None,
             fired: Vec::new(),
-            because: Vec::new(),
+            reasons: Vec::new(),
             picks: Vec::new(),
         }
     }
@@ -429,7 +430,7 @@ impl<P: Protocol> Effects<P> {
         self.timers.clear();
         self.reports = None;
         self.fired.clear();
-        self.because.clear();
+        self.reasons.clear();
         self.picks.clear();
     }
 
@@ -443,14 +444,14 @@ impl<P: Protocol> Effects<P> {
 pub(super) struct Reports {
     pub activations: Vec<Cow<'static, str>>,
     pub detections: Vec<(Option<StepIndex>, String)>,
-    pub noticed: Option<String>,
+    pub unattributed_detection: Option<String>,
     pub timeouts: Vec<(NodeId, Span)>,
     pub doubts: Vec<NodeId>,
     pub suspicions: Vec<(NodeId, bool)>,
     /// Whether the node reported an overload.
     pub reports_overload: bool,
     /// Changes to dormant faults: the step that injected each, and whether it was cured (`true`) or activated.
-    pub dormant: Vec<(StepIndex, bool)>,
+    pub dormant_changes: Vec<(StepIndex, bool)>,
 }
 
 pub(super) enum TimerEffect<T> {
@@ -476,9 +477,9 @@ impl Roster {
         let mut ids = Vec::new();
         let mut ranges = [(0, 0); 26];
         for &(letter, count) in kinds {
-            let place = &mut ranges[letter_index(letter)];
-            assert_eq!(place.1, 0, "the letter {letter} is named twice");
-            *place = (ids.len(), usize::from(count));
+            let range = &mut ranges[letter_index(letter)];
+            assert_eq!(range.1, 0, "the letter {letter} is named twice");
+            *range = (ids.len(), usize::from(count));
             ids.extend((1..=count).map(|number| NodeId::new(letter, number)));
         }
         let peers = ids
@@ -519,8 +520,8 @@ impl Roster {
             return self.ids.iter().position(|node| *node == id);
         }
         let (start, count) = self.ranges[letter_index(id.letter())];
-        let place = usize::from(id.number()) - 1;
-        (place < count).then_some(start + place)
+        let index = usize::from(id.number()) - 1;
+        (index < count).then_some(start + index)
     }
 }
 

@@ -33,9 +33,9 @@ impl Rng {
     /// Creates the generator for position `position` in the stream that `seed` and `purpose` identify.
     pub fn new(seed: u64, purpose: Purpose, position: u64) -> Rng {
         let stream = match purpose {
-            Purpose::Link(from, to) => (1 << 48) | (from.key() << 16) | to.key(),
-            Purpose::Node(node) => (2 << 48) | node.key(),
-            Purpose::Users(node) => (4 << 48) | node.key(),
+            Purpose::Link(from, to) => (1 << 48) | (from.rng_key() << 16) | to.rng_key(),
+            Purpose::Node(node) => (2 << 48) | node.rng_key(),
+            Purpose::Users(node) => (4 << 48) | node.rng_key(),
             Purpose::Outside(what) => (3 << 48) ^ what,
         };
         let mixed = mix(mix(mix(seed) ^ stream) ^ position);

@@ -7,7 +7,7 @@ use std::ops::{Index, Range};
 use std::rc::Rc;
 
 /// Number of items per chunk. All chunks except the last are full.
-const CHUNK: usize = 128;
+const CHUNK_LEN: usize = 128;
 
 /// A vector that is cheap to clone, because clones share their chunks.
 #[derive(Clone, Debug, PartialEq)]
@@ -29,7 +29,7 @@ impl<T: Clone> SharedVec<T> {
 
     /// Returns the item at this index, or `None` if it is out of bounds.
     pub fn get(&self, index: usize) -> Option<&T> {
-        self.chunks.get(index / CHUNK)?.get(index % CHUNK)
+        self.chunks.get(index / CHUNK_LEN)?.get(index % CHUNK_LEN)
     }
 
     /// Returns the last item, if any.
@@ -64,7 +64,7 @@ impl<T: Clone> SharedVec<T> {
     /// Appends an item.
     pub fn push(&mut self, item: T) {
         match self.chunks.last_mut() {
-            Some(last) if last.len() < CHUNK => Rc::make_mut(last).push(item),
+            Some(last) if last.len() < CHUNK_LEN => Rc::make_mut(last).push(item),
             Some(_) | None => self.chunks.push(Rc::new(vec![item])),
         }
         self.len += 1;
@@ -90,12 +90,12 @@ impl<T: Clone> SharedVec<T> {
         if len >= self.len {
             return;
         }
-        self.chunks.truncate(len.div_ceil(CHUNK));
+        self.chunks.truncate(len.div_ceil(CHUNK_LEN));
         self.len = len;
         if let Some(last) = self.chunks.last_mut()
-            && !len.is_multiple_of(CHUNK)
+            && !len.is_multiple_of(CHUNK_LEN)
         {
-            Rc::make_mut(last).truncate(len % CHUNK);
+            Rc::make_mut(last).truncate(len % CHUNK_LEN);
         }
     }
 }
@@ -109,7 +109,7 @@ impl<T> Default for SharedVec<T> {
 impl<T: Clone> Index<usize> for SharedVec<T> {
     type Output = T;
     fn index(&self, index: usize) -> &T {
-        &self.chunks[index / CHUNK][index % CHUNK]
+        &self.chunks[index / CHUNK_LEN][index % CHUNK_LEN]
     }
 }
 
@@ -118,7 +118,7 @@ mod tests {
     use super::*;
     use crate::rng::{Purpose, Rng};
 
-    fn of(list: &SharedVec<u64>) -> Vec<u64> {
+    fn to_vec(list: &SharedVec<u64>) -> Vec<u64> {
         list.iter().copied().collect()
     }
 
@@ -159,9 +159,9 @@ mod tests {
             let (list, plain) = &lists[which];
             assert_eq!((list.len(), list.last()), (plain.len(), plain.last()));
         }
-        assert!(lists.iter().any(|(list, _)| list.len() > 3 * CHUNK));
+        assert!(lists.iter().any(|(list, _)| list.len() > 3 * CHUNK_LEN));
         for (list, plain) in &lists {
-            assert_eq!(&of(list), plain);
+            assert_eq!(&to_vec(list), plain);
             assert_eq!(list.get(plain.len()), None);
         }
     }
@@ -169,7 +169,7 @@ mod tests {
     #[test]
     fn a_copy_shares_the_chunks_that_are_full() {
         let mut list = SharedVec::default();
-        (0..3 * CHUNK as u64 + 1).for_each(|item| list.push(item));
+        (0..3 * CHUNK_LEN as u64 + 1).for_each(|item| list.push(item));
         let mut copy = list.clone();
         copy.push(0);
         let shared = |at: usize| Rc::ptr_eq(&list.chunks[at], &copy.chunks[at]);

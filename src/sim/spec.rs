@@ -129,7 +129,7 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         <P::Msg as crate::Message>::KINDS
     }
 
-    /// Returns whether a script that says `name` means messages of this kind.
+    /// Returns whether the message name `name` in a script matches messages of this kind.
     fn is_kind(&self, kind: &str, name: &str) -> bool {
         kind == name
     }

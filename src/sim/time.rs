@@ -110,15 +110,15 @@ impl fmt::Display for Span {
         if us < 1_000 {
             write!(f, "{us} µs")
         } else if us < 1_000_000 {
-            decimal(f, us, 1_000, "ms")
+            write_decimal(f, us, 1_000, "ms")
         } else {
-            decimal(f, us, 1_000_000, "s")
+            write_decimal(f, us, 1_000_000, "s")
         }
     }
 }
 
 /// Writes `us / unit` with at most two decimals and no trailing zeros.
-fn decimal(f: &mut fmt::Formatter<'_>, us: u64, unit: u64, name: &str) -> fmt::Result {
+fn write_decimal(f: &mut fmt::Formatter<'_>, us: u64, unit: u64, name: &str) -> fmt::Result {
     let hundredths = (us % unit) * 100 / unit;
     match (hundredths / 10, hundredths % 10) {
         (0, 0) => write!(f, "{} {name}", us / unit),
@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn times_read_naturally() {
+    fn times_and_spans_are_formatted_with_their_units() {
         assert_eq!(Time(1_250_000).to_string(), "1.250 s");
         assert_eq!(Time(1_250_001).to_string(), "1.250001 s");
         assert_eq!(Span(250).to_string(), "250 µs");

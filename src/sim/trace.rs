@@ -34,7 +34,7 @@ pub struct Step {
     /// The rules of the protocol that fired, in order.
     pub fired: Vec<Firing>,
     /// The messages that were sent, including duplicates made by the network.
-    pub sent: Vec<Sent>,
+    pub sent: Vec<SentMessage>,
     /// The differences in the node's view before and after the step.
     pub changes: Vec<Change>,
     /// The timers that were set, each with its range and the drawn delay.
@@ -132,7 +132,7 @@ pub struct Firing {
 
 /// A message that a step sent.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct Sent {
+pub struct SentMessage {
     /// The message's addresses, times and content.
     pub message: Envelope,
     /// The outcome that was drawn for the message when it was sent.

@@ -21,12 +21,12 @@ pub fn the_corrected_variant_survives_an_adversary_and_recovers(suite: &Suite) {
         let attacked = attack(&setup, seed, plan).expect("the setup is valid");
         acts += attacked.acts.len() as u64;
         unjudged += u64::from(gave_up_on_linearizability(&attacked));
-        assert_unbroken(&attacked);
+        assert_no_violation(&attacked);
         assert_recovers(suite, &setup, attacked);
     }
     // The test proves nothing if most of the adversary's actions are rejected.
     assert!(acts > 10 * played.len() as u64, "{}: only {acts} actions", lab.id);
-    // Nor does it if many runs had too many concurrent operations to check linearizability.
+    // The test also proves nothing if many runs had too many concurrent operations to check linearizability.
     let (id, all) = (lab.id, played.len() as u64);
     assert!(
         unjudged <= 1 + all / 10,
@@ -79,7 +79,7 @@ fn gave_up_on_linearizability(attacked: &AttackResult) -> bool {
 }
 
 /// Panics with a shrunk script if the attack broke an invariant.
-pub fn assert_unbroken(attacked: &AttackResult) {
+pub fn assert_no_violation(attacked: &AttackResult) {
     if let Some(failure) = &attacked.failure {
         let small = shrink(failure);
         let violation = &small.violation;
@@ -130,7 +130,7 @@ const SAMPLES: u64 = 60;
 const SAMPLE_MS: u64 = 497;
 
 /// Plays one period, and returns in how many of the [`SAMPLES`] the goal held.
-fn count_samples(run: &mut dyn Run, goal: &str) -> u64 {
+fn count_goal_samples(run: &mut dyn Run, goal: &str) -> u64 {
     let mut holds_next = || {
         let end = run.now() + Span::from_ms(SAMPLE_MS);
         run_until(run, end);
@@ -145,20 +145,20 @@ fn count_samples(run: &mut dyn Run, goal: &str) -> u64 {
 /// with a run without faults: see [`Suite::steady_percent`].
 fn assert_recovers(suite: &Suite, setup: &Setup, mut attacked: AttackResult) {
     let goal = suite.lab.recovers_to;
-    let undisturbed = count_samples(&mut *setup.start().expect("the setup is valid"), goal);
+    let undisturbed = count_goal_samples(&mut *setup.start().expect("the setup is valid"), goal);
     for input in healing(&*attacked.run, setup) {
         attacked.act(input);
     }
     let deadline = attacked.run.now() + suite.recovers_within;
     loop {
         let started = attacked.run.now();
-        let held = count_samples(&mut *attacked.run, goal);
+        let held = count_goal_samples(&mut *attacked.run, goal);
         attacked.failure = attacked.run.violations().first().cloned().map(|violation| Failure {
             setup: setup.clone(),
             acts: attacked.acts.clone(),
             violation,
         });
-        assert_unbroken(&attacked);
+        assert_no_violation(&attacked);
         if held > 0 && held * 100 >= undisturbed * suite.steady_percent {
             return;
         }

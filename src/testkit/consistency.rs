@@ -8,14 +8,14 @@ use faultline_kit::{Lab, Run, Setup};
 use faultline_play::compare::{Comparison, Kind, SideSetup};
 use faultline_play::narrate::Narrator;
 use faultline_play::search::{self, Attack, attack};
-use faultline_play::words::brief;
+use faultline_play::words::format_span;
 use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{FaultId, Scene, Service, Span, Step, Time};
 
 use crate::Suite;
 use crate::content::all_scripts;
-use crate::ranges::contradiction;
+use crate::ranges::strip_contradiction;
 
 /// The whole scene is checked at this interval in steps, and whenever a fault changes its stage.
 const CHECK_EVERY_STEPS: u64 = 100;
@@ -26,31 +26,31 @@ struct Observations {
     /// The stages of each fault according to the steps, from which the log and the exports are built.
     stages: BTreeMap<FaultId, Vec<FaultStage>>,
     /// Whether the service had failed before this step.
-    failed: bool,
+    had_failed: bool,
     inconsistency: Option<String>,
 }
 
 impl Observations {
     fn new(lab: &'static Lab) -> Observations {
         let narrator = Narrator::new(lab);
-        Observations { narrator, stages: BTreeMap::new(), failed: false, inconsistency: None }
+        Observations { narrator, stages: BTreeMap::new(), had_failed: false, inconsistency: None }
     }
 
-    fn follow(&mut self, step: &Step, run: &dyn Run) {
+    fn observe(&mut self, step: &Step, run: &dyn Run) {
         for change in &step.faults {
             if let Some(fault) = change.fault {
                 self.stages.entry(fault).or_default().push(change.stage);
             }
         }
         let failed = run.service().failed;
-        if self.inconsistency.is_none() && (failed != self.failed || !step.faults.is_empty()) {
+        if self.inconsistency.is_none() && (failed != self.had_failed || !step.faults.is_empty()) {
             self.inconsistency = self.narration_error(step, &run.service());
         }
-        self.failed = failed;
+        self.had_failed = failed;
         let is_due = !step.faults.is_empty() || step.index.is_multiple_of(CHECK_EVERY_STEPS);
         if self.inconsistency.is_none() && is_due {
             let scene = run.scene();
-            let inconsistency = contradiction(&scene).or_else(|| shading_error(&scene));
+            let inconsistency = strip_contradiction(&scene).or_else(|| shading_error(&scene));
             self.inconsistency = inconsistency.or_else(|| self.stage_error(&scene));
         }
     }
@@ -112,10 +112,10 @@ fn shading_error(scene: &Scene) -> Option<String> {
     (!drawn.eq(present)).then(|| format!("at {} {:?}", scene.time, diagram.faults))
 }
 
-fn inconsistency(script: &Script, steps: u64) -> Option<String> {
+fn find_inconsistency(script: &Script, steps: u64) -> Option<String> {
     let mut observed = Observations::new(script.setup.lab());
     let limits = Limits { steps, ..Limits::default() };
-    watch_script(script, limits, &mut |step, run| observed.follow(step, run))
+    watch_script(script, limits, &mut |step, run| observed.observe(step, run))
         .expect("the script is valid");
     observed.inconsistency.map(|inconsistency| format!("{script}\n{inconsistency}"))
 }
@@ -124,7 +124,7 @@ fn inconsistency(script: &Script, steps: u64) -> Option<String> {
 pub fn all_views_agree_in_every_script(suite: &Suite) {
     let scripts = all_scripts(suite.lab).into_iter();
     let inconsistency: Vec<String> =
-        scripts.filter_map(|script| inconsistency(&script, 20_000)).collect();
+        scripts.filter_map(|script| find_inconsistency(&script, 20_000)).collect();
     assert!(
         inconsistency.is_empty(),
         "{} problems:\n{}",
@@ -142,7 +142,10 @@ pub fn all_views_agree_under_random_faults(suite: &Suite) {
         let plan = Attack { time: Span::from_secs(4), pace: Span::from_ms(150), wipe: false };
         let attacked = attack(&setup, seed, plan).expect("the setup is valid");
         let script = search::script(&setup, &attacked.acts, attacked.run.now());
-        found.extend(inconsistency(&script.parse().expect("the generated script parses"), 20_000));
+        found.extend(find_inconsistency(
+            &script.parse().expect("the generated script parses"),
+            20_000,
+        ));
     }
     assert!(found.is_empty(), "{} problems:\n{}", found.len(), found.join("\n\n"));
 }
@@ -162,7 +165,7 @@ pub fn downtime_equals_the_shaded_time(suite: &Suite) {
         let counted = &counted.expect("every lab has users").cells[0].text;
         let shaded = diagram(&runs.session(0).scene()).failing;
         let shaded = shaded.iter().fold(Span::ZERO, |sum, it| sum + it.to.since(it.from));
-        let shaded = if shaded == Span::ZERO { "0 ms".to_string() } else { brief(shaded) };
+        let shaded = if shaded == Span::ZERO { "0 ms".to_string() } else { format_span(shaded) };
         if *counted != shaded {
             inconsistency.push(format!("{}/{}: {counted}, not {shaded}", lab.id, story.id));
         }

@@ -44,11 +44,11 @@ pub fn names_are_unique(suite: &Suite) {
     assert_distinct(id, "flaw", witnesses(lab).map(|(_, witness)| witness.flaw));
 }
 
-fn assert_distinct<'a>(place: &str, what: &str, names: impl Iterator<Item = &'a str>) {
+fn assert_distinct<'a>(lab_id: &str, kind: &str, names: impl Iterator<Item = &'a str>) {
     let mut seen = BTreeSet::new();
     for name in names {
-        assert!(!name.is_empty(), "{place} has a {what} without a name");
-        assert!(seen.insert(name), "{place} has the {what} {name} twice");
+        assert!(!name.is_empty(), "{lab_id} has a {kind} without a name");
+        assert!(seen.insert(name), "{lab_id} has the {kind} {name} twice");
     }
 }
 
@@ -171,10 +171,15 @@ pub fn witnesses_distinguish_every_variant(suite: &Suite) {
     }
     for (variant, witness) in witnesses(lab) {
         let place = format!("{} {} {}", lab.id, variant, witness.flaw);
-        let broken = play_with(lab, witness, variant);
-        assert!(breaks(lab, witness, &broken), "{place} does not break `{}`", witness.breaks);
-        let corrected = play_with(lab, witness, lab.variants[0].name);
-        let kept = !breaks(lab, witness, &corrected) && corrected.violations.is_empty();
+        let broken = play_witness(lab, witness, variant);
+        assert!(
+            breaks_witness_target(lab, witness, &broken),
+            "{place} does not break `{}`",
+            witness.breaks
+        );
+        let corrected = play_witness(lab, witness, lab.variants[0].name);
+        let kept =
+            !breaks_witness_target(lab, witness, &corrected) && corrected.violations.is_empty();
         assert!(kept, "{place}: corrected breaks {:#?}", corrected.violations);
     }
 }
@@ -186,13 +191,13 @@ fn witnesses(lab: &'static Lab) -> impl Iterator<Item = (&'static str, &'static 
     lab.variants.iter().flat_map(of)
 }
 
-fn play_with(lab: &'static Lab, witness: &Witness, variant: &str) -> Outcome {
+fn play_witness(lab: &'static Lab, witness: &Witness, variant: &str) -> Outcome {
     let mut script = parse(lab, witness.flaw, witness.script);
     script.setup.set_variant(variant).expect("the lab has this variant");
     run_script(&script, Limits::default()).expect("the script is valid")
 }
 
-fn breaks(lab: &Lab, witness: &Witness, outcome: &Outcome) -> bool {
+fn breaks_witness_target(lab: &Lab, witness: &Witness, outcome: &Outcome) -> bool {
     let named = |claims: &[Definition]| claims.iter().any(|claim| claim.name == witness.breaks);
     if named(lab.invariants) {
         outcome.has_broken(witness.breaks)

@@ -15,22 +15,23 @@ struct ObservedOutcomes {
     /// For each goal, whether it has ever held and whether it has ever failed.
     goals: BTreeMap<&'static str, (bool, bool)>,
     /// The selectors that have matched a node.
-    found: BTreeSet<&'static str>,
-    broken: BTreeSet<&'static str>,
+    matched_selectors: BTreeSet<&'static str>,
+    broken_invariants: BTreeSet<&'static str>,
     stages: BTreeSet<FaultStage>,
 }
 
 impl ObservedOutcomes {
-    fn watch(&mut self, lab: &'static Lab, script: &Script) {
-        let outcome = watch_script(script, Limits::default(), &mut |_, run| self.look(lab, run))
+    fn record_script(&mut self, lab: &'static Lab, script: &Script) {
+        let outcome = watch_script(script, Limits::default(), &mut |_, run| self.observe(lab, run))
             .expect("the script is valid");
-        self.broken.extend(outcome.violations.iter().map(|violation| violation.invariant));
+        self.broken_invariants
+            .extend(outcome.violations.iter().map(|violation| violation.invariant));
         for fault in outcome.run.faults() {
             self.stages.extend(fault.history.iter().map(|reached| reached.stage));
         }
     }
 
-    fn look(&mut self, lab: &'static Lab, run: &dyn Run) {
+    fn observe(&mut self, lab: &'static Lab, run: &dyn Run) {
         for goal in lab.goals {
             let (held, failed) = self.goals.entry(goal.name).or_default();
             if !(*held && *failed) {
@@ -40,8 +41,9 @@ impl ObservedOutcomes {
             }
         }
         for selector in lab.selectors {
-            if !self.found.contains(selector.name) && run.find(selector.name).is_some() {
-                self.found.insert(selector.name);
+            if !self.matched_selectors.contains(selector.name) && run.find(selector.name).is_some()
+            {
+                self.matched_selectors.insert(selector.name);
             }
         }
     }
@@ -53,7 +55,7 @@ pub fn scripts_exercise_every_check_and_fault_stage(suite: &Suite) {
     let mut idle = Vec::new();
     let lab = suite.lab;
     let mut seen = ObservedOutcomes::default();
-    all_scripts(lab).iter().for_each(|script| seen.watch(lab, script));
+    all_scripts(lab).iter().for_each(|script| seen.record_script(lab, script));
     let mut say = |what: String| idle.push(format!("{}: {what}", lab.id));
     for (goal, (held, failed)) in &seen.goals {
         if !held {
@@ -63,10 +65,10 @@ pub fn scripts_exercise_every_check_and_fault_stage(suite: &Suite) {
             say(format!("the goal `{goal}` always holds"));
         }
     }
-    for selector in lab.selectors.iter().filter(|it| !seen.found.contains(it.name)) {
+    for selector in lab.selectors.iter().filter(|it| !seen.matched_selectors.contains(it.name)) {
         say(format!("`{}` never matches a node", selector.name));
     }
-    for invariant in lab.invariants.iter().filter(|it| !seen.broken.contains(it.name)) {
+    for invariant in lab.invariants.iter().filter(|it| !seen.broken_invariants.contains(it.name)) {
         say(format!("nothing breaks `{}`", invariant.name));
     }
     for stage in

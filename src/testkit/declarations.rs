@@ -9,7 +9,7 @@ use faultline_sim::{Cause, Input, NodeId, Step, Time};
 use crate::Suite;
 
 /// Number of steps, and of request ids, that are searched for a request in progress.
-const REQUEST_SEARCH: (usize, u64) = (200, 20);
+const REQUEST_SEARCH_LIMITS: (usize, u64) = (200, 20);
 
 /// Checks that [`Lab::topics`] lists exactly the topics that the lab's scenarios and parameters cover.
 pub fn topics_match_the_scenarios(suite: &Suite) {
@@ -55,7 +55,7 @@ enum Reaction {
 }
 
 impl Reaction {
-    fn of(step: &Step) -> Reaction {
+    fn from_step(step: &Step) -> Reaction {
         let is_idle = step.sent.is_empty() && step.changes.is_empty() && step.timers.is_empty();
         if is_idle && !step.saved { Reaction::Ignores } else { Reaction::Acts }
     }
@@ -140,7 +140,7 @@ fn reactions_during_requests(
     input: MakeInput,
 ) -> BTreeMap<NodeId, Reaction> {
     let (mut run, mut reactions) = (run.snapshot(), BTreeMap::new());
-    let ((steps, ids), example) = (REQUEST_SEARCH, definition.example());
+    let ((steps, ids), example) = (REQUEST_SEARCH_LIMITS, definition.example());
     for _ in 0..steps {
         let Some(node) = run.step().and_then(|step| step.node) else { continue };
         for id in 1..=ids {
@@ -162,7 +162,7 @@ fn record_reaction(
     if *strongest != Reaction::Acts
         && let Ok(step) = run.snapshot().apply(input)
     {
-        *strongest = Reaction::of(&step).max(*strongest);
+        *strongest = Reaction::from_step(&step).max(*strongest);
     }
 }
 

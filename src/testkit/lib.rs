@@ -7,7 +7,8 @@
 //!
 //! Fields of [`Suite`] may follow: `lab_tests!(LAB, recovers_within: Span::from_secs(600))`.
 //!
-//! A lab's own tests can use [`story`] to inspect the steps of a script, and [`effort`] to do more work in a full test
+//! A lab's own tests can use [`played_script`] to inspect the steps of a script, and [`effort`] to do more work in a
+//! full test
 //! run:
 //!
 //! ```
@@ -22,9 +23,9 @@ pub mod content;
 pub mod coverage;
 pub mod declarations;
 pub mod pictures;
+pub mod played_script;
 pub mod ranges;
 pub mod setups;
-pub mod story;
 pub mod verdicts;
 
 use faultline_kit::{Lab, Setup};
@@ -45,7 +46,8 @@ pub struct Suite {
     pub steady_percent: u64,
     /// Changes further parameters of the adversary's setups, depending on their seed.
     pub vary: fn(&mut Setup),
-    /// Selects the choices whose combinations the adversary enumerates. It draws the others at random.
+    /// Returns whether the adversary enumerates all values of the named choice parameter. It draws the other choices at
+    /// random.
     pub is_enumerated: fn(&str) -> bool,
     /// Whether a share of the clients may be harmed without that being a failure.
     pub has_error_budget: bool,

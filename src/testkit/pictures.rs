@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use faultline_draw::Rect;
 use faultline_draw::stage::{
-    Key, Look, Mark, MarkShape, Paint, Picture, SHRINKS_TO, Sign, fit_to_area,
+    Key, Look, Mark, MarkShape, Paint, Picture, Sign, ZOOM_MIN, fit_to_area,
 };
 use faultline_play::search::{Attack, attack};
 use faultline_play::{Script, Session};
@@ -16,7 +16,7 @@ use crate::{Suite, effort};
 const STAGE_SIZES: [(f64, f64); 4] =
     [(1_376.0, 520.0), (976.0, 400.0), (358.0, 470.0), (600.0, 400.0)];
 
-/// Applies [`check`] at evenly spaced times of every scenario.
+/// Applies [`picture_problems`] at evenly spaced times of every scenario.
 pub fn every_scenario_has_a_readable_and_truthful_picture(suite: &Suite) {
     let mut problems = BTreeSet::new();
     for scenario in suite.lab.scenarios {
@@ -27,16 +27,16 @@ pub fn every_scenario_has_a_readable_and_truthful_picture(suite: &Suite) {
             session.seek_time(Time(end.0 * moment / count));
             let scene = session.scene();
             problems.extend(
-                check(&scene, true)
+                picture_problems(&scene, true)
                     .into_iter()
                     .map(|problem| format!("{} at {}: {problem}", scenario.id, scene.time)),
             );
         }
     }
-    report(&problems);
+    assert_no_problems(&problems);
 }
 
-/// Applies [`check`] to the scenes that random faults produce.
+/// Applies [`picture_problems`] to the scenes that random faults produce.
 pub fn under_attack_the_picture_stays_readable_and_truthful(suite: &Suite) {
     let mut problems = BTreeSet::new();
     for seed in 0..effort(12, 120) {
@@ -48,22 +48,22 @@ pub fn under_attack_the_picture_stays_readable_and_truthful(suite: &Suite) {
         let setup = suite.setup(seed);
         let attacked = attack(&setup, seed, plan).expect("the setup is valid");
         problems.extend(
-            check(&attacked.run.scene(), false)
+            picture_problems(&attacked.run.scene(), false)
                 .into_iter()
                 .map(|problem| format!("{setup}: {problem}")),
         );
     }
-    report(&problems);
+    assert_no_problems(&problems);
 }
 
-fn report(problems: &BTreeSet<String>) {
+fn assert_no_problems(problems: &BTreeSet<String>) {
     let first: Vec<&str> = problems.iter().take(20).map(String::as_str).collect();
     assert!(problems.is_empty(), "{} problems:\n{}", problems.len(), first.join("\n"));
 }
 
 /// Returns the problems in a scene's picture at each tested size. With `must_fit`, as for scenarios, it must also fit
 /// the height.
-pub fn check(scene: &Scene, must_fit: bool) -> Vec<String> {
+pub fn picture_problems(scene: &Scene, must_fit: bool) -> Vec<String> {
     if scene.stage.parts.is_empty() {
         return Vec::new();
     }
@@ -72,9 +72,7 @@ pub fn check(scene: &Scene, must_fit: bool) -> Vec<String> {
         let picture = fit_to_area(scene, None, (width, height));
         let mut own = [readability_errors(&picture), accuracy_errors(scene, &picture)].concat();
         if picture.width * picture.zoom > width + 1.0
-            || must_fit
-                && picture.zoom == SHRINKS_TO
-                && picture.height * picture.zoom > height + 1.0
+            || must_fit && picture.zoom == ZOOM_MIN && picture.height * picture.zoom > height + 1.0
         {
             own.push(format!("it needs {:.0}×{:.0}", picture.width, picture.height));
         }
@@ -97,7 +95,7 @@ fn readability_errors(picture: &Picture) -> Vec<String> {
         .map(|mark| format!("{:?} {:?} leaves the picture", mark.key, text(mark).map(|it| it.1)))
         .collect();
     for (index, (area, text)) in texts.iter().enumerate() {
-        let covered = texts[index + 1..].iter().filter(|(other, _)| area.meets(other));
+        let covered = texts[index + 1..].iter().filter(|(other, _)| area.overlaps(other));
         problems.extend(covered.map(|(_, other)| format!("“{text}” overlaps “{other}”")));
     }
     let mut keys = BTreeSet::new();

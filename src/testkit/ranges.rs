@@ -11,7 +11,7 @@ use faultline_sim::{Scene, Span, Time};
 use crate::{Suite, seeds};
 
 /// Returns the number of random setups for each lab.
-fn setups() -> u64 {
+fn random_setup_count() -> u64 {
     seeds().div_ceil(10).max(25)
 }
 
@@ -19,12 +19,12 @@ fn setups() -> u64 {
 const STEPS_MAX: u64 = 4_000;
 
 /// Parameters that randomly lose or delay messages, and so cause false suspicions.
-const RANDOM_PARAMS: [&str; 2] = ["loss_percent", "jitter_ms"];
+const NETWORK_NOISE_PARAMS: [&str; 2] = ["loss_percent", "jitter_ms"];
 
 /// Returns the setup without message loss or random delay.
 fn without_randomness(mut setup: Setup) -> Setup {
     let lab = setup.lab();
-    for name in RANDOM_PARAMS.iter().filter(|name| lab.param(name).is_some()) {
+    for name in NETWORK_NOISE_PARAMS.iter().filter(|name| lab.param(name).is_some()) {
         setup.set_param(name, 0).expect("the value is within range");
     }
     if lab.param("latency_ms_min").is_some() {
@@ -38,8 +38,8 @@ fn without_randomness(mut setup: Setup) -> Setup {
 fn random_setup(lab: &'static Lab, seed: u64, is_deterministic: bool) -> Setup {
     let one = |attempt: u64| {
         let mut setup = Setup::new(lab, seed);
-        for (place, param) in (0..).zip(lab.params) {
-            let mut rng = Rng::new(seed, Purpose::Outside(200 + place), attempt);
+        for (index, param) in (0..).zip(lab.params) {
+            let mut rng = Rng::new(seed, Purpose::Outside(200 + index), attempt);
             let (least, greatest) = param.range;
             // Keep half of the parameters at their defaults, or almost no combination would be valid.
             if rng.below(2) == 0 {
@@ -57,7 +57,7 @@ fn random_setup(lab: &'static Lab, seed: u64, is_deterministic: bool) -> Setup {
 }
 
 /// Returns an error if the fault strip contradicts the state of the service.
-pub fn contradiction(scene: &Scene) -> Option<String> {
+pub fn strip_contradiction(scene: &Scene) -> Option<String> {
     let fails = |fault| {
         let row = strip_row(Some(fault));
         let is = |stage| row.cells.iter().any(|it| it.stage == stage && it.reached.is_some());
@@ -76,14 +76,14 @@ pub fn contradiction(scene: &Scene) -> Option<String> {
 }
 
 /// Returns the valid setups with one parameter at its minimum or maximum, plus random combinations.
-fn setups_at_rest(lab: &'static Lab) -> Vec<Setup> {
+fn fault_free_setups(lab: &'static Lab) -> Vec<Setup> {
     let alone = |param: &Param, value: u64| {
         let mut setup = Setup::new(lab, 1);
         setup.set_param(param.name, value).expect("the value is within range");
         without_randomness(setup)
     };
     let ends = lab.params.iter().flat_map(|it| [alone(it, it.range.0), alone(it, it.range.1)]);
-    let mixed = (0..setups()).map(|seed| random_setup(lab, seed, true));
+    let mixed = (0..random_setup_count()).map(|seed| random_setup(lab, seed, true));
     ends.filter(|setup| setup.start().is_ok()).chain(mixed).collect()
 }
 
@@ -99,14 +99,14 @@ pub fn problem_without_faults(setup: &Setup) -> Option<String> {
         scene.false_alarms.first().filter(|_| !has_initial_fault).map(|it| format!("{it:?}"));
     let restarted = run.holds("no-restart") == Some(false);
     let restarted = restarted.then(|| "a server is restarted".to_string());
-    violated.or(alarm).or(restarted).or_else(|| contradiction(&scene))
+    violated.or(alarm).or(restarted).or_else(|| strip_contradiction(&scene))
 }
 
 /// Checks [`problem_without_faults`] for extreme and random parameter values.
 pub fn no_alarm_is_raised_without_faults(suite: &Suite) {
     let mut problems = Vec::new();
     let lab = suite.lab;
-    for setup in setups_at_rest(lab) {
+    for setup in fault_free_setups(lab) {
         problems.extend(problem_without_faults(&setup).map(|it| format!("{setup}: {it}")));
     }
     assert!(problems.is_empty(), "{} problems:\n{}", problems.len(), problems.join("\n"));
@@ -116,7 +116,7 @@ pub fn no_alarm_is_raised_without_faults(suite: &Suite) {
 pub fn the_strip_matches_the_service_under_random_faults(suite: &Suite) {
     let mut problems = Vec::new();
     let lab = suite.lab;
-    for seed in 0..setups() {
+    for seed in 0..random_setup_count() {
         let setup = random_setup(lab, seed, false);
         let plan = Attack { time: Span::from_secs(3), pace: Span::from_ms(150), wipe: false };
         let mut attacked = attack(&setup, seed, plan).expect("the setup is valid");
@@ -126,7 +126,7 @@ pub fn the_strip_matches_the_service_under_random_faults(suite: &Suite) {
         }
         for _ in 0..20 {
             let scene = attacked.run.scene();
-            if let Some(it) = contradiction(&scene) {
+            if let Some(it) = strip_contradiction(&scene) {
                 problems.push(format!("{setup}: {it}"));
                 break;
             }

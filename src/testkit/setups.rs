@@ -11,7 +11,7 @@ impl Suite {
     /// Returns the setup for this seed. It is always valid.
     pub fn setup(&self, seed: u64) -> Setup {
         let mut setup = (0..)
-            .map(|attempt| self.choose(seed, attempt))
+            .map(|attempt| self.setup_with_choices(seed, attempt))
             .find(|setup| setup.start().is_ok())
             .expect("some combination of choices is valid");
         for name in ["nodes", "clients", "members", "workers", "monitors", "layers"] {
@@ -27,7 +27,7 @@ impl Suite {
     }
 
     /// Returns a setup with one combination of the lab's choices, which may be invalid.
-    fn choose(&self, seed: u64, attempt: u64) -> Setup {
+    fn setup_with_choices(&self, seed: u64, attempt: u64) -> Setup {
         let mut setup = Setup::new(self.lab, seed);
         let params = self.lab.params.iter().enumerate();
         // A stride that is coprime to the number of combinations visits all of them.
@@ -46,12 +46,13 @@ impl Suite {
         setup
     }
 
-    /// Returns the seeds that the adversary plays: the first [`seeds`], and later ones that add a pair of choices.
+    /// Returns the seeds that the adversary runs: the first [`seeds`], plus each later seed that covers a new pair of
+    /// choices.
     pub fn played_seeds(&self) -> Vec<u64> {
         let mut covered = BTreeSet::new();
         let is_played = |seed: &u64| {
             let before = covered.len();
-            covered.extend(pairs(&self.setup(*seed)));
+            covered.extend(choice_pairs(&self.setup(*seed)));
             *seed < seeds() || covered.len() > before
         };
         (0..seeds().max(FULL_SEEDS)).filter(is_played).collect()
@@ -59,7 +60,7 @@ impl Suite {
 }
 
 /// Two parameter names, each with a value.
-type Pair = [(&'static str, u64); 2];
+type ChoicePair = [(&'static str, u64); 2];
 
 /// Returns every pair of the lab's choice parameters.
 fn param_pairs(setup: &Setup) -> Vec<[&'static Param; 2]> {
@@ -68,7 +69,7 @@ fn param_pairs(setup: &Setup) -> Vec<[&'static Param; 2]> {
     (0..choices.len()).flat_map(with_later).map(|(index, later)| [choices[index], later]).collect()
 }
 
-fn pairs(setup: &Setup) -> Vec<Pair> {
+fn choice_pairs(setup: &Setup) -> Vec<ChoicePair> {
     let chosen = |param: &Param| (param.name, setup.param(param.name));
     param_pairs(setup).into_iter().map(|params| params.map(chosen)).collect()
 }
@@ -76,9 +77,10 @@ fn pairs(setup: &Setup) -> Vec<Pair> {
 /// Checks that the seeds of this test run cover every pair of choices.
 pub fn the_adversary_plays_every_pair_of_choices(suite: &Suite) {
     let setups: Vec<_> = suite.played_seeds().into_iter().map(|seed| suite.setup(seed)).collect();
-    let covered: BTreeSet<Pair> = setups.iter().flat_map(pairs).collect();
+    let covered: BTreeSet<ChoicePair> = setups.iter().flat_map(choice_pairs).collect();
     for [first, second] in param_pairs(&setups[0]) {
-        let is_of_both = |pair: &&Pair| pair.map(|(name, _)| name) == [first.name, second.name];
+        let is_of_both =
+            |pair: &&ChoicePair| pair.map(|(name, _)| name) == [first.name, second.name];
         let missing =
             first.choices.len() * second.choices.len() - covered.iter().filter(is_of_both).count();
         // A lab may reject one pair, such as a lease without CheckQuorum.

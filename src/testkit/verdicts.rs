@@ -16,7 +16,7 @@ const REQUIRED_FAULTS: [&str; 5] = [" crash ", " restart ", " pause ", " partiti
 const RELAPSE_WINDOW: Span = Span::from_ms(500);
 
 /// Returns the script of a line of `verdicts.txt`: `SETUP | LINE; LINE; WAIT => CONDITION, CONDITION`.
-fn script_of(lab: &str, seed: u64, row: &str) -> Script {
+fn row_script(lab: &str, seed: u64, row: &str) -> Script {
     let parts = row.split_once("| ").zip(row.rsplit_once(" => "));
     let ((setup, _), (before, conditions)) = parts.unwrap_or_else(|| panic!("malformed: {row}"));
     let lines = before[setup.len() + 2..].replace("; ", "\n");
@@ -27,13 +27,13 @@ fn script_of(lab: &str, seed: u64, row: &str) -> Script {
 
 /// Detects a recovery that is followed by a failure without any new action.
 #[derive(Default)]
-struct Relapses {
+struct RelapseDetector {
     recovered_at: Option<Time>,
-    found: Option<String>,
+    problem: Option<String>,
 }
 
-impl Relapses {
-    fn follow(&mut self, step: &Step) {
+impl RelapseDetector {
+    fn observe(&mut self, step: &Step) {
         if matches!(step.cause, Cause::Input { .. }) {
             self.recovered_at = None;
         }
@@ -41,7 +41,7 @@ impl Relapses {
             match (change.stage, self.recovered_at) {
                 (FaultStage::Recovered, _) => self.recovered_at = Some(step.time),
                 (FaultStage::Failure, Some(at)) if step.time.since(at) < RELAPSE_WINDOW => {
-                    self.found =
+                    self.problem =
                         Some(format!("recovered at {at}, and failing again at {}", step.time));
                 }
                 _ => {}
@@ -60,11 +60,12 @@ pub fn common_faults_have_the_expected_verdicts(suite: &Suite) {
     let mut mismatch = Vec::new();
     for row in rows {
         let problems = (1..=effort(3, 10)).find_map(|seed| {
-            let (script, mut relapses) = (script_of(suite.lab.id, seed, row), Relapses::default());
+            let (script, mut relapses) =
+                (row_script(suite.lab.id, seed, row), RelapseDetector::default());
             let outcome =
-                watch_script(&script, Limits::default(), &mut |step, _| relapses.follow(step));
+                watch_script(&script, Limits::default(), &mut |step, _| relapses.observe(step));
             let problems = outcome.expect("the setup is valid").problems.into_iter();
-            let problems: Vec<_> = problems.map(|it| it.message).chain(relapses.found).collect();
+            let problems: Vec<_> = problems.map(|it| it.message).chain(relapses.problem).collect();
             (!problems.is_empty())
                 .then(|| format!("{row}\n  seed {seed}: {}", problems.join("\n  ")))
         });
@@ -103,14 +104,14 @@ pub fn no_goal_or_selector_hides_a_verdict(suite: &Suite) {
 
 /// Compares the strip with the clients' record after every step of a run.
 #[derive(Default)]
-struct Audit {
+struct HarmAudit {
     has_error_budget: bool,
     harmed: u64,
     mismatch: Option<String>,
 }
 
-impl Audit {
-    fn follow(&mut self, step: &Step, run: &dyn Run) {
+impl HarmAudit {
+    fn observe(&mut self, step: &Step, run: &dyn Run) {
         let harmed = run.requests().expect("every lab has a log").history().totals().harmed();
         let is_harmed_now = std::mem::replace(&mut self.harmed, harmed) < harmed;
         let says_failure = step.faults.iter().any(|change| change.stage == FaultStage::Failure);
@@ -141,10 +142,10 @@ pub fn a_failure_is_reported_exactly_when_clients_are_harmed(suite: &Suite) {
         let text = search::script(&setup, &attacked.acts, attacked.run.now());
         let (script, mut audit) = (
             text.parse().expect("the generated script parses"),
-            Audit { has_error_budget: suite.has_error_budget, ..Audit::default() },
+            HarmAudit { has_error_budget: suite.has_error_budget, ..HarmAudit::default() },
         );
         let limits = Limits { steps: 10_000, ..Limits::default() };
-        watch_script(&script, limits, &mut |step, run| audit.follow(step, run))
+        watch_script(&script, limits, &mut |step, run| audit.observe(step, run))
             .expect("the setup is valid");
         assert_eq!(audit.mismatch, None, "{text}");
     }

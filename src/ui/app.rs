@@ -11,18 +11,18 @@ use faultline_play::link::{is_packed, unpack};
 use faultline_play::narrate::capital;
 
 use super::browser;
-use super::chunk::{AnyChunk, Chunk, drawn, later};
+use super::chunk::{AnyChunk, Chunk, lazy_render, lazy_view};
 use super::diagnostics::DIAGNOSTICS;
 use super::embed::EMBED;
 use super::home::{FRONT, HomeProps};
 use super::import;
 use super::labs;
 use super::lesson::{GRADE, LESSON};
-use super::parts::{Icon, icon_button};
 use super::player::{self, COMPARE, PlayerUrl};
-use super::route::{Query, Route, known_labs, listed};
+use super::route::{Query, Route, find_listing, known_labs};
 use super::settings::Settings;
 use super::teach;
+use super::widgets::{Icon, icon_button};
 
 /// The event that tells `assets/stills.js` to save the scroll position and the focus.
 const MOUNT_EVENT: &str = "faultline-mount";
@@ -33,8 +33,8 @@ const MOUNT_EVENT: &str = "faultline-mount";
 /// loading indicator appears in between.
 pub fn mount() {
     spawn_local(async {
-        while let Some(chunk) = chunk_behind_still().filter(|chunk| !chunk.is_loaded()) {
-            // The page tries once more, and reports the error.
+        while let Some(chunk) = chunk_for_static_page().filter(|chunk| !chunk.is_loaded()) {
+            // If the fetch fails, mount anyway: the page retries once and reports the error.
             if !chunk.fetch().await {
                 break;
             }
@@ -47,7 +47,7 @@ pub fn mount() {
 }
 
 /// Returns the chunk that the current route needs, if the route has a static version.
-fn chunk_behind_still() -> Option<&'static dyn AnyChunk> {
+fn chunk_for_static_page() -> Option<&'static dyn AnyChunk> {
     match Route::parse(&browser::hash()) {
         Route::Home | Route::Course(_) => Some(&FRONT),
         Route::Lab { id, .. } => Some(labs::find(&id)?),
@@ -72,7 +72,7 @@ pub struct App {
 pub enum AppMsg {
     /// The URL's hash has changed.
     Navigated,
-    Set(Settings),
+    SetSettings(Settings),
     /// Shows an import error, or dismisses it with `None`.
     ShowError(Option<String>),
 }
@@ -85,8 +85,8 @@ impl Component for App {
         let link = ctx.link().clone();
         let route = Route::parse(&browser::hash());
         // An embedded page neither reads nor writes stored settings.
-        let settings = if route.is_embedded() { Settings::defaults() } else { Settings::kept() };
-        settings.show();
+        let settings = if route.is_embedded() { Settings::defaults() } else { Settings::load() };
+        settings.apply();
         start_fuzzer_if_requested(browser::hash());
         let report_error = ctx
             .link()
@@ -96,8 +96,8 @@ impl Component for App {
             navigation_count: 0,
             import_error: None,
             settings,
-            set_settings: ctx.link().callback(AppMsg::Set),
-            _hash_listener: browser::on_hash(move || link.send_message(AppMsg::Navigated)),
+            set_settings: ctx.link().callback(AppMsg::SetSettings),
+            _hash_listener: browser::on_hash_change(move || link.send_message(AppMsg::Navigated)),
             _import_listeners: import::listen(&browser::window(), report_error),
         }
     }
@@ -110,16 +110,16 @@ impl Component for App {
                 self.import_error = None;
             }
             AppMsg::ShowError(why) => self.import_error = why,
-            AppMsg::Set(mut settings) => {
+            AppMsg::SetSettings(mut settings) => {
                 // A theme from the URL is not stored, and applies only until the user picks another.
                 match self.route.theme() == Some(settings.theme) {
                     true => settings.theme = self.settings.theme,
-                    false => self.route.forget_theme(),
+                    false => self.route.clear_theme(),
                 }
                 if !self.route.is_embedded() {
-                    settings.keep();
+                    settings.save();
                 }
-                settings.show();
+                settings.apply();
                 self.settings = settings;
             }
         }
@@ -144,11 +144,11 @@ impl Component for App {
 }
 
 /// Starts the UI fuzzer if the URL has a `fuzz` or `fuzzboard` parameter.
-fn start_fuzzer_if_requested(place: String) {
-    if place.split(['?', '&']).any(|part| part.starts_with("fuzz")) {
+fn start_fuzzer_if_requested(hash: String) {
+    if hash.split(['?', '&']).any(|part| part.starts_with("fuzz")) {
         spawn_local(async move {
             if DIAGNOSTICS.fetch().await {
-                (DIAGNOSTICS.get().fuzz)(&place);
+                (DIAGNOSTICS.get().fuzz)(&hash);
             }
         });
     }
@@ -169,16 +169,15 @@ fn import_error(why: &str, close: Callback<MouseEvent>) -> Html {
 fn title(route: &Route) -> String {
     match route {
         Route::Home | Route::Course(_) | Route::Unknown(_) => "Faultline".to_string(),
-        Route::Lab { id, .. } | Route::Embed { id, .. } => {
-            listed(id).map_or("Faultline".to_string(), |lab| format!("{} · Faultline", lab.title))
-        }
+        Route::Lab { id, .. } | Route::Embed { id, .. } => find_listing(id)
+            .map_or("Faultline".to_string(), |lab| format!("{} · Faultline", lab.title)),
         Route::Compare { what, .. } => format!("Compare {what} · Faultline"),
         Route::Glossary(_) => "Glossary · Faultline".to_string(),
         Route::Learn(id) => lesson::listed(id)
             .map_or("Faultline".to_string(), |lesson| format!("{} · Faultline", lesson.title)),
         Route::CustomLesson(text) => format!("{} · Faultline", lesson::outline(text).title),
         Route::Grade => "Tasks and hand-ins · Faultline".to_string(),
-        Route::Teach(page) => match page.as_ref().and_then(|page| listed(page)) {
+        Route::Teach(page) => match page.as_ref().and_then(|page| find_listing(page)) {
             Some(lab) => format!("{}: notes for teachers · Faultline", lab.title),
             None => "For teachers · Faultline".to_string(),
         },
@@ -193,8 +192,10 @@ fn title(route: &Route) -> String {
 fn page_for(route: &Route, settings: &Settings, set_settings: &Callback<Settings>) -> Html {
     let (settings, set_settings) = (settings.clone(), set_settings.clone());
     match route {
-        Route::Home => home(HomeProps { settings, set_settings, at: None }),
-        Route::Course(lab) => home(HomeProps { settings, set_settings, at: Some(lab.clone()) }),
+        Route::Home => home_page(HomeProps { settings, set_settings, at: None }),
+        Route::Course(lab) => {
+            home_page(HomeProps { settings, set_settings, at: Some(lab.clone()) })
+        }
         Route::Lab { id, query } => match labs::find(id) {
             Some(lab) => player_page(id, query, vec![lab], &[], move |at| {
                 Ok(player::lab(at, settings.clone(), set_settings.clone(), None))
@@ -209,7 +210,7 @@ fn page_for(route: &Route, settings: &Settings, set_settings: &Callback<Settings
         },
         Route::Compare { what, query, framed: true } => {
             player_page(what, query, compared_labs(what), &[&COMPARE, &EMBED], move |at| {
-                (EMBED.get().runs)(at, settings.clone(), set_settings.clone())
+                (EMBED.get().comparison)(at, settings.clone(), set_settings.clone())
             })
         }
         Route::Compare { what, query, framed: false } => {
@@ -218,29 +219,29 @@ fn page_for(route: &Route, settings: &Settings, set_settings: &Callback<Settings
             })
         }
         Route::Learn(id) => lesson_page(id, settings, set_settings),
-        Route::CustomLesson(text) => written(text, settings, set_settings),
-        Route::Grade => drawn(&GRADE, |grade| grade.page, ()),
-        Route::Teach(page) => teach::place(page.as_deref()),
+        Route::CustomLesson(text) => custom_lesson_page(text, settings, set_settings),
+        Route::Grade => lazy_render(&GRADE, |grade| grade.page, ()),
+        Route::Teach(page) => teach::page(page.as_deref()),
         Route::Worksheet(id) => teach::worksheet(id.as_deref()),
-        Route::Keys => drawn(&FRONT, |front| front.keys, (settings, set_settings)),
-        Route::Glossary(term) => drawn(&FRONT, |front| front.glossary, term.clone()),
-        Route::About => drawn(&FRONT, |front| front.about, ()),
+        Route::Keys => lazy_render(&FRONT, |front| front.keys, (settings, set_settings)),
+        Route::Glossary(term) => lazy_render(&FRONT, |front| front.glossary, term.clone()),
+        Route::About => lazy_render(&FRONT, |front| front.about, ()),
         Route::Bench => diagnostics_page(false),
         Route::SelfTest => diagnostics_page(true),
         Route::Unknown(hash) => {
             let what = format!("The link “#{hash}” leads nowhere.");
-            drawn(&FRONT, |front| front.not_found, what)
+            lazy_render(&FRONT, |front| front.not_found, what)
         }
     }
 }
 
-fn home(props: HomeProps) -> Html {
-    drawn(&FRONT, |front| front.home, props)
+fn home_page(props: HomeProps) -> Html {
+    lazy_render(&FRONT, |front| front.home, props)
 }
 
 fn unknown_lab_page(id: &str) -> Html {
     let what = format!("There is no lab called “{id}”. There are: {}.", known_labs());
-    drawn(&FRONT, |front| front.not_found, what)
+    lazy_render(&FRONT, |front| front.not_found, what)
 }
 
 /// Renders a built-in lesson once the lesson player and the lab have loaded.
@@ -249,62 +250,62 @@ fn lesson_page(id: &str, settings: Settings, set_settings: Callback<Settings>) -
     let Some((listed, lab)) = listed.and_then(|listed| Some((listed, labs::find(listed.lab)?)))
     else {
         let what = format!("There is no lesson called “{id}”. The front page lists all lessons.");
-        return drawn(&FRONT, |front| front.not_found, what);
+        return lazy_render(&FRONT, |front| front.not_found, what);
     };
-    later(vec![lab, &LESSON], move || {
+    lazy_view(vec![lab, &LESSON], move || {
         (LESSON.get().page)(listed, lab.get(), settings.clone(), set_settings.clone())
     })
 }
 
 /// Renders a user-written lesson, or the error that prevents it from starting.
-fn written(text: &str, settings: Settings, set_settings: Callback<Settings>) -> Html {
+fn custom_lesson_page(text: &str, settings: Settings, set_settings: Callback<Settings>) -> Html {
     let id = lesson::outline(text).labs.first().copied();
     let Some(lab) = id.and_then(labs::find) else {
         let what = "This lesson names no lab: a line such as “lab raft” is missing.";
-        return drawn(&FRONT, |front| front.not_found, what.to_string());
+        return lazy_render(&FRONT, |front| front.not_found, what.to_string());
     };
     let text = text.to_string();
-    later(vec![lab, &LESSON], move || match (LESSON.get().written)(&text, lab.get()) {
+    lazy_view(vec![lab, &LESSON], move || match (LESSON.get().load_custom)(&text, lab.get()) {
         Ok(listed) => {
             (LESSON.get().page)(listed, lab.get(), settings.clone(), set_settings.clone())
         }
         Err(why) => {
             let what = format!("This lesson cannot begin yet: {why}.");
-            drawn(&FRONT, |front| front.not_found, what)
+            lazy_render(&FRONT, |front| front.not_found, what)
         }
     })
 }
 
 /// Returns the labs that a comparison URL names: one lab, or a pair.
-fn compared_labs(what: &str) -> Vec<&'static Chunk<&'static Lab>> {
-    match find_pair(what) {
+fn compared_labs(id: &str) -> Vec<&'static Chunk<&'static Lab>> {
+    match find_pair(id) {
         Some(pair) => pair.labs.into_iter().filter_map(labs::find).collect(),
-        None => labs::find(what).into_iter().collect(),
+        None => labs::find(id).into_iter().collect(),
     }
 }
 
-/// Renders a player once `labs` and the chunks in `by` have loaded. Shows an error page if `draw` fails.
+/// Renders a player once `labs` and `chunks` have loaded. Shows an error page if `draw` fails.
 fn player_page(
-    what: &str,
+    id: &str,
     query: &Query,
     labs: Vec<&'static Chunk<&'static Lab>>,
-    by: &[&'static dyn AnyChunk],
+    chunks: &[&'static dyn AnyChunk],
     draw: impl Fn(PlayerUrl) -> Result<Html, String> + 'static,
 ) -> Html {
-    let mut needs = by.to_vec();
+    let mut needs = chunks.to_vec();
     needs.extend(labs.iter().map(|lab| *lab as &dyn AnyChunk));
-    let (what, query) = (what.to_string(), query.to_vec());
-    later(needs, move || {
+    let (id, query) = (id.to_string(), query.to_vec());
+    lazy_view(needs, move || {
         let labs = labs.iter().map(|lab| lab.get()).collect();
         let (query, notices) =
             if is_packed(&query) { unpack(&query) } else { (query.clone(), Vec::new()) };
-        let page = draw(PlayerUrl { what: what.clone(), query, labs, notices });
-        page.unwrap_or_else(|why| drawn(&FRONT, |front| front.not_found, why))
+        let page = draw(PlayerUrl { id: id.clone(), query, labs, notices });
+        page.unwrap_or_else(|why| lazy_render(&FRONT, |front| front.not_found, why))
     })
 }
 
 /// Renders the self-test or the benchmarks. Both need every lab.
-fn diagnostics_page(test: bool) -> Html {
-    let needs = labs::parts().chain([&DIAGNOSTICS as _]).collect();
-    later(needs, move || (DIAGNOSTICS.get().draw)(test, labs::all()))
+fn diagnostics_page(is_self_test: bool) -> Html {
+    let needs = labs::all_chunks().chain([&DIAGNOSTICS as _]).collect();
+    lazy_view(needs, move || (DIAGNOSTICS.get().draw)(is_self_test, labs::loaded_labs()))
 }

@@ -31,8 +31,8 @@ pub fn hash() -> String {
     window().location().hash().unwrap_or_default().trim_start_matches('#').to_string()
 }
 
-/// Navigates to another route and notifies the [`on_hash`] listeners.
-pub fn go(hash: &str) {
+/// Navigates to another route and notifies the [`on_hash_change`] listeners.
+pub fn navigate(hash: &str) {
     // Fails only while the page is closing.
     let _ = window().location().set_hash(hash);
 }
@@ -52,7 +52,7 @@ pub fn reload() {
 }
 
 /// Returns the page's absolute URL with the given hash.
-pub fn address(hash: &str) -> String {
+pub fn absolute_url(hash: &str) -> String {
     let href = window().location().href().unwrap_or_default();
     let base = href.split('#').next().unwrap_or_default();
     format!("{base}#{hash}")
@@ -66,21 +66,21 @@ pub fn resolve_url(path: &str) -> String {
 
 /// Returns whether this is the full site, with a landing page per lab, and not the single-file build. Only the site
 /// links a web app manifest.
-pub fn is_site() -> bool {
+pub fn is_full_site() -> bool {
     find("link[rel=manifest]").is_some()
 }
 
-pub fn on_hash(handler: impl Fn() + 'static) -> EventListener {
+pub fn on_hash_change(handler: impl Fn() + 'static) -> EventListener {
     EventListener::new(&window(), "hashchange", move |_| handler())
 }
 
 /// Percent-encodes text for use as a query value.
-pub fn encode(text: &str) -> String {
+pub fn percent_encode(text: &str) -> String {
     js_sys::encode_uri_component(text).into()
 }
 
-/// Reverses [`encode`]. Returns malformed text unchanged.
-pub fn decode(text: &str) -> String {
+/// Reverses [`percent_encode`]. Returns malformed text unchanged.
+pub fn percent_decode(text: &str) -> String {
     let decoded = js_sys::decode_uri_component(&text.replace('+', " "));
     decoded.map_or_else(|_| text.to_string(), String::from)
 }
@@ -129,7 +129,7 @@ impl Drop for SizeWatch {
 }
 
 /// Returns a pointer's position within an element, as fractions of its width and height.
-pub fn fraction_in(element: &Element, client_x: f64, client_y: f64) -> (f64, f64) {
+pub fn relative_position(element: &Element, client_x: f64, client_y: f64) -> (f64, f64) {
     let rect = element.get_bounding_client_rect();
     let share = |at: f64, start: f64, length: f64| {
         if length > 0.0 { ((at - start) / length).clamp(0.0, 1.0) } else { 0.0 }
@@ -226,7 +226,7 @@ pub fn is_within(event: &Event, element: &Element) -> bool {
 
 /// Focuses the next or previous match of a selector inside `root`, wrapping around at the ends.
 pub fn focus_next(root: &Element, selector: &str, forward: bool) {
-    let mut all = all(root, selector);
+    let mut all = find_all(root, selector);
     if !forward {
         all.reverse();
     }
@@ -238,7 +238,8 @@ pub fn focus_next(root: &Element, selector: &str, forward: bool) {
 /// Shifts the last match of a selector inside `root` horizontally, so that it fits in the window.
 pub fn fit_into_window(root: &Element, selector: &str) {
     const MARGIN: f64 = 8.0;
-    let (Some(element), Some(page)) = (all(root, selector).pop(), document().document_element())
+    let (Some(element), Some(page)) =
+        (find_all(root, selector).pop(), document().document_element())
     else {
         return;
     };
@@ -305,9 +306,9 @@ pub fn find(selector: &str) -> Option<Element> {
 }
 
 /// Returns all descendants of `root` that match a selector, in document order.
-pub fn all(root: &Element, selector: &str) -> Vec<Element> {
+pub fn find_all(root: &Element, selector: &str) -> Vec<Element> {
     let Ok(list) = root.query_selector_all(selector) else { return Vec::new() };
-    (0..list.length()).filter_map(|place| list.get(place)?.dyn_into().ok()).collect()
+    (0..list.length()).filter_map(|index| list.get(index)?.dyn_into().ok()).collect()
 }
 
 /// Focuses the first element that matches a selector. Returns `false` if there is none.
@@ -380,12 +381,12 @@ pub fn prefers_reduced_motion() -> bool {
 }
 
 /// Returns an attribute of the root element.
-pub fn root(name: &str) -> Option<String> {
+pub fn root_attribute(name: &str) -> Option<String> {
     document().document_element()?.get_attribute(name)
 }
 
 /// Sets an attribute of the root element, or removes it if `value` is `None`.
-pub fn set_root(name: &str, value: Option<&str>) {
+pub fn set_root_attribute(name: &str, value: Option<&str>) {
     let Some(root) = document().document_element() else { return };
     let _ = match value {
         Some(value) => root.set_attribute(name, value),
@@ -398,19 +399,19 @@ pub fn set_title(title: &str) {
 }
 
 /// Reads a value from local storage. Returns `None` if it is missing or storage is unavailable.
-pub fn kept(name: &str) -> Option<String> {
+pub fn storage_get(name: &str) -> Option<String> {
     storage()?.get_item(name).ok().flatten()
 }
 
 /// Writes a value to local storage, if storage is available.
-pub fn keep(name: &str, value: &str) {
+pub fn storage_set(name: &str, value: &str) {
     if let Some(storage) = storage() {
         let _ = storage.set_item(name, value);
     }
 }
 
 /// Removes a value from local storage.
-pub fn forget(name: &str) {
+pub fn storage_remove(name: &str) {
     if let Some(storage) = storage() {
         let _ = storage.remove_item(name);
     }
@@ -438,7 +439,7 @@ pub fn print() {
 }
 
 /// Copies text to the clipboard, then calls `done` with whether that succeeded.
-pub fn copy(text: &str, done: impl FnOnce(bool) + 'static) {
+pub fn copy_to_clipboard(text: &str, done: impl FnOnce(bool) + 'static) {
     let navigator = window().navigator();
     let clipboard = js_sys::Reflect::get(&navigator, &JsValue::from_str("clipboard"));
     if !clipboard.is_ok_and(|clipboard| clipboard.is_object()) {
@@ -462,10 +463,10 @@ pub fn build_file_url(file: &str) -> String {
 /// Fetches a text file relative to the page. Passes `None` to `done` if the request fails.
 pub fn fetch_text(file: &str, done: impl FnOnce(Option<String>) + 'static) {
     let answer = window().fetch_with_str(file);
-    wasm_bindgen_futures::spawn_local(async move { done(text_of(answer).await) });
+    wasm_bindgen_futures::spawn_local(async move { done(response_text(answer).await) });
 }
 
-async fn text_of(answer: js_sys::Promise) -> Option<String> {
+async fn response_text(answer: js_sys::Promise) -> Option<String> {
     let answer = wasm_bindgen_futures::JsFuture::from(answer).await.ok()?;
     let answer = answer.dyn_into::<web_sys::Response>().ok().filter(web_sys::Response::ok)?;
     let text = wasm_bindgen_futures::JsFuture::from(answer.text().ok()?).await.ok()?;
@@ -473,37 +474,37 @@ async fn text_of(answer: js_sys::Promise) -> Option<String> {
 }
 
 /// Returns the value of a named field in the form that contains an event's target.
-pub fn field(event: &Event, name: &str) -> String {
-    field_of(event, name).map(|field| value(&field)).unwrap_or_default()
+pub fn field_value(event: &Event, name: &str) -> String {
+    find_field(event, name).map(|field| value_property(&field)).unwrap_or_default()
 }
 
 /// Sets the value of a named field in the form that contains an event's target.
-pub fn set_field(event: &Event, name: &str, value: &str) {
-    if let Some(field) = field_of(event, name) {
+pub fn set_field_value(event: &Event, name: &str, value: &str) {
+    if let Some(field) = find_field(event, name) {
         let _ =
             js_sys::Reflect::set(&field, &JsValue::from_str("value"), &JsValue::from_str(value));
     }
 }
 
 /// Finds a named field in the event's form. For a radio group, returns the checked button.
-fn field_of(event: &Event, name: &str) -> Option<Element> {
+fn find_field(event: &Event, name: &str) -> Option<Element> {
     let form = event.target()?.dyn_into::<Element>().ok()?.closest("form").ok()??;
     let chosen = form.query_selector(&format!("[name={name}]:checked")).ok()?;
     chosen.or(form.query_selector(&format!("[name={name}]")).ok()?)
 }
 
-fn value(of: &JsValue) -> String {
-    let value = js_sys::Reflect::get(of, &JsValue::from_str("value")).ok();
+fn value_property(element: &JsValue) -> String {
+    let value = js_sys::Reflect::get(element, &JsValue::from_str("value")).ok();
     value.and_then(|value| value.as_string()).unwrap_or_default()
 }
 
 /// Returns the value of the field that fired an event.
-pub fn value_of(event: &Event) -> String {
-    event.target().map(|target| value(&target)).unwrap_or_default()
+pub fn target_value(event: &Event) -> String {
+    event.target().map(|target| value_property(&target)).unwrap_or_default()
 }
 
 /// Returns whether the checkbox that fired an event is checked.
-pub fn checked(event: &Event) -> bool {
+pub fn is_checked(event: &Event) -> bool {
     let target = event.target();
     let checked = target.and_then(|target| {
         js_sys::Reflect::get(&target, &JsValue::from_str("checked")).ok()?.as_bool()

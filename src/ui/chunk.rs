@@ -17,16 +17,16 @@ use super::browser;
 
 /// A lazily loaded part of the program. Once loaded, it provides a `T`, such as a table of functions.
 pub struct Chunk<T: 'static> {
-    here: OnceLock<T>,
-    fetch: fn() -> Fetching<Option<T>>,
+    value: OnceLock<T>,
+    fetch: fn() -> FetchFuture<Option<T>>,
 }
 
 /// A download in progress. A failed download leaves no state behind, so it can be retried.
-pub type Fetching<T> = Pin<Box<dyn Future<Output = T>>>;
+pub type FetchFuture<T> = Pin<Box<dyn Future<Output = T>>>;
 
 impl<T: Copy> Chunk<T> {
-    pub const fn new(fetch: fn() -> Fetching<Option<T>>) -> Chunk<T> {
-        Chunk { here: OnceLock::new(), fetch }
+    pub const fn new(fetch: fn() -> FetchFuture<Option<T>>) -> Chunk<T> {
+        Chunk { value: OnceLock::new(), fetch }
     }
 
     /// Returns the chunk's value.
@@ -35,7 +35,7 @@ impl<T: Copy> Chunk<T> {
     ///
     /// Panics if the chunk has not loaded. Call this inside a [`later`] that lists the chunk.
     pub fn get(&self) -> T {
-        *self.here.get().expect("a chunk is only used after it has loaded")
+        *self.value.get().expect("a chunk is only used after it has loaded")
     }
 }
 
@@ -51,18 +51,18 @@ pub trait AnyChunk: Sync {
     fn is_loaded(&self) -> bool;
 
     /// Downloads the chunk. Resolves to `false` on failure.
-    fn fetch(&'static self) -> Fetching<bool>;
+    fn fetch(&'static self) -> FetchFuture<bool>;
 }
 
 impl<T: Copy + Send + Sync> AnyChunk for Chunk<T> {
     fn is_loaded(&self) -> bool {
-        self.here.get().is_some()
+        self.value.get().is_some()
     }
 
-    fn fetch(&'static self) -> Fetching<bool> {
+    fn fetch(&'static self) -> FetchFuture<bool> {
         let fetching = (self.fetch)();
         Box::pin(
-            async move { fetching.await.map(|value| self.here.get_or_init(|| value)).is_some() },
+            async move { fetching.await.map(|value| self.value.get_or_init(|| value)).is_some() },
         )
     }
 }
@@ -110,7 +110,7 @@ pub use wasm_split_helpers as splitter;
 #[derive(Clone, Copy, PartialEq)]
 enum State {
     Loaded,
-    Fetching,
+    Loading,
     Failed,
 }
 
@@ -160,7 +160,7 @@ impl Component for LazyView {
     fn update(&mut self, ctx: &Context<LazyView>, msg: LazyViewMsg) -> bool {
         match msg {
             LazyViewMsg::Done(request_id, here) => {
-                let current = request_id == self.request_id && self.state == State::Fetching;
+                let current = request_id == self.request_id && self.state == State::Loading;
                 let all = ctx.props().needs.iter().all(|part| part.is_loaded());
                 self.state = match (current, here) {
                     (false, _) => return false,
@@ -185,12 +185,12 @@ impl Component for LazyView {
     fn view(&self, ctx: &Context<LazyView>) -> Html {
         match self.state {
             State::Loaded => (ctx.props().draw)(),
-            State::Fetching => html! {
+            State::Loading => html! {
                 <div class="later" role="status"><p>{ "Loading…" }</p><div class="later-bar" aria-hidden="true" /></div>
             },
             State::Failed => {
                 let onclick = ctx.link().callback(|_: MouseEvent| LazyViewMsg::Retry);
-                failed(onclick)
+                load_error_view(onclick)
             }
         }
     }
@@ -202,7 +202,7 @@ impl LazyView {
         self.request_id += 1;
         self.state = State::Loaded;
         for part in ctx.props().needs.iter().filter(|part| !part.is_loaded()) {
-            self.state = State::Fetching;
+            self.state = State::Loading;
             let (link, request_id, fetching) = (ctx.link().clone(), self.request_id, part.fetch());
             spawn_local(async move {
                 let here = fetching.await;
@@ -212,27 +212,27 @@ impl LazyView {
     }
 }
 
-fn failed(again: Callback<MouseEvent>) -> Html {
+fn load_error_view(on_retry: Callback<MouseEvent>) -> Html {
     html! {
         <div class="later" role="alert">
             <h2>{ "This part could not be fetched" }</h2>
             <p>{ "The connection may be down. If trying again does not help, the site may have been updated: reload the page." }</p>
-            <p><button type="button" class="button main" onclick={again}>{ "Try again" }</button></p>
+            <p><button type="button" class="button main" onclick={on_retry}>{ "Try again" }</button></p>
         </div>
     }
 }
 
 /// Returns a view that downloads the chunks in `needs` when first shown, and calls `draw` once they have loaded.
-pub fn later(needs: Vec<&'static dyn AnyChunk>, draw: impl Fn() -> Html + 'static) -> Html {
+pub fn lazy_view(needs: Vec<&'static dyn AnyChunk>, draw: impl Fn() -> Html + 'static) -> Html {
     let draw: Rc<dyn Fn() -> Html> = Rc::new(draw);
     html! { <LazyView {needs} {draw} /> }
 }
 
-/// Renders a view from a single chunk: `how` selects the chunk's render function, and `given` is its argument.
-pub fn drawn<C: Copy + Send + Sync, T: Clone + 'static>(
+/// Renders a view from a single chunk: `renderer` selects the chunk's render function, which is called with `argument`.
+pub fn lazy_render<C: Copy + Send + Sync, T: Clone + 'static>(
     chunk: &'static Chunk<C>,
-    how: fn(C) -> fn(T) -> Html,
-    given: T,
+    renderer: fn(C) -> fn(T) -> Html,
+    argument: T,
 ) -> Html {
-    later(vec![chunk], move || how(chunk.get())(given.clone()))
+    lazy_view(vec![chunk], move || renderer(chunk.get())(argument.clone()))
 }

@@ -30,7 +30,7 @@ thread_local! {
 /// Failures other than panics, such as running out of memory, bypass the panic hook. `boot.js` reports those, using the
 /// URL hash in the root element's `data-run` attribute.
 pub fn record_report(report: Option<Report>) {
-    browser::set_root("data-run", report.as_ref().map(|report| report.hash.as_str()));
+    browser::set_root_attribute("data-run", report.as_ref().map(|report| report.hash.as_str()));
     LAST_REPORT.with(|last| {
         if let Ok(mut last) = last.try_borrow_mut() {
             *last = report;
@@ -61,7 +61,7 @@ pub fn install() {
 }
 
 /// HTML template of the crash screen. `show` fills in the details.
-const PAGE: &str = "<main class=failed><div class=stack role=alert><h1></h1>\
+const PAGE_HTML: &str = "<main class=failed><div class=stack role=alert><h1></h1>\
     <p>This is a bug in Faultline, not your mistake. Nothing is lost: \
     the script below reproduces the run.</p>\
     <p class=row><a class='button main'>Restart from the last snapshot</a>\
@@ -69,7 +69,7 @@ const PAGE: &str = "<main class=failed><div class=stack role=alert><h1></h1>\
     <textarea readonly rows=14 aria-label=Report></textarea></main>";
 
 fn show(info: &PanicHookInfo<'_>, report: Option<Report>) -> Option<()> {
-    let copied = full_text(&info.to_string(), report.as_ref());
+    let copied = report_text(&info.to_string(), report.as_ref());
     let title = match &report {
         Some(report) => format!("The simulation stopped at event {}", report.event),
         None => "Faultline stopped".to_string(),
@@ -83,7 +83,7 @@ fn show(info: &PanicHookInfo<'_>, report: Option<Report>) -> Option<()> {
     };
     // A new query string forces a reload; changing only the hash would not.
     let href = format!("?again={}#{again}", js_sys::Date::now() as u64);
-    browser::body().set_inner_html(PAGE);
+    browser::body().set_inner_html(PAGE_HTML);
     browser::find("h1")?.set_text_content(Some(&title));
     browser::find(".main")?.set_attribute("href", &href).ok()?;
     browser::find("textarea")?.set_text_content(Some(&copied));
@@ -91,16 +91,16 @@ fn show(info: &PanicHookInfo<'_>, report: Option<Report>) -> Option<()> {
     Some(())
 }
 
-fn full_text(what: &str, report: Option<&Report>) -> String {
+fn report_text(panic_message: &str, report: Option<&Report>) -> String {
     match report {
         Some(report) => format!(
-            "Faultline {} stopped at event {}, seed {}.\n{what}\n\n{}",
+            "Faultline {} stopped at event {}, seed {}.\n{panic_message}\n\n{}",
             env!("CARGO_PKG_VERSION"),
             report.event,
             report.seed,
             report.script
         ),
-        None => format!("Faultline {} stopped.\n{what}\n", env!("CARGO_PKG_VERSION")),
+        None => format!("Faultline {} stopped.\n{panic_message}\n", env!("CARGO_PKG_VERSION")),
     }
 }
 
@@ -108,7 +108,7 @@ fn on_click_copy(button: &Element, text: String) {
     let shown = button.clone();
     let listener = gloo_events::EventListener::new(button, "click", move |_| {
         let shown = shown.clone();
-        browser::copy(&text, move |done| {
+        browser::copy_to_clipboard(&text, move |done| {
             let word = if done { "Copied" } else { "Select the text below and copy it" };
             shown.set_text_content(Some(word));
         });

@@ -31,7 +31,7 @@ pub struct Tools {
 }
 
 chunk! {
-    pub DIAGNOSTICS: Tools = Tools { draw, fuzz: fuzz::begin }, in machine
+    pub DIAGNOSTICS: Tools = Tools { draw, fuzz: fuzz::start }, in machine
 }
 
 fn draw(test: bool, labs: Vec<&'static Lab>) -> Html {
@@ -44,7 +44,7 @@ struct Diagnostics {
     /// The workload that is being measured.
     measuring: Option<Measurement>,
     /// Timer for the next slice.
-    next: Option<Timeout>,
+    slice_timer: Option<Timeout>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -55,7 +55,7 @@ struct DiagnosticsProps {
 }
 
 impl DiagnosticsProps {
-    fn slices(&self) -> usize {
+    fn result_count(&self) -> usize {
         if self.test {
             selftest::runs(faultline_kit::catalogue::listing().len()) as usize
         } else {
@@ -70,13 +70,13 @@ impl Component for Diagnostics {
     type Properties = DiagnosticsProps;
 
     fn create(ctx: &Context<Diagnostics>) -> Diagnostics {
-        let mut machine = Diagnostics { lines: Vec::new(), measuring: None, next: None };
+        let mut machine = Diagnostics { lines: Vec::new(), measuring: None, slice_timer: None };
         machine.schedule_slice(ctx);
         machine
     }
 
     fn update(&mut self, ctx: &Context<Diagnostics>, (): ()) -> bool {
-        let line = self.slice(ctx.props());
+        let line = self.run_slice(ctx.props());
         let is_new = line.is_some();
         self.lines.extend(line);
         self.schedule_slice(ctx);
@@ -85,8 +85,8 @@ impl Component for Diagnostics {
 
     fn view(&self, ctx: &Context<Diagnostics>) -> Html {
         let props = ctx.props();
-        let done = (self.lines.len() == props.slices()).to_string();
-        let progress = format!("{} of {}", self.lines.len(), props.slices());
+        let done = (self.lines.len() == props.result_count()).to_string();
+        let progress = format!("{} of {}", self.lines.len(), props.result_count());
         let lines = self.lines.join(",\n");
         if props.test {
             html! {
@@ -110,12 +110,12 @@ impl Component for Diagnostics {
 
 impl Diagnostics {
     /// Runs one slice. Returns a result line if a workload or a self-test run has finished.
-    fn slice(&mut self, props: &DiagnosticsProps) -> Option<String> {
-        let place = self.lines.len();
+    fn run_slice(&mut self, props: &DiagnosticsProps) -> Option<String> {
+        let index = self.lines.len();
         if props.test {
-            return Some(digest(place as u64, &props.labs));
+            return Some(run_selftest(index as u64, &props.labs));
         }
-        let workload = &WORKLOADS[place];
+        let workload = &WORKLOADS[index];
         let Some(measuring) = &mut self.measuring else {
             let Some(lab) = props.labs.iter().find(|lab| lab.id == workload.lab) else {
                 return Some(String::new());
@@ -124,7 +124,7 @@ impl Diagnostics {
             return None;
         };
         measuring.advance();
-        let line = measuring.is_done().then(|| measuring.line(workload))?;
+        let line = measuring.is_done().then(|| measuring.result_json(workload))?;
         self.measuring = None;
         Some(line)
     }
@@ -132,14 +132,14 @@ impl Diagnostics {
     /// Schedules the next slice after a short delay, so that the browser can paint.
     fn schedule_slice(&mut self, ctx: &Context<Diagnostics>) {
         let link = ctx.link().clone();
-        let more = self.lines.len() < ctx.props().slices();
-        self.next = more.then(|| Timeout::new(20, move || link.send_message(())));
+        let more = self.lines.len() < ctx.props().result_count();
+        self.slice_timer = more.then(|| Timeout::new(20, move || link.send_message(())));
     }
 }
 
 /// Executes one self-test run and returns its digest as a JSON object.
-fn digest(place: u64, labs: &[&'static Lab]) -> String {
-    let selftest::Outcome { setup, steps, digest } = selftest::run(place, labs);
+fn run_selftest(index: u64, labs: &[&'static Lab]) -> String {
+    let selftest::Outcome { setup, steps, digest } = selftest::run(index, labs);
     format!("{{\"setup\": \"{setup}\", \"steps\": {steps}, \"digest\": \"{digest}\"}}")
 }
 
@@ -147,36 +147,36 @@ fn digest(place: u64, labs: &[&'static Lab]) -> String {
 struct Measurement {
     iteration: Box<dyn FnMut()>,
     times: Vec<f64>,
-    spent: f64,
+    elapsed_ms: f64,
 }
 
 impl Measurement {
     fn new(workload: &Workload, lab: &'static Lab) -> Measurement {
         let mut iteration = (workload.prepare)(lab);
         iteration();
-        Measurement { iteration, times: Vec::new(), spent: 0.0 }
+        Measurement { iteration, times: Vec::new(), elapsed_ms: 0.0 }
     }
 
     fn is_done(&self) -> bool {
         let (least, most) = ITERATIONS;
         let count = self.times.len();
-        count >= least && (self.spent >= MEASURE_MS || count >= most)
+        count >= least && (self.elapsed_ms >= MEASURE_MS || count >= most)
     }
 
     fn advance(&mut self) {
-        let until = self.spent + SLICE_MS;
-        while self.spent < until && !self.is_done() {
+        let until = self.elapsed_ms + SLICE_MS;
+        while self.elapsed_ms < until && !self.is_done() {
             let before = browser::now_ms();
             (self.iteration)();
             let time = browser::now_ms() - before;
             let place = self.times.partition_point(|known| *known < time);
             self.times.insert(place, time);
-            self.spent += time;
+            self.elapsed_ms += time;
         }
     }
 
     /// Returns the median iteration time as a JSON object.
-    fn line(&self, workload: &Workload) -> String {
+    fn result_json(&self, workload: &Workload) -> String {
         let ns = self.times[self.times.len() / 2] * 1e6;
         let Workload { id, elements, .. } = workload;
         let (each, ns) = (decimal(ns / *elements as f64, 1), decimal(ns, 0));

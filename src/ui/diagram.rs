@@ -3,8 +3,8 @@
 mod axes;
 mod density;
 mod events;
-mod hold;
 mod marks;
+mod overlays;
 mod sequence;
 
 use yew::prelude::{
@@ -16,10 +16,10 @@ use faultline_play::WhyLink;
 use faultline_sim::{Span, StepIndex, Time};
 
 use super::browser;
-use super::parts::{Icon, icon_button};
 use super::shared::Shared;
-use super::stage::Sweep;
-use super::state::{Edit, Msg, Play, Selection, Show, ZOOMS};
+use super::stage::DiagramUpdater;
+use super::state::{Edit, Msg, PanelMsg, PlaybackMsg, Selection, ZOOMS};
+use super::widgets::{Icon, icon_button};
 use crate::number::px;
 
 use axes::Axes;
@@ -54,7 +54,7 @@ pub struct DiagramViewProps {
 /// The message diagram, drawn to scale.
 #[component]
 pub fn DiagramView(props: &DiagramViewProps) -> Html {
-    let seek = seek(props);
+    let seek = seek_handler(props);
     let drag = seek.clone();
     let onpointerdown = Callback::from(move |event: PointerEvent| seek(&event));
     let onpointermove = Callback::from(move |event: PointerEvent| {
@@ -66,7 +66,7 @@ pub fn DiagramView(props: &DiagramViewProps) -> Html {
     let onpointercancel = onpointerup.clone();
     html! {
         <>
-            { head(props) }
+            { header(props) }
             <div class="diagram-surface" ref={props.place.clone()} tabindex="0" role="application" data-plot=""
                 aria-label={props.about.clone()} {onpointerdown} {onpointermove} {onpointerup} {onpointercancel}>
                 if props.measured { { picture(props) } }
@@ -76,37 +76,39 @@ pub fn DiagramView(props: &DiagramViewProps) -> Html {
 }
 
 /// Returns a handler that seeks to the time under the pointer.
-fn seek(props: &DiagramViewProps) -> impl Fn(&PointerEvent) + Clone + 'static {
+fn seek_handler(props: &DiagramViewProps) -> impl Fn(&PointerEvent) + Clone + 'static {
     let (diagram, dispatch) = (props.diagram.clone(), props.dispatch.clone());
     let (place, size) = (props.place.clone(), props.size);
     move |event: &PointerEvent| {
         let Some(element) = place.cast::<web_sys::Element>() else { return };
         let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-        let (x, y) = browser::fraction_in(&element, x, y);
+        let (x, y) = browser::relative_position(&element, x, y);
         let share = Axes::new(&diagram, size).fraction_at(x * size.0, y * size.1);
-        dispatch.emit(Msg::Play(Play::ToTime(diagram.time_at(share))));
+        dispatch.emit(Msg::Play(PlaybackMsg::ToTime(diagram.time_at(share))));
     }
 }
 
 /// Returns the painter's per-frame update. Between events, it scrolls the window, moves the playhead and extends the
 /// bars of ongoing faults and failures.
-pub fn sweep(
+pub fn frame_updater(
     surface: &web_sys::Element,
     diagram: Shared<Diagram>,
     size: (f64, f64),
     zoom: usize,
-) -> Sweep {
+) -> DiagramUpdater {
     let find = |selector: &str| surface.query_selector(selector).ok().flatten();
     let (moving, present) = (find("[data-moving]"), find("[data-present]"));
     let axes = Axes::new(&diagram, size);
     // This order must match the order of the `data-lasts` elements.
     let apart = diagram.faults.iter().filter(|stretch| stretch.apart);
     let stretches = diagram.failing.iter().chain(apart).chain(&diagram.faults);
-    let lasting = stretches.filter(|stretch| stretch.lasts).map(|stretch| axes.near(stretch.from));
-    let lasting: Vec<_> = browser::all(surface, "[data-lasts]").into_iter().zip(lasting).collect();
-    let length = if axes.down { "height" } else { "width" };
+    let lasting =
+        stretches.filter(|stretch| stretch.lasts).map(|stretch| axes.along_clamped(stretch.from));
+    let lasting: Vec<_> =
+        browser::find_all(surface, "[data-lasts]").into_iter().zip(lasting).collect();
+    let length = if axes.is_vertical { "height" } else { "width" };
     Box::new(move |now: Time| {
-        let from = window_at(now, diagram.from, zoom_span(zoom));
+        let from = window_start(now, diagram.from, zoom_span(zoom));
         let gone = axes.along(from);
         let here = axes.along(now) - gone;
         for (bar, start) in &lasting {
@@ -114,10 +116,10 @@ pub fn sweep(
             let _ = bar.set_attribute(length, &long.to_string());
         }
         if let Some(moving) = &moving {
-            let _ = moving.set_attribute("transform", &axes.shift(-gone));
+            let _ = moving.set_attribute("transform", &axes.translation(-gone));
         }
         if let Some(present) = &present {
-            let _ = present.set_attribute("transform", &axes.shift(here));
+            let _ = present.set_attribute("transform", &axes.translation(here));
         }
     })
 }
@@ -131,7 +133,7 @@ pub fn zoom_span(zoom: usize) -> Span {
 const PLAYHEAD_FRACTION: f64 = 0.74;
 
 /// Returns the start of a window of length `span` that contains `now`. Keeps the current start, `window`, if possible.
-pub fn window_at(now: Time, window: Time, span: Span) -> Time {
+pub fn window_start(now: Time, window: Time, span: Span) -> Time {
     let part = |share: f64| Span((span.us() as f64 * share) as u64);
     let least = now - part(PLAYHEAD_FRACTION);
     if window < least {
@@ -143,9 +145,9 @@ pub fn window_at(now: Time, window: Time, span: Span) -> Time {
     window
 }
 
-fn head(props: &DiagramViewProps) -> Html {
+fn header(props: &DiagramViewProps) -> Html {
     let zoom = |by: i32, icon: Icon, name: &'static str| {
-        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Show(Show::Zoom(by)));
+        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Show(PanelMsg::Zoom(by)));
         icon_button("button small square quiet", icon, name, onclick)
     };
     html! {

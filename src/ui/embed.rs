@@ -21,30 +21,31 @@ use faultline_sim::{Input, StepIndex, Time};
 
 use super::browser::{self, VisibilityWatch};
 use super::chunk::{AnyChunk as _, chunk};
-use super::host::{Host, HostRef, stay_in_frame};
-use super::parts::Icon;
+use super::host::{Host, HostRef, set_frame_navigator};
 use super::player::{self, COMPARE, PlayerUrl};
 use super::route::{Query, compare_hash, query_hash};
 use super::settings::{Settings, Theme};
 use super::share::SHARE;
 use super::state::{
-    Export, HostMessage, Msg, POSITION_AHEAD, Play, SPEEDS, Say, Screen, Show, Stride, Tab,
+    BrowserEvent, Export, HostMessage, Msg, NotifyMsg, POSITION_AHEAD_MESSAGE, PanelMsg,
+    PlaybackMsg, SPEEDS, Stride, Tab,
 };
+use super::widgets::Icon;
 
 use channel::Channel;
-use height::Height;
+use height::HeightWatch;
 
 chunk! {
     /// The chunk for embedded pages.
-    pub EMBED: Frames = Frames { lab, runs, go }, in embed
+    pub EMBED: EmbedChunk = EmbedChunk { lab, comparison, go }, in embed
 }
 
 /// Entry points of the embedding chunk.
 #[derive(Clone, Copy)]
-pub struct Frames {
+pub struct EmbedChunk {
     pub lab: fn(PlayerUrl, Settings, Callback<Settings>) -> Html,
     /// Renders an embedded comparison, or returns why it cannot start.
-    pub runs: fn(PlayerUrl, Settings, Callback<Settings>) -> Result<Html, String>,
+    pub comparison: fn(PlayerUrl, Settings, Callback<Settings>) -> Result<Html, String>,
     /// Navigates to another run within the frame. A direct call would link that function into the main file.
     go: fn(&str),
 }
@@ -59,45 +60,45 @@ fn lab(at: PlayerUrl, mut settings: Settings, set_settings: Callback<Settings>) 
     let lab = at.labs[0];
     let (query, mut notices) = (at.query, at.notices);
     let content = FrameContent { id: lab.id, title: lab.title.to_string(), is_comparison: false };
-    let (frame, options) = Frame::read(content, &query, &mut settings);
+    let (frame, options) = Frame::from_query(content, &query, &mut settings);
     notices.extend(options.notices);
     let place = query_hash(lab, &options.rest);
     let at = PlayerUrl { query: options.rest, notices, ..at };
     let page = player::lab(at, settings, set_settings, Some(HostRef(frame.clone())));
-    frame.around(&place, page)
+    frame.wrap(&place, page)
 }
 
-fn runs(
+fn comparison(
     at: PlayerUrl,
     mut settings: Settings,
     set_settings: Callback<Settings>,
 ) -> Result<Html, String> {
     let titles: Vec<&str> = at.labs.iter().map(|lab| lab.title).collect();
-    let id = find_pair(&at.what).map(|pair| pair.id).or(at.labs.first().map(|lab| lab.id));
+    let id = find_pair(&at.id).map(|pair| pair.id).or(at.labs.first().map(|lab| lab.id));
     let content =
         FrameContent { id: id.unwrap_or_default(), title: titles.join(" | "), is_comparison: true };
-    let (frame, options) = Frame::read(content, &at.query, &mut settings);
-    let place = compare_hash(&at.what, &options.rest);
+    let (frame, options) = Frame::from_query(content, &at.query, &mut settings);
+    let place = compare_hash(&at.id, &options.rest);
     let notices = [at.notices, options.notices].concat();
     let at = PlayerUrl { query: options.rest, notices, ..at };
     let page = (COMPARE.get().open)(at, settings, set_settings, Some(HostRef(frame.clone())))?;
-    Ok(frame.around(&place, page))
+    Ok(frame.wrap(&place, page))
 }
 
 /// Opens another run in the current frame, on behalf of a menu, a dialog or a link.
-fn go(place: &str) {
-    if let Some(frame) = current() {
-        frame.go(place);
+fn go(route: &str) {
+    if let Some(frame) = current_frame() {
+        frame.go(route);
     }
 }
 
 /// Navigates to a route, keeping the given frame options.
-fn navigate(embed: &Embed, place: &str) {
-    browser::go(&embed.around(place));
+fn navigate(embed: &Embed, route: &str) {
+    browser::navigate(&embed.around(route));
 }
 
 /// Returns whether a frame shows any of these panels.
-fn has_any(embed: &Embed, parts: &[Part]) -> bool {
+fn has_any_panel(embed: &Embed, parts: &[Part]) -> bool {
     parts.iter().any(|part| embed.panels.contains(part))
 }
 
@@ -107,7 +108,7 @@ const SIDE_PANELS: [Part; 5] = [Part::Space, Part::Rules, Part::State, Part::Log
 /// Returns the CSS classes that select the frame's UI level and hide its disabled panels, controls and actions.
 fn classes(embed: &Embed) -> String {
     let mut classes = format!("frame frame-{}", embed.ui.word());
-    if !has_any(embed, &SIDE_PANELS) {
+    if !has_any_panel(embed, &SIDE_PANELS) {
         classes.push_str(" no-side");
     }
     let parts = Part::ALL.iter().filter(|(part, _)| !embed.panels.contains(part));
@@ -148,22 +149,22 @@ struct Frame {
     channel: Rc<Channel>,
     /// Host messages received before the player was ready.
     queued_messages: RefCell<Vec<HostMessage>>,
-    page: RefCell<Option<Callback<Msg>>>,
+    player: RefCell<Option<Callback<Msg>>>,
     /// Index of the first step not yet reported to the host.
     first_unreported: Cell<StepIndex>,
     /// The expectation results already reported to the host.
-    checked: RefCell<Vec<ExpectationResult>>,
+    reported_checks: RefCell<Vec<ExpectationResult>>,
     /// The final grade reported to the host, if the script has ended.
-    ended: Cell<Option<Grade>>,
+    reported_grade: Cell<Option<Grade>>,
     /// Number of actions in the run that did not come from the script.
-    acts: Cell<usize>,
+    action_count: Cell<usize>,
     /// The host's latest injected input, which is not reported as a learner's interaction.
     injected: RefCell<Option<Input>>,
     listeners: RefCell<Vec<EventListener>>,
     /// Pauses the frame while it is scrolled out of view, as in a hidden tab.
     visibility: RefCell<Option<VisibilityWatch>>,
     is_visible: Cell<bool>,
-    height: RefCell<Option<Height>>,
+    height: RefCell<Option<HeightWatch>>,
 }
 
 thread_local! {
@@ -173,29 +174,29 @@ thread_local! {
 }
 
 /// Returns the current frame, if the page is embedded.
-fn current() -> Option<Rc<Frame>> {
+fn current_frame() -> Option<Rc<Frame>> {
     CURRENT_FRAME.with(|here| here.borrow().clone())
 }
 
 impl Frame {
     /// Applies the frame options in a query. Returns the frame and the parse result, which has the remaining
     /// parameters.
-    fn read(
+    fn from_query(
         content: FrameContent,
         query: &Query,
         settings: &mut Settings,
     ) -> (Rc<Frame>, ParsedOptions) {
         let options = Embed::read(query);
-        let frame = Frame::here(content, options.embed.clone());
+        let frame = Frame::get_or_create(content, options.embed.clone());
         settings.theme = frame.theme.get();
-        settings.letters = frame.embed.keys != Keys::Off;
+        settings.character_keys_enabled = frame.embed.keys != Keys::Off;
         settings.motion = frame.embed.motion;
-        settings.show();
+        settings.apply();
         (frame, options)
     }
 
-    fn here(content: FrameContent, embed: Embed) -> Rc<Frame> {
-        let known = current();
+    fn get_or_create(content: FrameContent, embed: Embed) -> Rc<Frame> {
+        let known = current_frame();
         if let Some(frame) = &known
             && frame.content == content
             && frame.embed == embed
@@ -204,7 +205,7 @@ impl Frame {
         }
         let name = embed.id.clone().unwrap_or_default();
         let same = known.as_ref().filter(|frame| frame.embed.theme == embed.theme);
-        let theme = same.map(|frame| frame.theme.get()).or(Theme::read(embed.theme.word()));
+        let theme = same.map(|frame| frame.theme.get()).or(Theme::from_id(embed.theme.word()));
         let channel = known.map(|frame| frame.channel.clone());
         let channel = channel.filter(|channel| channel.has_config(embed.origin.as_deref(), &name));
         let channel = channel.unwrap_or_else(|| Rc::new(Channel::new(embed.origin.clone(), name)));
@@ -214,11 +215,11 @@ impl Frame {
             content,
             channel,
             queued_messages: RefCell::new(Vec::new()),
-            page: RefCell::new(None),
+            player: RefCell::new(None),
             first_unreported: Cell::new(0),
-            checked: RefCell::new(Vec::new()),
-            ended: Cell::new(None),
-            acts: Cell::new(0),
+            reported_checks: RefCell::new(Vec::new()),
+            reported_grade: Cell::new(None),
+            action_count: Cell::new(0),
             injected: RefCell::new(None),
             listeners: RefCell::new(Vec::new()),
             visibility: RefCell::new(None),
@@ -227,17 +228,18 @@ impl Frame {
         });
         *frame.listeners.borrow_mut() = frame.clone().create_listeners();
         CURRENT_FRAME.with(|here| *here.borrow_mut() = Some(frame.clone()));
-        stay_in_frame(EMBED.get().go);
+        set_frame_navigator(EMBED.get().go);
         frame
     }
 
-    /// Wraps a page in the frame's header. `place` is the route that shows the same run standalone.
-    fn around(self: &Rc<Frame>, place: &str, page: Html) -> Html {
-        let open = browser::address(place);
+    /// Wraps a page in the frame's header. `route` shows the same run standalone.
+    fn wrap(self: &Rc<Frame>, route: &str, page: Html) -> Html {
+        let open = browser::absolute_url(route);
         let drawer = self.embed.ui != Ui::Full;
         let frame = self.clone();
-        let open_drawer =
-            Callback::from(move |_: MouseEvent| frame.send_to_player(Msg::Show(Show::ToggleSide)));
+        let open_drawer = Callback::from(move |_: MouseEvent| {
+            frame.send_to_player(Msg::Show(PanelMsg::ToggleSide))
+        });
         // Update the link just before it is followed, so that it includes the user's actions.
         let frame = self.clone();
         let onpointerdown =
@@ -255,7 +257,7 @@ impl Frame {
                         </button>
                     }
                     <a class="button quiet" href={open} target="_blank" rel="noopener" {onpointerdown} {onfocus}>
-                        { "Open " }{ Icon::Out.html() }<span class="unseen">{ "in a page of its own" }</span>
+                        { "Open " }{ Icon::ExternalLink.html() }<span class="unseen">{ "in a page of its own" }</span>
                     </a>
                 </header>
                 { page }
@@ -278,14 +280,14 @@ impl Frame {
 
     /// Passes a host message to the player, or queues it until the player is ready.
     fn receive(&self, message: HostMessage) {
-        match &*self.page.borrow() {
+        match &*self.player.borrow() {
             Some(page) => page.emit(Msg::FromHost(message)),
             None => self.queued_messages.borrow_mut().push(message),
         }
     }
 
     fn send_to_player(&self, msg: Msg) {
-        if let Some(page) = &*self.page.borrow() {
+        if let Some(page) = &*self.player.borrow() {
             page.emit(msg);
         }
     }
@@ -318,14 +320,14 @@ impl Frame {
             ),
             EventListener::new_with_options(&browser::document(), "click", options, move |event| {
                 if let Some(frame) = Weak::upgrade(&links) {
-                    frame.follow(event);
+                    frame.handle_link_click(event);
                 }
             }),
         ]
     }
 
     /// Handles a click on a link. Links to runs open in the frame; all others open in a new tab.
-    fn follow(&self, event: &Event) {
+    fn handle_link_click(&self, event: &Event) {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let link = target.and_then(|target| target.closest(INTERNAL_LINK).ok().flatten());
         let Some(link) = link.and_then(|link| link.dyn_into::<HtmlAnchorElement>().ok()) else {
@@ -342,11 +344,11 @@ impl Frame {
     }
 
     /// Opens another run in this frame, unless the frame is locked.
-    fn go(&self, place: &str) {
+    fn go(&self, route: &str) {
         if self.embed.lock {
-            return self.send_to_player(Msg::Say(Say::ShowError(LOCKED.to_string())));
+            return self.send_to_player(Msg::Say(NotifyMsg::ShowError(LOCKED.to_string())));
         }
-        navigate(&Embed { until: None, ..self.embed.clone() }, place);
+        navigate(&Embed { until: None, ..self.embed.clone() }, route);
     }
 
     /// Forwards keys to the host: slide navigation keys, and Escape if nothing in the page handles it. Escape also
@@ -358,13 +360,13 @@ impl Frame {
         let leaves =
             key == "Escape" && !browser::dialog_is_open() && !browser::focus_is_in(HANDLES_ESCAPE);
         if forwarded || leaves {
-            protocol::pressed(self, key);
+            protocol::report_key(self, key);
         }
         if forwarded {
             channel::forward_slide_key(key);
         }
         if leaves {
-            channel::leave();
+            channel::focus_parent();
         }
         // A key that changes the host's slide must not also step the run.
         forwarded && key.starts_with("Page")
@@ -376,64 +378,64 @@ impl Frame {
         if let Some(speed) = self.embed.speed {
             let off = |place: &usize| SPEEDS[*place].us().abs_diff(speed.us());
             msgs.extend(
-                (0..SPEEDS.len()).min_by_key(off).map(|place| Msg::Play(Play::Speed(place))),
+                (0..SPEEDS.len()).min_by_key(off).map(|place| Msg::Play(PlaybackMsg::Speed(place))),
             );
         }
         if !self.embed.controls.contains(&Control::Step)
             && self.embed.controls.contains(&Control::Message)
         {
-            msgs.push(Msg::Play(Play::Stride(Stride::Message)));
+            msgs.push(Msg::Play(PlaybackMsg::Stride(Stride::Message)));
         }
         let is_there = match self.embed.open {
             Open::Beginning => true,
             Open::Moment(time) => {
-                msgs.push(self.reach_time(session, time));
+                msgs.push(self.seek_time(session, time));
                 session.clock() >= time
             }
             Open::Position(step) => {
-                msgs.push(self.reach_step(session, step));
+                msgs.push(self.seek_step(session, step));
                 session.position() >= step
             }
         };
         if !(is_there || self.content.is_comparison) {
-            msgs.push(Msg::Say(Say::ShowError(POSITION_AHEAD.to_string())));
+            msgs.push(Msg::Say(NotifyMsg::ShowError(POSITION_AHEAD_MESSAGE.to_string())));
         }
         if self.embed.play && !browser::prefers_reduced_motion() {
-            msgs.push(Msg::Play(Play::Run(true)));
+            msgs.push(Msg::Play(PlaybackMsg::Run(true)));
         }
         msgs
     }
 
     /// Simulates up to `time` and returns the message that shows it. A comparison is left for its player to advance.
-    fn reach_time(&self, session: &mut Session, time: Time) -> Msg {
+    fn seek_time(&self, session: &mut Session, time: Time) -> Msg {
         if !self.content.is_comparison {
             session.seek_time(time);
         }
-        Msg::Play(Play::ToTime(time))
+        Msg::Play(PlaybackMsg::ToTime(time))
     }
 
-    /// Like `reach_time`, but for a step index.
-    fn reach_step(&self, session: &mut Session, step: StepIndex) -> Msg {
+    /// Like `seek_time`, but for a step index.
+    fn seek_step(&self, session: &mut Session, step: StepIndex) -> Msg {
         if !self.content.is_comparison {
             session.seek_step(step);
         }
-        Msg::Play(Play::ToStep(step))
+        Msg::Play(PlaybackMsg::ToStep(step))
     }
 }
 
 impl Host for Frame {
     fn on_start(&self, page: Callback<Msg>, session: &mut Session) {
         self.first_unreported.set(0);
-        self.checked.take();
-        self.ended.set(None);
-        self.acts.set(acts(session).count());
-        *self.page.borrow_mut() = Some(page.clone());
+        self.reported_checks.take();
+        self.reported_grade.set(None);
+        self.action_count.set(unscripted_actions(session).count());
+        *self.player.borrow_mut() = Some(page.clone());
         *self.visibility.borrow_mut() = browser::document().document_element().and_then(|root| {
             VisibilityWatch::new(&root, |is_visible| {
-                let Some(frame) = current() else { return };
+                let Some(frame) = current_frame() else { return };
                 frame.is_visible.set(is_visible);
                 if !is_visible {
-                    frame.send_to_player(Msg::Screen(Screen::Hidden(true)));
+                    frame.send_to_player(Msg::Screen(BrowserEvent::Hidden(true)));
                 }
             })
         });
@@ -444,7 +446,7 @@ impl Host for Frame {
         self.channel.announce(Public::Ready { version, lab: self.content.id });
         let channel = self.channel.clone();
         let report_height = move |px| channel.announce(Public::Height { px });
-        *self.height.borrow_mut() = Some(Height::watch(report_height));
+        *self.height.borrow_mut() = Some(HeightWatch::watch(report_height));
         for message in self.queued_messages.take() {
             page.emit(Msg::FromHost(message));
         }
@@ -455,24 +457,24 @@ impl Host for Frame {
         protocol::handle_host_message(self, message, session)
     }
 
-    fn after(&self, session: &mut Session, playing: bool) {
-        protocol::after(self, session);
+    fn on_update(&self, session: &mut Session, playing: bool) {
+        protocol::report_changes(self, session);
         let over = self.embed.until.is_some_and(|until| session.clock() >= until);
         if playing && over {
-            self.send_to_player(Msg::Play(Play::Run(false)));
+            self.send_to_player(Msg::Play(PlaybackMsg::Run(false)));
         }
         if playing && !self.is_visible.get() {
-            self.send_to_player(Msg::Screen(Screen::Hidden(true)));
+            self.send_to_player(Msg::Screen(BrowserEvent::Hidden(true)));
         }
     }
 
     /// "Look inside" starts open if the URL selects some of its panels, and either there is enough width or the stage
     /// is hidden.
-    fn opens_inside(&self) -> bool {
+    fn opens_side_panel(&self) -> bool {
         let is_picked = self.embed.panels != Embed::of(self.embed.ui).panels;
         is_picked
-            && has_any(&self.embed, &SIDE_PANELS)
-            && (browser::viewport_rem().0 >= 45.0 || !has_any(&self.embed, &[Part::Stage]))
+            && has_any_panel(&self.embed, &SIDE_PANELS)
+            && (browser::viewport_rem().0 >= 45.0 || !has_any_panel(&self.embed, &[Part::Stage]))
     }
 
     fn offers_setup(&self) -> bool {
@@ -481,23 +483,23 @@ impl Host for Frame {
 
     fn has_tab(&self, tab: Tab) -> bool {
         match tab {
-            Tab::Diagram => has_any(&self.embed, &[Part::Space]),
-            Tab::Inspector => has_any(&self.embed, &[Part::State]),
-            Tab::Charts => has_any(&self.embed, &[Part::Metrics]),
-            Tab::Rules => has_any(&self.embed, &[Part::Rules]),
-            Tab::Log => has_any(&self.embed, &[Part::Log]),
+            Tab::Diagram => has_any_panel(&self.embed, &[Part::Space]),
+            Tab::Inspector => has_any_panel(&self.embed, &[Part::State]),
+            Tab::Charts => has_any_panel(&self.embed, &[Part::Metrics]),
+            Tab::Rules => has_any_panel(&self.embed, &[Part::Rules]),
+            Tab::Log => has_any_panel(&self.embed, &[Part::Log]),
             // These two tabs explain the other panels, so they appear with them.
-            Tab::Why | Tab::Script => has_any(&self.embed, &SIDE_PANELS[1..]),
+            Tab::Why | Tab::Script => has_any_panel(&self.embed, &SIDE_PANELS[1..]),
         }
     }
 
-    fn forbids(&self) -> ActionFilter {
+    fn action_filter(&self) -> ActionFilter {
         let embed = self.embed.clone();
         Rc::new(move |input| embed.forbids(input))
     }
 }
 
 /// Returns the run's actions that did not come from the script.
-fn acts(session: &Session) -> impl Iterator<Item = &Recorded> {
+fn unscripted_actions(session: &Session) -> impl Iterator<Item = &Recorded> {
     session.inputs().filter(|made| !made.is_scripted())
 }

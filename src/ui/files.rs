@@ -12,7 +12,7 @@ use web_sys::{
 use super::browser;
 
 /// Delay in milliseconds after which a download has certainly started, so that its URL can be revoked.
-const SAVED_MS: u32 = 60_000;
+const REVOKE_DELAY_MS: u32 = 60_000;
 
 /// Maximum size in bytes of a file that is read as a program. Running it has a lower limit.
 const PROGRAM_FILE_MAX: f64 = 1e6;
@@ -38,11 +38,11 @@ pub fn save(name: &str, blob: &Blob) {
     }
     // Safari reads the blob some time after the click. If revoking fails, the blob only stays in memory.
     let forget = move || _ = web_sys::Url::revoke_object_url(&url);
-    Timeout::new(SAVED_MS, forget).forget();
+    Timeout::new(REVOKE_DELAY_MS, forget).forget();
 }
 
 /// Reads a file as text, detecting its encoding.
-pub async fn text_of(file: &File) -> Result<String, String> {
+pub async fn read_text(file: &File) -> Result<String, String> {
     let bytes = JsFuture::from(file.array_buffer()).await;
     let text = bytes.and_then(|bytes| decode_text(&bytes.unchecked_into()));
     text.map_err(|_| "the browser could not read the file".to_string())
@@ -54,15 +54,15 @@ pub fn is_program(file: &File) -> bool {
 }
 
 /// Reads a file as the text of a program, unless it is far too large for one.
-pub async fn program_of(file: &File) -> Result<String, String> {
+pub async fn read_program(file: &File) -> Result<String, String> {
     if file.size() > PROGRAM_FILE_MAX {
         return Err("the file is too large for a program".into());
     }
-    text_of(file).await.map(|text| text.replace("\r\n", "\n"))
+    read_text(file).await.map(|text| text.replace("\r\n", "\n"))
 }
 
 /// Reads a file as bytes.
-pub async fn bytes_of(file: &File) -> Result<Vec<u8>, String> {
+pub async fn read_bytes(file: &File) -> Result<Vec<u8>, String> {
     let bytes = JsFuture::from(file.array_buffer()).await;
     bytes
         .map(|bytes| Uint8Array::new(&bytes).to_vec())
@@ -94,7 +94,7 @@ pub fn save_text(name: &str, mime: &str, text: &str) {
 // ---- multiple files ----
 
 /// Returns the chosen files, each with its relative path if a folder was chosen, otherwise with its name.
-pub fn chosen(files: &FileList) -> Vec<(String, File)> {
+pub fn selected_files(files: &FileList) -> Vec<(String, File)> {
     let path = |file: &File| {
         let path = js_sys::Reflect::get(file, &"webkitRelativePath".into()).ok();
         let path = path.and_then(|path| path.as_string()).filter(|path| !path.is_empty());
@@ -106,16 +106,16 @@ pub fn chosen(files: &FileList) -> Vec<(String, File)> {
 
 /// Returns the dropped items as file system entries, or as plain files if the source provides no entries. Call this
 /// during the event: the browser clears the data afterwards.
-pub fn dropped(data: &DataTransfer) -> (Vec<FileSystemEntry>, Vec<(String, File)>) {
+pub fn dropped_items(data: &DataTransfer) -> (Vec<FileSystemEntry>, Vec<(String, File)>) {
     let items = data.items();
     let entry = |place| items.get(place)?.webkit_get_as_entry().ok()?;
     let entries: Vec<FileSystemEntry> = (0..items.length()).filter_map(entry).collect();
     let files = data.files().filter(|_| entries.is_empty());
-    (entries, files.map_or_else(Vec::new, |files| chosen(&files)))
+    (entries, files.map_or_else(Vec::new, |files| selected_files(&files)))
 }
 
 /// Lists the files in these entries recursively, each with its path. Skips unreadable ones.
-pub async fn files_in(mut entries: Vec<FileSystemEntry>) -> Vec<(String, File)> {
+pub async fn list_files(mut entries: Vec<FileSystemEntry>) -> Vec<(String, File)> {
     let mut files = Vec::new();
     while let Some(entry) = entries.pop() {
         if let Some(file) = entry.dyn_ref::<FileSystemFileEntry>() {

@@ -16,18 +16,19 @@ use super::browser;
 use super::keys::{BINDINGS, Chord};
 
 /// Interval between actions in milliseconds: about one frame.
-const PACE_MS: u32 = 16;
+const INTERVAL_MS: u32 = 16;
 
 /// Selector of interactive elements.
-const INTERACTIVE: &str =
+const INTERACTIVE_SELECTOR: &str =
     "button:not(:disabled), select, input, textarea, summary, [tabindex='0'], [role=button]";
 
 /// Selector of the elements to avoid, because they leave the page or create files.
-const AVOIDED: &str =
+const AVOIDED_SELECTOR: &str =
     "a[href], input[type=file], .share button:not([role=tab]), .print, .share-preview";
 
 /// Values to type into fields; some are valid.
-const TEXTS: [&str; 6] = ["", "0", "-1", "99999999999999999999", "crash leader", "<b>é\u{202e}"];
+const FIELD_VALUES: [&str; 6] =
+    ["", "0", "-1", "99999999999999999999", "crash leader", "<b>é\u{202e}"];
 
 /// The input device to simulate.
 #[derive(Clone, Copy)]
@@ -37,20 +38,20 @@ enum Device {
 }
 
 /// Starts the fuzzers that a URL hash requests.
-pub fn begin(place: &str) {
-    let (_, query) = place.split_once('?').unwrap_or_default();
+pub fn start(hash: &str) {
+    let (_, query) = hash.split_once('?').unwrap_or_default();
     for (name, value) in pairs(query) {
         let device = match name.as_str() {
             "fuzz" => Device::Pointer,
             "fuzzboard" => Device::Keys,
             _ => continue,
         };
-        play(device, value.parse().unwrap_or_default());
+        run_fuzzer(device, value.parse().unwrap_or_default());
     }
 }
 
 /// Sends input until the page is closed or crashes.
-fn play(device: Device, seed: u64) {
+fn run_fuzzer(device: Device, seed: u64) {
     let mut acts = 0;
     let act = move || {
         if browser::find(".failed").is_some() {
@@ -60,32 +61,32 @@ fn play(device: Device, seed: u64) {
         // If the target does not exist right now, the action does nothing.
         let _ = match device {
             Device::Pointer => click_or_drag(&mut rng),
-            Device::Keys => press(&mut rng),
+            Device::Keys => press_random_key(&mut rng),
         };
         acts += 1;
-        browser::set_root("data-fuzzed", Some(&acts.to_string()));
+        browser::set_root_attribute("data-fuzzed", Some(&acts.to_string()));
     };
-    Interval::new(PACE_MS, act).forget();
+    Interval::new(INTERVAL_MS, act).forget();
 }
 
 // ---- pointer ----
 
 /// Clicks or drags, starting on an interactive element half of the time and at a random point otherwise.
 fn click_or_drag(rng: &mut Rng) -> Option<()> {
-    let from = if rng.below(2) == 0 { random_point(rng) } else { middle(&random_element(rng)?) };
-    let element = at(from)?;
+    let from = if rng.below(2) == 0 { random_point(rng) } else { center(&random_element(rng)?) };
+    let element = element_at(from)?;
     if is_avoided(&element) {
         return None;
     }
-    pointer(&element, "pointerover", from);
-    pointer(&element, "pointermove", from);
-    pointer(&element, "pointerdown", from);
+    dispatch_pointer(&element, "pointerover", from);
+    dispatch_pointer(&element, "pointermove", from);
+    dispatch_pointer(&element, "pointerdown", from);
     let mut to = from;
     for _ in 0..rng.below(4) {
         to = random_point(rng);
-        pointer(&at(to)?, "pointermove", to);
+        dispatch_pointer(&element_at(to)?, "pointermove", to);
     }
-    pointer(&at(to)?, "pointerup", to);
+    dispatch_pointer(&element_at(to)?, "pointerup", to);
     if to == from {
         click(&element, rng);
     }
@@ -101,24 +102,24 @@ fn random_point(rng: &mut Rng) -> (i32, i32) {
 
 /// Returns a random interactive element, which may be hidden.
 fn random_element(rng: &mut Rng) -> Option<Element> {
-    let all = browser::document().query_selector_all(INTERACTIVE).ok()?;
+    let all = browser::document().query_selector_all(INTERACTIVE_SELECTOR).ok()?;
     all.item(rng.below(all.length().into()) as u32)?.dyn_into().ok()
 }
 
-fn middle(element: &Element) -> (i32, i32) {
+fn center(element: &Element) -> (i32, i32) {
     let place = element.get_bounding_client_rect();
     ((place.x() + place.width() / 2.0) as i32, (place.y() + place.height() / 2.0) as i32)
 }
 
-fn at((x, y): (i32, i32)) -> Option<Element> {
+fn element_at((x, y): (i32, i32)) -> Option<Element> {
     browser::document().element_from_point(x as f32, y as f32)
 }
 
 fn is_avoided(element: &Element) -> bool {
-    element.closest(AVOIDED).ok().flatten().is_some()
+    element.closest(AVOIDED_SELECTOR).ok().flatten().is_some()
 }
 
-fn pointer(element: &Element, kind: &str, (x, y): (i32, i32)) {
+fn dispatch_pointer(element: &Element, kind: &str, (x, y): (i32, i32)) {
     let buttons = i32::from(kind != "pointerup");
     let about = [("clientX", x), ("clientY", y), ("buttons", buttons)];
     dispatch(element, "PointerEvent", kind, about.map(|(name, value)| (name, value.into())));
@@ -147,7 +148,7 @@ fn dispatch<const N: usize>(
 
 /// Simulates a click: focuses the element, dispatches the event, and enters a value if the element is a field.
 fn click(element: &Element, rng: &mut Rng) {
-    let pointed = element.closest(INTERACTIVE).ok().flatten();
+    let pointed = element.closest(INTERACTIVE_SELECTOR).ok().flatten();
     let pointed = pointed.unwrap_or_else(|| element.clone());
     if let Some(element) = pointed.dyn_ref::<HtmlElement>() {
         // Fails only if the element is not focusable.
@@ -168,9 +169,10 @@ fn fill(element: &Element, rng: &mut Rng) {
         "INPUT" if element.get_attribute("type").as_deref() == Some("range") => {
             set("value", JsValue::from(rng.below(2_000) as u32))
         }
-        "INPUT" if !element.matches("[type=checkbox], [type=radio]").unwrap_or_default() => {
-            set("value", JsValue::from_str(TEXTS[rng.below(TEXTS.len() as u64) as usize]))
-        }
+        "INPUT" if !element.matches("[type=checkbox], [type=radio]").unwrap_or_default() => set(
+            "value",
+            JsValue::from_str(FIELD_VALUES[rng.below(FIELD_VALUES.len() as u64) as usize]),
+        ),
         _ => false,
     };
     if done {
@@ -187,7 +189,7 @@ const DEFAULT_ACTION_KEYS: [&str; 7] =
     [" ", "Enter", "Escape", "ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown"];
 
 /// Focuses a random interactive element, or presses a key on the focused one.
-fn press(rng: &mut Rng) -> Option<()> {
+fn press_random_key(rng: &mut Rng) -> Option<()> {
     if rng.below(3) == 0 {
         return random_element(rng)?.dyn_ref::<HtmlElement>()?.focus().ok();
     }

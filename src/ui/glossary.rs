@@ -4,8 +4,8 @@ use yew::prelude::{Html, html};
 
 use faultline_play::glossary::{Term, chapters};
 
+use super::route::find_listing;
 use super::route::lab_hash;
-use super::route::listed;
 
 /// Renders the glossary, with the requested term at the top.
 pub fn glossary(asked: Option<String>) -> Html {
@@ -35,7 +35,7 @@ pub fn glossary(asked: Option<String>) -> Html {
 }
 
 fn entry(term: &Term) -> Html {
-    let seen = term.labs.iter().filter_map(|id| listed(id)).map(|lab| {
+    let seen = term.labs.iter().filter_map(|id| find_listing(id)).map(|lab| {
         html! {
             <a href={format!("#{}", lab_hash(lab.id))}>{ lab.title }</a>
         }

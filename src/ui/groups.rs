@@ -7,29 +7,29 @@ use super::shared::Shared;
 use super::state::{GroupEdit, Groups, Preset};
 
 /// Error message for a partition with only one group.
-pub const ONE_GROUP: &str = "all nodes are in one group; put some into another";
+pub const ONE_GROUP_ERROR: &str = "all nodes are in one group; put some into another";
 
 /// Result of editing the groups.
-pub enum Edited {
+pub enum EditOutcome {
     /// The groups changed and need rendering.
-    Shown,
+    Changed,
     /// A node moved to another group. Holds the announcement for screen readers.
-    Flipped(String),
+    NodeMoved(String),
     /// The inputs that apply the partition. Empty if all nodes are in one group, in which case the editor stays open.
     Apply(Vec<Input>),
 }
 
 /// Applies an edit to the draft partition. `groups` is `None` while the editor is closed.
-pub fn edit(groups: &mut Option<Shared<Groups>>, scene: &Scene, edit: GroupEdit) -> Edited {
+pub fn edit(groups: &mut Option<Shared<Groups>>, scene: &Scene, edit: GroupEdit) -> EditOutcome {
     let now = || groups.as_deref().cloned().unwrap_or_else(|| one_group(scene));
     let next = match edit {
         GroupEdit::Toggle => groups.is_none().then(now),
         GroupEdit::Flip(node) => {
             let mut next = now();
-            next.flip(node);
-            let words = next.words(node).unwrap_or_default();
+            next.move_to_next_group(node);
+            let words = next.describe(node).unwrap_or_default();
             *groups = Some(Shared::new(next));
-            return Edited::Flipped(format!("{node} is in {words}."));
+            return EditOutcome::NodeMoved(format!("{node} is in {words}."));
         }
         GroupEdit::Preset(wanted) => Some(preset(scene, wanted)),
         GroupEdit::OneWay => {
@@ -42,11 +42,11 @@ pub fn edit(groups: &mut Option<Shared<Groups>>, scene: &Scene, edit: GroupEdit)
             if !inputs.is_empty() {
                 *groups = None;
             }
-            return Edited::Apply(inputs);
+            return EditOutcome::Apply(inputs);
         }
     };
     *groups = next.map(Shared::new);
-    Edited::Shown
+    EditOutcome::Changed
 }
 
 fn members(scene: &Scene) -> Vec<NodeId> {

@@ -22,13 +22,13 @@ pub trait Host {
     fn handle_host_message(&self, message: &HostMessage, session: &mut Session) -> Vec<Msg>;
 
     /// Called after each action and whenever time has advanced.
-    fn after(&self, session: &mut Session, playing: bool);
+    fn on_update(&self, session: &mut Session, playing: bool);
 
     /// Returns whether the player shows this tab.
     fn has_tab(&self, tab: Tab) -> bool;
 
     /// Returns the filter that rejects the actions that this host forbids.
-    fn forbids(&self) -> ActionFilter;
+    fn action_filter(&self) -> ActionFilter;
 
     /// Called when the player has handled a [`LessonCommand::Load`](super::state::LessonCommand::Load).
     fn on_load(&self) {}
@@ -54,7 +54,7 @@ pub trait Host {
     }
 
     /// Returns whether "Look inside" is initially open.
-    fn opens_inside(&self) -> bool {
+    fn opens_side_panel(&self) -> bool {
         false
     }
 
@@ -95,15 +95,15 @@ thread_local! {
 }
 
 /// Makes [`go`] navigate within the frame from now on.
-pub fn stay_in_frame(go: fn(&str)) {
+pub fn set_frame_navigator(go: fn(&str)) {
     FRAME_NAVIGATOR.set(Some(go));
 }
 
 /// Navigates to a route on behalf of a menu or a dialog. An embedded page keeps its frame options.
-pub fn go(place: &str) {
+pub fn navigate(route: &str) {
     let framed = browser::hash().starts_with("/embed/");
     match FRAME_NAVIGATOR.get().filter(|_| framed) {
-        Some(go) => go(place),
-        None => browser::go(place),
+        Some(go) => go(route),
+        None => browser::navigate(route),
     }
 }

@@ -32,7 +32,11 @@ pub fn listen(at: &EventTarget, report_error: Callback<String>) -> [EventListene
             Box::new(move |event| {
                 let data = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer);
                 // Let the browser handle text that is dropped into a field.
-                take(event, data.filter(|data| !is_field(event) || has_file(data)), &report_error);
+                handle_transfer(
+                    event,
+                    data.filter(|data| !is_field(event) || has_file(data)),
+                    &report_error,
+                );
             }),
         ),
         listen_to(
@@ -40,25 +44,25 @@ pub fn listen(at: &EventTarget, report_error: Callback<String>) -> [EventListene
             Box::new(move |event| {
                 let data =
                     event.dyn_ref::<ClipboardEvent>().and_then(ClipboardEvent::clipboard_data);
-                take(event, data.filter(|_| !browser::is_typing()), &pasted);
+                handle_transfer(event, data.filter(|_| !browser::is_typing()), &pasted);
             }),
         ),
     ]
 }
 
-fn take(event: &Event, data: Option<DataTransfer>, report_error: &Callback<String>) {
-    let Some(imported) = data.as_ref().and_then(imported) else { return };
+fn handle_transfer(event: &Event, data: Option<DataTransfer>, report_error: &Callback<String>) {
+    let Some(imported) = data.as_ref().and_then(read_transfer) else { return };
     event.prevent_default();
     let report_error = report_error.clone();
     spawn_local(async move {
         match SHARE.fetch().await {
-            true => (SHARE.get().take)(imported, report_error),
+            true => (SHARE.get().import)(imported, report_error),
             false => report_error.emit(LOAD_ERROR.to_string()),
         }
     });
 }
 
-fn imported(data: &DataTransfer) -> Option<Imported> {
+fn read_transfer(data: &DataTransfer) -> Option<Imported> {
     let file = data.files().and_then(|files| files.get(0));
     let text = || data.get_data("text/plain").ok().filter(|text| !text.trim().is_empty());
     file.map(Imported::File).or_else(|| text().map(Imported::Text))

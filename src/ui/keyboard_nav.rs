@@ -8,8 +8,8 @@ use faultline_sim::view::SceneLink;
 use faultline_sim::{Cause, Condition, Input, MsgId, NodeId, Scene, Step};
 
 use super::browser;
-use super::dock::{cut_both, drop_request, isolation};
-use super::state::{Choose, Msg, Selection};
+use super::dock::{cut_both_directions, drop_request, isolation_inputs};
+use super::state::{Msg, Selection, SelectionMsg};
 
 /// The inputs for a shortcut, or a message that explains why it does not apply.
 pub type KeyAction = Result<Vec<Input>, &'static str>;
@@ -17,7 +17,7 @@ pub type KeyAction = Result<Vec<Input>, &'static str>;
 /// Crashes or restarts the selected node. With no node selected, restarts the first one if all are down.
 pub fn kill_or_restart(scene: &Scene, selection: Selection) -> KeyAction {
     let down = |node: NodeId| condition(scene, node) == Some(Condition::Down);
-    match (node_of(selection), scene.nodes.first()) {
+    match (selected_node(selection), scene.nodes.first()) {
         (Some(node), _) if down(node) => Ok(vec![Input::Restart(node)]),
         (Some(node), _) => Ok(vec![Input::Crash(node)]),
         (None, Some(first)) if scene.nodes.iter().all(|node| down(node.id)) => {
@@ -28,7 +28,7 @@ pub fn kill_or_restart(scene: &Scene, selection: Selection) -> KeyAction {
 }
 
 pub fn pause_or_resume(scene: &Scene, selection: Selection) -> KeyAction {
-    let node = node_of(selection).ok_or("select the node to pause first")?;
+    let node = selected_node(selection).ok_or("select the node to pause first")?;
     let paused = condition(scene, node) == Some(Condition::Paused);
     Ok(vec![if paused { Input::Resume(node) } else { Input::Pause(node) }])
 }
@@ -36,12 +36,12 @@ pub fn pause_or_resume(scene: &Scene, selection: Selection) -> KeyAction {
 /// Cuts or heals the selected link, or all links of the selected node.
 pub fn cut_or_heal(scene: &Scene, selection: Selection) -> KeyAction {
     match selection {
-        Selection::Link(a, b) => Ok(match cut_both(scene, a, b) {
+        Selection::Link(a, b) => Ok(match cut_both_directions(scene, a, b) {
             Some(cut) => vec![cut],
             None => vec![Input::Heal(a, b), Input::Heal(b, a)],
         }),
-        Selection::Node(node) => Ok(match isolation(scene, node) {
-            cuts if cuts.is_empty() => heal_all_of(scene, node),
+        Selection::Node(node) => Ok(match isolation_inputs(scene, node) {
+            cuts if cuts.is_empty() => heal_links_of(scene, node),
             cuts => cuts,
         }),
         Selection::Nothing | Selection::Message(_) | Selection::Request(_) => {
@@ -50,7 +50,7 @@ pub fn cut_or_heal(scene: &Scene, selection: Selection) -> KeyAction {
     }
 }
 
-fn heal_all_of(scene: &Scene, node: NodeId) -> Vec<Input> {
+fn heal_links_of(scene: &Scene, node: NodeId) -> Vec<Input> {
     let its = |link: &&SceneLink| link.cut && (link.from == node || link.to == node);
     scene.links.iter().filter(its).map(|link| Input::Heal(link.from, link.to)).collect()
 }
@@ -66,8 +66,8 @@ pub fn drop_message(selection: Selection) -> KeyAction {
 }
 
 /// Returns the node to send a command to. Fails if none is selected or the lab has no commands.
-pub fn ask(selection: Selection, lab: &Lab) -> Result<NodeId, &'static str> {
-    let node = node_of(selection).ok_or("select the node to ask first")?;
+pub fn command_target(selection: Selection, lab: &Lab) -> Result<NodeId, &'static str> {
+    let node = selected_node(selection).ok_or("select the node to ask first")?;
     if lab.commands.is_empty() {
         return Err("the nodes of this lab accept no requests");
     }
@@ -75,7 +75,7 @@ pub fn ask(selection: Selection, lab: &Lab) -> Result<NodeId, &'static str> {
 }
 
 /// Returns the selected node, if any.
-pub fn node_of(selection: Selection) -> Option<NodeId> {
+pub fn selected_node(selection: Selection) -> Option<NodeId> {
     match selection {
         Selection::Node(node) => Some(node),
         Selection::Nothing
@@ -108,25 +108,25 @@ pub fn next_link(ring: &Ring, selection: Selection, around: Option<NodeId>) -> O
         Selection::Nothing | Selection::Message(_) | Selection::Request(_) => None,
     };
     let its = ring.ties.iter().filter(|tie| of_node.is_none_or(|n| tie.a == n || tie.b == n));
-    after(its.map(|tie| Selection::Link(tie.a, tie.b)), selection)
+    next_after(its.map(|tie| Selection::Link(tie.a, tie.b)), selection)
 }
 
 /// Returns the next message in flight. After the last message come the requests held by servers.
 pub fn next_message(scene: &Scene, selection: Selection) -> Option<Selection> {
     let ids = scene.messages.iter().map(|flight| Selection::Message(flight.message.id));
     let requests = scene.stage.requests().into_iter().map(|(it, _)| Selection::Request(it));
-    after(ids.chain(requests), selection)
+    next_after(ids.chain(requests), selection)
 }
 
 /// Returns the item after the selected one, or the first item if the selection is last or not in the list.
-fn after(all: impl Iterator<Item = Selection>, selection: Selection) -> Option<Selection> {
+fn next_after(all: impl Iterator<Item = Selection>, selection: Selection) -> Option<Selection> {
     let all: Vec<Selection> = all.collect();
     let next = all.iter().position(|&one| one == selection).map_or(0, |here| here + 1);
     all.get(next).or(all.first()).copied()
 }
 
 /// Returns the nearest node in a direction from the selection, or the first node if no node or link is selected.
-pub fn nearest(ring: &Ring, selection: Selection, (x, y): (f64, f64)) -> Option<Selection> {
+pub fn nearest_node(ring: &Ring, selection: Selection, (x, y): (f64, f64)) -> Option<Selection> {
     let Some(from) = anchor_node(selection) else {
         return ring.seats.first().map(|seat| Selection::Node(seat.id));
     };
@@ -142,8 +142,8 @@ pub fn nearest(ring: &Ring, selection: Selection, (x, y): (f64, f64)) -> Option<
 }
 
 /// Returns the node with this 1-based number. Clients come after the servers.
-pub fn node_at(scene: &Scene, place: u8) -> Option<Selection> {
-    scene.nodes.get(usize::from(place) - 1).map(|node| Selection::Node(node.id))
+pub fn node_at(scene: &Scene, number: u8) -> Option<Selection> {
+    scene.nodes.get(usize::from(number) - 1).map(|node| Selection::Node(node.id))
 }
 
 /// Returns the CSS selector of the selection's button on any stage.
@@ -158,7 +158,7 @@ pub fn selection_selector(selection: Selection) -> Option<String> {
 }
 
 /// Describes the selection in a sentence with a trailing space. Empty if nothing is selected.
-pub fn words(scene: &Scene, selection: Selection) -> String {
+pub fn describe_selection(scene: &Scene, selection: Selection) -> String {
     match selection {
         Selection::Nothing => String::new(),
         Selection::Node(id) => {
@@ -173,39 +173,39 @@ pub fn words(scene: &Scene, selection: Selection) -> String {
 }
 
 /// Messages for shortcuts that do not apply.
-pub const NO_NODE_FOR_GROUP: &str = "select the node to put into a group first";
-pub const NO_LINK: &str = "there are no links here";
-pub const NO_MESSAGE: &str = "no message is on its way";
+pub const NO_NODE_FOR_GROUP_ERROR: &str = "select the node to put into a group first";
+pub const NO_LINK_ERROR: &str = "there are no links here";
+pub const NO_MESSAGE_ERROR: &str = "no message is on its way";
 
 /// Selector of the dock's first action button.
-pub const FIRST_ACTION: &str = "[data-dock] button:not(:disabled, .done)";
+pub const FIRST_ACTION_SELECTOR: &str = "[data-dock] button:not(:disabled, .done)";
 
 /// Returns whether the focus is in the dock, where the next render may remove the focused button.
-pub fn is_in_dock() -> bool {
+pub fn is_dock_focused() -> bool {
     browser::focus_is_in("[data-dock]")
 }
 
 /// Returns whether `msg` clears the selection while the keyboard focus is in the dock. The focus should then stay
 /// there, because moving it to the stage would select something again.
 pub fn deselects_in_dock(msg: &Msg) -> bool {
-    matches!(msg, Msg::Choose(Choose::Pick(Selection::Nothing)))
+    matches!(msg, Msg::Choose(SelectionMsg::Pick(Selection::Nothing)))
         && browser::focus_is_in("[data-dock] :focus-visible")
 }
 
 /// Restores the focus after the focused button was removed: to the dock's first action if something is selected,
 /// otherwise to the stage.
-pub fn regain_focus(selection: Selection) {
+pub fn restore_focus(selection: Selection) {
     if browser::focus_is_lost() {
         browser::focus(if selection == Selection::Nothing {
             "#region-stage"
         } else {
-            FIRST_ACTION
+            FIRST_ACTION_SELECTOR
         });
     }
 }
 
 /// Moves the focus to the next (`by` = 1) or previous (`by` = -1) region.
-pub fn region(regions: &[&str], by: isize) {
+pub fn focus_next_region(regions: &[&str], by: isize) {
     let here = regions.iter().rposition(|region| browser::focus_is_in(region));
     let count = regions.len() as isize;
     let first = if by > 0 { -1 } else { count };
@@ -221,31 +221,34 @@ pub fn region(regions: &[&str], by: isize) {
 }
 
 /// Selector of the stage's tab stop.
-pub const TAB_STOP: &str = ".spot[tabindex=\"0\"]";
+pub const TAB_STOP_SELECTOR: &str = ".spot[tabindex=\"0\"]";
 
 /// Returns whether a message has the keyboard focus. The focus must be moved when that message disappears.
-pub fn is_on_message() -> bool {
+pub fn is_message_focused() -> bool {
     browser::focus_is_in("[data-hit]:focus-visible")
 }
 
 // ---- diagram ----
 
 /// The object that the user can act on at an event in the diagram.
-pub enum Offer {
+pub enum ActionTarget {
     /// A user's action.
-    Act,
+    Action,
     /// The message delivered or lost in this event, or one sent in it that is still in flight.
     Message(MsgId),
     Node,
 }
 
-pub fn offer(step: &Step, scene: &Scene) -> Offer {
+pub fn action_target(step: &Step, scene: &Scene) -> ActionTarget {
     match &step.cause {
-        Cause::Input { .. } => Offer::Act,
-        Cause::Deliver(message) | Cause::Undelivered { message, .. } => Offer::Message(message.id),
+        Cause::Input { .. } => ActionTarget::Action,
+        Cause::Deliver(message) | Cause::Undelivered { message, .. } => {
+            ActionTarget::Message(message.id)
+        }
         Cause::Start | Cause::Timer(_) | Cause::Held(_) => {
             let mut sent = step.sent.iter().map(|sent| sent.message.id);
-            sent.find(|id| is_in_flight(scene, *id)).map_or(Offer::Node, Offer::Message)
+            sent.find(|id| is_in_flight(scene, *id))
+                .map_or(ActionTarget::Node, ActionTarget::Message)
         }
     }
 }

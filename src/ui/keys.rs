@@ -84,7 +84,7 @@ impl Scope {
         [Scope::Lab, Scope::Views, Scope::Stage, Scope::Diagram, Scope::Script];
 
     /// Returns the scope's heading in the help dialog.
-    pub fn words(self) -> &'static str {
+    pub fn heading(self) -> &'static str {
         match self {
             Scope::Lab => "Everywhere in a lab",
             Scope::Views => "On the stage and in the diagram",
@@ -94,13 +94,13 @@ impl Scope {
         }
     }
 
-    fn counts(self, place: FocusRegion) -> bool {
+    fn is_active_in(self, region: FocusRegion) -> bool {
         match self {
             Scope::Lab => true,
-            Scope::Views => matches!(place, FocusRegion::Stage | FocusRegion::Diagram),
-            Scope::Stage => place == FocusRegion::Stage,
-            Scope::Diagram => place == FocusRegion::Diagram,
-            Scope::Script => place == FocusRegion::Script,
+            Scope::Views => matches!(region, FocusRegion::Stage | FocusRegion::Diagram),
+            Scope::Stage => region == FocusRegion::Stage,
+            Scope::Diagram => region == FocusRegion::Diagram,
+            Scope::Script => region == FocusRegion::Script,
         }
     }
 }
@@ -119,8 +119,8 @@ pub struct Binding {
     pub keys: &'static [Chord],
     pub scope: Scope,
     /// The keys as printed in the help dialog.
-    pub shown: &'static str,
-    pub does: &'static str,
+    pub label: &'static str,
+    pub description: &'static str,
 }
 
 /// A key with its modifiers, and the command that it triggers.
@@ -150,28 +150,32 @@ const fn alt(key: &'static str, command: Command) -> Chord {
     Chord { key, shift: false, control: false, alt: true, command }
 }
 
-const fn both(key: &'static str, command: Command) -> Chord {
+const fn control_shift(key: &'static str, command: Command) -> Chord {
     Chord { key, shift: true, control: true, alt: false, command }
 }
 
-const fn lab(keys: &'static [Chord], shown: &'static str, does: &'static str) -> Binding {
-    Binding { keys, scope: Scope::Lab, shown, does }
+const fn lab(keys: &'static [Chord], label: &'static str, description: &'static str) -> Binding {
+    Binding { keys, scope: Scope::Lab, label, description }
 }
 
-const fn views(keys: &'static [Chord], shown: &'static str, does: &'static str) -> Binding {
-    Binding { keys, scope: Scope::Views, shown, does }
+const fn views(keys: &'static [Chord], label: &'static str, description: &'static str) -> Binding {
+    Binding { keys, scope: Scope::Views, label, description }
 }
 
-const fn diagram(keys: &'static [Chord], shown: &'static str, does: &'static str) -> Binding {
-    Binding { keys, scope: Scope::Diagram, shown, does }
+const fn diagram(
+    keys: &'static [Chord],
+    label: &'static str,
+    description: &'static str,
+) -> Binding {
+    Binding { keys, scope: Scope::Diagram, label, description }
 }
 
-const fn script(keys: &'static [Chord], shown: &'static str, does: &'static str) -> Binding {
-    Binding { keys, scope: Scope::Script, shown, does }
+const fn script(keys: &'static [Chord], label: &'static str, description: &'static str) -> Binding {
+    Binding { keys, scope: Scope::Script, label, description }
 }
 
-const fn stage(keys: &'static [Chord], shown: &'static str, does: &'static str) -> Binding {
-    Binding { keys, scope: Scope::Stage, shown, does }
+const fn stage(keys: &'static [Chord], label: &'static str, description: &'static str) -> Binding {
+    Binding { keys, scope: Scope::Stage, label, description }
 }
 
 /// All bindings, in the order of the help dialog.
@@ -179,7 +183,7 @@ pub static BINDINGS: &[Binding] = &[
     lab(&[alt("KeyK", Command::PlayPause)], "Alt+K", "Play or pause"),
     lab(&[alt("KeyR", Command::Reset)], "Alt+R", "Reset the scenario"),
     lab(&[control("z", Command::Undo)], "Ctrl+Z", "Undo the last action"),
-    lab(&[both("z", Command::Redo)], "Ctrl+Shift+Z", "Redo it"),
+    lab(&[control_shift("z", Command::Redo)], "Ctrl+Shift+Z", "Redo it"),
     lab(
         &[key("f6", Command::NextRegion), shift("f6", Command::PreviousRegion)],
         "F6, Shift+F6",
@@ -290,30 +294,31 @@ pub static BINDINGS: &[Binding] = &[
 ];
 
 /// A key press and its context.
-pub struct Press<'a> {
+pub struct KeyPress<'a> {
     pub key: &'a str,
     pub code: &'a str,
     pub shift: bool,
     pub control: bool,
     pub alt: bool,
-    pub place: FocusRegion,
+    pub region: FocusRegion,
     /// Whether a text field has the focus.
-    pub typing: bool,
+    pub is_typing: bool,
     /// Whether single-character shortcuts are enabled.
-    pub letters: bool,
+    pub character_keys_enabled: bool,
 }
 
 /// Returns the command for a key press, if any.
-pub fn command(press: &Press<'_>) -> Option<Command> {
-    let counts = |binding: &&Binding| binding.scope.counts(press.place);
+pub fn command(press: &KeyPress<'_>) -> Option<Command> {
+    let counts = |binding: &&Binding| binding.scope.is_active_in(press.region);
     let mut chords = BINDINGS.iter().filter(counts).flat_map(|binding| binding.keys);
-    let chord = chords.find(|chord| chord.is(press))?;
+    let chord = chords.find(|chord| chord.matches(press))?;
     let single = chord.is_character();
     let plain = !chord.control && !chord.alt;
-    if press.typing && (plain && chord.key != "f6" && chord.key != "escape" || chord.key == "z") {
+    if press.is_typing && (plain && chord.key != "f6" && chord.key != "escape" || chord.key == "z")
+    {
         return None;
     }
-    if single && plain && !press.letters {
+    if single && plain && !press.character_keys_enabled {
         return None;
     }
     Some(chord.command)
@@ -327,7 +332,7 @@ impl Chord {
         (printed || self.key.starts_with("Digit")) && self.key != " "
     }
 
-    fn is(&self, press: &Press<'_>) -> bool {
+    fn matches(&self, press: &KeyPress<'_>) -> bool {
         let same_key = self.key == press.code || self.key == press.key.to_ascii_lowercase();
         same_key
             && self.shift == press.shift

@@ -23,22 +23,22 @@ fn chunks() -> &'static [LabChunk] {
 }
 
 /// Returns the lab at this index of the catalogue.
-pub fn at(index: usize) -> &'static LabChunk {
+pub fn by_index(index: usize) -> &'static LabChunk {
     &chunks()[index]
 }
 
 /// Returns the lab with this id.
 pub fn find(id: &str) -> Option<&'static LabChunk> {
-    catalogue::listing().iter().position(|lab| lab.id == id).map(at)
+    catalogue::listing().iter().position(|lab| lab.id == id).map(by_index)
 }
 
 /// Returns all labs, to be downloaded together.
-pub fn parts() -> impl Iterator<Item = &'static dyn AnyChunk> {
+pub fn all_chunks() -> impl Iterator<Item = &'static dyn AnyChunk> {
     chunks().iter().map(|chunk| chunk as &dyn AnyChunk)
 }
 
 /// Returns the labs that have been downloaded.
-pub fn all() -> Vec<&'static Lab> {
+pub fn loaded_labs() -> Vec<&'static Lab> {
     chunks().iter().filter(|chunk| chunk.is_loaded()).map(Chunk::get).collect()
 }
 
@@ -55,6 +55,6 @@ pub fn with_pictures(lab: &'static Lab) -> &'static Lab {
 }
 
 /// Returns the function that lays out pictures, once a lab that has some is loaded.
-pub(crate) fn lay_out() -> Option<LayoutFn> {
+pub(crate) fn layout_fn() -> Option<LayoutFn> {
     LAYOUT_FN.get().copied()
 }

@@ -27,7 +27,7 @@
 //! | `dock/` | the actions and settings below the stage |
 //! | `timeline/` | the chain from fault to recovery, the playback controls, and the track with its markers |
 //! | `panels/` | inspector, rules, log, causes, script |
-//! | `parts/`, `folded.rs` | shared widgets: icons, menus, dialogs, tables, a collapsible section |
+//! | `widgets/`, `collapsible.rs` | shared widgets: icons, menus, dialogs, tables, a collapsible section |
 //! | `program.rs` | the editor for learners' programs |
 //! | `design/` | the editor for a system's design |
 //! | `lesson/` | lessons, submissions and grading |
@@ -63,6 +63,7 @@ mod bar;
 mod browser;
 #[doc(hidden)]
 pub mod chunk;
+mod collapsible;
 mod crash_report;
 mod design;
 mod diagnostics;
@@ -71,7 +72,6 @@ mod dock;
 mod embed;
 mod fault_search;
 mod files;
-mod folded;
 mod fuzz;
 mod glossary;
 mod groups;
@@ -87,7 +87,6 @@ pub mod labs;
 mod lesson;
 mod number;
 mod panels;
-mod parts;
 mod pictures;
 mod player;
 #[cfg(feature = "prerender")]
@@ -103,6 +102,7 @@ mod stage;
 mod state;
 mod teach;
 mod timeline;
+mod widgets;
 mod worker;
 
 #[doc(hidden)]

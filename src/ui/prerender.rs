@@ -14,17 +14,17 @@ use faultline_play::headline::{headline, key_phrase};
 use faultline_sim::Scene;
 
 use crate::home::{self, HomeProps};
-use crate::parts::{Icon, brand};
-use crate::player::settle;
-use crate::route::{course_hash, listed};
+use crate::player::run_until_healthy;
+use crate::route::{course_hash, find_listing};
 use crate::settings::Settings;
 use crate::state::Layout;
+use crate::widgets::{Icon, brand};
 
 /// A stage's width and height in pixels, in windows of 1440×900, 1024×768 and 390×844. Other windows scale the picture.
 type Sizes = [(f64, f64); 3];
 
 const LAYOUTS: [Layout; 3] = [Layout::Wide, Layout::Medium, Layout::Phone];
-const STAGE: Sizes = [(1376.0, 549.0), (976.0, 422.0), (358.0, 465.0)];
+const STAGE_SIZES: Sizes = [(1376.0, 549.0), (976.0, 422.0), (358.0, 465.0)];
 const STAGE_BESIDE_DESIGNER: Sizes = [(1002.0, 470.0), (602.0, 354.0), (358.0, 465.0)];
 const STAGE_BESIDE_EDITOR: Sizes = [(656.0, 554.0), (464.0, 438.0), (358.0, 465.0)];
 const DEMO_STAGE: Sizes = [(687.0, 448.0), (494.0, 376.0), (350.0, 328.0)];
@@ -60,12 +60,12 @@ pub fn demo_picture() -> Option<String> {
 /// Fails if the lab does not start with its default settings.
 pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
     let mut session = Session::new(Setup::new(lab, 1))?;
-    settle(&mut session);
+    run_until_healthy(&mut session);
     let scene = session.scene();
     let (sizes, panel) = match (lab.designer, lab.program) {
         (Some(_), _) => (STAGE_BESIDE_DESIGNER, Some("side still-designer")),
         (None, Some(_)) => (STAGE_BESIDE_EDITOR, Some("side still-editor")),
-        (None, None) => (STAGE, None),
+        (None, None) => (STAGE_SIZES, None),
     };
     Ok(render(html! {
         <div class="lab">
@@ -78,15 +78,15 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
             <main class="work">
                 <h1 class="unseen">{ lab.title }</h1>
                 <section class="stage-region" data-shown="default">
-                    <div class="headline">{ sentence(lab, &scene) }</div>
+                    <div class="headline">{ headline_view(lab, &scene) }</div>
                     <div class="subtitle" />
                     { stage(&scene, sizes) }
                     <div class="dock" data-room="phone" />
                 </section>
                 <section class="stage-region still-summary" data-shown="custom">
-                    { listed(lab.id).map(|lab| home::thumbnail(lab.thumbnail)) }
+                    { find_listing(lab.id).map(|lab| home::thumbnail(lab.thumbnail)) }
                     <h2 class="say">{ lab.title }</h2>
-                    <p>{ crate::parts::prose(lab.summary) }</p>
+                    <p>{ crate::widgets::prose(lab.summary) }</p>
                 </section>
                 if let Some(class) = panel {
                     <div {class} />
@@ -97,7 +97,7 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
     }))
 }
 
-fn sentence(lab: &Lab, scene: &Scene) -> Html {
+fn headline_view(lab: &Lab, scene: &Scene) -> Html {
     let headline = headline(lab, scene);
     let (text, mut phrase) = (&headline.text, key_phrase(&headline.text));
     phrase.end += usize::from(text[phrase.end..].starts_with(['.', ',', ':']));
@@ -125,7 +125,7 @@ fn stage(scene: &Scene, sizes: Sizes) -> Html {
 /// Returns the SVG elements of a stage of this size, in the colours of the page's theme.
 fn picture(scene: &Scene, width: f64, height: f64) -> String {
     if scene.stage.parts.is_empty() {
-        return themed(&slides::stage_elements(scene, width, height));
+        return with_theme_colours(&slides::stage_elements(scene, width, height));
     }
     let picture = fit_to_area(scene, None, (width, height));
     let zoom = picture.zoom.min(width / picture.width).min(height / picture.height);
@@ -137,7 +137,7 @@ fn picture(scene: &Scene, width: f64, height: f64) -> String {
 }
 
 /// Replaces the literal colours of a slide with the theme's variables.
-fn themed(elements: &str) -> String {
+fn with_theme_colours(elements: &str) -> String {
     let elements = elements.replace("\"#ffffff\"", "\"#fff\"");
     RING_PAINTS.map(Paint::css).into_iter().fold(elements, |elements, variable| {
         let colour = variable.trim_end_matches(')').rsplit(',').next().unwrap_or(variable);

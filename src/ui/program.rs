@@ -12,7 +12,7 @@ use yew::prelude::{Callback, Html, html};
 use faultline_kit::Setup;
 use faultline_sim::program::ProgramState;
 
-use super::chunk::{chunk, later};
+use super::chunk::{chunk, lazy_view};
 use super::state::Msg;
 
 /// The id of the lab whose nodes run Python.
@@ -25,6 +25,6 @@ chunk! {
 
 /// Returns the workbench for a run and the present state of its programs.
 pub fn workbench(setup: Setup, state: ProgramState, dispatch: Callback<Msg>) -> Html {
-    let editor = later(vec![&PROGRAM], move || PROGRAM.get()(&setup, &state, &dispatch));
+    let editor = lazy_view(vec![&PROGRAM], move || PROGRAM.get()(&setup, &state, &dispatch));
     html! { <section class="workbench" aria-label="Your program">{ editor }</section> }
 }

@@ -1,41 +1,42 @@
 //! Course progress in local storage: for each lesson and challenge, the last step visited and whether it was ever
 //! completed.
 
-use faultline_play::course::{Place, Progress, tracked};
+use faultline_play::course::{Place, Progress, tracked_tasks};
 
 use super::browser;
 use super::settings::{DONE, lesson_key};
 
 /// Marks a lesson or a challenge as completed. Restarting it does not clear the mark.
-pub fn done(id: &str) {
-    browser::keep(&done_name(id), DONE);
+pub fn mark_done(id: &str) {
+    browser::storage_set(&done_key(id), DONE);
 }
 
-pub fn kept() -> Progress {
+pub fn load() -> Progress {
     let place = |id: &str| {
-        let left = browser::kept(&lesson_key(id));
-        let is_done = left.as_deref() == Some(DONE) || browser::kept(&done_name(id)).is_some();
+        let left = browser::storage_get(&lesson_key(id));
+        let is_done =
+            left.as_deref() == Some(DONE) || browser::storage_get(&done_key(id)).is_some();
         let step = left.and_then(|left| left.parse().ok()).unwrap_or_default();
         (is_done || step > 0).then_some(Place { is_done, step })
     };
-    Progress(tracked().filter_map(|task| Some((task.id, place(task.id)?))).collect())
+    Progress(tracked_tasks().filter_map(|task| Some((task.id, place(task.id)?))).collect())
 }
 
 /// Merges progress imported from another computer, and returns the combined progress.
-pub fn add(other: &Progress) -> Progress {
-    let mut progress = kept();
+pub fn merge(other: &Progress) -> Progress {
+    let mut progress = load();
     progress.add(other);
     for (id, place) in &progress.0 {
         if place.is_done {
-            done(id);
+            mark_done(id);
         }
         if place.step > 0 {
-            browser::keep(&lesson_key(id), &place.step.to_string());
+            browser::storage_set(&lesson_key(id), &place.step.to_string());
         }
     }
     progress
 }
 
-fn done_name(id: &str) -> String {
+fn done_key(id: &str) -> String {
     format!("done-{id}")
 }

@@ -69,7 +69,7 @@ impl Route {
     pub fn theme(&self) -> Option<Theme> {
         let asked = |query: &Query| {
             let (_, id) = query.iter().find(|(name, _)| name == "theme")?;
-            Theme::read(id)
+            Theme::from_id(id)
         };
         match self {
             Route::Lab { query, .. } => asked(query),
@@ -83,7 +83,7 @@ impl Route {
     }
 
     /// Removes the link's theme, after the user has chosen another.
-    pub fn forget_theme(&mut self) {
+    pub fn clear_theme(&mut self) {
         if let Route::Lab { query, .. } = self {
             query.retain(|(name, _)| name != "theme");
         }
@@ -105,22 +105,24 @@ impl Route {
                 }
             }
             [] | ["learn"] => Route::Home,
-            ["course", lab] => Route::Course(browser::decode(lab)),
-            ["lab", id] => Route::Lab { id: browser::decode(id), query: pairs(query) },
+            ["course", lab] => Route::Course(browser::percent_decode(lab)),
+            ["lab", id] => Route::Lab { id: browser::percent_decode(id), query: pairs(query) },
             ["compare", what] | ["embed", "compare", what] => Route::Compare {
-                what: browser::decode(what),
+                what: browser::percent_decode(what),
                 query: pairs(query),
                 framed: parts.len() > 2,
             },
-            ["embed", "lab", id] => Route::Embed { id: browser::decode(id), query: pairs(query) },
+            ["embed", "lab", id] => {
+                Route::Embed { id: browser::percent_decode(id), query: pairs(query) }
+            }
             ["glossary"] => Route::Glossary(None),
-            ["glossary", term] => Route::Glossary(Some(browser::decode(term))),
-            ["learn", id] | ["embed", "learn", id] => Route::Learn(browser::decode(id)),
+            ["glossary", term] => Route::Glossary(Some(browser::percent_decode(term))),
+            ["learn", id] | ["embed", "learn", id] => Route::Learn(browser::percent_decode(id)),
             ["grade"] => Route::Grade,
             ["worksheet"] => Route::Worksheet(None),
-            ["worksheet", id] => Route::Worksheet(Some(browser::decode(id))),
+            ["worksheet", id] => Route::Worksheet(Some(browser::percent_decode(id))),
             ["teach"] => Route::Teach(None),
-            ["teach", page] => Route::Teach(Some(browser::decode(page))),
+            ["teach", page] => Route::Teach(Some(browser::percent_decode(page))),
             ["keys"] => Route::Keys,
             ["about"] => Route::About,
             ["bench"] => Route::Bench,
@@ -132,7 +134,7 @@ impl Route {
 
 /// The valid parts of a lab's URL, with notices for the rest.
 #[derive(Clone, PartialEq)]
-pub struct Request {
+pub struct LabRequest {
     pub setup: Setup,
     pub scenario: Option<&'static str>,
     /// The script to follow: the URL's actions, or else the scenario's.
@@ -142,16 +144,16 @@ pub struct Request {
     /// Display options.
     pub look: Look,
     /// Position at which to panic deliberately, for testing the crash screen.
-    pub fail: Option<StepIndex>,
+    pub panic_at: Option<StepIndex>,
     /// Warning for a link that was created by another version of Faultline.
     pub version_warning: Option<String>,
     /// One message for each invalid part of the URL. Defaults replace those parts.
     pub notices: Vec<String>,
 }
 
-impl Request {
+impl LabRequest {
     /// Parses the query of a lab's URL.
-    pub fn read(lab: &'static Lab, query: &Query) -> Request {
+    pub fn read(lab: &'static Lab, query: &Query) -> LabRequest {
         let (own, run): (Vec<_>, Vec<_>) = query.iter().cloned().partition(|(name, _)| {
             // These parameters do not describe the run, so they are handled separately.
             ["fail", "theme", "v", "fuzz", "fuzzboard"].contains(&name.as_str())
@@ -160,13 +162,13 @@ impl Request {
         let Reading { link, notices } = Link::read_by(reader, lab, &run).startable();
         let script = link.script().or_else(|| link.story(reader, &run));
         let fail = own.iter().find(|(name, _)| name == "fail");
-        Request {
+        LabRequest {
             script: script.map(Shared::new),
             setup: link.setup,
             scenario: link.scenario,
             at: link.at,
             look: link.look,
-            fail: fail.and_then(|(_, step)| step.parse().ok()),
+            panic_at: fail.and_then(|(_, step)| step.parse().ok()),
             version_warning: other_version(query),
             notices,
         }
@@ -174,7 +176,7 @@ impl Request {
 }
 
 /// Returns the value of a query parameter in the current URL.
-pub fn parameter(name: &str) -> Option<String> {
+pub fn query_param(name: &str) -> Option<String> {
     let hash = browser::hash();
     pairs(hash.split_once('?')?.1).into_iter().find(|(own, _)| own == name).map(|(_, value)| value)
 }
@@ -194,7 +196,7 @@ pub fn custom_lesson_hash(text: &str) -> String {
     match outline(text).is_outage {
         // In plain text, the URL would give the cause away.
         true => format!("/learn?outage={}", pack_text(text)),
-        false => format!("/learn?script={}", browser::encode(text)),
+        false => format!("/learn?script={}", browser::percent_encode(text)),
     }
 }
 
@@ -225,11 +227,16 @@ pub fn scenario_hash(lab: &Lab, scenario: &Scenario) -> String {
 
 /// Returns the route of a lab with an arbitrary query.
 pub fn query_hash(lab: &Lab, query: &Query) -> String {
-    if query.is_empty() { lab_hash(lab.id) } else { format!("/lab/{}?{}", lab.id, written(query)) }
+    if query.is_empty() {
+        lab_hash(lab.id)
+    } else {
+        format!("/lab/{}?{}", lab.id, encode_query(query))
+    }
 }
 
-fn written(query: &Query) -> String {
-    let part = |(name, value): &(String, String)| format!("{name}={}", browser::encode(value));
+fn encode_query(query: &Query) -> String {
+    let part =
+        |(name, value): &(String, String)| format!("{name}={}", browser::percent_encode(value));
     query.iter().map(part).collect::<Vec<_>>().join("&")
 }
 
@@ -240,16 +247,16 @@ pub fn setup_hash(setup: &Setup) -> String {
 
 /// Returns the route that plays a complete script.
 pub fn script_hash(lab: &Lab, script: &str) -> String {
-    format!("/lab/{}?script={}", lab.id, browser::encode(script))
+    format!("/lab/{}?script={}", lab.id, browser::percent_encode(script))
 }
 
 /// Returns the route of a comparison.
 pub fn compare_hash(what: &str, query: &[(String, String)]) -> String {
-    format!("/compare/{what}?{}", written(query))
+    format!("/compare/{what}?{}", encode_query(query))
 }
 
 /// Returns the catalogue entry of the lab with this id.
-pub fn listed(id: &str) -> Option<&'static Listing> {
+pub fn find_listing(id: &str) -> Option<&'static Listing> {
     catalogue::listing().iter().find(|lab| lab.id == id)
 }
 

@@ -12,15 +12,15 @@ use faultline_play::batch::{
     Axes, Batch, BatchPart, Chart, Curve, Curves, Distribution, Measure, SIDE, Shape, Sweep, Tick,
     figures, setup_difference,
 };
-use faultline_play::jobs::answer;
+use faultline_play::jobs::run_serialized;
 use faultline_play::narrate::capital;
 use faultline_play::script::{self, values};
 
 use super::browser;
 use super::chunk::chunk;
-use super::jobs::{Answer, Handler, Runner};
+use super::jobs::{Runner, TaskFn, TaskKind};
 use super::route::script_hash;
-use super::state::{Msg, Say};
+use super::state::{Msg, NotifyMsg};
 
 /// Maximum number of setups compared at once.
 const SETUPS_MAX: usize = 7;
@@ -37,14 +37,14 @@ pub struct SeedsProps {
 
 chunk! {
     /// The dialog's chunk, downloaded when the dialog is first opened.
-    pub SEEDS: SeedsChunk = SeedsChunk { view, answer: |task| answer::<BatchPart>(task).ok() }, in seeds
+    pub SEEDS: SeedsChunk = SeedsChunk { view, answer: |task| run_serialized::<BatchPart>(task).ok() }, in seeds
 }
 
 /// The entry points of the chunk.
 #[derive(Clone, Copy)]
 pub struct SeedsChunk {
     pub view: fn(String, &'static Lab, Callback<Msg>) -> Html,
-    pub answer: Answer,
+    pub answer: TaskFn,
 }
 
 fn view(story: String, lab: &'static Lab, dispatch: Callback<Msg>) -> Html {
@@ -57,9 +57,9 @@ pub struct Seeds {
     study: Option<&'static Study>,
     batch: Option<Box<Batch>>,
     /// The measure that the user selected.
-    chosen: Option<Measure>,
+    measure: Option<Measure>,
     /// The measure on the curves' x axis; `None` for the swept parameter.
-    over: Option<Measure>,
+    x_measure: Option<Measure>,
     runner: Runner<BatchPart>,
     /// False once the batch has finished or been stopped.
     is_running: bool,
@@ -81,16 +81,16 @@ impl Component for Seeds {
 
     fn create(ctx: &Context<Seeds>) -> Seeds {
         let SeedsProps { story, lab, .. } = ctx.props();
-        let study = lab.studies.iter().find(|study| is_about(study, story, lab));
+        let study = lab.studies.iter().find(|study| matches_study(study, story, lab));
         Seeds::new(ctx, study)
     }
 
     fn update(&mut self, ctx: &Context<Seeds>, msg: SeedsMsg) -> bool {
         match msg {
             SeedsMsg::Start(batch) => {
-                if let (Some(study), None) = (self.study, &self.chosen) {
-                    self.chosen = measure_of(study.measure, &batch);
-                    self.over = study.against.and_then(|against| measure_of(against, &batch));
+                if let (Some(study), None) = (self.study, &self.measure) {
+                    self.measure = measure_of(study.measure, &batch);
+                    self.x_measure = study.against.and_then(|against| measure_of(against, &batch));
                 }
                 self.runner.cancel();
                 self.is_running = self.runner.drive(self.batch.insert(batch).as_mut());
@@ -98,9 +98,9 @@ impl Component for Seeds {
             SeedsMsg::Study(study) => {
                 let SeedsProps { lab, dispatch, .. } = ctx.props();
                 *self = Seeds::new(ctx, Some(study));
-                match FormValues::of(study, lab).batch(lab, Some(study)) {
+                match FormValues::for_study(study, lab).batch(lab, Some(study)) {
                     Ok(batch) => ctx.link().send_message(SeedsMsg::Start(Box::new(batch))),
-                    Err(why) => dispatch.emit(Msg::Say(Say::ShowError(why))),
+                    Err(why) => dispatch.emit(Msg::Say(NotifyMsg::ShowError(why))),
                 }
             }
             SeedsMsg::Advance => {
@@ -116,12 +116,12 @@ impl Component for Seeds {
                 self.runner.cancel();
                 self.is_running = false;
             }
-            SeedsMsg::Measure(place) => {
-                self.chosen = self.batch.as_ref().map(|batch| batch.measures()[place].clone());
+            SeedsMsg::Measure(index) => {
+                self.measure = self.batch.as_ref().map(|batch| batch.measures()[index].clone());
             }
-            SeedsMsg::Over(place) => {
-                let batch = self.batch.as_ref().zip(place);
-                self.over = batch.map(|(batch, place)| batch.measures()[place].clone());
+            SeedsMsg::Over(index) => {
+                let batch = self.batch.as_ref().zip(index);
+                self.x_measure = batch.map(|(batch, index)| batch.measures()[index].clone());
             }
         }
         true
@@ -142,8 +142,8 @@ impl Component for Seeds {
 
 impl Seeds {
     fn new(ctx: &Context<Seeds>, study: Option<&'static Study>) -> Seeds {
-        let runner = Runner::new(Handler::Seeds, ctx.link().callback(|()| SeedsMsg::Advance));
-        Seeds { study, batch: None, chosen: None, over: None, runner, is_running: false }
+        let runner = Runner::new(TaskKind::Seeds, ctx.link().callback(|()| SeedsMsg::Advance));
+        Seeds { study, batch: None, measure: None, x_measure: None, runner, is_running: false }
     }
 
     fn form(&self, ctx: &Context<Seeds>) -> Html {
@@ -154,11 +154,13 @@ impl Seeds {
             event.prevent_default();
             match FormValues::read(&event).batch(lab, study) {
                 Ok(batch) => link.send_message(SeedsMsg::Start(Box::new(batch))),
-                Err(why) => dispatch.emit(Msg::Say(Say::ShowError(why))),
+                Err(why) => dispatch.emit(Msg::Say(NotifyMsg::ShowError(why))),
             }
         });
-        let asked =
-            self.study.map_or_else(|| FormValues::by(story), |study| FormValues::of(study, lab));
+        let asked = self.study.map_or_else(
+            || FormValues::for_script(story),
+            |study| FormValues::for_study(study, lab),
+        );
         let lines = asked.script.lines().count();
         html! {
             <>
@@ -172,11 +174,11 @@ impl Seeds {
                         </label>
                         <label class="field grow">
                             <span>{ "Other settings with the same seeds, each after a semicolon" }</span>
-                            <input type="text" name="versus" placeholder="election_ms_max=155; nodes=7" autocomplete="off" ~defaultValue={asked.versus} />
+                            <input type="text" name="versus" placeholder="election_ms_max=155; nodes=7" autocomplete="off" ~defaultValue={asked.other_setups} />
                         </label>
                         <label class="field">
                             <span>{ "Over a parameter" }</span>
-                            <input type="text" name="across" placeholder="rate=10,20,50" autocomplete="off" ~defaultValue={asked.across} />
+                            <input type="text" name="across" placeholder="rate=10,20,50" autocomplete="off" ~defaultValue={asked.sweep} />
                         </label>
                         <button type="submit" class="button main">{ "Run them" }</button>
                     </div>
@@ -191,7 +193,7 @@ impl Seeds {
     }
 
     fn progress(&self, ctx: &Context<Seeds>, batch: &Batch) -> Html {
-        let (done, all) = (batch.played().len(), batch.all());
+        let (done, all) = (batch.played().len(), batch.total_runs());
         let stop = ctx.link().callback(|_: MouseEvent| SeedsMsg::Stop);
         let words = match (done == all, self.is_running) {
             (true, _) => format!("All {all} runs are finished."),
@@ -210,42 +212,43 @@ impl Seeds {
         }
     }
 
-    /// Renders the results for the selected measure. The default is `FIRST_SHOWN`, unless that measure is uninformative
+    /// Renders the results for the selected measure. The default is `DEFAULT_MEASURE`, unless that measure is uninformative
     /// for the first run.
     fn result(&self, ctx: &Context<Seeds>, batch: &Batch) -> Html {
         let Some(first) = batch.played().first() else { return html! {} };
-        let chosen = batch.measures().iter().position(|it| Some(it) == self.chosen.as_ref());
-        let place = chosen.unwrap_or_else(|| first.telling(FIRST_SHOWN));
-        let measure = &batch.measures()[place];
-        let over = batch.measures().iter().position(|it| Some(it) == self.over.as_ref());
-        if let Some(curves) = Curves::new(batch, place, over) {
+        let chosen = batch.measures().iter().position(|it| Some(it) == self.measure.as_ref());
+        let index = chosen.unwrap_or_else(|| first.first_nonzero_measure(DEFAULT_MEASURE));
+        let measure = &batch.measures()[index];
+        let over = batch.measures().iter().position(|it| Some(it) == self.x_measure.as_ref());
+        if let Some(curves) = Curves::new(batch, index, over) {
             let axes = (measure, over.map(|over| &batch.measures()[over]));
             return html! {
                 <section class="stack">
-                    { self.menu(ctx, batch, place) }
-                    { menu_over(ctx, batch, over) }
-                    { curves_picture(batch, &curves, axes) }
+                    { self.menu(ctx, batch, index) }
+                    { x_axis_menu(ctx, batch, over) }
+                    { curves_chart(batch, &curves, axes) }
                     { curves_table(batch, &curves, axes) }
                 </section>
             };
         }
         let setups = 0..batch.setups().len();
-        let spreads: Vec<Distribution> = setups.map(|setup| batch.spread(setup, place)).collect();
+        let spreads: Vec<Distribution> =
+            setups.map(|setup| batch.distribution(setup, index)).collect();
         let chart = Chart::new(&spreads, measure);
         let done = !self.is_running;
         html! {
             <section class="stack">
-                { self.menu(ctx, batch, place) }
-                { picture(&chart, measure) }
+                { self.menu(ctx, batch, index) }
+                { distribution_chart(&chart, measure) }
                 { summary(batch, &spreads, measure) }
-                if done { { runs(batch, place) } }
+                if done { { runs(batch, index) } }
             </section>
         }
     }
 
     fn menu(&self, ctx: &Context<Seeds>, batch: &Batch, shown: usize) -> Html {
         let onchange = ctx.link().callback(|event: Event| {
-            SeedsMsg::Measure(browser::value_of(&event).parse().unwrap_or(0))
+            SeedsMsg::Measure(browser::target_value(&event).parse().unwrap_or(0))
         });
         html! {
             <label class="field">
@@ -257,14 +260,15 @@ impl Seeds {
 }
 
 /// Renders the menu for the curves' x axis: the swept parameter, or another measure.
-fn menu_over(ctx: &Context<Seeds>, batch: &Batch, shown: Option<usize>) -> Html {
-    let onchange =
-        ctx.link().callback(|event: Event| SeedsMsg::Over(browser::value_of(&event).parse().ok()));
+fn x_axis_menu(ctx: &Context<Seeds>, batch: &Batch, shown: Option<usize>) -> Html {
+    let onchange = ctx
+        .link()
+        .callback(|event: Event| SeedsMsg::Over(browser::target_value(&event).parse().ok()));
     html! {
         <label class="field">
             <span>{ "Against" }</span>
             <select {onchange}>
-                <option value="" selected={shown.is_none()}>{ swept(batch) }</option>
+                <option value="" selected={shown.is_none()}>{ swept_param_label(batch) }</option>
                 { options(batch, shown) }
             </select>
         </label>
@@ -272,9 +276,9 @@ fn menu_over(ctx: &Context<Seeds>, batch: &Batch, shown: Option<usize>) -> Html 
 }
 
 fn options(batch: &Batch, shown: Option<usize>) -> Html {
-    let option = |(place, measure): (usize, &Measure)| {
+    let option = |(index, measure): (usize, &Measure)| {
         html! {
-            <option value={place.to_string()} selected={Some(place) == shown}>
+            <option value={index.to_string()} selected={Some(index) == shown}>
                 { capital(&measure.to_string()) }
             </option>
         }
@@ -283,12 +287,12 @@ fn options(batch: &Batch, shown: Option<usize>) -> Html {
 }
 
 /// Returns the label of the swept parameter.
-fn swept(batch: &Batch) -> &'static str {
+fn swept_param_label(batch: &Batch) -> &'static str {
     batch.sweep().map_or("", |sweep| sweep.param().label)
 }
 
 /// Index of the default measure: the time until a node matches the lab's first selector, such as `leader`.
-const FIRST_SHOWN: usize = 3;
+const DEFAULT_MEASURE: usize = 3;
 
 /// Renders a button for each of the lab's predefined experiments.
 fn studies(ctx: &Context<Seeds>) -> Html {
@@ -304,7 +308,7 @@ fn studies(ctx: &Context<Seeds>) -> Html {
 }
 
 /// Returns whether a script has the same setup as the study's scenario, ignoring the seed.
-fn is_about(study: &Study, story: &str, lab: &'static Lab) -> bool {
+fn matches_study(study: &Study, story: &str, lab: &'static Lab) -> bool {
     let setup = |text: &str| {
         let mut setup = script::read_with(text, &[lab]).ok()?.setup;
         setup.seed = 1;
@@ -321,36 +325,36 @@ fn measure_of(name: &str, batch: &Batch) -> Option<Measure> {
 /// The form's fields, as typed.
 struct FormValues {
     seeds: String,
-    versus: String,
-    across: String,
+    other_setups: String,
+    sweep: String,
     script: String,
 }
 
 impl FormValues {
     /// Returns the default values: the given script with 100 seeds.
-    fn by(story: &str) -> FormValues {
+    fn for_script(story: &str) -> FormValues {
         let nothing = String::new;
         FormValues {
             seeds: "100".into(),
-            versus: nothing(),
-            across: nothing(),
+            other_setups: nothing(),
+            sweep: nothing(),
             script: story.into(),
         }
     }
 
-    fn of(study: &Study, lab: &Lab) -> FormValues {
+    fn for_study(study: &Study, lab: &Lab) -> FormValues {
         FormValues {
             seeds: study.seeds.to_string(),
-            versus: study.versus.to_string(),
-            across: study.across.to_string(),
+            other_setups: study.versus.to_string(),
+            sweep: study.across.to_string(),
             script: lab.scenario(study.scenario).map_or_else(String::new, |it| it.script.into()),
         }
     }
 
     fn read(event: &Event) -> FormValues {
-        let field = |name| browser::field(event, name);
+        let field = |name| browser::field_value(event, name);
         let (seeds, versus) = (field("seeds"), field("versus"));
-        FormValues { seeds, versus, across: field("across"), script: field("script") }
+        FormValues { seeds, other_setups: versus, sweep: field("across"), script: field("script") }
     }
 
     /// Builds the batch. It records the standard measures, plus those that the study needs.
@@ -358,7 +362,7 @@ impl FormValues {
         let seeds = values::whole(&self.seeds).map_err(|why| format!("number of seeds: {why}"))?;
         let script = script::read_with(&self.script, &[lab]).map_err(|why| format!("{why}"))?;
         let mut others: Vec<Setup> = Vec::new();
-        for text in self.versus.split(';').filter(|text| !text.trim().is_empty()) {
+        for text in self.other_setups.split(';').filter(|text| !text.trim().is_empty()) {
             let mut setup = script.setup.clone();
             script::change_setup(&mut setup, text)?;
             others.push(setup);
@@ -375,10 +379,10 @@ impl FormValues {
                 measures.push(measure);
             }
         }
-        let batch = if self.across.trim().is_empty() {
+        let batch = if self.sweep.trim().is_empty() {
             Batch::new(script, others, measures, seeds, Limits::default())
         } else {
-            let sweep = Sweep::read(&self.across, lab)?;
+            let sweep = Sweep::read(&self.sweep, lab)?;
             Batch::swept(script, others, sweep, measures, seeds, Limits::default())
         };
         batch.map_err(|why| why.message)
@@ -387,17 +391,17 @@ impl FormValues {
 
 /// Plots the medians against the swept parameter or another measure, with one line per setup. The table below has the
 /// same data.
-fn curves_picture(batch: &Batch, curves: &Curves, (up, across): Axes<'_>) -> Html {
+fn curves_chart(batch: &Batch, curves: &Curves, (up, across): Axes<'_>) -> Html {
     let (box_, what) = (format!("0 0 {SIDE} {SIDE}"), capital(&up.to_string()));
     let label = across.map_or_else(
-        || swept(batch).to_string(),
-        |across| format!("{across}, a cross for each value of “{}”", swept(batch)),
+        || swept_param_label(batch).to_string(),
+        |across| format!("{across}, a cross for each value of “{}”", swept_param_label(batch)),
     );
     let share = |at: u32| format!("{}.{}%", at / 10, at % 10);
     let rows: String = curves.up.iter().map(|tick| format!("M0 {}H{SIDE}", tick.at)).collect();
-    let line = |(place, curve): (usize, &Curve)| {
+    let line = |(index, curve): (usize, &Curve)| {
         html! {
-            <g class={format!("set-{place}")}><path class="spread-line" d={curve.path.clone()} /></g>
+            <g class={format!("set-{index}")}><path class="spread-line" d={curve.path.clone()} /></g>
         }
     };
     html! {
@@ -427,9 +431,9 @@ fn curves_picture(batch: &Batch, curves: &Curves, (up, across): Axes<'_>) -> Htm
 fn curves_table(batch: &Batch, curves: &Curves, axes: Axes<'_>) -> Html {
     let Some(sweep) = batch.sweep() else { return html! {} };
     let values = sweep.values();
-    let head = |place: usize| {
+    let head = |index: usize| {
         html! {
-            <th><span class={format!("swatch set-{place}")} />{ name(batch, place * values.len()) }</th>
+            <th><span class={format!("swatch set-{index}")} />{ setup_name(batch, index * values.len()) }</th>
         }
     };
     // The theoretical curve, if any, is the last column.
@@ -459,7 +463,7 @@ fn curves_table(batch: &Batch, curves: &Curves, axes: Axes<'_>) -> Html {
 }
 
 /// Plots a histogram and the cumulative distribution on one axis. The table below has the same data.
-fn picture(chart: &Chart, measure: &Measure) -> Html {
+fn distribution_chart(chart: &Chart, measure: &Measure) -> Html {
     let (side, box_) = (SIDE.to_string(), format!("0 0 {SIDE} {SIDE}"));
     let what = capital(&measure.to_string());
     if chart.shapes.is_empty() {
@@ -471,7 +475,7 @@ fn picture(chart: &Chart, measure: &Measure) -> Html {
             <svg class="spread-plot" viewBox={box_} preserveAspectRatio="none" role="img"
                 aria-label={format!("{what}: how many runs, and the share of runs so far; the table says the same")}>
                 <path class="spread-grid" d={format!("M0 0H{side}M0 500H{side}M0 {side}H{side}{}", grid(&chart.ticks))} />
-                <>{ for chart.shapes.iter().enumerate().map(|(place, shape)| drawn(place, shape)) }</>
+                <>{ for chart.shapes.iter().enumerate().map(|(index, shape)| distribution_shape(index, shape)) }</>
             </svg>
             <svg class="spread-across soft" aria-hidden="true">
                 { for chart.ticks.iter().map(|tick| html! {
@@ -490,12 +494,12 @@ fn grid(ticks: &[Tick]) -> String {
     ticks.iter().map(|tick| format!("M{} 0V{SIDE}", tick.at)).collect()
 }
 
-fn drawn(place: usize, shape: &Shape) -> Html {
+fn distribution_shape(index: usize, shape: &Shape) -> Html {
     let median = shape
         .median
         .map(|at| html! { <path class="spread-median" d={format!("M{at} 0V{SIDE}")} /> });
     html! {
-        <g class={format!("set-{place}")}>
+        <g class={format!("set-{index}")}>
             <path class="spread-bars" d={shape.bars.clone()} />
             { median }
             <path class="spread-line" d={shape.line.clone()} />
@@ -507,14 +511,14 @@ fn drawn(place: usize, shape: &Shape) -> Html {
 fn summary(batch: &Batch, spreads: &[Distribution], measure: &Measure) -> Html {
     let words =
         |value: Option<u64>| value.map_or("never".to_string(), |value| measure.words(value));
-    let row = |(place, spread): (usize, &Distribution)| {
-        let own = batch.played().iter().filter(|run| run.setup == place);
+    let row = |(index, spread): (usize, &Distribution)| {
+        let own = batch.played().iter().filter(|run| run.setup == index);
         let wrong =
             own.filter(|run| !(run.violations.is_empty() && run.problems.is_empty())).count();
         html! {
             <tr>
                 <th scope="row">
-                    <span class={format!("swatch set-{place}")} />{ name(batch, place) }
+                    <span class={format!("swatch set-{index}")} />{ setup_name(batch, index) }
                 </th>
                 <td class="number">{ spread.runs() as u64 }</td>
                 <td class="number">{ spread.never() as u64 }</td>
@@ -541,10 +545,10 @@ fn summary(batch: &Batch, spreads: &[Distribution], measure: &Measure) -> Html {
 
 /// Names a setup by how it differs from the first. The first is named by its values of the parameters that the others
 /// change.
-fn name(batch: &Batch, place: usize) -> String {
+fn setup_name(batch: &Batch, index: usize) -> String {
     let setups = batch.setups();
-    if place > 0 {
-        let apart = setup_difference(&setups[place], &setups[0]);
+    if index > 0 {
+        let apart = setup_difference(&setups[index], &setups[0]);
         return if apart.is_empty() { "the same again".to_string() } else { apart };
     }
     // Compare only with setups that have the same value of the swept parameter.
@@ -563,10 +567,10 @@ fn name(batch: &Batch, place: usize) -> String {
 /// Lists the runs by descending value, each with a link that opens it.
 fn runs(batch: &Batch, measure: usize) -> Html {
     let mut order: Vec<usize> = Vec::new();
-    let value = |place: usize| batch.played()[place].values[measure].unwrap_or(u64::MAX);
-    for place in 0..batch.played().len() {
-        let at = order.partition_point(|&known| value(known) >= value(place));
-        order.insert(at, place);
+    let value = |index: usize| batch.played()[index].values[measure].unwrap_or(u64::MAX);
+    for index in 0..batch.played().len() {
+        let at = order.partition_point(|&known| value(known) >= value(index));
+        order.insert(at, index);
     }
     let left_out = order.len().saturating_sub(ROWS_MAX);
     order.truncate(ROWS_MAX);
@@ -576,7 +580,7 @@ fn runs(batch: &Batch, measure: usize) -> Html {
             <div class="scroll runs-list" tabindex="0">
                 <table class="table">
                     <thead><tr><th>{ "Run" }</th><th>{ "Settings" }</th><th>{ "Value" }</th><th>{ "What went wrong" }</th></tr></thead>
-                    <tbody>{ for order.into_iter().map(|place| run(batch, place, measure)) }</tbody>
+                    <tbody>{ for order.into_iter().map(|index| run(batch, index, measure)) }</tbody>
                 </table>
             </div>
             if left_out > 0 {
@@ -586,8 +590,8 @@ fn runs(batch: &Batch, measure: usize) -> Html {
     }
 }
 
-fn run(batch: &Batch, place: usize, measure: usize) -> Html {
-    let played = &batch.played()[place];
+fn run(batch: &Batch, index: usize, measure: usize) -> Html {
+    let played = &batch.played()[index];
     let script = batch.script(played.setup, played.seed);
     let href = format!("#{}", script_hash(script.setup.lab(), &script.to_string()));
     let value = played.values[measure];
@@ -597,7 +601,7 @@ fn run(batch: &Batch, place: usize, measure: usize) -> Html {
     html! {
         <tr>
             <td><a href={href}>{ format!("Seed {}", played.seed) }</a></td>
-            <td>{ name(batch, played.setup) }</td>
+            <td>{ setup_name(batch, played.setup) }</td>
             <td class="number">{ value }</td>
             <td>{ wrong }</td>
         </tr>

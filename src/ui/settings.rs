@@ -12,7 +12,7 @@ pub struct Settings {
     /// Whether to animate.
     pub motion: Motion,
     /// Whether single-character shortcuts are enabled on the stage.
-    pub letters: bool,
+    pub character_keys_enabled: bool,
     /// Whether messages on the stage are labelled with their protocol names instead of plain descriptions.
     pub protocol_names: bool,
     /// Verbosity of screen reader announcements.
@@ -45,7 +45,7 @@ impl Theme {
         }
     }
 
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Theme::Auto => "Automatic",
             Theme::Light => "Light",
@@ -56,13 +56,13 @@ impl Theme {
     }
 
     /// Applies the theme to the page.
-    pub fn show(self) {
+    pub fn apply(self) {
         let chosen = (self != Theme::Auto).then(|| self.id());
-        browser::set_root("data-theme", chosen);
+        browser::set_root_attribute("data-theme", chosen);
         browser::invalidate_units();
     }
 
-    pub fn read(id: &str) -> Option<Theme> {
+    pub fn from_id(id: &str) -> Option<Theme> {
         Theme::ALL.into_iter().find(|theme| theme.id() == id)
     }
 }
@@ -70,33 +70,42 @@ impl Theme {
 impl Settings {
     pub fn defaults() -> Settings {
         let (theme, motion) = (Theme::Auto, Motion::Auto);
-        Settings { theme, motion, letters: true, protocol_names: false, announce: Level::KeyEvents }
+        Settings {
+            theme,
+            motion,
+            character_keys_enabled: true,
+            protocol_names: false,
+            announce: Level::KeyEvents,
+        }
     }
 
-    pub fn kept() -> Settings {
+    pub fn load() -> Settings {
         Settings {
-            theme: browser::kept("theme").and_then(|id| Theme::read(&id)).unwrap_or(Theme::Auto),
-            motion: browser::kept("motion").map_or(Motion::Auto, |word| read_motion(&word)),
-            letters: browser::kept("letters").is_none_or(|kept| kept != "off"),
-            protocol_names: browser::kept("protocol-names").is_some_and(|kept| kept == "on"),
-            announce: browser::kept("announce")
+            theme: browser::storage_get("theme")
+                .and_then(|id| Theme::from_id(&id))
+                .unwrap_or(Theme::Auto),
+            motion: browser::storage_get("motion").map_or(Motion::Auto, |word| read_motion(&word)),
+            character_keys_enabled: browser::storage_get("letters")
+                .is_none_or(|kept| kept != "off"),
+            protocol_names: browser::storage_get("protocol-names").is_some_and(|kept| kept == "on"),
+            announce: browser::storage_get("announce")
                 .and_then(|id| Level::read(&id))
                 .unwrap_or(Level::KeyEvents),
         }
     }
 
-    pub fn keep(&self) {
-        browser::keep("theme", self.theme.id());
-        browser::keep("motion", self.motion.word());
-        browser::keep("letters", if self.letters { "on" } else { "off" });
-        browser::keep("protocol-names", if self.protocol_names { "on" } else { "off" });
-        browser::keep("announce", self.announce.id());
+    pub fn save(&self) {
+        browser::storage_set("theme", self.theme.id());
+        browser::storage_set("motion", self.motion.word());
+        browser::storage_set("letters", if self.character_keys_enabled { "on" } else { "off" });
+        browser::storage_set("protocol-names", if self.protocol_names { "on" } else { "off" });
+        browser::storage_set("announce", self.announce.id());
     }
 
-    pub fn show(&self) {
-        self.theme.show();
+    pub fn apply(&self) {
+        self.theme.apply();
         let motion = (self.motion != Motion::Auto).then(|| self.motion.word());
-        browser::set_root("data-motion", motion);
+        browser::set_root_attribute("data-motion", motion);
     }
 }
 

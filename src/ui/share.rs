@@ -21,35 +21,35 @@ use faultline_sim::{StepIndex, Time};
 
 use super::browser;
 use super::chunk::chunk;
-use super::state::{self, Export, Msg, Say};
+use super::state::{self, Export, Msg, NotifyMsg};
 
 /// URLs shorter than this many characters work everywhere.
 const SHORT_URL_CHARS: usize = 500;
 
 /// Default height of a frame, in pixels.
-const HEIGHT: u32 = 600;
+const DEFAULT_FRAME_HEIGHT: u32 = 600;
 
 chunk! {
-    pub SHARE: Sharing = Sharing { draw, export, take: file::take, place: Link::place, address, paper: print_view, code: code_or_text, save_lessons: file::save_lessons }, in share
+    pub SHARE: ShareChunk = ShareChunk { draw, export, import: file::open_imported, route: Link::share_route, share_url, print_view, qr_code: code_or_text, save_lessons: file::save_lessons }, in share
 }
 
 /// Entry points of the chunk that exports and imports runs.
 #[derive(Clone, Copy)]
-pub struct Sharing {
+pub struct ShareChunk {
     /// Renders the dialog.
-    pub draw: fn(Share) -> Html,
+    pub draw: fn(ShareData) -> Html,
     /// Answers an export request from a run.
     pub export: fn(&mut Session, Export),
     /// Opens an imported run, or passes an error message to the callback.
-    pub take: fn(Imported, Callback<String>),
+    pub import: fn(Imported, Callback<String>),
     /// Returns the shortest route for a link.
-    pub place: fn(&Link) -> String,
+    pub route: fn(&Link) -> String,
     /// Returns the absolute URL to share for a link.
-    pub address: fn(&Link) -> String,
+    pub share_url: fn(&Link) -> String,
     /// Renders a link as a QR code for printing.
-    pub paper: fn(&Link) -> Html,
+    pub print_view: fn(&Link) -> Html,
     /// Renders a URL as a QR code, or as text if it is too long.
-    pub code: fn(&str) -> Html,
+    pub qr_code: fn(&str) -> Html,
     /// Saves a package of lessons, or passes an error message to the callback.
     pub save_lessons: fn(Lessons, Callback<String>),
 }
@@ -62,9 +62,9 @@ pub enum Imported {
 
 /// The share dialog's input.
 #[derive(Clone, PartialEq)]
-pub struct Share {
+pub struct ShareData {
     /// A link to the whole run, with its past and future actions and its expectations.
-    pub whole: Link,
+    pub full_link: Link,
     /// The current display options that differ from the defaults.
     pub look: Look,
     /// The run's current position.
@@ -72,13 +72,13 @@ pub struct Share {
     /// The time range that the diagram shows.
     pub window: (Time, Time),
     /// A link to the run without the user's actions.
-    pub begun: Link,
+    pub initial_link: Link,
     /// The titles of the lab and the scenario.
     pub title: String,
     pub dispatch: Callback<Msg>,
 }
 
-fn draw(share: Share) -> Html {
+fn draw(share: ShareData) -> Html {
     html! { <ShareDialog {share} /> }
 }
 
@@ -92,14 +92,14 @@ fn export(session: &mut Session, request: Export) {
         Export::Url(_) if session.is_untouched() => {}
         Export::Url(reply) => {
             let here = Link::of_script(&session.shared(), Some(session.position()));
-            reply.emit(browser::address(&here.place()));
+            reply.emit(browser::absolute_url(&here.share_route()));
         }
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct ShareDialogProps {
-    share: Share,
+    share: ShareData,
 }
 
 /// How much of the run a link includes.
@@ -119,12 +119,12 @@ impl LinkTarget {
         (LinkTarget::Empty, "Empty: the same settings, without any actions"),
     ];
 
-    fn link(self, share: &Share) -> Link {
+    fn link(self, share: &ShareData) -> Link {
         match self {
-            LinkTarget::Moment => Link { at: Some(share.position), ..share.whole.clone() },
-            LinkTarget::Faults => share.whole.clone(),
-            LinkTarget::Start => share.begun.clone(),
-            LinkTarget::Empty => Link::new(share.whole.setup.clone()),
+            LinkTarget::Moment => Link { at: Some(share.position), ..share.full_link.clone() },
+            LinkTarget::Faults => share.full_link.clone(),
+            LinkTarget::Start => share.initial_link.clone(),
+            LinkTarget::Empty => Link::new(share.full_link.setup.clone()),
         }
     }
 }
@@ -151,12 +151,12 @@ impl Tab {
 /// The dialog and its current choices.
 struct ShareDialog {
     tab: Tab,
-    what: LinkTarget,
+    target: LinkTarget,
     /// Which display options the link includes, in the order of [`looks`].
-    with: [bool; 3],
+    includes_option: [bool; 3],
     embed: Embed,
     /// The platform to embed the frame in, as an index into `SNIPPETS`.
-    place: usize,
+    snippet: usize,
     /// The frame's height, as typed.
     height: String,
     /// Title of a packaged exercise, if it differs from the run's. `task` holds its instructions.
@@ -186,11 +186,11 @@ impl Component for ShareDialog {
     fn create(_ctx: &Context<ShareDialog>) -> ShareDialog {
         ShareDialog {
             tab: Tab::Link,
-            what: LinkTarget::Moment,
-            with: [false; 3],
+            target: LinkTarget::Moment,
+            includes_option: [false; 3],
             embed: Embed::default(),
-            place: 0,
-            height: HEIGHT.to_string(),
+            snippet: 0,
+            height: DEFAULT_FRAME_HEIGHT.to_string(),
             title: None,
             task: String::new(),
         }
@@ -199,8 +199,8 @@ impl Component for ShareDialog {
     fn update(&mut self, _ctx: &Context<ShareDialog>, msg: ShareMsg) -> bool {
         match msg {
             ShareMsg::Show(tab) => self.tab = tab,
-            ShareMsg::Choose(what) => self.what = what,
-            ShareMsg::With(place, on) => self.with[place] = on,
+            ShareMsg::Choose(what) => self.target = what,
+            ShareMsg::With(place, on) => self.includes_option[place] = on,
             ShareMsg::Ui(place) => {
                 let usual = Embed::of(Ui::ALL[place].0);
                 self.embed = Embed {
@@ -214,7 +214,7 @@ impl Component for ShareDialog {
             ShareMsg::Part(place, on) => toggle(&mut self.embed.panels, Part::ALL, place, on),
             ShareMsg::Action(place, on) => toggle(&mut self.embed.actions, Action::ALL, place, on),
             ShareMsg::Lock(on) => self.embed.lock = on,
-            ShareMsg::Place(place) => self.place = place,
+            ShareMsg::Place(place) => self.snippet = place,
             ShareMsg::Height(height) => self.height = height,
             ShareMsg::Title(title) => self.title = Some(title).filter(|title| !title.is_empty()),
             ShareMsg::Task(task) => self.task = task,
@@ -240,7 +240,7 @@ impl Component for ShareDialog {
                 if self.tab != Tab::File {
                     { self.target_choice(ctx) }
                 }
-                if !matches!(self.tab, Tab::File | Tab::Present) { { self.looks(ctx, &share.look) } }
+                if !matches!(self.tab, Tab::File | Tab::Present) { { self.display_option_checkboxes(ctx, &share.look) } }
                 { match self.tab {
                     Tab::Link => html! {},
                     Tab::Embed => self.frame(ctx, share),
@@ -255,10 +255,10 @@ impl Component for ShareDialog {
 
 /// Returns the URL to share. On the full site it points to the lab's landing page, which provides a link preview and
 /// redirects to the run. Otherwise it points to this page.
-fn address(link: &Link) -> String {
-    let place = link.place();
-    if !browser::is_site() {
-        return browser::address(&place);
+fn share_url(link: &Link) -> String {
+    let place = link.share_route();
+    if !browser::is_full_site() {
+        return browser::absolute_url(&place);
     }
     let (lab, run) = place.split_once('?').unwrap_or((&place, ""));
     let run = if run.is_empty() { String::new() } else { format!("#{run}") };
@@ -266,8 +266,8 @@ fn address(link: &Link) -> String {
 }
 
 /// Adds `all[place]` to `list` or removes it, keeping the order of `all`.
-fn toggle<T: Copy + PartialEq>(list: &mut Vec<T>, all: &[(T, &str)], place: usize, on: bool) {
-    let value = all[place].0;
+fn toggle<T: Copy + PartialEq>(list: &mut Vec<T>, all: &[(T, &str)], index: usize, on: bool) {
+    let value = all[index].0;
     let wanted = |other: &T| if *other == value { on } else { list.contains(other) };
     let kept: Vec<T> = all.iter().map(|(value, _)| *value).filter(wanted).collect();
     *list = kept;
@@ -282,7 +282,7 @@ impl ShareDialog {
                     let onchange = ctx.link().callback(move |_: Event| ShareMsg::Choose(what));
                     html! {
                         <label class="check">
-                            <input type="radio" name="what" checked={what == self.what} {onchange} />{ words }
+                            <input type="radio" name="what" checked={what == self.target} {onchange} />{ words }
                         </label>
                     }
                 }) }</>
@@ -291,17 +291,18 @@ impl ShareDialog {
     }
 
     /// Renders a checkbox for each display option that the link can include.
-    fn looks(&self, ctx: &Context<ShareDialog>, look: &Look) -> Html {
+    fn display_option_checkboxes(&self, ctx: &Context<ShareDialog>, look: &Look) -> Html {
         // A frame has its own theme option.
-        let there = |place: &usize| *place != COLOURS || self.tab != Tab::Embed;
-        let parts = looks(look).into_iter().enumerate().filter(|(place, _)| there(place));
+        let there = |place: &usize| *place != THEME_OPTION || self.tab != Tab::Embed;
+        let parts =
+            display_option_labels(look).into_iter().enumerate().filter(|(place, _)| there(place));
         html! {
             <fieldset class="row">
                 <legend>{ "Keep the current view" }</legend>
                 <>{ for parts.filter_map(|(place, words)| Some((place, words?))).map(|(place, words)| {
-                    let onchange = ctx.link().callback(move |event: Event| ShareMsg::With(place, browser::checked(&event)));
+                    let onchange = ctx.link().callback(move |event: Event| ShareMsg::With(place, browser::is_checked(&event)));
                     html! {
-                        <label class="check"><input type="checkbox" checked={self.with[place]} {onchange} />{ words }</label>
+                        <label class="check"><input type="checkbox" checked={self.includes_option[place]} {onchange} />{ words }</label>
                     }
                 }) }</>
             </fieldset>
@@ -309,31 +310,31 @@ impl ShareDialog {
     }
 
     /// Returns the link to the chosen target, with the chosen display options.
-    fn chosen(&self, share: &Share) -> Link {
-        let [theme, speed, view] = self.with;
+    fn chosen_link(&self, share: &ShareData) -> Link {
+        let [theme, speed, view] = self.includes_option;
         let Look { theme: colours, speed: tempo, view: panel } = share.look.clone();
         let look = Look {
             theme: colours.filter(|_| theme && self.tab != Tab::Embed),
             speed: tempo.filter(|_| speed),
             view: panel.filter(|_| view),
         };
-        Link { look, ..self.what.link(share) }
+        Link { look, ..self.target.link(share) }
     }
 
-    fn link(&self, share: &Share) -> Html {
-        let url = address(&self.chosen(share));
+    fn link(&self, share: &ShareData) -> Html {
+        let url = share_url(&self.chosen_link(share));
         html! {
             <>
-                <div class="row">{ copy_button(share, url.clone(), "The link") }{ length(url.len()) }</div>
+                <div class="row">{ copy_button(share, url.clone(), "The link") }{ length_notice(url.len()) }</div>
                 { text("Link", &url) }
             </>
         }
     }
 
-    fn qr(&self, share: &Share) -> Html {
-        let url = address(&self.chosen(share));
-        match code(&url) {
-            Some(code) => html! { <>{ code }{ length(url.len()) }</> },
+    fn qr(&self, share: &ShareData) -> Html {
+        let url = share_url(&self.chosen_link(share));
+        match qr_code(&url) {
+            Some(code) => html! { <>{ code }{ length_notice(url.len()) }</> },
             None => html! {
                 <p role="status">{ "This link is too long for a QR code. Share only the scenario or the settings, or save a file." }</p>
             },
@@ -341,10 +342,10 @@ impl ShareDialog {
     }
 
     /// Renders a link for the presenter and a QR code for the audience.
-    fn presenter_view(&self, share: &Share) -> Html {
-        let link = self.what.link(share);
-        let (run, theme) = (address(&link), Some("projector".to_string()));
-        let url = address(&Link { look: Look { theme, ..share.look.clone() }, ..link });
+    fn presenter_view(&self, share: &ShareData) -> Html {
+        let link = self.target.link(share);
+        let (run, theme) = (share_url(&link), Some("projector".to_string()));
+        let url = share_url(&Link { look: Look { theme, ..share.look.clone() }, ..link });
         html! {
             <>
                 <p>{ "Large text for a projector, with the current speed and panel. A presenter remote steps from change to change." }</p>
@@ -361,37 +362,38 @@ impl ShareDialog {
         }
     }
 
-    fn frame(&self, ctx: &Context<ShareDialog>, share: &Share) -> Html {
-        let link = self.chosen(share);
-        let mut hash = format!("/embed{}", link.place());
+    fn frame(&self, ctx: &Context<ShareDialog>, share: &ShareData) -> Html {
+        let link = self.chosen_link(share);
+        let mut hash = format!("/embed{}", link.share_route());
         for (name, value) in self.embed.query() {
-            hash.push_str(&format!("&{name}={}", browser::encode(&value)));
+            hash.push_str(&format!("&{name}={}", browser::percent_encode(&value)));
         }
-        let url = browser::address(&hash);
-        let snippet = &SNIPPETS[self.place];
+        let url = browser::absolute_url(&hash);
+        let snippet = &SNIPPETS[self.snippet];
         let frame = Frame { url: url.clone(), title: share.title.clone(), height: self.height() };
         let code = (snippet.write)(&frame);
-        let height =
-            ctx.link().callback(|event: InputEvent| ShareMsg::Height(browser::value_of(&event)));
-        let lock = ctx.link().callback(|event: Event| ShareMsg::Lock(browser::checked(&event)));
+        let height = ctx
+            .link()
+            .callback(|event: InputEvent| ShareMsg::Height(browser::target_value(&event)));
+        let lock = ctx.link().callback(|event: Event| ShareMsg::Lock(browser::is_checked(&event)));
         html! {
             <>
                 <div class="share-options">
-                    { choice(ctx, "How much of the page", (Ui::ALL, amount), self.embed.ui, ShareMsg::Ui) }
-                    { choice(ctx, "Colours", (Theme::ALL, colours), self.embed.theme, ShareMsg::Theme) }
+                    { choice(ctx, "How much of the page", (Ui::ALL, ui_label), self.embed.ui, ShareMsg::Ui) }
+                    { choice(ctx, "Colours", (Theme::ALL, theme_label), self.embed.theme, ShareMsg::Theme) }
                     <label class="field"><span>{ "Height in pixels" }</span>
                         <input type="text" inputmode="numeric" class="number" value={self.height.clone()} oninput={height} />
                     </label>
                 </div>
-                { checks(ctx, "Parts", (Part::ALL, part), &self.embed.panels, ShareMsg::Part) }
-                { checks(ctx, "Allowed actions", (Action::ALL, acts), &self.embed.actions, ShareMsg::Action) }
+                { checkboxes(ctx, "Parts", (Part::ALL, part_label), &self.embed.panels, ShareMsg::Part) }
+                { checkboxes(ctx, "Allowed actions", (Action::ALL, action_label), &self.embed.actions, ShareMsg::Action) }
                 <label class="check">
                     <input type="checkbox" checked={self.embed.lock} onchange={lock} />{ "View only" }
                 </label>
-                { self.places(ctx) }
+                { self.platform_menu(ctx) }
                 <p class="soft small">{ snippet.how }</p>
                 { text("Code to paste", &code) }
-                { length(url.len()) }
+                { length_notice(url.len()) }
                 <div class="row">{ copy_button(share, code, "The frame") }</div>
                 { self.exercise(ctx, share, link, hash) }
                 <iframe class="share-preview" title="Preview" src={url} loading="lazy" />
@@ -402,23 +404,23 @@ impl ShareDialog {
     /// Returns the frame's height in pixels: the typed value, clamped to the allowed range.
     fn height(&self) -> u32 {
         let typed = values::whole(&self.height).ok().and_then(|height| u32::try_from(height).ok());
-        typed.unwrap_or(HEIGHT).clamp(480, 2_000)
+        typed.unwrap_or(DEFAULT_FRAME_HEIGHT).clamp(480, 2_000)
     }
 
     /// Renders the form that exports the frame as a course package, with a title and a task.
     fn exercise(
         &self,
         ctx: &Context<ShareDialog>,
-        share: &Share,
+        share: &ShareData,
         link: Link,
         hash: String,
     ) -> Html {
         let title = self.title.clone().unwrap_or_else(|| share.title.clone());
         let task = self.task.clone();
         let set_title =
-            ctx.link().callback(|event: InputEvent| ShareMsg::Title(browser::value_of(&event)));
+            ctx.link().callback(|event: InputEvent| ShareMsg::Title(browser::target_value(&event)));
         let set_task =
-            ctx.link().callback(|event: InputEvent| ShareMsg::Task(browser::value_of(&event)));
+            ctx.link().callback(|event: InputEvent| ShareMsg::Task(browser::target_value(&event)));
         html! {
             <fieldset class="stack">
                 <legend>{ "In a course" }</legend>
@@ -433,15 +435,15 @@ impl ShareDialog {
         }
     }
 
-    fn places(&self, ctx: &Context<ShareDialog>) -> Html {
+    fn platform_menu(&self, ctx: &Context<ShareDialog>) -> Html {
         let onchange = ctx.link().callback(|event: Event| {
-            ShareMsg::Place(browser::value_of(&event).parse().unwrap_or_default())
+            ShareMsg::Place(browser::target_value(&event).parse().unwrap_or_default())
         });
         html! {
             <label class="field"><span>{ "Paste into" }</span>
                 <select {onchange}>
                     { for SNIPPETS.iter().enumerate().map(|(place, snippet)| html! {
-                        <option value={place.to_string()} selected={place == self.place}>{ snippet.place }</option>
+                        <option value={place.to_string()} selected={place == self.snippet}>{ snippet.place }</option>
                     }) }
                 </select>
             </label>
@@ -450,21 +452,21 @@ impl ShareDialog {
 }
 
 /// Index of the theme in [`looks`].
-const COLOURS: usize = 0;
+const THEME_OPTION: usize = 0;
 
 /// Returns a label for each display option that is set.
-fn looks(look: &Look) -> [Option<String>; 3] {
+fn display_option_labels(look: &Look) -> [Option<String>; 3] {
     let named = |id: &String| Theme::ALL.iter().find(|(_, word)| word == id);
     [
         look.theme
             .as_ref()
             .and_then(named)
-            .map(|(theme, _)| format!("Colours: {}", colours(*theme))),
+            .map(|(theme, _)| format!("Colours: {}", theme_label(*theme))),
         look.speed.map(|speed| format!("Speed: {speed} in a second")),
         state::Tab::ALL
             .into_iter()
             .find(|tab| look.view.as_deref() == Some(tab.id()))
-            .map(|tab| format!("Panel: {}", tab.word())),
+            .map(|tab| format!("Panel: {}", tab.label())),
     ]
 }
 
@@ -473,7 +475,7 @@ type Choices<T> = (&'static [(T, &'static str)], fn(T) -> &'static str);
 
 // The following functions give the dialog's label for each URL keyword.
 
-fn amount(ui: Ui) -> &'static str {
+fn ui_label(ui: Ui) -> &'static str {
     match ui {
         Ui::Std => "Standard",
         Ui::Full => "Everything",
@@ -482,7 +484,7 @@ fn amount(ui: Ui) -> &'static str {
     }
 }
 
-fn colours(theme: Theme) -> &'static str {
+fn theme_label(theme: Theme) -> &'static str {
     match theme {
         Theme::Auto => "System default",
         Theme::Light => "Light",
@@ -492,7 +494,7 @@ fn colours(theme: Theme) -> &'static str {
     }
 }
 
-fn part(part: Part) -> &'static str {
+fn part_label(part: Part) -> &'static str {
     match part {
         Part::Stage => "Stage",
         Part::Space => "Message diagram",
@@ -504,7 +506,7 @@ fn part(part: Part) -> &'static str {
     }
 }
 
-fn acts(action: Action) -> &'static str {
+fn action_label(action: Action) -> &'static str {
     match action {
         Action::Kill => "Nodes",
         Action::Cut => "Links",
@@ -521,9 +523,9 @@ fn choice<T: Copy + PartialEq + 'static>(
     chosen: T,
     msg: fn(usize) -> ShareMsg,
 ) -> Html {
-    let onchange = ctx
-        .link()
-        .callback(move |event: Event| msg(browser::value_of(&event).parse().unwrap_or_default()));
+    let onchange = ctx.link().callback(move |event: Event| {
+        msg(browser::target_value(&event).parse().unwrap_or_default())
+    });
     html! {
         <label class="field"><span>{ name }</span>
             <select {onchange}>
@@ -535,7 +537,7 @@ fn choice<T: Copy + PartialEq + 'static>(
     }
 }
 
-fn checks<T: Copy + PartialEq + 'static>(
+fn checkboxes<T: Copy + PartialEq + 'static>(
     ctx: &Context<ShareDialog>,
     name: &'static str,
     (all, words): Choices<T>,
@@ -546,7 +548,7 @@ fn checks<T: Copy + PartialEq + 'static>(
         <fieldset class="row">
             <legend>{ name }</legend>
             <>{ for all.iter().enumerate().map(|(place, (value, _))| {
-                let onchange = ctx.link().callback(move |event: Event| msg(place, browser::checked(&event)));
+                let onchange = ctx.link().callback(move |event: Event| msg(place, browser::is_checked(&event)));
                 html! {
                     <label class="check"><input type="checkbox" checked={chosen.contains(value)} {onchange} />{ words(*value) }</label>
                 }
@@ -564,7 +566,7 @@ fn text(name: &'static str, text: &str) -> Html {
 }
 
 /// Renders a URL's length, with advice and a colour that show whether it is too long.
-fn length(length: usize) -> Html {
+fn length_notice(length: usize) -> Html {
     let (words, style) = match length {
         0..SHORT_URL_CHARS => ("short enough to work everywhere", "color:var(--good)"),
         SHORT_URL_CHARS..HASH_MAX => {
@@ -580,14 +582,14 @@ fn length(length: usize) -> Html {
     }
 }
 
-fn copy_button(share: &Share, text: String, what: &'static str) -> Html {
+fn copy_button(share: &ShareData, text: String, what: &'static str) -> Html {
     let onclick =
-        share.dispatch.reform(move |_: MouseEvent| Msg::Say(Say::Copy(text.clone(), what)));
+        share.dispatch.reform(move |_: MouseEvent| Msg::Say(NotifyMsg::Copy(text.clone(), what)));
     html! { <button type="button" class="button main" {onclick}>{ "Copy" }</button> }
 }
 
 /// Renders text as a QR code. Returns `None` if it is too long.
-fn code(text: &str) -> Option<Html> {
+fn qr_code(text: &str) -> Option<Html> {
     let (size, path) = qr::code(text)?;
     Some(html! {
         <svg class="qr" role="img" aria-label="QR code of the link" viewBox={format!("-4 -4 {0} {0}", size + 8)}>
@@ -600,10 +602,10 @@ fn code(text: &str) -> Option<Html> {
 /// Renders a link for printing: as a QR code, or as text if it is too long.
 fn print_view(link: &Link) -> Html {
     html! {
-        <section class="paper-link"><h2>{ "The same run" }</h2>{ code_or_text(&address(link)) }</section>
+        <section class="paper-link"><h2>{ "The same run" }</h2>{ code_or_text(&share_url(link)) }</section>
     }
 }
 
 fn code_or_text(url: &str) -> Html {
-    code(url).unwrap_or_else(|| html! { <p>{ url }</p> })
+    qr_code(url).unwrap_or_else(|| html! { <p>{ url }</p> })
 }

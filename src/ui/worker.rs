@@ -8,26 +8,31 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
 use crate::chunk::{AnyChunk, Chunk};
 use crate::fault_search::FAULT_SEARCH;
-use crate::jobs::{Answer, Handler};
+use crate::jobs::{TaskFn, TaskKind};
 use crate::labs;
 use crate::lesson::{GRADE, LESSON};
 use crate::seeds::SEEDS;
 
-/// The handlers, in the order of their numbers.
-const HANDLERS: [Handler; 5] =
-    [Handler::Search, Handler::DesignSearch, Handler::Seeds, Handler::Lesson, Handler::Grading];
+/// The task kinds, indexed by their numbers in requests.
+const TASK_KINDS: [TaskKind; 5] = [
+    TaskKind::Search,
+    TaskKind::DesignSearch,
+    TaskKind::Seeds,
+    TaskKind::Lesson,
+    TaskKind::Grading,
+];
 
-async fn load(handler: Handler) -> Option<Answer> {
+async fn load_task_fn(handler: TaskKind) -> Option<TaskFn> {
     Some(match handler {
-        Handler::Search => loaded(&FAULT_SEARCH).await?.answer,
-        Handler::DesignSearch => loaded(&FAULT_SEARCH).await?.answer_for_design,
-        Handler::Seeds => loaded(&SEEDS).await?.answer,
-        Handler::Lesson => loaded(&LESSON).await?.answer,
-        Handler::Grading => loaded(&GRADE).await?.answer,
+        TaskKind::Search => ensure_loaded(&FAULT_SEARCH).await?.answer,
+        TaskKind::DesignSearch => ensure_loaded(&FAULT_SEARCH).await?.answer_for_design,
+        TaskKind::Seeds => ensure_loaded(&SEEDS).await?.answer,
+        TaskKind::Lesson => ensure_loaded(&LESSON).await?.answer,
+        TaskKind::Grading => ensure_loaded(&GRADE).await?.answer,
     })
 }
 
-async fn loaded<T: Copy + Send + Sync>(chunk: &'static Chunk<T>) -> Option<T> {
+async fn ensure_loaded<T: Copy + Send + Sync>(chunk: &'static Chunk<T>) -> Option<T> {
     (chunk.is_loaded() || chunk.fetch().await).then(|| chunk.get())
 }
 
@@ -37,7 +42,7 @@ pub fn serve() {
     let listener = EventListener::new(&scope(), "message", move |event| {
         let request = Array::from(&event.unchecked_ref::<MessageEvent>().data());
         spawn_local(async move {
-            let output = answer(&request).await.map_or(JsValue::NULL, JsValue::from);
+            let output = run_request(&request).await.map_or(JsValue::NULL, JsValue::from);
             scope()
                 .post_message(&Array::of2(&request.get(0), &output))
                 .expect("a number and a string can be sent");
@@ -46,10 +51,10 @@ pub fn serve() {
     listener.forget();
 }
 
-async fn answer(request: &Array) -> Option<String> {
-    let answer = load(*HANDLERS.get(request.get(1).as_f64()? as usize)?).await?;
+async fn run_request(request: &Array) -> Option<String> {
+    let answer = load_task_fn(*TASK_KINDS.get(request.get(1).as_f64()? as usize)?).await?;
     for lab in request.get(2).as_string()?.split_whitespace() {
-        loaded(labs::find(lab)?).await?;
+        ensure_loaded(labs::find(lab)?).await?;
     }
     answer(&request.get(3).as_string()?)
 }

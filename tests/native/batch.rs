@@ -7,7 +7,8 @@ use faultline::sim::faults::FaultStage;
 use faultline::sim::{Input, Span, Time};
 
 /// Crashes the leader and waits for the next one.
-const CRASH: &str = "lab raft seed=1 clients=0\nwhen agreed: crash leader\nwhen leader: stop\n";
+const LEADER_CRASH_SCRIPT: &str =
+    "lab raft seed=1 clients=0\nwhen agreed: crash leader\nwhen leader: stop\n";
 
 fn batch(text: &str, measures: &[&str], others: &[&str], seeds: u64) -> Batch {
     let script: Script = text.parse().expect("the script is right");
@@ -29,11 +30,12 @@ fn batch(text: &str, measures: &[&str], others: &[&str], seeds: u64) -> Batch {
 /// that they are well above the message latency.
 #[test]
 fn a_crashed_leader_is_replaced_as_in_figure_16_of_the_raft_paper() {
-    let crash = CRASH.replace("clients=0", "clients=0 latency_ms_min=2 latency_ms_max=3");
+    let crash =
+        LEADER_CRASH_SCRIPT.replace("clients=0", "clients=0 latency_ms_min=2 latency_ms_max=3");
     let others = ["election_ms_min=12 election_ms_max=24 heartbeat_ms=5", "election_ms_max=155"];
     let mut batch = batch(&crash, &["last act to leader"], &others, 200);
     while batch.advance(1_000_000) {}
-    let [usual, short, narrow] = [0, 1, 2].map(|setup| batch.spread(setup, 0));
+    let [usual, short, narrow] = [0, 1, 2].map(|setup| batch.distribution(setup, 0));
     for spread in [&usual, &short, &narrow] {
         assert_eq!((spread.runs(), spread.never()), (200, 0));
     }
@@ -43,8 +45,8 @@ fn a_crashed_leader_is_replaced_as_in_figure_16_of_the_raft_paper() {
     assert!(ms(usual.quantile(50)) < 300 && ms(usual.quantile(99)) < 1_000);
     assert!(ms(short.quantile(50)) * 5 < ms(usual.quantile(50)));
     // With a range of 5 ms, other servers become candidates before a vote request arrives. Most first elections
-    // therefore have no winner, and the second starts at least 150 ms later. In one run of ten, that one has no winner
-    // either.
+    // therefore have no winner, and the second starts at least 150 ms later. In one run of ten, the second election
+    // has no winner either.
     assert!(ms(narrow.quantile(0)) < 300);
     assert!(ms(narrow.quantile(50)) >= 290, "{:?}", narrow.quantile(50));
     assert!(ms(narrow.quantile(90)) >= 440, "{:?}", narrow.quantile(90));
@@ -78,9 +80,9 @@ fn a_batch_agrees_with_single_runs() {
 
 #[test]
 fn the_slice_size_does_not_affect_the_results() {
-    let mut whole = batch(CRASH, &["last act to agreed"], &[], 5);
+    let mut whole = batch(LEADER_CRASH_SCRIPT, &["last act to agreed"], &[], 5);
     while whole.advance(u64::MAX) {}
-    let mut sliced = batch(CRASH, &["last act to agreed"], &[], 5);
+    let mut sliced = batch(LEADER_CRASH_SCRIPT, &["last act to agreed"], &[], 5);
     let mut slices = 0;
     while sliced.advance(7) {
         slices += 1;
@@ -94,7 +96,7 @@ fn runs_that_never_reach_the_measured_event_are_counted() {
     let text = "lab raft\nwhen agreed: crash n1\n+0s crash n2\n+0s crash n3\n+5s stop\n";
     let mut batch = batch(text, &["last act to agreed", "start to agreed"], &[], 3);
     while batch.advance(1_000_000) {}
-    assert_eq!((batch.spread(0, 0).never(), batch.spread(0, 1).never()), (3, 0));
+    assert_eq!((batch.distribution(0, 0).never(), batch.distribution(0, 1).never()), (3, 0));
 }
 
 #[test]
@@ -102,9 +104,9 @@ fn the_default_measure_is_not_always_zero() {
     let first = |text: &str, measures: &[&str]| {
         let mut batch = batch(text, measures, &[], 1);
         while batch.advance(1_000_000) {}
-        batch.played()[0].telling(0)
+        batch.played()[0].first_nonzero_measure(0)
     };
-    assert_eq!(first(CRASH, &["last act to leader", "elections"]), 0);
+    assert_eq!(first(LEADER_CRASH_SCRIPT, &["last act to leader", "elections"]), 0);
     // The service never fails, so the first measure is always zero.
     let measures = ["last act to service", "violations", "served"];
     assert_eq!(first("lab shed\n5s stop\n", &measures), 2);
@@ -151,7 +153,7 @@ fn a_run_is_generalized_for_other_seeds_using_selectors() {
 
 #[test]
 fn a_scripted_run_keeps_its_script_until_the_learners_first_action() {
-    let script: Script = CRASH.parse().expect("it is right");
+    let script: Script = LEADER_CRASH_SCRIPT.parse().expect("it is right");
     let mut session = Session::play_script(&script).expect("its set-up is right");
     session.seek_time(Time::ZERO + Span::from_secs(2));
     assert_eq!(session.story(), script);
@@ -166,11 +168,11 @@ fn a_scripted_run_keeps_its_script_until_the_learners_first_action() {
 
 /// The experiment of "Exponential Backoff And Jitter" (Brooker, AWS Architecture Blog 2015): N clients write one row at
 /// once. It matches the command in the documentation of the lab `retry`.
-const CONTENTION: &str = include_str!("../../src/labs/retry/scenarios/one-row.txt");
+const CONTENTION_SCRIPT: &str = include_str!("../../src/labs/retry/scenarios/one-row.txt");
 
 #[test]
-fn contention_of_n_clients_has_the_shape_of_the_aws_article() {
-    let script: Script = CONTENTION.parse().expect("the script is right");
+fn client_contention_reproduces_the_aws_jitter_article() {
+    let script: Script = CONTENTION_SCRIPT.parse().expect("the script is right");
     let lab = script.setup.lab();
     let figures = figures(&script.setup).expect("the set-up is right");
     let read = |text: &str| Measure::read(text, lab, &figures).expect("there is such a measure");
@@ -187,7 +189,7 @@ fn contention_of_n_clients_has_the_shape_of_the_aws_article() {
     let limits = Limits::default();
     let mut batch = Batch::swept(script, others.to_vec(), sweep, measures, 5, limits).unwrap();
     while batch.advance(1_000_000) {}
-    assert_eq!(batch.all(), 5 * 5 * 3);
+    assert_eq!(batch.total_runs(), 5 * 5 * 3);
     let medians = |measure: usize, line: usize| {
         let curves = Curves::new(&batch, measure, None).expect("something is swept");
         curves.lines[line].medians.iter().map(|median| median.unwrap()).collect::<Vec<u64>>()
@@ -210,12 +212,12 @@ fn contention_of_n_clients_has_the_shape_of_the_aws_article() {
 }
 
 /// A script in which 10 % of messages are lost and one node crashes. Both detectors receive the same heartbeats.
-const DETECTORS: &str =
+const DETECTORS_SCRIPT: &str =
     "lab detectors seed=1 loss_percent=10\n6s crash n1\n+7s restart n1\n14s stop\n";
 
 #[test]
 fn detection_time_against_false_alarms_has_a_line_per_detector_and_a_point_per_setting() {
-    let script: Script = DETECTORS.parse().expect("the script is right");
+    let script: Script = DETECTORS_SCRIPT.parse().expect("the script is right");
     let lab = script.setup.lab();
     let figures = figures(&script.setup).expect("the set-up is right");
     let read = |text: &str| Measure::read(text, lab, &figures).expect("there is such a measure");
@@ -256,7 +258,7 @@ fn an_invalid_sweep_reports_the_error() {
 }
 
 #[test]
-fn a_default_value_also_distinguishes_a_setup() {
+fn the_setup_difference_includes_values_reset_to_their_default() {
     let script = labs::find("retry").unwrap().scenario("one-row").unwrap().script;
     let batch = batch(script, &[], &["jitter=none", "base_ms=100 variant=no-cap"], 1);
     let [own, none, base] = batch.setups() else { panic!("three set-ups") };

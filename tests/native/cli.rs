@@ -56,7 +56,7 @@ fn a_run_prints_each_step_as_a_sentence() {
 }
 
 #[test]
-fn as_json_every_step_is_a_line_and_the_end_is_the_last() {
+fn json_output_has_a_line_per_step_and_a_final_summary() {
     let output = faultline(&["run", "-", "--json"], SCENARIO);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
     let lines = json_lines(&output);
@@ -223,17 +223,18 @@ fn slides_do_not_overwrite_a_file_of_another_type() {
 
 // ---- many seeds ----
 
-const REPLACED: &str = "lab raft seed=1 clients=0\nwhen agreed: crash leader\nwhen leader: stop\n";
+const LEADER_CRASH_SCRIPT: &str =
+    "lab raft seed=1 clients=0\nwhen agreed: crash leader\nwhen leader: stop\n";
 
 #[test]
 fn many_seeds_print_the_distribution_of_a_measure() {
     let args = ["run", "-", "--seeds", "40", "--measure", "last act to leader"];
-    let output = faultline(&args, REPLACED);
+    let output = faultline(&args, LEADER_CRASH_SCRIPT);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
     let text = stdout_of(&output);
     assert!(text.contains("last act to leader, 40 runs of lab raft clients=0"), "{text}");
     assert!(text.contains("median ") && text.contains("100 % █"), "{text}");
-    let all = stdout_of(&faultline(&args[..4], REPLACED));
+    let all = stdout_of(&faultline(&args[..4], LEADER_CRASH_SCRIPT));
     assert!(all.contains("elections") && all.contains("introduced to detected"), "{all}");
     assert!(!all.contains("last act to follower"), "what comes at once tells nothing: {all}");
 }
@@ -242,7 +243,7 @@ fn many_seeds_print_the_distribution_of_a_measure() {
 fn many_seeds_print_a_json_line_per_run_and_the_distributions_last() {
     let args = ["run", "-", "--json", "--seeds", "5", "--measure", "last act to leader"];
     let more = ["--measure", "elections", "--versus", "election_ms_max=155", "--set", "nodes=3"];
-    let output = faultline(&[&args[..], &more].concat(), REPLACED);
+    let output = faultline(&[&args[..], &more].concat(), LEADER_CRASH_SCRIPT);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
     let lines = json_lines(&output);
     let (end, runs) = lines.split_last().expect("there are lines");
@@ -284,7 +285,8 @@ fn an_invalid_measure_or_setup_is_reported_before_running() {
         (["--set", "colour=red"], "no `colour`"),
         (["--set", "nodes"], "name=value"),
     ] {
-        let output = faultline(&[&["run", "-", "--seeds", "3"][..], &more].concat(), REPLACED);
+        let output =
+            faultline(&[&["run", "-", "--seeds", "3"][..], &more].concat(), LEADER_CRASH_SCRIPT);
         assert_eq!((exit_code(&output), stdout_of(&output).as_str()), (2, ""));
         assert!(stderr_of(&output).contains(says), "{}", stderr_of(&output));
     }
@@ -305,7 +307,7 @@ fn compare_reports_where_runs_diverge() {
 }
 
 #[test]
-fn the_table_of_a_pair_is_measured() {
+fn compare_measures_the_table_of_a_lab_pair() {
     let text = stdout_of(&faultline(&["compare", "bully-raft", "--table"], ""));
     assert!(text.contains("two leaders in 10 of 10"), "{text}");
     assert!(text.contains("“Critical consensus”"), "{text}");
@@ -348,12 +350,12 @@ fn an_export_reports_script_problems_on_standard_error() {
 #[test]
 fn each_row_of_a_table_names_its_setup_if_there_are_several() {
     let args = ["run", "-", "--seeds", "3", "--versus", "heartbeat_ms=20"];
-    let text = stdout_of(&faultline(&args, REPLACED));
+    let text = stdout_of(&faultline(&args, LEADER_CRASH_SCRIPT));
     assert!(text.contains("setup 2: heartbeat_ms=20"), "{text}");
     let rows: Vec<&str> = text.lines().filter(|line| line.starts_with("elections")).collect();
     let number = |row: &str| row.split_whitespace().nth(1).map(str::to_string);
     assert_eq!([number(rows[0]), number(rows[1])], [Some("1".into()), Some("2".into())], "{text}");
-    let alone = stdout_of(&faultline(&args[..4], REPLACED));
+    let alone = stdout_of(&faultline(&args[..4], LEADER_CRASH_SCRIPT));
     assert!(!alone.contains("setup"), "{alone}");
 }
 
@@ -396,7 +398,7 @@ fn a_lesson_is_exported_as_a_worksheet_and_an_answer_key() {
 }
 
 #[test]
-fn a_failure_is_searched_for_and_printed_as_a_script_that_shows_it() {
+fn break_prints_a_script_that_reproduces_the_failure() {
     let output = faultline(&["break", "Raft", "--variant", "two-votes"], "");
     assert_eq!(exit_code(&output), 1, "{}", stderr_of(&output));
     let script = stdout_of(&output);

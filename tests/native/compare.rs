@@ -7,29 +7,29 @@ use faultline::play::{Limits, Script, Session, run_script};
 use faultline::sim::view::Envelope;
 use faultline::sim::{Cause, Input, NodeId, Time};
 
-const SLICE: u64 = 5_000;
+const STEP_BUDGET: u64 = 5_000;
 
 fn ms(ms: u64) -> Time {
     Time(ms * 1_000)
 }
 
-fn ready(request: &Request) -> Comparison {
+fn prepared_comparison(request: &Request) -> Comparison {
     let mut comparison = Comparison::new(request.kind, &request.parts).expect("it starts");
-    while !comparison.prepare(SLICE) {}
+    while !comparison.prepare(STEP_BUDGET) {}
     comparison
 }
 
-fn read(what: &str, query: &[(&str, &str)]) -> Request {
+fn parse_request(subject: &str, query: &[(&str, &str)]) -> Request {
     let query: Vec<_> = query.iter().map(|(n, v)| (n.to_string(), v.to_string())).collect();
-    Request::read(what, &query, labs::ALL).unwrap_or_else(|why| panic!("{why}"))
+    Request::read(subject, &query, labs::ALL).unwrap_or_else(|why| panic!("{why}"))
 }
 
-fn figure(comparison: &Comparison, name: &str) -> Figure {
+fn find_metric(comparison: &Comparison, name: &str) -> Figure {
     let mut all = comparison.figures().into_iter().chain(comparison.verdicts());
     all.find(|figure| figure.name == name).unwrap_or_else(|| panic!("there is no figure {name}"))
 }
 
-fn texts(figure: &Figure) -> Vec<&str> {
+fn cell_texts(figure: &Figure) -> Vec<&str> {
     figure.cells.iter().map(|cell| cell.text.as_str()).collect()
 }
 
@@ -38,7 +38,7 @@ fn clocks(comparison: &Comparison) -> Vec<Time> {
 }
 
 /// Returns a Raft session with `count` runs, each of which crashes a different node at the same step.
-fn forks(count: u8) -> Session {
+fn forked_session(count: u8) -> Session {
     let mut session = Session::new(Setup::new(labs::find("raft").unwrap(), 5)).unwrap();
     session.seek_time(ms(1_000));
     let place = session.position();
@@ -52,10 +52,10 @@ fn forks(count: u8) -> Session {
 
 #[test]
 fn forked_runs_first_differ_at_the_forking_action() {
-    let mut session = forks(2);
+    let mut session = forked_session(2);
     let acted = session.inputs().next().unwrap().clone();
     let request = Request::of_runs(&mut session).expect("there are two runs");
-    let comparison = ready(&request);
+    let comparison = prepared_comparison(&request);
     let difference = comparison.sides()[1].differs().expect("they differ");
     assert_eq!((difference.step, difference.time), (acted.step, acted.time));
     let sentence = difference.sentence("Run A", "Run B");
@@ -67,12 +67,12 @@ fn forked_runs_first_differ_at_the_forking_action() {
 
 #[test]
 fn four_runs_are_compared_with_the_first_and_keep_their_names() {
-    let request = Request::of_runs(&mut forks(4)).unwrap();
-    let comparison = ready(&request);
+    let request = Request::of_runs(&mut forked_session(4)).unwrap();
+    let comparison = prepared_comparison(&request);
     let names: Vec<&str> = comparison.sides().iter().map(|side| side.name.as_str()).collect();
     assert_eq!(names, ["Run A", "Run B", "Run C", "Run D"]);
     assert!(comparison.sides()[1..].iter().all(|side| side.differs().is_some()));
-    let cells = figure(&comparison, "Without a leader").cells;
+    let cells = find_metric(&comparison, "Without a leader").cells;
     assert!(cells[0].difference.is_none() && cells[1].difference.is_some(), "{cells:?}");
 }
 
@@ -81,14 +81,14 @@ fn the_same_run_twice_does_not_differ() {
     let raft = labs::find("raft").unwrap();
     let script: Script = raft.scenario("leader-crash").unwrap().script.parse().unwrap();
     let setups = [script.setup.clone(), script.setup.clone()];
-    let comparison = ready(&Request::of_setups(&script, &setups));
-    assert_eq!((comparison.sides()[1].differs(), comparison.parting()), (None, None));
+    let comparison = prepared_comparison(&Request::of_setups(&script, &setups));
+    assert_eq!((comparison.sides()[1].differs(), comparison.first_divergence()), (None, None));
     assert!(comparison.figures().iter().chain(&comparison.verdicts()).all(|f| !f.differs));
 }
 
 #[test]
 fn with_another_seed_the_first_difference_describes_both_runs() {
-    let comparison = ready(&read("raft", &[("b", "seed=9")]));
+    let comparison = prepared_comparison(&parse_request("raft", &[("b", "seed=9")]));
     let difference = comparison.sides()[1].differs().expect("the luck is another");
     assert_eq!(difference.acts.iter().filter(|acts| **acts).count(), 1, "{difference:?}");
     let idle =
@@ -98,10 +98,11 @@ fn with_another_seed_the_first_difference_describes_both_runs() {
 
 #[test]
 fn all_runs_share_one_clock() {
-    let mut comparison = ready(&read("bully-raft", &[("story", "leader-crash")]));
+    let mut comparison =
+        prepared_comparison(&parse_request("bully-raft", &[("story", "leader-crash")]));
     let end = comparison.clock();
     assert_eq!(clocks(&comparison), [end, end]);
-    comparison.seek(ms(2_100), SLICE);
+    comparison.seek(ms(2_100), STEP_BUDGET);
     assert_eq!(clocks(&comparison), [ms(2_100), ms(2_100)]);
     let mut seen = Vec::new();
     for _ in 0..10 {
@@ -120,7 +121,8 @@ fn all_runs_share_one_clock() {
 #[test]
 fn busy_runs_stay_together_within_a_step_budget() {
     let busy = "lab breaker seed=1 rate=1000 threads=100\n";
-    let mut comparison = ready(&read("breaker", &[("script", busy), ("b", "breaker=off")]));
+    let mut comparison =
+        prepared_comparison(&parse_request("breaker", &[("script", busy), ("b", "breaker=off")]));
     let begun = comparison.clock().0;
     for _ in 0..100 {
         // A tenth of a second is about 600 steps in each run.
@@ -135,31 +137,34 @@ fn busy_runs_stay_together_within_a_step_budget() {
 #[test]
 fn busy_runs_are_computed_to_three_seconds_after_their_scripts() {
     let busy = "lab breaker seed=1 rate=1000 threads=100\n1s crash s1\n";
-    let comparison = ready(&read("breaker", &[("script", busy), ("b", "breaker=off")]));
+    let comparison =
+        prepared_comparison(&parse_request("breaker", &[("script", busy), ("b", "breaker=off")]));
     assert_eq!(clocks(&comparison), [ms(4_000); 2]);
 }
 
 #[test]
 fn metrics_are_unchanged_after_seeking_back_to_a_time() {
-    let mut comparison = ready(&read("bully-raft", &[("story", "minority-cut")]));
-    comparison.seek(ms(3_000), SLICE);
+    let mut comparison =
+        prepared_comparison(&parse_request("bully-raft", &[("story", "minority-cut")]));
+    comparison.seek(ms(3_000), STEP_BUDGET);
     let (figures, verdicts) = (comparison.figures(), comparison.verdicts());
-    comparison.seek(ms(6_000), SLICE);
+    comparison.seek(ms(6_000), STEP_BUDGET);
     assert_ne!(comparison.figures(), figures);
-    comparison.seek(ms(500), SLICE);
-    comparison.seek(ms(3_000), SLICE);
+    comparison.seek(ms(500), STEP_BUDGET);
+    comparison.seek(ms(3_000), STEP_BUDGET);
     assert_eq!((comparison.figures(), comparison.verdicts()), (figures, verdicts));
 }
 
 #[test]
 fn a_cut_gives_two_leaders_in_bully_and_one_leader_in_raft() {
-    let mut comparison = ready(&read("bully-raft", &[("story", "minority-cut")]));
-    comparison.seek(ms(4_900), SLICE);
-    assert_eq!(texts(&figure(&comparison, "Most leaders at once")), ["2", "1"]);
+    let mut comparison =
+        prepared_comparison(&parse_request("bully-raft", &[("story", "minority-cut")]));
+    comparison.seek(ms(4_900), STEP_BUDGET);
+    assert_eq!(cell_texts(&find_metric(&comparison, "Most leaders at once")), ["2", "1"]);
     let leaders: Vec<u32> = comparison.sides().iter().map(|s| s.outcome().leaders).collect();
     assert_eq!(leaders, [2, 1]);
-    assert_eq!(texts(&figure(&comparison, "Writes lost")), ["not applicable", "0"]);
-    let parting = comparison.parting().expect("they fare differently");
+    assert_eq!(cell_texts(&find_metric(&comparison, "Writes lost")), ["not applicable", "0"]);
+    let parting = comparison.first_divergence().expect("they fare differently");
     assert!((ms(2_000)..ms(3_000)).contains(&parting.time), "{parting:?}");
     assert_eq!(parting.outcomes[0].words(true), "one leader, service fails");
 }
@@ -167,21 +172,23 @@ fn a_cut_gives_two_leaders_in_bully_and_one_leader_in_raft() {
 #[test]
 fn the_comparisons_metrics_match_the_run() {
     let script = "lab bully seed=1 nodes=5\n2s crash n5\n";
-    let mut comparison = ready(&read("bully", &[("script", script), ("b", "seed=2")]));
-    comparison.seek(ms(2_500), SLICE);
+    let mut comparison =
+        prepared_comparison(&parse_request("bully", &[("script", script), ("b", "seed=2")]));
+    comparison.seek(ms(2_500), STEP_BUDGET);
     let mut session = Session::play_script(&script.parse().unwrap()).unwrap();
     session.seek_time(ms(2_500));
     let sent: usize = session.steps(0..session.position()).iter().map(|step| step.sent.len()).sum();
-    assert_eq!(figure(&comparison, "Messages").cells[0].text, sent.to_string());
+    assert_eq!(find_metric(&comparison, "Messages").cells[0].text, sent.to_string());
     // The lab's own metric agrees.
-    let own = figure(&comparison, "Lab: time without a leader").cells[0].text.clone();
-    assert_eq!(figure(&comparison, "Without a leader").cells[0].text, own);
+    let own = find_metric(&comparison, "Lab: time without a leader").cells[0].text.clone();
+    assert_eq!(find_metric(&comparison, "Without a leader").cells[0].text, own);
 }
 
 #[test]
 fn an_action_applies_to_all_runs_or_is_rejected_with_a_reason() {
-    let mut comparison = ready(&read("bully-raft", &[("story", "leader-crash")]));
-    comparison.seek(ms(1_500), SLICE);
+    let mut comparison =
+        prepared_comparison(&parse_request("bully-raft", &[("story", "leader-crash")]));
+    comparison.seek(ms(1_500), STEP_BUDGET);
     let acted = comparison.act(0, &[Input::Pause(NodeId::server(2))]);
     assert!(acted.told.iter().all(Result::is_ok) && acted.changed_past);
     assert_eq!(comparison.end(), ms(1_500), "another future begins");
@@ -191,62 +198,64 @@ fn an_action_applies_to_all_runs_or_is_rejected_with_a_reason() {
     assert!(refused.0.contains("put") || refused.0.contains("c1"), "{refused}");
     assert!(acted.told[1].is_ok() && !acted.is_refused());
     assert!(comparison.act(0, &[Input::Crash(NodeId::server(9))]).is_refused());
-    comparison.seek(ms(4_000), SLICE);
+    comparison.seek(ms(4_000), STEP_BUDGET);
     let paused = |side: usize| comparison.sides()[side].session().scene().nodes[1].condition;
     assert_eq!((paused(0).word(), paused(1).word()), ("paused", "paused"));
 }
 
 /// Returns the comparison's clock, end time, digests and metrics.
-fn standing(comparison: &Comparison) -> (Time, Time, Vec<String>, Vec<Figure>) {
+fn snapshot(comparison: &Comparison) -> (Time, Time, Vec<String>, Vec<Figure>) {
     let digests = comparison.sides().iter().map(|side| side.session().digest()).collect();
     (comparison.clock(), comparison.end(), digests, comparison.figures())
 }
 
 #[test]
 fn undo_and_redo_apply_to_all_runs() {
-    let mut comparison = ready(&read("bully-raft", &[("story", "leader-crash")]));
-    comparison.seek(ms(1_500), SLICE);
-    let first = standing(&comparison);
+    let mut comparison =
+        prepared_comparison(&parse_request("bully-raft", &[("story", "leader-crash")]));
+    comparison.seek(ms(1_500), STEP_BUDGET);
+    let first = snapshot(&comparison);
     comparison.act(0, &[Input::Crash(NodeId::server(2))]);
-    comparison.seek(ms(2_500), SLICE);
-    let second = standing(&comparison);
+    comparison.seek(ms(2_500), STEP_BUDGET);
+    let second = snapshot(&comparison);
     // Two inputs form one action. It is applied at the end of the computed runs, after the script's crash.
     let cut = [(1, 3), (3, 1)].map(|(a, b)| Input::Cut(NodeId::server(a), NodeId::server(b)));
     comparison.act(1, &cut);
-    comparison.seek(ms(3_500), SLICE);
-    let third = standing(&comparison);
+    comparison.seek(ms(3_500), STEP_BUDGET);
+    let third = snapshot(&comparison);
 
     assert_eq!(comparison.undo().as_deref(), Some("cut n1 n3, cut n3 n1"));
-    comparison.seek(ms(2_500), SLICE);
-    assert_eq!(standing(&comparison).2, second.2);
+    comparison.seek(ms(2_500), STEP_BUDGET);
+    assert_eq!(snapshot(&comparison).2, second.2);
     assert_eq!(comparison.undo().as_deref(), Some("crash n2"));
-    comparison.seek(ms(1_500), SLICE);
-    assert_eq!(standing(&comparison), first, "the old future is known again");
+    comparison.seek(ms(1_500), STEP_BUDGET);
+    assert_eq!(snapshot(&comparison), first, "the old future is known again");
     assert_eq!(comparison.undo(), None, "what the scripts do stays");
 
     assert_eq!(comparison.redo().as_deref(), Some("crash n2"));
     assert_eq!(comparison.redo().as_deref(), Some("cut n1 n3, cut n3 n1"));
-    comparison.seek(ms(3_500), SLICE);
-    assert_eq!(standing(&comparison), third);
+    comparison.seek(ms(3_500), STEP_BUDGET);
+    assert_eq!(snapshot(&comparison), third);
     assert_eq!(comparison.redo(), None);
 }
 
 #[test]
 fn undo_skips_a_run_that_rejected_the_action() {
-    let mut comparison = ready(&read("bully-raft", &[("story", "leader-crash")]));
-    comparison.seek(ms(1_500), SLICE);
-    let before = standing(&comparison);
+    let mut comparison =
+        prepared_comparison(&parse_request("bully-raft", &[("story", "leader-crash")]));
+    comparison.seek(ms(1_500), STEP_BUDGET);
+    let before = snapshot(&comparison);
     let acted = comparison.act(1, &[Input::Crash(NodeId::client(1))]);
     assert!(acted.told[0].is_err() && acted.told[1].is_ok());
     comparison.undo().expect("one run took it");
-    assert_eq!(standing(&comparison), before);
+    assert_eq!(snapshot(&comparison), before);
 }
 
 #[test]
 fn an_action_on_a_message_applies_to_its_counterpart() {
-    let request = read("raft", &[("b", "heartbeat_ms=40")]);
-    let mut comparison = ready(&request);
-    comparison.seek(ms(1_000), SLICE);
+    let request = parse_request("raft", &[("b", "heartbeat_ms=40")]);
+    let mut comparison = prepared_comparison(&request);
+    comparison.seek(ms(1_000), STEP_BUDGET);
     let alike = |one: &Envelope, two: &Envelope| {
         (one.kind, one.from, one.to) == (two.kind, two.from, two.to)
     };
@@ -273,8 +282,8 @@ fn an_action_on_a_message_applies_to_its_counterpart() {
     // The same mapping applies when the first run's actions are added to a session that plays the second run.
     let mut session = Session::play_script(&request.parts[1].script).unwrap();
     session.seek_time(comparison.clock());
-    let (_, deeds) = comparison.deeds().swap_remove(0);
-    let changed = session.add_deeds(deeds).unwrap();
+    let (_, deeds) = comparison.learner_actions().swap_remove(0);
+    let changed = session.add_actions(deeds).unwrap();
     assert!(changed.refused.is_empty(), "{changed:?}");
     let inputs = |session: &Session| -> Vec<Input> {
         session.inputs().map(|made| made.input.clone()).collect()
@@ -284,8 +293,9 @@ fn an_action_on_a_message_applies_to_its_counterpart() {
 
 #[test]
 fn stepping_by_message_keeps_the_runs_together() {
-    let mut comparison = ready(&read("bully-raft", &[("story", "leader-crash")]));
-    comparison.seek(ms(1_000), SLICE);
+    let mut comparison =
+        prepared_comparison(&parse_request("bully-raft", &[("story", "leader-crash")]));
+    comparison.seek(ms(1_000), STEP_BUDGET);
     let node = NodeId::server(3);
     let delivered = |comparison: &mut Comparison| {
         let clock = comparison.clock();
@@ -313,28 +323,31 @@ fn stepping_by_message_keeps_the_runs_together() {
 
 #[test]
 fn an_action_in_the_past_recomputes_the_difference() {
-    let mut comparison = ready(&Request::of_runs(&mut forks(2)).unwrap());
+    let mut comparison = prepared_comparison(&Request::of_runs(&mut forked_session(2)).unwrap());
     assert!(comparison.sides()[1].differs().is_some());
-    comparison.seek(ms(500), SLICE);
+    comparison.seek(ms(500), STEP_BUDGET);
     comparison.act(0, &[Input::Pause(NodeId::server(1))]);
     assert!(comparison.sides()[1].differs().is_none());
-    comparison.seek(ms(3_000), SLICE);
+    comparison.seek(ms(3_000), STEP_BUDGET);
     assert!(comparison.sides()[1].differs().is_some(), "the scripts go on");
 }
 
 #[test]
 fn every_lab_compares_as_printed_with_corrected_on_a_witness() {
     for lab in labs::ALL {
-        let request = read(lab.id, &[]);
+        let request = parse_request(lab.id, &[]);
         assert_eq!((request.kind == Kind::Setups, request.parts.len()), (true, 2), "{}", lab.id);
-        ready(&request);
+        prepared_comparison(&request);
         let printed = lab.variants.iter().find(|v| v.kind == VariantKind::AsPrinted);
         let Some(variant) = printed.filter(|variant| !variant.witnesses.is_empty()) else {
             continue;
         };
         let witness = format!("{}:1", variant.name);
         let with = format!("variant={}", variant.name);
-        let comparison = ready(&read(lab.id, &[("witness", &witness), ("a", ""), ("b", &with)]));
+        let comparison = prepared_comparison(&parse_request(
+            lab.id,
+            &[("witness", &witness), ("a", ""), ("b", &with)],
+        ));
         let breaks = variant.witnesses[0].breaks;
         let verdicts = comparison.verdicts();
         let told =
@@ -358,7 +371,7 @@ fn flaws_that_appear_after_a_minute_or_a_day_are_shown() {
         let witness = format!("as-printed:{}", place + 1);
         let breaks = printed.witnesses[place].breaks;
         let query = [("witness", witness.as_str()), ("a", ""), ("b", "variant=as-printed")];
-        let comparison = ready(&read(lab, &query));
+        let comparison = prepared_comparison(&parse_request(lab, &query));
         let broken = [0, 1].map(|side| {
             let session = comparison.sides()[side].session();
             let violations = session.scene().violations;
@@ -378,7 +391,7 @@ fn a_url_describes_the_whole_comparison() {
     other.set_param("heartbeat_ms", 20).unwrap();
     let setups = Request::of_setups(&script, &[script.setup.clone(), other]);
     assert_eq!(setups.parts[1].name, "as-printed, Heartbeat interval 20 ms, seed 9");
-    for request in [setups, Request::of_runs(&mut forks(3)).unwrap()] {
+    for request in [setups, Request::of_runs(&mut forked_session(3)).unwrap()] {
         let (what, query) = &request.address;
         let again = Request::read(what, query, labs::ALL).unwrap();
         assert!(again.kind == request.kind && again.notices.is_empty());
@@ -397,17 +410,17 @@ fn a_url_describes_the_whole_comparison() {
 fn a_url_includes_the_actions_since_opening() {
     let crash = ("story", "leader-crash");
     for (what, query) in [("bully-raft", crash), ("raft", ("b", "variant=as-printed"))] {
-        let request = read(what, &[query]);
+        let request = parse_request(what, &[query]);
         let opened = &request.address.1;
-        let mut comparison = ready(&request);
+        let mut comparison = prepared_comparison(&request);
         assert_eq!(&comparison.query(opened), opened, "nothing was done yet");
-        comparison.seek(ms(1_500), SLICE);
+        comparison.seek(ms(1_500), STEP_BUDGET);
         comparison.act(0, &[Input::Crash(NodeId::server(2))]);
         let again = Request::read(what, &comparison.query(opened), labs::ALL).unwrap();
         assert!(again.kind == request.kind && again.at == Some(ms(1_500)), "{what}");
         assert_eq!(again.story, request.story);
-        let mut again = ready(&again);
-        again.seek(ms(1_500), SLICE);
+        let mut again = prepared_comparison(&again);
+        again.seek(ms(1_500), STEP_BUDGET);
         let told = |comparison: &Comparison| {
             let sides = comparison.sides().iter();
             sides.map(|side| (side.name.clone(), side.session().digest())).collect::<Vec<_>>()
@@ -421,17 +434,18 @@ fn an_invalid_url_lists_the_alternatives() {
     let none = Vec::new();
     let why = Request::read("nothing", &none, labs::ALL).err().expect("there is no such lab");
     assert!(why.contains("raft") && why.contains("bully-raft"), "{why}");
-    let notices = read("raft", &[("b", "variant=none"), ("scenario", "none"), ("at", "x")]).notices;
+    let notices =
+        parse_request("raft", &[("b", "variant=none"), ("scenario", "none"), ("at", "x")]).notices;
     assert_eq!(notices.len(), 3, "{notices:?}");
     assert!(notices.iter().any(|notice| notice.contains("has no variant `none`")), "{notices:?}");
-    let notices = read("bully-raft", &[("story", "none")]).notices;
+    let notices = parse_request("bully-raft", &[("story", "none")]).notices;
     assert!(notices[0].contains("minority-cut"), "{notices:?}");
 }
 
 #[test]
 fn a_line_that_one_lab_rejects_is_skipped_there_with_a_notice() {
     let script = "2s crash n5\n2500ms command c1 put x 1\n4s stop\n";
-    let request = read("bully-raft", &[("script", script)]);
+    let request = parse_request("bully-raft", &[("script", script)]);
     assert_eq!(
         request.parts.iter().map(|part| part.script.lines.len()).collect::<Vec<_>>(),
         [2, 3]
@@ -456,11 +470,11 @@ fn every_pair_refers_to_existing_labs_and_invariants() {
             assert!(read_action("crash leader", lab).is_ok(), "{}", lab.id);
         }
         for story in pair.stories {
-            let request = read(pair.id, &[("story", story.id)]);
+            let request = parse_request(pair.id, &[("story", story.id)]);
             assert_eq!(request.notices, Vec::<String>::new(), "{}", story.id);
-            let comparison = ready(&request);
-            let script = figure(&comparison, "Script");
-            assert_eq!(texts(&script), ["ran as written"; 2], "{}", story.id);
+            let comparison = prepared_comparison(&request);
+            let script = find_metric(&comparison, "Script");
+            assert_eq!(cell_texts(&script), ["ran as written"; 2], "{}", story.id);
         }
     }
 }
@@ -468,8 +482,8 @@ fn every_pair_refers_to_existing_labs_and_invariants() {
 #[test]
 fn the_bully_and_raft_scenarios_match_their_descriptions() {
     let at = |story: &str, time: u64| {
-        let mut comparison = ready(&read("bully-raft", &[("story", story)]));
-        comparison.seek(ms(time), SLICE);
+        let mut comparison = prepared_comparison(&parse_request("bully-raft", &[("story", story)]));
+        comparison.seek(ms(time), STEP_BUDGET);
         let sides = comparison.sides();
         let find = |side: usize| sides[side].session().find("leader").map(|n| n.to_string());
         ([sides[0].outcome().leaders, sides[1].outcome().leaders], [find(0), find(1)])
@@ -482,8 +496,9 @@ fn the_bully_and_raft_scenarios_match_their_descriptions() {
     assert_eq!(leaders[0].as_deref(), Some("n5"));
     assert_ne!(leaders[1].as_deref(), Some("n5"));
     let agreed = |time: u64| {
-        let mut comparison = ready(&read("bully-raft", &[("story", "majority-gone")]));
-        comparison.seek(ms(time), SLICE);
+        let mut comparison =
+            prepared_comparison(&parse_request("bully-raft", &[("story", "majority-gone")]));
+        comparison.seek(ms(time), STEP_BUDGET);
         let holds = |side: usize| comparison.sides()[side].session().holds("agreed").unwrap();
         [holds(0), holds(1)]
     };
@@ -492,7 +507,7 @@ fn the_bully_and_raft_scenarios_match_their_descriptions() {
 }
 
 #[test]
-fn the_courses_table_is_measured_from_reproducible_runs() {
+fn the_course_table_is_measured_from_reproducible_runs() {
     let mut sweep = Sweep::new(find_pair("bully-raft").unwrap(), labs::ALL).unwrap();
     while sweep.run_next().unwrap() {}
     let (done, all) = sweep.progress();

@@ -45,8 +45,8 @@ fn recorded_and_skipped_steps_reach_the_same_state_in_every_variant() {
         assert!(attacked.acts.len() > 30, "{}", lab.id);
         for variant in lab.variants {
             setup.set_variant(variant.name).expect("it is in the table");
-            let skipped = replayed(&setup, &attacked.acts, |run| assert!(run.skip()));
-            let recorded = replayed(&setup, &attacked.acts, |run| {
+            let skipped = replay_with(&setup, &attacked.acts, |run| assert!(run.skip()));
+            let recorded = replay_with(&setup, &attacked.acts, |run| {
                 run.step().expect("an event is due");
                 if run.next_step().is_multiple_of(50) {
                     *run = run.snapshot();
@@ -58,12 +58,16 @@ fn recorded_and_skipped_steps_reach_the_same_state_in_every_variant() {
     }
 }
 
-/// Replays the actions on a new run and continues for one more second. `take` processes each event.
-fn replayed(setup: &Setup, acts: &[TimedInput], take: impl Fn(&mut Box<dyn Run>)) -> Box<dyn Run> {
+/// Replays the actions on a new run and continues for one more second. `process_event` is called for each event.
+fn replay_with(
+    setup: &Setup,
+    acts: &[TimedInput],
+    process_event: impl Fn(&mut Box<dyn Run>),
+) -> Box<dyn Run> {
     let mut run = setup.start().expect("the defaults make sense");
     let go_to = |run: &mut Box<dyn Run>, time: Time| {
         while run.next_at().is_some_and(|next| next <= time) {
-            take(run);
+            process_event(run);
         }
         run.wait_until(time);
     };

@@ -25,7 +25,7 @@ fn scenario(lab: &str) -> Script {
     text.parse().unwrap_or_else(|error| panic!("{error}"))
 }
 
-fn exported(script: &Script, format: Format) -> String {
+fn export_run(script: &Script, format: Format) -> String {
     let mut exporter = Exporter::new(format, script.setup.lab());
     let mut text = exporter.head().to_string();
     watch_script(script, Limits::default(), &mut |step, _| text.push_str(&exporter.step(step)))
@@ -33,13 +33,13 @@ fn exported(script: &Script, format: Format) -> String {
     text
 }
 
-type Clock = BTreeMap<String, u64>;
+type VectorClock = BTreeMap<String, u64>;
 
 /// Parses a log with ShiViz's default expression (shiviz, `index.html`: `#parser`).
-fn shiviz_events(log: &str) -> Vec<(String, String, Clock)> {
+fn shiviz_events(log: &str) -> Vec<(String, String, VectorClock)> {
     let default = Regex::new(r"(?P<event>.*)\n(?P<host>\S*) (?P<clock>\{.*\})").unwrap();
     let events = default.captures_iter(log).map(|event| {
-        let clock: Clock = serde_json::from_str(&event["clock"]).expect("a clock is JSON");
+        let clock: VectorClock = serde_json::from_str(&event["clock"]).expect("a clock is JSON");
         (event["event"].to_string(), event["host"].to_string(), clock)
     });
     events.collect()
@@ -48,7 +48,7 @@ fn shiviz_events(log: &str) -> Vec<(String, String, Clock)> {
 #[test]
 fn shiviz_reads_every_line_of_its_export() {
     for lab in ["bully", "raft"] {
-        let file = exported(&scenario(lab), Format::ShiViz);
+        let file = export_run(&scenario(lab), Format::ShiViz);
         // ShiViz treats the first two lines of an uploaded file as settings (shiviz, `js/shiviz.js`: `#file`).
         let mut parts = file.splitn(3, '\n');
         let [parser, delimiter, log] = [(); 3].map(|()| parts.next().expect("it has three lines"));
@@ -67,8 +67,8 @@ fn shiviz_reads_every_line_of_its_export() {
 #[test]
 fn vector_clocks_are_consistent_with_causality() {
     for lab in ["bully", "raft"] {
-        let events = shiviz_events(&exported(&scenario(lab), Format::ShiViz));
-        let mut known: BTreeMap<String, Clock> = BTreeMap::new();
+        let events = shiviz_events(&export_run(&scenario(lab), Format::ShiViz));
+        let mut known: BTreeMap<String, VectorClock> = BTreeMap::new();
         let mut learned = 0;
         for (event, host, clock) in &events {
             let before = known.get(host).cloned().unwrap_or_default();
@@ -89,21 +89,21 @@ fn vector_clocks_are_consistent_with_causality() {
 }
 
 #[test]
-fn a_table_has_one_row_of_six_cells_for_each_step() {
+fn the_csv_has_one_row_of_six_cells_per_step() {
     let script = scenario("raft");
-    let table = exported(&script, Format::Csv);
+    let table = export_run(&script, Format::Csv);
     let mut reader = csv::Reader::from_reader(table.as_bytes());
     assert_eq!(reader.headers().unwrap().len(), 6);
     let rows: Vec<csv::StringRecord> =
         reader.records().map(|row| row.expect("six cells")).collect();
-    let steps = exported(&script, Format::JsonLines).lines().count();
+    let steps = export_run(&script, Format::JsonLines).lines().count();
     assert_eq!(rows.len(), steps);
     assert!(rows.iter().enumerate().all(|(place, row)| row[0] == place.to_string()));
     assert!(rows.iter().any(|row| row[5].contains(',')), "some sentence needs its quotes");
 }
 
 #[test]
-fn metrics_are_a_table_with_a_column_each_that_ends_where_the_run_does() {
+fn the_metrics_csv_has_a_column_per_metric_and_ends_with_the_final_values() {
     for lab in ["raft", "breaker"] {
         let script: Script =
             format!("lab {lab} seed=3\n1s crash n1\n8s stop\n").parse().expect("it is a script");
@@ -132,8 +132,8 @@ fn metrics_are_a_table_with_a_column_each_that_ends_where_the_run_does() {
 }
 
 #[test]
-fn json_lines_are_the_steps_themselves() {
-    for (place, line) in exported(&scenario("bully"), Format::JsonLines).lines().enumerate() {
+fn each_json_line_is_one_step() {
+    for (place, line) in export_run(&scenario("bully"), Format::JsonLines).lines().enumerate() {
         let step: Value = serde_json::from_str(line).expect("each line is JSON");
         assert_eq!(step["index"], place);
     }
@@ -144,7 +144,7 @@ fn every_format_exports_every_lab() {
     for lab in ALL {
         let script: Script = format!("lab {}\n5s stop\n", lab.id).parse().unwrap();
         for (name, format) in FORMATS {
-            let text = exported(&script, *format);
+            let text = export_run(&script, *format);
             assert!(text.lines().count() > 5, "{} as {name}", lab.id);
         }
     }

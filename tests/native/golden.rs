@@ -1,5 +1,5 @@
 //! Golden tests of the narration. Each file in `tests/golden` is named after what it shows. It has a script above the
-//! Returns the narration of a script's notable steps.
+//! line `---`, and the expected narration of its turning points below.
 //!
 //! `FAULTLINE_UPDATE=1 cargo test --test native golden` rewrites the expected narration. Review the diff afterwards.
 
@@ -10,9 +10,9 @@ use faultline::play::narrate::Narrator;
 use faultline::play::{Limits, Script, watch_script};
 use faultline::sim::Step;
 
-const LINE: &str = "\n---\n";
+const SEPARATOR: &str = "\n---\n";
 
-fn files() -> Vec<PathBuf> {
+fn golden_files() -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden");
     let entries = fs::read_dir(folder).expect("the folder can be read");
     let mut files: Vec<PathBuf> =
@@ -25,54 +25,54 @@ fn files() -> Vec<PathBuf> {
 fn narration(name: &str, text: &str) -> String {
     let script: Script = text.parse().unwrap_or_else(|error| panic!("{name}: {error}"));
     let narrator = Narrator::new(script.setup.lab());
-    let mut told = String::new();
+    let mut actual = String::new();
     let outcome = watch_script(&script, Limits::default(), &mut |step, _| {
         if step.is_turning_point() {
-            told.push_str(&line(step, &narrator));
+            actual.push_str(&format_step(step, &narrator));
         }
     });
     let outcome = outcome.unwrap_or_else(|error| panic!("{name}: {error}"));
     assert!(outcome.problems.is_empty(), "{name}: {:#?}", outcome.problems);
-    told
+    actual
 }
 
-fn line(step: &Step, narrator: &Narrator) -> String {
+fn format_step(step: &Step, narrator: &Narrator) -> String {
     let ms = step.time.0 / 1_000;
     format!("{:>4}.{:03} s  {}\n", ms / 1_000, ms % 1_000, narrator.sentence(step))
 }
 
 #[test]
 fn the_narration_matches_the_golden_files() {
-    let files = files();
+    let files = golden_files();
     assert!(files.len() >= 8, "there are lessons");
     let update = std::env::var_os("FAULTLINE_UPDATE").is_some();
     let mut wrong = Vec::new();
     for file in files {
         let name = file.file_stem().expect("it has a name").to_string_lossy().into_owned();
         let golden = fs::read_to_string(&file).expect("the file is text");
-        let (script, expected) = golden.split_once(LINE).unwrap_or((&golden, ""));
-        let told = narration(&name, script);
-        if told == expected {
+        let (script, expected) = golden.split_once(SEPARATOR).unwrap_or((&golden, ""));
+        let actual = narration(&name, script);
+        if actual == expected {
             continue;
         }
         if update {
-            let whole = format!("{}{LINE}{told}", script.trim_end());
+            let whole = format!("{}{SEPARATOR}{actual}", script.trim_end());
             fs::write(&file, whole).expect("the file can be written");
         } else {
-            wrong.push(format!("{name}:\n{}", first_difference(expected, &told)));
+            wrong.push(format!("{name}:\n{}", first_difference(expected, &actual)));
         }
     }
     assert!(wrong.is_empty(), "{}\nFAULTLINE_UPDATE=1 writes them anew.", wrong.join("\n"));
 }
 
-fn first_difference(expected: &str, told: &str) -> String {
-    let (mut expected, mut told) = (expected.lines(), told.lines());
+fn first_difference(expected: &str, actual: &str) -> String {
+    let (mut expected, mut actual) = (expected.lines(), actual.lines());
     loop {
-        match (expected.next(), told.next()) {
-            (Some(expected), Some(told)) if expected == told => {}
-            (expected, told) => {
+        match (expected.next(), actual.next()) {
+            (Some(expected), Some(actual)) if expected == actual => {}
+            (expected, actual) => {
                 let end = "(the end)";
-                return format!("- {}\n+ {}", expected.unwrap_or(end), told.unwrap_or(end));
+                return format!("- {}\n+ {}", expected.unwrap_or(end), actual.unwrap_or(end));
             }
         }
     }
@@ -80,7 +80,7 @@ fn first_difference(expected: &str, told: &str) -> String {
 
 #[test]
 fn every_golden_file_has_an_expectation_and_a_description() {
-    for file in files() {
+    for file in golden_files() {
         let text = fs::read_to_string(&file).expect("the file is text");
         assert!(text.starts_with("# "), "{} does not say what it shows", file.display());
         assert!(text.contains(" expect "), "{} expects nothing", file.display());
@@ -88,11 +88,11 @@ fn every_golden_file_has_an_expectation_and_a_description() {
 }
 
 #[test]
-fn a_sentence_is_short() {
-    for file in files() {
+fn narration_lines_have_at_most_30_words() {
+    for file in golden_files() {
         let text = fs::read_to_string(&file).expect("the file is text");
-        let (_, told) = text.split_once(LINE).expect("there is a lower half");
-        for line in told.lines() {
+        let (_, actual) = text.split_once(SEPARATOR).expect("there is a lower half");
+        for line in actual.lines() {
             // The timestamp is not read aloud.
             let words = line.split_whitespace().count() - 2;
             assert!(words <= 30, "{words} words in {}: {line}", file.display());

@@ -23,51 +23,60 @@ const CUSTOM_CHALLENGE: &str = "challenge Two left\nminutes 2\nlab raft seed=3 l
 
 /// A lesson or challenge as opened by a learner.
 struct OpenedLesson {
-    about: LessonRef,
+    lesson_ref: LessonRef,
     lesson: Lesson,
 }
 
 impl OpenedLesson {
-    fn of(id: &str) -> OpenedLesson {
+    fn built_in(id: &str) -> OpenedLesson {
         let text = text_of(id).expect("there is such a lesson");
-        OpenedLesson { about: LessonRef::new(Some(id), text), lesson: read(text, ALL).unwrap() }
+        OpenedLesson {
+            lesson_ref: LessonRef::new(Some(id), text),
+            lesson: read(text, ALL).unwrap(),
+        }
     }
 
-    fn own() -> OpenedLesson {
+    fn custom() -> OpenedLesson {
         OpenedLesson {
-            about: LessonRef::new(None, CUSTOM_CHALLENGE),
+            lesson_ref: LessonRef::new(None, CUSTOM_CHALLENGE),
             lesson: read(CUSTOM_CHALLENGE, ALL).unwrap(),
         }
     }
 
     /// Returns the same lesson with the seed derived from a name.
-    fn named(self, name: &str) -> OpenedLesson {
+    fn with_seed_from_name(self, name: &str) -> OpenedLesson {
         let (seed, lesson) = for_name(&self.lesson, name).unwrap();
-        OpenedLesson { about: LessonRef { seed: Some(seed), ..self.about }, lesson }
+        OpenedLesson { lesson_ref: LessonRef { seed: Some(seed), ..self.lesson_ref }, lesson }
     }
 
-    /// Returns work that performs `deeds` in each task, each delayed by `later` ms, and picks `choice` for each
+    /// Returns work that performs `steps` in each task, each delayed by `delay_ms`, and picks `choice` for each
     /// question.
-    fn work(&self, deeds: fn(&Task) -> &Vec<SolutionStep>, later: u64, choice: usize) -> Work {
+    fn work(&self, steps: fn(&Task) -> &Vec<SolutionStep>, delay_ms: u64, choice: usize) -> Work {
         let mut work = Work::new();
-        for (place, card) in self.lesson.cards.iter().enumerate() {
+        for (index, card) in self.lesson.cards.iter().enumerate() {
             let done = match &card.then {
                 Prompt::Read => continue,
                 Prompt::Ask(_) => CardWork::Answered(choice),
                 Prompt::Try(task) => {
-                    CardWork::Tried(self.tried(card.step, task, deeds(task), later))
+                    CardWork::Tried(self.task_work(card.step, task, steps(task), delay_ms))
                 }
             };
-            work.insert(place, done);
+            work.insert(index, done);
         }
         work
     }
 
-    fn tried(&self, step: usize, task: &Task, deeds: &[SolutionStep], later: u64) -> TaskWork {
+    fn task_work(
+        &self,
+        step: usize,
+        task: &Task,
+        steps: &[SolutionStep],
+        delay_ms: u64,
+    ) -> TaskWork {
         let (_, session) = LessonPlayer::begin(self.lesson.clone(), step).unwrap();
         let mut time = session.clock();
-        let acts = deeds.iter().map(|deed| {
-            time = time + deed.after + Span::from_ms(later);
+        let acts = steps.iter().map(|deed| {
+            time = time + deed.after + Span::from_ms(delay_ms);
             let line = read_line(&format!("0s {}", deed.words), session.lab()).unwrap();
             let line = faultline::play::script::Line { trigger: Trigger::At(time), ..line };
             TimedAction { line, joined: false }
@@ -77,22 +86,22 @@ impl OpenedLesson {
         TaskWork { acts, until, ..TaskWork::default() }
     }
 
-    fn hand_in(&self, name: &str, work: &Work) -> String {
-        let key = Rc::new(Key::new(self.about.clone(), self.lesson.clone()));
+    fn submission(&self, name: &str, work: &Work) -> String {
+        let key = Rc::new(Key::new(self.lesson_ref.clone(), self.lesson.clone()));
         let score = Replay::new(key.clone(), work.clone()).finish().unwrap();
         write(name, &key, work, &score)
     }
 
-    fn solved(&self, name: &str, later: u64) -> String {
-        self.hand_in(name, &self.work(|task| &task.solution, later, 0))
+    fn solved_submission(&self, name: &str, delay_ms: u64) -> String {
+        self.submission(name, &self.work(|task| &task.solution, delay_ms, 0))
     }
 
-    fn attempted(&self, name: &str, later: u64) -> String {
-        self.hand_in(name, &self.work(|task| &task.attempt, later, 0))
+    fn failed_submission(&self, name: &str, delay_ms: u64) -> String {
+        self.submission(name, &self.work(|task| &task.attempt, delay_ms, 0))
     }
 }
 
-fn graded(texts: &[&str]) -> Vec<Row> {
+fn grade_texts(texts: &[&str]) -> Vec<Row> {
     let mut grading = Grading::default();
     texts.iter().for_each(|text| grading.add("file.txt", text));
     while grading.advance(ALL) {}
@@ -108,7 +117,7 @@ fn counts(score: &Option<Score>) -> Option<[u64; 6]> {
 // ---- alterations of the text ----
 
 /// Quotes and rewraps a text, as an email program does.
-fn quoted(text: &str) -> String {
+fn quote_as_email(text: &str) -> String {
     let mut quoted = String::from("On Monday, somebody [mail] wrote:\n");
     for line in text.lines() {
         let mut room = 0;
@@ -135,14 +144,14 @@ fn autocorrect(text: &str) -> String {
 }
 
 /// Converts a text to HTML, as a learning platform does.
-fn html(text: &str) -> String {
+fn to_html(text: &str) -> String {
     let text =
         text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace(' ', "&nbsp;");
     format!("<p>{}</p>", text.replace('\n', "<br />"))
 }
 
 /// Encodes a text as a multipart email.
-fn mail(text: &str) -> String {
+fn to_multipart_email(text: &str) -> String {
     let encoded: String = text
         .bytes()
         .map(|byte| match byte {
@@ -163,25 +172,30 @@ fn mail(text: &str) -> String {
 
 #[test]
 fn a_submission_survives_email_programs_and_word_processors() {
-    let desk = OpenedLesson::of("nobody-leads");
-    let text = desk.solved("Zoë O’Brien <zoe>", 40);
+    let opened = OpenedLesson::built_in("nobody-leads");
+    let text = opened.solved_submission("Zoë O’Brien <zoe>", 40);
     let [Ok(plain)] = &find(&text)[..] else { panic!("{text}") };
     assert_eq!(plain.name, "Zoë O’Brien <zoe>");
     let one_line = text.replace('\n', " ");
-    let twice = format!("{text}\n{}", quoted(&text));
-    for changed in
-        [quoted(&text), html(&text), mail(&text), one_line, twice, text.replace('[', "\\[")]
-    {
+    let twice = format!("{text}\n{}", quote_as_email(&text));
+    for changed in [
+        quote_as_email(&text),
+        to_html(&text),
+        to_multipart_email(&text),
+        one_line,
+        twice,
+        text.replace('[', "\\["),
+    ] {
         assert_ne!(changed, text);
         assert_eq!(find(&changed), [Ok(plain.clone())], "{changed}");
     }
-    let rows = graded(&[&autocorrect(&text)]);
+    let rows = grade_texts(&[&autocorrect(&text)]);
     assert!(rows[0].is_as_claimed && rows.len() == 1, "{rows:?}\n{}", autocorrect(&text));
 }
 
 #[test]
 fn an_ungradable_submission_gets_a_reason() {
-    let text = OpenedLesson::of("nobody-leads").solved("Ada", 40);
+    let text = OpenedLesson::built_in("nobody-leads").solved_submission("Ada", 40);
     let cut = text.split_once("[digest").unwrap().0;
     for (text, name, why) in [
         (cut.to_string(), "Ada", "its end is missing"),
@@ -198,7 +212,7 @@ fn an_ungradable_submission_gets_a_reason() {
         ("PK\u{3}\u{4}…".into(), "", "Word"),
         (" ".into(), "", "empty"),
     ] {
-        let rows = graded(&[&text]);
+        let rows = grade_texts(&[&text]);
         assert_eq!(rows.len(), 1, "{text}");
         assert_eq!((rows[0].name.as_str(), rows[0].is_as_claimed), (name, false), "{text}");
         assert!(rows[0].note.contains(why), "{why}: {}", rows[0].note);
@@ -207,8 +221,9 @@ fn an_ungradable_submission_gets_a_reason() {
 
 #[test]
 fn saved_unfinished_work_can_be_resumed() {
-    let OpenedLesson { about, lesson } = OpenedLesson::of("leader-in-the-minority");
-    let mut work = OpenedLesson { about: about.clone(), lesson: lesson.clone() }.work(
+    let OpenedLesson { lesson_ref: about, lesson } =
+        OpenedLesson::built_in("leader-in-the-minority");
+    let mut work = OpenedLesson { lesson_ref: about.clone(), lesson: lesson.clone() }.work(
         |task| &task.solution,
         3,
         1,
@@ -220,22 +235,28 @@ fn saved_unfinished_work_can_be_resumed() {
 }
 
 #[test]
-fn a_name_gives_the_seed_if_the_task_works_with_any_seed() {
-    let (ada, bob) = (OpenedLesson::own().named("Ada Lovelace"), OpenedLesson::own().named("Bob"));
-    assert_ne!(ada.about.seed, bob.about.seed);
-    assert_eq!(OpenedLesson::own().named(" ada  LOVELACE").about.seed, ada.about.seed);
-    let text = ada.solved("Ada Lovelace", 9);
-    let rows = graded(&[CUSTOM_CHALLENGE, &text, &text.replace("Ada Lovelace", "Bob")]);
+fn the_seed_is_derived_from_the_name_if_the_task_works_with_any_seed() {
+    let (ada, bob) = (
+        OpenedLesson::custom().with_seed_from_name("Ada Lovelace"),
+        OpenedLesson::custom().with_seed_from_name("Bob"),
+    );
+    assert_ne!(ada.lesson_ref.seed, bob.lesson_ref.seed);
+    assert_eq!(
+        OpenedLesson::custom().with_seed_from_name(" ada  LOVELACE").lesson_ref.seed,
+        ada.lesson_ref.seed
+    );
+    let text = ada.solved_submission("Ada Lovelace", 9);
+    let rows = grade_texts(&[CUSTOM_CHALLENGE, &text, &text.replace("Ada Lovelace", "Bob")]);
     assert!(rows[0].is_as_claimed, "{rows:?}");
     assert!(rows[1].note.contains("the name does not give this seed"), "{rows:?}");
     assert_eq!(rows[1].equal_to, ["Ada Lovelace"]);
 
     let switched = CUSTOM_CHALLENGE.replace("minutes 2\n", "minutes 2\nseed from name\n");
     assert_eq!(check(&switched, ALL), []);
-    let text = OpenedLesson::own().solved("Ada", 9);
-    let rows = graded(&[&switched, &text]);
+    let text = OpenedLesson::custom().solved_submission("Ada", 9);
+    let rows = grade_texts(&[&switched, &text]);
     assert!(rows[0].note.contains("does not come from the name"), "{rows:?}");
-    let (_, session) = LessonPlayer::begin(OpenedLesson::own().lesson, 0).unwrap();
+    let (_, session) = LessonPlayer::begin(OpenedLesson::custom().lesson, 0).unwrap();
     let leader = session.find("leader").expect("somebody leads");
     for (from, to, why) in [
         ("when agreed:", format!("when leader {leader}:"), "with seed"),
@@ -251,7 +272,7 @@ fn a_name_gives_the_seed_if_the_task_works_with_any_seed() {
 
 /// The expected row for one learner.
 #[derive(Debug, PartialEq)]
-struct Expected {
+struct ExpectedRow {
     name: String,
     counts: Option<[u64; 6]>,
     is_as_claimed: bool,
@@ -259,30 +280,30 @@ struct Expected {
 }
 
 /// Writes a hundred submissions into a folder, and returns their expected rows.
-fn class(folder: &Path) -> Vec<Expected> {
+fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
     let desks = [
-        OpenedLesson::of("nobody-leads"),
-        OpenedLesson::of("two-bosses"),
-        OpenedLesson::own(),
-        OpenedLesson::of("leader-in-the-minority"),
+        OpenedLesson::built_in("nobody-leads"),
+        OpenedLesson::built_in("two-bosses"),
+        OpenedLesson::custom(),
+        OpenedLesson::built_in("leader-in-the-minority"),
     ];
     let full = [[0, 0, 1, 1, 4, 4], [0, 0, 1, 1, 4, 4], [0, 0, 1, 1, 1, 1], [0, 4, 3, 3, 2, 2]];
-    let mut expected: Vec<Expected> = Vec::new();
+    let mut expected: Vec<ExpectedRow> = Vec::new();
     let mut texts: Vec<String> = Vec::new();
-    for place in 0..100_usize {
-        let (kind, later) = (place % 4, place as u64 + 1);
-        let (desk, full) = (&desks[kind], full[kind]);
+    for index in 0..100_usize {
+        let (kind, delay_ms) = (index % 4, index as u64 + 1);
+        let (opened, full) = (&desks[kind], full[kind]);
         // The lesson's `attempt` reaches one of its last two goals.
         let attempted = [0, full[1], u64::from(kind == 3), full[3], 0, full[5]];
-        let name = format!("Learner {place:02}");
-        let (text, counts, is_as_claimed) = match place {
+        let name = format!("Learner {index:02}");
+        let (text, counts, is_as_claimed) = match index {
             // Solved. Some texts were altered in transit.
             0..60 => {
-                let text = desk.solved(&name, later);
-                let text = match place {
-                    50..53 => quoted(&text),
-                    53..55 => html(&text),
-                    55..57 => mail(&text),
+                let text = opened.solved_submission(&name, delay_ms);
+                let text = match index {
+                    50..53 => quote_as_email(&text),
+                    53..55 => to_html(&text),
+                    55..57 => to_multipart_email(&text),
                     57..60 => autocorrect(&text),
                     _ => text,
                 };
@@ -290,53 +311,53 @@ fn class(folder: &Path) -> Vec<Expected> {
             }
             // Attempted, without reaching the goals of the last task.
             60..75 => {
-                let text = desk.attempted(&name, later);
+                let text = opened.failed_submission(&name, delay_ms);
                 (text, Some(attempted), true)
             }
             // Nothing done yet.
             75..80 => {
                 let none = [0, full[1], 0, full[3], 0, full[5]];
-                (desk.hand_in(&name, &Work::new()), Some(none), true)
+                (opened.submission(&name, &Work::new()), Some(none), true)
             }
             // Copied from an earlier submission for the same task.
             80..90 => {
-                let other = &texts[place - 80];
-                let (of, by) = (format!("Learner {:02}", place - 80), expected[place - 80].counts);
-                expected[place - 80].equal_to.push(name.clone());
+                let other = &texts[index - 80];
+                let (of, by) = (format!("Learner {:02}", index - 80), expected[index - 80].counts);
+                expected[index - 80].equal_to.push(name.clone());
                 (other.replace(&of, &name), by, true)
             }
             // Edited to claim more goals.
             90..95 => {
                 let (goals, all) = (attempted[2], full[2]);
-                let text = desk.attempted(&name, later);
+                let text = opened.failed_submission(&name, delay_ms);
                 let better =
                     text.replace(&format!("[goals: {goals} of"), &format!("[goals: {all} of"));
                 (better, Some(attempted), false)
             }
             // Truncated halfway.
             _ => {
-                let text = desk.solved(&name, later);
+                let text = opened.solved_submission(&name, delay_ms);
                 (text[..text.len() / 2].to_string(), None, false)
             }
         };
-        let equal_to = if (80..90).contains(&place) {
-            vec![format!("Learner {:02}", place - 80)]
+        let equal_to = if (80..90).contains(&index) {
+            vec![format!("Learner {:02}", index - 80)]
         } else {
             Vec::new()
         };
-        expected.push(Expected { name, counts, is_as_claimed, equal_to });
+        expected.push(ExpectedRow { name, counts, is_as_claimed, equal_to });
         texts.push(text);
     }
     // Most submissions have their own file. The last ten share one, separated by greetings.
-    for (place, text) in texts[..90].iter().enumerate() {
-        fs::write(folder.join(format!("{place:02}.txt")), text).unwrap();
+    for (index, text) in texts[..90].iter().enumerate() {
+        fs::write(folder.join(format!("{index:02}.txt")), text).unwrap();
     }
     fs::write(folder.join("others.txt"), texts[90..].join("\n\nDear teacher, here is mine:\n"))
         .unwrap();
     expected
 }
 
-fn folder(name: &str) -> PathBuf {
+fn empty_folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     // The folder may remain from an earlier run.
     let _ = fs::remove_dir_all(&folder);
@@ -344,36 +365,36 @@ fn folder(name: &str) -> PathBuf {
     folder
 }
 
-fn grade(args: &[&str]) -> Output {
+fn run_grade_command(args: &[&str]) -> Output {
     let program = env!("CARGO_BIN_EXE_faultline");
     Command::new(program).arg("grade").args(args).output().expect("the program starts")
 }
 
 #[test]
 fn a_hundred_submissions_are_graded_in_one_command() {
-    let folder = folder("class");
-    let expected = class(&folder);
+    let folder = empty_folder("class");
+    let expected = write_class_submissions(&folder);
     // The output file may be in the submissions folder.
     fs::write(folder.join("marks.csv"), "").unwrap();
     fs::write(folder.join(".hidden"), "nothing").unwrap();
     let own = folder.with_extension("txt");
     fs::write(&own, CUSTOM_CHALLENGE).unwrap();
-    let output = grade(&[folder.to_str().unwrap(), "--lesson", own.to_str().unwrap()]);
+    let output = run_grade_command(&[folder.to_str().unwrap(), "--lesson", own.to_str().unwrap()]);
     assert_eq!(output.status.code(), Some(1), "some were changed");
     let mut table = csv::Reader::from_reader(&output.stdout[..]);
     let columns = table.headers().unwrap().clone();
     let rows = table.records().map(|row| {
         let row = row.unwrap();
         let cell = |name: &str| {
-            let place = columns.iter().position(|column| column == name);
-            row[place.unwrap_or_else(|| panic!("there is no column {name}: {columns:?}"))]
+            let index = columns.iter().position(|column| column == name);
+            row[index.unwrap_or_else(|| panic!("there is no column {name}: {columns:?}"))]
                 .to_string()
         };
         let counts =
             ["right answers", "questions", "goals reached", "goals", "seeds passed", "seeds"];
         let counts: Vec<u64> = counts.iter().filter_map(|name| cell(name).parse().ok()).collect();
         let equal = cell("equal acts");
-        Expected {
+        ExpectedRow {
             name: cell("name"),
             counts: counts.try_into().ok(),
             is_as_claimed: cell("digest") == "right",
@@ -384,7 +405,7 @@ fn a_hundred_submissions_are_graded_in_one_command() {
                 .collect(),
         }
     });
-    let mut rows: Vec<Expected> = rows.collect();
+    let mut rows: Vec<ExpectedRow> = rows.collect();
     rows.sort_by(|one, other| one.name.cmp(&other.name));
     for (row, expected) in rows.iter().zip(&expected) {
         assert_eq!(row, expected);
@@ -394,19 +415,20 @@ fn a_hundred_submissions_are_graded_in_one_command() {
 
 #[test]
 fn names_are_not_spreadsheet_formulas_and_json_has_a_line_per_submission() {
-    let folder = folder("names");
-    let desk = OpenedLesson::of("nobody-leads");
+    let folder = empty_folder("names");
+    let opened = OpenedLesson::built_in("nobody-leads");
     let names = ["=HYPERLINK(\"x\",\"y\")", "Bob;=1+1", "@SUM(A1)", "Zoë, the \"first\""];
-    for (place, name) in names.iter().enumerate() {
-        fs::write(folder.join(place.to_string()), desk.solved(name, place as u64 + 1)).unwrap();
+    for (index, name) in names.iter().enumerate() {
+        fs::write(folder.join(index.to_string()), opened.solved_submission(name, index as u64 + 1))
+            .unwrap();
     }
-    let output = grade(&[folder.to_str().unwrap()]);
+    let output = run_grade_command(&[folder.to_str().unwrap()]);
     assert_eq!(output.status.code(), Some(0), "{}", String::from_utf8_lossy(&output.stderr));
     let mut table = csv::Reader::from_reader(&output.stdout[..]);
     let found: Vec<String> = table.records().map(|row| row.unwrap()[0].to_string()).collect();
     assert_eq!(found, ["'=HYPERLINK(\"x\",\"y\")", "Bob;'=1+1", "'@SUM(A1)", "Zoë, the \"first\""]);
 
-    let output = grade(&[folder.to_str().unwrap(), "--json"]);
+    let output = run_grade_command(&[folder.to_str().unwrap(), "--json"]);
     let lines = String::from_utf8(output.stdout).unwrap();
     let lines: Vec<serde_json::Value> =
         lines.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
@@ -418,16 +440,16 @@ fn names_are_not_spreadsheet_formulas_and_json_has_a_line_per_submission() {
         (&lines[4]["end"]["hand_ins"], &lines[4]["end"]["as_claimed"]),
         (&4.into(), &4.into())
     );
-    assert_eq!(grade(&["no-such-folder"]).status.code(), Some(2));
+    assert_eq!(run_grade_command(&["no-such-folder"]).status.code(), Some(2));
 }
 
 #[test]
 fn a_copy_with_one_action_changed_is_nearly_equal() {
-    let desk = OpenedLesson::of("leader-in-the-minority");
-    let text = desk.solved("Ada", 11);
+    let opened = OpenedLesson::built_in("leader-in-the-minority");
+    let text = opened.solved_submission("Ada", 11);
     let act = text.lines().find(|line| line.contains("crash n3")).expect("it is in the solution");
     let copy = text.replace("Ada", "Bob").replace(act, "[0.250s crash n3]");
-    let rows = graded(&[&text, &copy, &desk.solved("Eve", 12)]);
+    let rows = grade_texts(&[&text, &copy, &opened.solved_submission("Eve", 12)]);
     let near: Vec<&[String]> = rows.iter().map(|row| &row.nearly_equal_to[..]).collect();
     assert_eq!(near, [&["Bob".to_string()][..], &["Ada".to_string()], &[]]);
     assert!(rows.iter().all(|row| row.equal_to.is_empty()), "{rows:?}");
@@ -436,21 +458,23 @@ fn a_copy_with_one_action_changed_is_nearly_equal() {
 
 #[test]
 fn another_version_is_distinguished_from_an_edit() {
-    let text = OpenedLesson::of("nobody-leads").solved("Ada", 5).replace("[digest: ", "[digest: 0");
+    let text = OpenedLesson::built_in("nobody-leads")
+        .solved_submission("Ada", 5)
+        .replace("[digest: ", "[digest: 0");
     for (from, to, why) in [
         ("hand-in", "hand-in", "it was changed"),
         (env!("CARGO_PKG_VERSION"), "0.0.9", "made with Faultline 0.0.9"),
         ("nobody-leads ", "nobody-leads 0", "another version of this lesson"),
     ] {
-        let rows = graded(&[&text.replace(from, to)]);
+        let rows = grade_texts(&[&text.replace(from, to)]);
         assert!(rows[0].note.contains(why), "{rows:?}");
     }
 }
 
 #[test]
 fn counts_come_from_the_replay() {
-    let text = OpenedLesson::of("two-bosses").attempted("Ada", 5);
-    let rows = graded(&[&text.replace("[seeds: 0", "[seeds: 4")]);
+    let text = OpenedLesson::built_in("two-bosses").failed_submission("Ada", 5);
+    let rows = grade_texts(&[&text.replace("[seeds: 0", "[seeds: 4")]);
     assert_eq!(counts(&rows[0].score), Some([0, 0, 0, 1, 0, 4]));
     assert!(rows[0].note.contains("it says seeds: 4 of 4; the replay gives 0 of 4"), "{rows:?}");
 }

@@ -5,12 +5,12 @@ use std::rc::Rc;
 
 use faultline::labs::ALL;
 use faultline::play::lesson::submission::{
-    Attempts, CardWork, ClassList, Fraction, Key, LessonRef, Replay, Row, Work, gradebook,
+    AttemptPolicy, CardWork, ClassList, Fraction, Key, LessonRef, Replay, Row, Work, gradebook,
     questions, write,
 };
 use faultline::play::lesson::{Prompt, read};
 
-use crate::intake::{graded, path, rows_of, text};
+use crate::intake::{fixture_path, fixture_text, grade_files, grade_fixtures};
 
 fn row(name: &str, id: &str, task: &str, got: u64) -> Row {
     let (name, id, task) = (name.into(), id.into(), task.into());
@@ -24,7 +24,7 @@ fn row(name: &str, id: &str, task: &str, got: u64) -> Row {
     }
 }
 
-fn lines(rows: &[Row], class: Option<&str>, attempts: Attempts) -> Vec<String> {
+fn gradebook_lines(rows: &[Row], class: Option<&str>, attempts: AttemptPolicy) -> Vec<String> {
     let class = class.map(|text| ClassList::read(text.as_bytes()).unwrap());
     let csv = gradebook(rows, class.as_ref(), attempts).csv;
     csv.trim_start_matches('\u{feff}').lines().map(String::from).collect()
@@ -45,14 +45,18 @@ fn each_student_has_one_line_with_their_best_or_last_attempt() {
             format!("Zoë Müller,7,3,{a},5,"),
         ]
     };
-    assert_eq!(lines(&rows, None, Attempts::Best), expected(4));
-    assert_eq!(lines(&rows, None, Attempts::Last), expected(2));
+    assert_eq!(gradebook_lines(&rows, None, AttemptPolicy::Best), expected(4));
+    assert_eq!(gradebook_lines(&rows, None, AttemptPolicy::Last), expected(2));
 }
 
 #[test]
 fn a_moodle_worksheet_is_filled_in_on_its_own_scale() {
     let sheet = "Identifier,Full name,Status,Grade,Maximum Grade\nParticipant 4711,Zoë Müller,Submitted,,20.00\nParticipant 9,Ann Away,No submission,,20.00\n";
-    let filled = lines(&[row("Typed Otherwise", "4711", "A", 4)], Some(sheet), Attempts::Best);
+    let filled = gradebook_lines(
+        &[row("Typed Otherwise", "4711", "A", 4)],
+        Some(sheet),
+        AttemptPolicy::Best,
+    );
     assert_eq!(
         filled[1..],
         [
@@ -65,10 +69,10 @@ fn a_moodle_worksheet_is_filled_in_on_its_own_scale() {
 #[test]
 fn a_canvas_sheet_gets_the_points_in_the_column_of_each_task() {
     let sheet = "Student,ID,Section,A (55)\n    Points Possible,,,10.00\n\"Müller, Zoë\",101,S1,\n\"Away, Ann\",102,S1,3\n";
-    let filled = lines(
+    let filled = gradebook_lines(
         &[row("Z", "101", "A", 4), row("Zoë Müller", "", "B", 3)],
         Some(sheet),
-        Attempts::Best,
+        AttemptPolicy::Best,
     );
     assert_eq!(
         filled,
@@ -88,7 +92,7 @@ fn a_class_list_in_any_format_reports_missing_and_unknown_students() {
         "Week 3\n\nFirst name;Last name;Email\nZoe\u{308};Müller;z@example.org\nAnn;Away;a@example.org\n;李雷;l@example.org\n",
         "ID\tName\n101\tSomebody Else\n5\tAnn Away\n102.0\tLi Lei\n```\n",
     ] {
-        let mut rows = rows_of(&["canvas.zip"]);
+        let mut rows = grade_fixtures(&["canvas.zip"]);
         ClassList::read(list.as_bytes()).unwrap().note_unlisted_students(&mut rows);
         let noted: Vec<_> = rows
             .iter()
@@ -106,22 +110,25 @@ fn a_class_list_in_any_format_reports_missing_and_unknown_students() {
 }
 
 #[test]
-fn a_name_that_two_students_share_gives_neither_a_mark() {
+fn an_ambiguous_name_gives_neither_student_a_mark() {
     let sheet = "Name,ID\nAl Li,1\nAl Li,2\n";
     let rows = [row("Al Li", "", "A", 5), row("Al Li", "2", "A", 3)];
-    assert_eq!(lines(&rows, Some(sheet), Attempts::Best)[1..], ["Al Li,1,", "Al Li,2,3"]);
+    assert_eq!(
+        gradebook_lines(&rows, Some(sheet), AttemptPolicy::Best)[1..],
+        ["Al Li,1,", "Al Li,2,3"]
+    );
 }
 
 #[test]
 fn a_solution_that_was_shown_earns_no_points() {
-    let points = |file| rows_of(&[file])[0].points;
+    let points = |file| grade_fixtures(&[file])[0].points;
     assert_eq!(points("copied/a.txt"), Some(Fraction { got: 5, of: 5 }));
-    assert!(text("decomposed-name.txt").contains("shown how"));
+    assert!(fixture_text("decomposed-name.txt").contains("shown how"));
     assert_eq!(points("decomposed-name.txt"), Some(Fraction { got: 0, of: 5 }));
 }
 
 /// Returns a submission that picks this choice for every question.
-fn answered(lesson: &str, name: &str, choice: usize) -> String {
+fn quiz_submission(lesson: &str, name: &str, choice: usize) -> String {
     let key = Rc::new(Key::new(LessonRef::new(None, lesson), read(lesson, ALL).unwrap()));
     let asks =
         key.lesson.cards.iter().enumerate().filter(|(_, card)| matches!(card.then, Prompt::Ask(_)));
@@ -134,12 +141,14 @@ const QUIZ: &str = "lesson Quiz\nlab raft seed=1 load=0\nstep A\nwhen agreed: as
 #[test]
 fn question_statistics_count_wrong_answers_and_their_choices() {
     let all = [("Al", 0), ("Bo", 1), ("Cy", 1)]
-        .map(|(name, choice)| answered(QUIZ, name, choice))
+        .map(|(name, choice)| quiz_submission(QUIZ, name, choice))
         .concat();
-    let found = questions(&graded(&[("quiz", QUIZ.as_bytes()), ("all", all.as_bytes())]));
+    let found = questions(&grade_files(&[("quiz", QUIZ.as_bytes()), ("all", all.as_bytes())]));
     let found: Vec<_> = found
         .iter()
-        .map(|it| (it.question.as_str(), it.wrong, it.answered, it.commonest_mistake.as_str()))
+        .map(|it| {
+            (it.question.as_str(), it.wrong, it.answered, it.most_common_wrong_answer.as_str())
+        })
         .collect();
     assert_eq!(found, [("Does somebody lead?", 2, 3, "No")]);
 }
@@ -148,8 +157,10 @@ fn question_statistics_count_wrong_answers_and_their_choices() {
 fn answers_are_not_marked_by_another_version_of_their_lesson() {
     let swapped =
         QUIZ.replace("if agreed: Yes\nif not agreed: No", "if not agreed: No\nif agreed: Yes");
-    let row =
-        &graded(&[("quiz", swapped.as_bytes()), ("work", answered(QUIZ, "Bo", 1).as_bytes())])[0];
+    let row = &grade_files(&[
+        ("quiz", swapped.as_bytes()),
+        ("work", quiz_submission(QUIZ, "Bo", 1).as_bytes()),
+    ])[0];
     assert_eq!(
         (row.score.as_ref().unwrap().answers.got, row.points, row.digest_status()),
         (0, None, "other version")
@@ -163,7 +174,7 @@ fn the_command_fills_in_a_class_list_and_fails_if_a_student_is_missing() {
     let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
     let output = command
         .arg("grade")
-        .arg(path("copied/a.txt"))
+        .arg(fixture_path("copied/a.txt"))
         .arg("--class")
         .arg(list)
         .args(["--gradebook", "best"])

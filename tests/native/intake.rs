@@ -16,32 +16,33 @@ use proptest::sample::{Index, select};
 use proptest::test_runner::{Config, RngSeed};
 use zip::write::SimpleFileOptions;
 
-pub fn path(name: &str) -> PathBuf {
+pub fn fixture_path(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/grading").join(name)
 }
 
-pub fn text(name: &str) -> String {
-    fs::read_to_string(path(name)).unwrap()
+pub fn fixture_text(name: &str) -> String {
+    fs::read_to_string(fixture_path(name)).unwrap()
 }
 
-pub fn graded(files: &[(&str, &[u8])]) -> Vec<Row> {
+pub fn grade_files(files: &[(&str, &[u8])]) -> Vec<Row> {
     let mut grading = Grading::default();
     files.iter().for_each(|(name, bytes)| grading.add_file(name, bytes));
     while grading.advance(ALL) {}
     grading.rows()
 }
 
-pub fn rows_of(names: &[&str]) -> Vec<Row> {
-    let contents: Vec<Vec<u8>> = names.iter().map(|name| fs::read(path(name)).unwrap()).collect();
-    graded(&names.iter().copied().zip(contents.iter().map(Vec::as_slice)).collect::<Vec<_>>())
+pub fn grade_fixtures(names: &[&str]) -> Vec<Row> {
+    let contents: Vec<Vec<u8>> =
+        names.iter().map(|name| fs::read(fixture_path(name)).unwrap()).collect();
+    grade_files(&names.iter().copied().zip(contents.iter().map(Vec::as_slice)).collect::<Vec<_>>())
 }
 
-/// Returns the name, the id and the digest of each row.
-fn brief(rows: &[Row]) -> Vec<String> {
+/// Returns the name, the id and the digest status of each row.
+fn row_summaries(rows: &[Row]) -> Vec<String> {
     rows.iter().map(|row| format!("{}|{}|{}", row.name, row.id, row.digest_status())).collect()
 }
 
-fn zipped(entries: &[(&str, &[u8])]) -> Vec<u8> {
+fn zip_archive(entries: &[(&str, &[u8])]) -> Vec<u8> {
     let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
     for (name, bytes) in entries {
         archive.start_file(*name, SimpleFileOptions::default()).unwrap();
@@ -85,7 +86,7 @@ fn exports_and_emails_identify_each_student() {
         ("decomposed-name.txt", &["Zoë Müller||right"]),
     ];
     for (file, expected) in cases {
-        assert_eq!(brief(&rows_of(&[file])), expected, "{file}");
+        assert_eq!(row_summaries(&grade_fixtures(&[file])), expected, "{file}");
     }
 }
 
@@ -94,9 +95,9 @@ fn a_folder_with_a_form_and_an_earlier_table_has_a_line_for_each_student() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("forms-folder");
     fs::create_dir_all(&folder).unwrap();
     for file in ["forms.csv", "late.txt"] {
-        fs::copy(path("forms-folder").join(file), folder.join(file)).unwrap();
+        fs::copy(fixture_path("forms-folder").join(file), folder.join(file)).unwrap();
     }
-    fs::write(folder.join("marks.csv"), csv(&rows_of(&["canvas.zip"]))).unwrap();
+    fs::write(folder.join("marks.csv"), csv(&grade_fixtures(&["canvas.zip"]))).unwrap();
     let output =
         Command::new(env!("CARGO_BIN_EXE_faultline")).arg("grade").arg(&folder).output().unwrap();
     let names: Vec<String> = csv::Reader::from_reader(&output.stdout[..])
@@ -109,16 +110,17 @@ fn a_folder_with_a_form_and_an_earlier_table_has_a_line_for_each_student() {
 
 #[test]
 fn a_file_without_a_submission_gets_a_row_with_the_reason() {
-    let good = text("copied/a.txt");
-    let archive = zipped(&[
+    let good = fixture_text("copied/a.txt");
+    let archive = zip_archive(&[
         ("Ann Ill_7_assignsubmission_onlinetext/onlinetext.html", b"<p>I was ill.</p>"),
         ("Bo Pdf_8_assignsubmission_file/work.pdf", b"%PDF-1.7"),
         ("__MACOSX/._work", b"x"),
         ("A One_9_assignsubmission_file/work.txt", good.as_bytes()),
     ]);
-    let rtf = fs::read(path("textedit.rtf")).unwrap();
-    let rows = graded(&[("all.zip", &archive), ("cut.zip", &archive[..60]), ("work.rtf", &rtf)]);
-    assert_eq!(brief(&rows), ["Ann Ill|7|", "Bo Pdf|8|", "A One|9|right", "||", "||"]);
+    let rtf = fs::read(fixture_path("textedit.rtf")).unwrap();
+    let rows =
+        grade_files(&[("all.zip", &archive), ("cut.zip", &archive[..60]), ("work.rtf", &rtf)]);
+    assert_eq!(row_summaries(&rows), ["Ann Ill|7|", "Bo Pdf|8|", "A One|9|right", "||", "||"]);
     for (row, why) in rows.iter().zip(["no submission", "PDF", "", "damaged", "RTF"]) {
         assert!(row.note.contains(why), "{row:?}");
     }
@@ -126,7 +128,7 @@ fn a_file_without_a_submission_gets_a_row_with_the_reason() {
 
 #[test]
 fn a_missing_lesson_is_requested_and_another_version_is_not_marked_wrong() {
-    let alone = &rows_of(&["own-title-hand-in.txt"])[0];
+    let alone = &grade_fixtures(&["own-title-hand-in.txt"])[0];
     assert!(
         alone.score.is_none() && alone.note.contains("the text of that lesson is needed"),
         "{alone:?}"
@@ -134,7 +136,7 @@ fn a_missing_lesson_is_requested_and_another_version_is_not_marked_wrong() {
     for (lesson, digest) in
         [("own-title-lesson.txt", "right"), ("own-title-lesson-reworded.txt", "other version")]
     {
-        let row = &rows_of(&["own-title-hand-in.txt", lesson])[0];
+        let row = &grade_fixtures(&["own-title-hand-in.txt", lesson])[0];
         let score = row.score.as_ref().unwrap();
         assert_eq!(
             (score.goals.got, score.seeds.got, row.digest_status()),
@@ -146,7 +148,7 @@ fn a_missing_lesson_is_requested_and_another_version_is_not_marked_wrong() {
 
 #[test]
 fn texts_that_differ_only_in_the_name_are_flagged() {
-    let rows = rows_of(&["copied/a.txt", "copied/b.txt", "latin2.eml"]);
+    let rows = grade_fixtures(&["copied/a.txt", "copied/b.txt", "latin2.eml"]);
     assert_eq!(rows.iter().map(|row| row.group).collect::<Vec<_>>(), [Some(1), Some(1), None]);
     assert_eq!(rows[1].note, "the text is the same as that of A One, except for the name");
     assert!(rows[0].note.contains(&rows[1].name));
@@ -154,7 +156,7 @@ fn texts_that_differ_only_in_the_name_are_flagged() {
 
 #[test]
 fn a_large_group_is_numbered_and_its_rows_stay_short() {
-    let one = text("copied/a.txt");
+    let one = fixture_text("copied/a.txt");
     let all: String =
         (0..40).map(|number| one.replace("A One", &format!("Student {number}"))).collect();
     let mut grading = Grading::default();
@@ -167,26 +169,26 @@ fn a_large_group_is_numbered_and_its_rows_stay_short() {
     assert_eq!(reports, (1..=40).map(|done| (done, 40)).collect::<Vec<_>>());
     let rows = grading.rows();
     assert!(rows.iter().all(|row| row.equal_to.len() == 20 && row.group == Some(1)));
-    assert_eq!(rows, graded(&[("all.txt", all.as_bytes())]), "threads change nothing");
+    assert_eq!(rows, grade_files(&[("all.txt", all.as_bytes())]), "threads change nothing");
 }
 
 #[test]
-fn the_example_in_the_manual_is_right() {
-    let rows = graded(&[("grading.md", include_bytes!("../../docs/grading.md"))]);
-    assert_eq!(brief(&rows), ["Ada Lovelace||right"]);
+fn the_example_submission_in_the_manual_matches_its_replay() {
+    let rows = grade_files(&[("grading.md", include_bytes!("../../docs/grading.md"))]);
+    assert_eq!(row_summaries(&rows), ["Ada Lovelace||right"]);
 }
 
 #[test]
 fn large_inputs_are_read_whole_or_refused() {
-    let one = text("copied/a.txt");
+    let one = fixture_text("copied/a.txt");
     let long = one.clone()
         + &"filler text line\n".repeat(500_000)
         + &one.replace("A One", "Second Student");
     assert_eq!(find(&long).len(), 2);
     assert_eq!(find(&format!("<p>{}{one}", "1<2 &".repeat(200_000))).len(), 1);
-    assert!(graded(&[("huge", &vec![0; FILE_MAX as usize + 1])])[0].note.contains("256 MiB"));
-    let nested = (0..6).fold(one.into_bytes(), |inner, _| zipped(&[("inner.zip", &inner)]));
-    assert!(graded(&[("outer.zip", &nested)])[0].note.contains("more than 4 archives"));
+    assert!(grade_files(&[("huge", &vec![0; FILE_MAX as usize + 1])])[0].note.contains("256 MiB"));
+    let nested = (0..6).fold(one.into_bytes(), |inner, _| zip_archive(&[("inner.zip", &inner)]));
+    assert!(grade_files(&[("outer.zip", &nested)])[0].note.contains("more than 4 archives"));
 
     let head = "lesson T\nlab raft seed=1 load=0\nstep A\nwhen agreed: say Hi.\n";
     let ask = "ask Q?\nif agreed: Yes\nif not agreed: No\n+1s answer ok\n";
@@ -201,26 +203,28 @@ fn large_inputs_are_read_whole_or_refused() {
 #[test]
 fn check_warns_about_misleading_lesson_text() {
     assert!(
-        warnings(&text("own-title-lesson.txt"))[0].message.contains("also called `two-bosses`")
+        warnings(&fixture_text("own-title-lesson.txt"))[0]
+            .message
+            .contains("also called `two-bosses`")
     );
     assert_eq!(
-        warnings(&text("hash-in-text.txt")).iter().map(|it| it.line).collect::<Vec<_>>(),
+        warnings(&fixture_text("hash-in-text.txt")).iter().map(|it| it.line).collect::<Vec<_>>(),
         [4]
     );
     for name in ["allow-word.txt", "pick-rule-word.txt"] {
-        assert_eq!(check(&text(name), ALL), [], "{name}");
+        assert_eq!(check(&fixture_text(name), ALL), [], "{name}");
     }
 }
 
 /// A conversion of a file, from its name and content to a new name and content.
-type Wrapping = fn(String, Vec<u8>) -> (String, Vec<u8>);
+type FileConversion = fn(String, Vec<u8>) -> (String, Vec<u8>);
 
-fn escaped(text: &[u8]) -> String {
+fn escape_xml(text: &[u8]) -> String {
     String::from_utf8_lossy(text).replace('&', "&amp;").replace('<', "&lt;")
 }
 
 /// The file formats in which a submission can be saved.
-const FORMATS: [Wrapping; 7] = [
+const FORMATS: [FileConversion; 7] = [
     |name, text| (name, text),
     |name, text| {
         (
@@ -236,7 +240,7 @@ const FORMATS: [Wrapping; 7] = [
     |_, text| {
         (
             "work.html".into(),
-            format!("<div>{}</div>", escaped(&text).replace(' ', "</div><div>")).into(),
+            format!("<div>{}</div>", escape_xml(&text).replace(' ', "</div><div>")).into(),
         )
     },
     |_, text| {
@@ -247,15 +251,15 @@ const FORMATS: [Wrapping; 7] = [
         )
     },
     |_, text| {
-        let runs = escaped(&text)
+        let runs = escape_xml(&text)
             .replace('\n', "</w:t></w:r></w:p><w:p><w:r><w:t>")
             .replace("name", "na</w:t><w:delText>x</w:delText><w:t>me");
         let body = format!("<w:document><w:p><w:r><w:t>{runs}</w:t></w:r></w:p></w:document>");
-        ("work.docx".into(), zipped(&[("word/document.xml", body.as_bytes())]))
+        ("work.docx".into(), zip_archive(&[("word/document.xml", body.as_bytes())]))
     },
     |_, text| {
-        let body = format!("<text:p>{}</text:p>", escaped(&text).replace(' ', "<text:s/>"));
-        ("work.odt".into(), zipped(&[("mimetype", b"odt"), ("content.xml", body.as_bytes())]))
+        let body = format!("<text:p>{}</text:p>", escape_xml(&text).replace(' ', "<text:s/>"));
+        ("work.odt".into(), zip_archive(&[("mimetype", b"odt"), ("content.xml", body.as_bytes())]))
     },
     |_, text| {
         let head = "From a Fri Dec 25 22:54:21 2026\nContent-Type: text/plain; charset=utf-8\nContent-Transfer-Encoding: base64";
@@ -264,8 +268,8 @@ const FORMATS: [Wrapping; 7] = [
 ];
 
 /// The containers that can hold any file.
-const CONTAINERS: [Wrapping; 2] = [
-    |name, bytes| ("all.zip".into(), zipped(&[(&format!("week 3/{name}"), &bytes)])),
+const CONTAINERS: [FileConversion; 2] = [
+    |name, bytes| ("all.zip".into(), zip_archive(&[(&format!("week 3/{name}"), &bytes)])),
     |name, bytes| {
         let part = format!(
             "Content-Type: application/octet-stream; name=\"{name}\"\nContent-Transfer-Encoding: base64"
@@ -278,12 +282,14 @@ const CONTAINERS: [Wrapping; 2] = [
     },
 ];
 
-fn wrapped() -> impl Strategy<Value = (String, (String, Vec<u8>))> {
+fn arbitrary_submission_file() -> impl Strategy<Value = (String, (String, Vec<u8>))> {
     let name = "[A-Zaëłß李]{1,8}( [O&<'’\"ż]{1,2}[a-z]{1,5})?";
     (name, select(&FORMATS[..]), prop::collection::vec(select(&CONTAINERS[..]), 0..3)).prop_map(
         |(name, format, containers)| {
-            let file =
-                format("work.txt".into(), text("copied/a.txt").replace("A One", &name).into());
+            let file = format(
+                "work.txt".into(),
+                fixture_text("copied/a.txt").replace("A One", &name).into(),
+            );
             (name, containers.into_iter().fold(file, |(name, bytes), wrap| wrap(name, bytes)))
         },
     )
@@ -293,8 +299,8 @@ proptest! {
     #![proptest_config(Config { cases: 96, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() })]
 
     #[test]
-    fn a_submission_gets_the_same_marks_in_any_file_format((name, (file, bytes)) in wrapped()) {
-        let mut rows = graded(&[(&file, &bytes)]);
+    fn a_submission_gets_the_same_marks_in_any_file_format((name, (file, bytes)) in arbitrary_submission_file()) {
+        let mut rows = grade_files(&[(&file, &bytes)]);
         // An email that only carries a mailbox gets its own row.
         rows.retain(|row| row.score.is_some());
         let found: Vec<_> = rows.iter().map(|row| (row.name.as_str(), row.digest_status(), row.points.map(|it| it.got))).collect();
@@ -302,7 +308,7 @@ proptest! {
     }
 
     #[test]
-    fn a_damaged_file_still_gets_a_line((_, (file, mut bytes)) in wrapped(), edits in prop::collection::vec(any::<(Index, u8)>(), 1..12)) {
+    fn a_damaged_file_still_gets_a_row((_, (file, mut bytes)) in arbitrary_submission_file(), edits in prop::collection::vec(any::<(Index, u8)>(), 1..12)) {
         for (at, byte) in edits {
             *at.get_mut(&mut bytes) = byte;
         }

@@ -15,11 +15,11 @@ fn play(lab: &str, id: &str, changes: &[(&str, u64)]) -> Outcome {
     run_script(&script, Limits::default()).unwrap()
 }
 
-/// Returns the first fault whose description starts with `what`.
-fn fault(outcome: &Outcome, what: &str) -> FaultRecord {
+/// Returns the first fault whose description starts with `prefix`.
+fn find_fault(outcome: &Outcome, prefix: &str) -> FaultRecord {
     let faults = outcome.run.faults();
-    let found = faults.iter().find(|fault| fault.what.starts_with(what));
-    found.unwrap_or_else(|| panic!("no {what}: {faults:#?}")).clone()
+    let found = faults.iter().find(|fault| fault.what.starts_with(prefix));
+    found.unwrap_or_else(|| panic!("no {prefix}: {faults:#?}")).clone()
 }
 
 fn reached_stage(fault: &FaultRecord, stage: FaultStage) -> Option<&str> {
@@ -36,7 +36,7 @@ fn a_late_write_is_a_failure_and_lasting_damage() {
     for (clients, served) in [(0, "users: 1 of 2 served"), (2, "users: 3 of 4 served")] {
         let changes = [("clients", clients), ("load", 0)];
         let outcome = play("raft", "job-paused-holder", &changes);
-        let paused = fault(&outcome, "pause w1");
+        let paused = find_fault(&outcome, "pause w1");
         let late = "the storage holds a late write of an earlier lock holder";
         assert_eq!(reached_stage(&paused, FaultStage::Error), Some(late));
         let failure = format!("{served}, after a wrong result");
@@ -45,18 +45,22 @@ fn a_late_write_is_a_failure_and_lasting_damage() {
     }
 }
 
-/// The same holds for Bully and Raft, because a replicated log does not protect the lock.
+/// Fencing is needed under both Bully and Raft, because a replicated log does not protect the lock.
 #[test]
-fn with_a_fencing_token_the_same_pause_does_no_harm() {
+fn a_fencing_token_masks_a_paused_lock_holder() {
     for lab in ["bully", "raft"] {
         let unguarded = play(lab, "job-paused-holder", &[]);
         assert!(
-            reached_stage(&fault(&unguarded, "pause w1"), FaultStage::Failure).is_some(),
+            reached_stage(&find_fault(&unguarded, "pause w1"), FaultStage::Failure).is_some(),
             "{lab}"
         );
         assert_eq!(unguarded.run.holds("in-order"), Some(false), "{lab}");
         let guarded = play(lab, "job-paused-holder", &[("fencing", 1)]);
-        assert_eq!(reached_stage(&fault(&guarded, "pause w1"), FaultStage::Failure), None, "{lab}");
+        assert_eq!(
+            reached_stage(&find_fault(&guarded, "pause w1"), FaultStage::Failure),
+            None,
+            "{lab}"
+        );
         assert_eq!(guarded.run.holds("in-order"), Some(true), "{lab}");
         assert!(metric(&guarded, "writes fenced off") > 0, "{lab}");
     }
@@ -66,12 +70,12 @@ fn with_a_fencing_token_the_same_pause_does_no_harm() {
 #[test]
 fn a_stale_read_is_repaired_by_the_next_version() {
     let outcome = play("raft", "job-stale-reader", &[]);
-    let crash = fault(&outcome, "crash n2");
+    let crash = find_fault(&outcome, "crash n2");
     let back = "a reader got an older version than before";
     assert_eq!(reached_stage(&crash, FaultStage::Error), Some(back));
     assert_eq!(outcome.scene().service.failing, 0, "it has read a newer one since");
     let guarded = play("raft", "job-stale-reader", &[("monotonic", 1)]);
-    assert_eq!(reached_stage(&fault(&guarded, "crash n2"), FaultStage::Failure), None);
+    assert_eq!(reached_stage(&find_fault(&guarded, "crash n2"), FaultStage::Failure), None);
 }
 
 /// Under Bully two primaries accept writes, and one primary's writes are permanently lost. Under Raft the minority's
@@ -79,7 +83,7 @@ fn a_stale_read_is_repaired_by_the_next_version() {
 #[test]
 fn bully_loses_the_writes_of_a_second_primary_and_raft_loses_none() {
     let bully = play("bully", "job-two-primaries", &[]);
-    let cut = fault(&bully, "partition");
+    let cut = find_fault(&bully, "partition");
     assert!(metric(&bully, "writes lost") > 0);
     assert!(
         reached_stage(&cut, FaultStage::Recovered)
@@ -88,7 +92,7 @@ fn bully_loses_the_writes_of_a_second_primary_and_raft_loses_none() {
     );
 
     let raft = play("raft", "job-one-primary", &[]);
-    let cut = fault(&raft, "partition");
+    let cut = find_fault(&raft, "partition");
     assert_eq!(
         reached_stage(&cut, FaultStage::Failure),
         Some("users: 1 of 2 served, after a missed deadline")
@@ -102,12 +106,16 @@ fn bully_loses_the_writes_of_a_second_primary_and_raft_loses_none() {
 fn work_done_twice_is_not_repaired_and_idempotent_work_needs_no_repair() {
     for lab in ["bully", "raft"] {
         let twice = play(lab, "job-work-twice", &[]);
-        let pause = fault(&twice, "pause w1");
+        let pause = find_fault(&twice, "pause w1");
         let error = Some("tasks done twice or not at all: 1");
         assert_eq!(reached_stage(&pause, FaultStage::Error), error, "{lab}");
         assert_eq!(twice.scene().damage.as_deref(), error, "{lab}");
         let once = play(lab, "job-work-twice", &[("idempotent", 1)]);
-        assert_eq!(reached_stage(&fault(&once, "pause w1"), FaultStage::Failure), None, "{lab}");
+        assert_eq!(
+            reached_stage(&find_fault(&once, "pause w1"), FaultStage::Failure),
+            None,
+            "{lab}"
+        );
         assert_eq!(once.run.holds("done-once"), Some(true), "{lab}");
     }
 }
@@ -168,7 +176,7 @@ fn client_keys_never_collide_with_the_leaders_decisions() {
         let text =
             format!("lab raft seed=1 load=0 job={job}\n1s expect agreed\n{}", writes.concat());
         let outcome = run_script(&text.parse().unwrap(), Limits::default()).unwrap();
-        assert!(outcome.is_well(), "{text}: {:?} {:?}", outcome.problems, outcome.violations);
+        assert!(outcome.is_success(), "{text}: {:?} {:?}", outcome.problems, outcome.violations);
         let c1 =
             outcome.scene().nodes.into_iter().find(|node| node.id.to_string() == "c1").unwrap();
         let answer = c1.view.fields.iter().find(|field| field.name == "last answer").unwrap();
@@ -205,7 +213,7 @@ fn a_leader_that_was_cut_off_does_not_grant_a_lock_again() {
                 when sent Granted n1 w1: drop it\n+0ms partition n1 w1 s1 | n2 n3 n4 n5\n\
                 +3s expect two-believe\n+0ms stop\n";
     let outcome = run_script(&text.parse().unwrap(), Limits::default()).unwrap();
-    assert!(outcome.is_well(), "{:?} {:?}", outcome.problems, outcome.violations);
+    assert!(outcome.is_success(), "{:?} {:?}", outcome.problems, outcome.violations);
     let nodes = outcome.scene().nodes;
     let w1 = nodes.iter().find(|node| node.id.to_string() == "w1").unwrap();
     let done = w1.view.fields.iter().find(|field| field.name == "done").unwrap();

@@ -8,7 +8,7 @@ use faultline::labs::ALL;
 use serde_json::Value;
 
 /// The names of each member's direct dependencies, with `true` for those that only its tests need.
-static MEMBERS: LazyLock<BTreeMap<String, Vec<(String, bool)>>> = LazyLock::new(|| {
+static DIRECT_DEPENDENCIES: LazyLock<BTreeMap<String, Vec<(String, bool)>>> = LazyLock::new(|| {
     let arguments = ["metadata", "--no-deps", "--format-version=1", "--offline"];
     let output = Command::new(env!("CARGO")).args(arguments).output().unwrap();
     let metadata: Value = serde_json::from_slice(&output.stdout).unwrap();
@@ -21,34 +21,42 @@ static MEMBERS: LazyLock<BTreeMap<String, Vec<(String, bool)>>> = LazyLock::new(
 });
 
 /// Returns all dependencies of a member, direct or through other members.
-fn needs(member: &str, with_tests: bool) -> BTreeSet<String> {
+fn dependencies_of(member: &str, with_tests: bool) -> BTreeSet<String> {
     let mut all = BTreeSet::new();
-    for (name, _) in MEMBERS[member].iter().filter(|(_, is_dev)| with_tests || !is_dev) {
+    for (name, _) in DIRECT_DEPENDENCIES[member].iter().filter(|(_, is_dev)| with_tests || !is_dev)
+    {
         all.insert(name.clone());
-        if MEMBERS.contains_key(name) {
-            all.extend(needs(name, false));
+        if DIRECT_DEPENDENCIES.contains_key(name) {
+            all.extend(dependencies_of(name, false));
         }
     }
     all
 }
 
 /// Returns the members that need a crate, including for their tests.
-fn users_of(name: &str) -> Vec<&'static str> {
-    MEMBERS.keys().filter(|member| needs(member, true).contains(name)).map(String::as_str).collect()
+fn dependents_of(name: &str) -> Vec<&'static str> {
+    DIRECT_DEPENDENCIES
+        .keys()
+        .filter(|member| dependencies_of(member, true).contains(name))
+        .map(String::as_str)
+        .collect()
 }
 
 #[test]
 fn only_the_root_crate_and_its_users_depend_on_a_lab() {
     for lab in ALL {
-        assert_eq!(users_of(&format!("faultline-{}", lab.id)), ["browser", "faultline", "site"]);
+        assert_eq!(
+            dependents_of(&format!("faultline-{}", lab.id)),
+            ["browser", "faultline", "site"]
+        );
     }
-    assert_eq!(users_of("monty"), ["browser", "faultline", "faultline-workbench", "site"]);
+    assert_eq!(dependents_of("monty"), ["browser", "faultline", "faultline-workbench", "site"]);
 }
 
 #[test]
-fn a_lab_is_built_on_the_kit_alone() {
+fn a_lab_depends_only_on_the_kit_and_its_dependencies() {
     for lab in ALL {
-        let needs = needs(&format!("faultline-{}", lab.id), false);
+        let needs = dependencies_of(&format!("faultline-{}", lab.id), false);
         let own: Vec<_> = needs.iter().filter_map(|name| name.strip_prefix("faultline-")).collect();
         assert_eq!(own, ["kit", "macros", "rulebook", "sim"], "{}", lab.id);
     }
@@ -56,20 +64,21 @@ fn a_lab_is_built_on_the_kit_alone() {
 
 #[test]
 fn only_the_simulation_draws_random_numbers() {
-    let is_direct = |member: &&String| MEMBERS[*member].contains(&("rand".into(), false));
-    assert_eq!(MEMBERS.keys().filter(is_direct).collect::<Vec<_>>(), ["faultline-sim"]);
+    let is_direct =
+        |member: &&String| DIRECT_DEPENDENCIES[*member].contains(&("rand".into(), false));
+    assert_eq!(DIRECT_DEPENDENCIES.keys().filter(is_direct).collect::<Vec<_>>(), ["faultline-sim"]);
 }
 
 #[test]
 fn only_the_page_depends_on_web_crates() {
     for name in ["yew", "web-sys", "js-sys", "wasm-bindgen"] {
-        assert_eq!(users_of(name), ["browser", "faultline", "faultline-ui", "site"], "{name}");
+        assert_eq!(dependents_of(name), ["browser", "faultline", "faultline-ui", "site"], "{name}");
     }
 }
 
 #[test]
 fn xtask_does_not_depend_on_the_library() {
-    let needs = needs("xtask", true);
+    let needs = dependencies_of("xtask", true);
     let own: Vec<_> = needs.iter().filter(|name| name.starts_with("faultline")).collect();
     assert_eq!(own, ["faultline-build", "faultline-rulebook", "faultline-server"]);
 }

@@ -127,7 +127,7 @@ fn a_crash_of_an_idle_machine_ends_with_its_restart() {
 
 /// The fault corrupts the node's member list until the node is restarted.
 #[test]
-fn a_bully_fault_lasts_while_the_node_has_it() {
+fn a_corrupt_member_list_in_bully_lasts_until_the_node_crashes() {
     for (act, lasts) in [("stop", true), ("crash n5", false)] {
         for variant in ["corrected", "as-printed"] {
             let text = format!(
@@ -141,12 +141,12 @@ fn a_bully_fault_lasts_while_the_node_has_it() {
 // ---- the fault chain is accurate ----
 
 /// A script that isolates the leader n1, so that the other servers elect a new one.
-const CUT_OFF: &str =
+const ISOLATED_LEADER_SCRIPT: &str =
     "lab raft seed=1\n1ms fire n1 election\n1s partition n1 | n2 n3 n4 n5 c1 c2\n+20s stop\n";
 
 #[test]
 fn a_failure_ends_when_users_are_served_again_though_an_error_remains() {
-    let scene = scene_of(CUT_OFF);
+    let scene = scene_of(ISOLATED_LEADER_SCRIPT);
     assert!(!scene.service.failed && scene.service.failing == 0, "{:?}", scene.service);
     let error = scene.error.as_deref().expect("two believe that they lead");
     assert!(error.starts_with("split brain"), "{error}");
@@ -161,7 +161,7 @@ fn a_failure_ends_when_users_are_served_again_though_an_error_remains() {
 
 /// The service is repaired between two attempts of one request, and the breaker counts the duration of all attempts.
 #[test]
-fn judging_by_calls_from_before_a_repair_is_not_a_false_alarm() {
+fn a_breaker_tripped_by_calls_from_before_a_repair_is_not_a_false_alarm() {
     let text = "lab breaker seed=1 rate=10 arrivals=constant window=count size=10 attempts=3 retry_ms=100 \
                 outermost=breaker\n450ms fault s1 failing 100%\n2650ms command s1 mend\n+3s expect serving\n+1ms stop\n";
     let (faults, alarms) = faults_of(text);
@@ -200,7 +200,7 @@ fn a_hung_leader_is_detected_like_a_crashed_one() {
 }
 
 #[test]
-fn times_on_the_strip_count_from_the_fault() {
+fn fault_chain_times_are_relative_to_the_fault() {
     let scene = scene_of("lab raft seed=1\n1ms fire n1 election\n1s crash n1\n+20s stop\n");
     let row = strip_row(scene.faults.last());
     for cell in row.cells.iter().filter(|cell| cell.stage != FaultStage::Introduced) {
@@ -213,7 +213,7 @@ fn times_on_the_strip_count_from_the_fault() {
 #[test]
 fn clicking_a_stage_seeks_to_where_it_is_highlighted() {
     for text in [
-        CUT_OFF,
+        ISOLATED_LEADER_SCRIPT,
         "lab raft seed=1\n1ms fire n1 election\n1s crash n1\n+20s restart n1\n+1s stop\n",
         "lab shed seed=1 policy=none\n1s set rate 400\n+10s set rate 50\n+20s stop\n",
         "lab phi seed=1\n3s crash n1\n+5s restart n1\n+5s stop\n",
@@ -238,7 +238,7 @@ fn clicking_a_stage_seeks_to_where_it_is_highlighted() {
 
 /// A violated invariant is an error, whatever its cause.
 #[test]
-fn every_invariant_violation_shows_on_the_strip() {
+fn every_invariant_violation_appears_in_the_fault_chain() {
     for lab in ALL {
         for variant in &lab.variants[1..] {
             for witness in variant.witnesses {

@@ -8,7 +8,7 @@ use faultline::play::{Halt, Limits, Script, Session, run_script};
 use faultline::sim::rng::{Purpose, Rng};
 use faultline::sim::{Span, Time};
 
-fn read(lab: &'static Lab, hash: &str) -> Reading {
+fn parse_link(lab: &'static Lab, hash: &str) -> Reading {
     let (path, query) = hash.split_once('?').unwrap_or((hash, ""));
     assert_eq!(path, format!("/lab/{}", lab.id));
     let (query, damaged) = link::unpack(&link::pairs(query));
@@ -19,7 +19,7 @@ fn read(lab: &'static Lab, hash: &str) -> Reading {
 /// Asserts that both forms of a link parse back to the same link, and returns the short form.
 fn assert_round_trip(link: &Link) -> String {
     for hash in [link.hash(), link.short_hash()] {
-        let reading = read(link.setup.lab(), &hash);
+        let reading = parse_link(link.setup.lab(), &hash);
         assert_eq!(reading.notices, Vec::<String>::new(), "{hash}");
         assert_eq!(&reading.link, link, "{hash}");
     }
@@ -46,7 +46,7 @@ fn random_setup(lab: &'static Lab, rng: &mut Rng) -> Setup {
 }
 
 #[test]
-fn every_script_of_every_lab_survives_its_link() {
+fn every_script_round_trips_through_a_link() {
     for lab in ALL {
         let scenarios = lab.scenarios.iter().map(|scenario| scenario.script.to_string());
         let witnesses = lab.variants.iter().flat_map(|variant| variant.witnesses);
@@ -61,7 +61,7 @@ fn every_script_of_every_lab_survives_its_link() {
 }
 
 #[test]
-fn every_setup_survives_its_link() {
+fn every_setup_round_trips_through_a_link() {
     for lab in ALL {
         for place in 0..200 {
             let setup = random_setup(lab, &mut Rng::new(2, Purpose::Outside(11), place));
@@ -88,7 +88,7 @@ fn a_link_reproduces_a_recorded_run() {
             text.push_str(&format!("{} stop\n", attacked.run.now().to_script()));
             text.push_str(&format!("digest {}\n", attacked.run.digest()));
             let hash = assert_round_trip(&Link::of_script(&script(&text), Some(3)));
-            let again = read(lab, &hash).link.script().expect("it has acts");
+            let again = parse_link(lab, &hash).link.script().expect("it has acts");
             let outcome = run_script(&again, Limits::default()).expect("it starts");
             assert_eq!(outcome.run.digest(), attacked.run.digest(), "{hash}");
         }
@@ -147,7 +147,7 @@ fn link_parameters_override_a_scenarios_setup() {
 fn invalid_parts_of_a_link_are_reported_and_the_rest_is_played() {
     let lab = &faultline::labs::raft::LAB;
     let told = |query: &str| {
-        let Reading { link, notices } = read(lab, &format!("/lab/raft?{query}"));
+        let Reading { link, notices } = parse_link(lab, &format!("/lab/raft?{query}"));
         assert!(link.setup.start().is_ok(), "{query}");
         (link, notices)
     };
@@ -162,17 +162,18 @@ fn invalid_parts_of_a_link_are_reported_and_the_rest_is_played() {
 
     // Each value is valid, but their combination is not. The seed and the actions are kept.
     let refused = "variant=as-printed&job=lock";
-    let reading = read(lab, &format!("/lab/raft?seed=7&{refused}&f=k1@1000&d=0123456789abcdef"));
+    let reading =
+        parse_link(lab, &format!("/lab/raft?seed=7&{refused}&f=k1@1000&d=0123456789abcdef"));
     assert_eq!(reading.notices, [""; 0]);
     let Reading { link, notices } = reading.startable();
     assert!(notices[0].contains("choose job=none") && notices.len() == 1, "{notices:?}");
     let printed = Setup::new(lab, 7).to_string().replace("corrected", "as-printed");
     assert_eq!((link.setup.to_string(), link.digest), (printed, None), "only the job is left out");
     assert_eq!(link.lines.len(), 1);
-    let reading = read(lab, "/lab/raft?nodes=7&election_ms_min=400&f=k6@1000").startable();
+    let reading = parse_link(lab, "/lab/raft?nodes=7&election_ms_min=400&f=k6@1000").startable();
     assert_eq!(reading.notices.len(), 1, "{:?}", reading.notices);
     assert_eq!(reading.link.setup.to_string(), "lab raft seed=1 nodes=7 variant=corrected");
-    let both = read(lab, "/lab/raft?election_ms_min=400&election_ms_max=500").startable();
+    let both = parse_link(lab, "/lab/raft?election_ms_min=400&election_ms_max=500").startable();
     assert_eq!(both.notices, [""; 0], "together they make sense");
 
     let (link, notices) = told("at=x&d=short&scenario=none");
@@ -264,7 +265,7 @@ fn any_text_parses_as_some_link() {
         let (query, _) = link::unpack(&link::pairs(&text));
         let Reading { link, notices } = Link::read(lab, &query);
         // Printing the parsed link gives a link that parses without notices.
-        let again = read(lab, &link.hash());
+        let again = parse_link(lab, &link.hash());
         assert_eq!(again, Reading { link, notices: Vec::new() }, "{text}");
         readable += u64::from(notices.is_empty());
     }
@@ -272,17 +273,17 @@ fn any_text_parses_as_some_link() {
 }
 
 #[test]
-fn a_line_is_read_alone_as_in_a_script() {
+fn a_single_line_parses_as_it_does_in_a_script() {
     let lab = &faultline::labs::raft::LAB;
     assert_eq!(read_line("1s crash n1", lab).unwrap().to_string(), "1.000s crash n1");
     assert!(read_line("", lab).unwrap_err().contains("1s crash n1"));
 }
 
 #[test]
-fn an_exercise_is_graded_by_what_its_link_expects() {
+fn an_exercise_is_graded_by_the_expectations_in_its_link() {
     let lab = &faultline::labs::bully::LAB;
     let hash = "/lab/bully?seed=1&f=k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_stop";
-    let script = read(lab, hash).link.script().expect("it has acts");
+    let script = parse_link(lab, hash).link.script().expect("it has acts");
     let mut session = Session::play_script(&script).expect("it starts");
     assert_eq!(session.expectations(), (0, 2));
     session.seek_time(Time::ZERO + Span::from_ms(5_500));
@@ -296,7 +297,7 @@ fn a_resumed_exercise_keeps_its_actions_grade_and_future() {
         "k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_restart_n5~9s_expect_agreed~10s_stop",
         "k5@1000~+2s_expect_not_agreed~+2s_expect_agreed~when_agreed:_restart_n5~+3s_expect_agreed~+1s_stop",
     ] {
-        let script = read(lab, &format!("/lab/bully?seed=1&f={acts}")).link.script().unwrap();
+        let script = parse_link(lab, &format!("/lab/bully?seed=1&f={acts}")).link.script().unwrap();
         let mut session = Session::play_script(&script).expect("it starts");
         session.seek_time(Time::ZERO + Span::from_ms(3_500));
         let act = session.input_of("crash n1").expect("it is an act");
@@ -305,7 +306,7 @@ fn a_resumed_exercise_keeps_its_actions_grade_and_future() {
         let position = session.position();
         let hash = assert_round_trip(&Link::of_script(&session.resumable(), Some(position)));
 
-        let taken_up = read(lab, &hash).link.script().expect("it has acts");
+        let taken_up = parse_link(lab, &hash).link.script().expect("it has acts");
         let mut again = Session::play_script(&taken_up).expect("it starts");
         again.seek_step(position);
         again.seek_time(session.clock());
@@ -326,7 +327,7 @@ fn a_resumed_exercise_keeps_its_actions_grade_and_future() {
 fn a_shared_exercise_keeps_its_expectations_and_digest() {
     let lab = &faultline::labs::bully::LAB;
     let exercise = "/lab/bully?seed=1&f=k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_stop";
-    let exercise = read(lab, exercise).link.script().expect("it has acts");
+    let exercise = parse_link(lab, exercise).link.script().expect("it has acts");
     for (seconds, is_over) in [(0, false), (4, false), (6, true)] {
         let mut session = Session::play_script(&exercise).expect("it starts");
         session.seek_time(Time::ZERO + Span::from_secs(seconds));
@@ -335,7 +336,7 @@ fn a_shared_exercise_keeps_its_expectations_and_digest() {
         assert_eq!(link.digest, session.script().digest.filter(|_| is_over), "after {seconds} s");
 
         let hash = assert_round_trip(&link);
-        let shared = read(lab, &hash).link.script().expect("it has acts");
+        let shared = parse_link(lab, &hash).link.script().expect("it has acts");
         let mut again = Session::play_script(&shared).expect("it starts");
         assert_eq!(again.expectations(), (0, 2), "{hash}");
         for session in [&mut session, &mut again] {
@@ -344,14 +345,14 @@ fn a_shared_exercise_keeps_its_expectations_and_digest() {
         assert_eq!(session.expectations(), (1, 2), "all have long agreed by 3 s");
         assert_eq!(again.expectations(), session.expectations(), "{hash}");
         assert_eq!(again.digest(), session.digest(), "{hash}");
-        assert!(!again.is_another_run(), "{hash}");
+        assert!(!again.has_digest_mismatch(), "{hash}");
     }
 }
 
 #[test]
 fn a_run_without_expectations_is_shared_exactly_and_has_no_grade() {
     let lab = &faultline::labs::bully::LAB;
-    let script = read(lab, "/lab/bully?seed=1&f=k5@1000~6s_stop").link.script().unwrap();
+    let script = parse_link(lab, "/lab/bully?seed=1&f=k5@1000~6s_stop").link.script().unwrap();
     let mut session = Session::play_script(&script).expect("it starts");
     session.seek_time(Time::ZERO + Span::from_secs(2));
     assert_eq!(session.shared(), session.script());
@@ -490,7 +491,7 @@ fn a_run_opened_at_its_stop_can_continue() {
     let mut session = Session::play_script(&link.script().expect("it stops")).expect("it starts");
     session.seek_far(link.at.expect("it says where"));
     assert_eq!(session.position(), 29);
-    session.act_in_words("crash n2").expect("n2 is up");
+    session.act_from_text("crash n2").expect("n2 is up");
     let moved = session.play_for(Span::from_secs(1), 10_000);
     assert_eq!(moved.halt, Halt::There, "the first time that somebody plays");
     assert!(session.position() > 30);
@@ -500,14 +501,14 @@ fn a_run_opened_at_its_stop_can_continue() {
 }
 
 #[test]
-fn a_prepared_run_that_is_shared_before_it_was_played_keeps_every_action() {
+fn a_run_shared_before_playback_keeps_its_scheduled_actions() {
     let prepared = parse_damaged("/lab/raft?seed=42&f=k1@1000~r1@2000~e@4000").link;
     let script = prepared.script().expect("it has acts");
     for (seconds, own) in [(0, false), (1, false), (1, true)] {
         let mut session = Session::play_script(&script).expect("it starts");
         session.seek_time(Time::ZERO + Span::from_secs(seconds));
         if own {
-            session.act_in_words("crash n3").expect("n3 is up");
+            session.act_from_text("crash n3").expect("n3 is up");
         }
         let shared = session.shared().to_string();
         let all = ["crash n1", "restart n1", "4.000s stop"].iter().all(|act| shared.contains(act));
@@ -549,7 +550,7 @@ fn goals_keep_their_times_in_a_second_try_after_resuming() {
         second.seek_step(first.position());
         second.seek_time(Time::ZERO);
         for node in ["n1", "n2", "n3"] {
-            second.act_in_words(&format!("crash {node}")).unwrap();
+            second.act_from_text(&format!("crash {node}")).unwrap();
         }
         second.seek_time(Time::ZERO + Span::from_secs(3));
         assert_eq!(second.expectations(), (2, 2), "{goals}");

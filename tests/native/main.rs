@@ -1,7 +1,6 @@
 //! Tests that need several labs or the whole program. They share one binary, so that it is linked only once.
 
 mod batch;
-mod breaking;
 mod catalogue;
 mod cli;
 mod compare;
@@ -9,6 +8,7 @@ mod detectors;
 mod determinism;
 mod draw;
 mod export;
+mod fault_search;
 mod golden;
 mod grade;
 mod gradebook;
@@ -21,15 +21,15 @@ mod manual;
 mod outages;
 mod parallel;
 mod play;
-mod printed_path;
 mod properties;
 mod regressions;
 mod released;
+mod request_path_flaws;
 mod requests;
+mod scenario_timing;
 mod scripts;
 mod services;
 mod slides;
-mod stories;
 mod tidy;
-mod typed;
+mod typed_scripts;
 mod verdicts;

@@ -19,7 +19,7 @@ fn read(path: impl AsRef<Path>) -> String {
 }
 
 /// Returns the contents of a page's code blocks in this language.
-fn blocks(page: &str, language: &str) -> Vec<String> {
+fn code_blocks(page: &str, language: &str) -> Vec<String> {
     let (text, fence) = (read(page), format!("{language}\n"));
     let blocks = text.split("```").skip(1).step_by(2);
     blocks.filter_map(|block| block.strip_prefix(fence.as_str())).map(String::from).collect()
@@ -27,7 +27,7 @@ fn blocks(page: &str, language: &str) -> Vec<String> {
 
 /// Returns a page's examples that start with `keyword`. The tutorial's `mylab` is a copy of the lab `request`.
 fn examples(page: &str, keyword: &str) -> Vec<String> {
-    let examples = blocks(page, "text").into_iter().filter(|block| block.starts_with(keyword));
+    let examples = code_blocks(page, "text").into_iter().filter(|block| block.starts_with(keyword));
     let examples: Vec<_> = examples.map(|text| text.replace("lab mylab", "lab request")).collect();
     assert!(!examples.is_empty(), "{page} has no example that starts with `{keyword}`");
     examples
@@ -77,7 +77,7 @@ fn the_tutorials_lesson_is_valid() {
 fn the_tutorials_edits_apply_to_the_lab_that_it_copies() {
     let files = ["lib.rs", "variants.rs", "node.rs", "stage.rs"];
     let source = files.map(|file| read(format!("src/labs/request/{file}"))).concat();
-    let diffs = blocks("docs/adding_a_lab.md", "diff");
+    let diffs = code_blocks("docs/adding_a_lab.md", "diff");
     assert!(!diffs.is_empty());
     for diff in diffs {
         let before = diff.lines().filter_map(|line| line.strip_prefix([' ', '-']));

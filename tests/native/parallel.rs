@@ -29,7 +29,7 @@ impl Executor {
     }
 }
 
-/// Compares the results of the executors with the one that `None` gives without any, and returns it.
+/// Asserts that `compute` gives the same result with every executor as with none, and returns that result.
 fn assert_same_on_all_executors<T: PartialEq + Debug>(
     compute: impl Fn(Option<Executor>) -> T,
 ) -> T {
@@ -45,7 +45,7 @@ fn script(text: &str) -> Script {
 }
 
 #[test]
-fn the_search() {
+fn the_fault_search_agrees_on_all_executors() {
     for (setup, target, is_found) in [
         ("lab raft nodes=3 variant=no-log-check", "invariants", true),
         ("lab request", "users", true),
@@ -66,7 +66,7 @@ fn the_search() {
 }
 
 #[test]
-fn the_search_of_a_design() {
+fn the_design_search_agrees_on_all_executors() {
     let lab = find("system").unwrap();
     let mut setup = Setup::new(lab, 1);
     setup
@@ -86,7 +86,7 @@ fn the_search_of_a_design() {
 }
 
 #[test]
-fn many_seeds() {
+fn a_batch_agrees_on_all_executors() {
     let script =
         script("lab raft nodes=3 seed=7\n0.5s crash leader\n+0.1s expect agreed\n+0.4s stop");
     let other = script.with_variant("two-votes").unwrap().setup;
@@ -112,7 +112,7 @@ fn many_seeds() {
 }
 
 #[test]
-fn grading() {
+fn grading_agrees_on_all_executors() {
     let manual = include_str!("../../docs/grading.md");
     let rows = assert_same_on_all_executors(|executor| {
         let mut grading = Grading::default();
@@ -130,7 +130,7 @@ fn grading() {
 }
 
 /// Plays a challenge's solution, or runs a program in it, and returns the task once its checks have ended.
-fn examined(text: &str, program: Option<&str>, executor: Option<Executor>) -> TaskView {
+fn check_solution(text: &str, program: Option<&str>, executor: Option<Executor>) -> TaskView {
     let source = LessonSource { text: text.into(), seed: None };
     let (mut player, _) = LessonPlayer::begin(read(text, ALL).unwrap(), 0).unwrap();
     let mut session = match program {
@@ -146,11 +146,11 @@ fn examined(text: &str, program: Option<&str>, executor: Option<Executor>) -> Ta
         job.player.examine()
     } {}
     player.follow(&session);
-    player.shown(&session).task.unwrap()
+    player.card_view(&session).task.unwrap()
 }
 
 #[test]
-fn checking_actions_with_other_seeds() {
+fn the_seed_check_agrees_on_all_executors() {
     let challenge = |solution: &str| {
         format!(
             "challenge Test\nlab raft seed=1\n1s try Go.\nallow crash\ngoal no-leader: Nobody leads.\nseeds 6\n{solution}"
@@ -160,26 +160,27 @@ fn checking_actions_with_other_seeds() {
         "solution crash n1\nsolution crash n2\nsolution crash n3\nsolution crash n4\nsolution crash n5",
     );
     assert_eq!(
-        assert_same_on_all_executors(|executor| examined(&general, None, executor)).seeds,
+        assert_same_on_all_executors(|executor| check_solution(&general, None, executor)).seeds,
         None
     );
     let lucky = assert_same_on_all_executors(|executor| {
-        examined(&challenge("solution crash leader"), None, executor)
+        check_solution(&challenge("solution crash leader"), None, executor)
     });
     assert!(lucky.seeds.is_some_and(|seeds| seeds.has_failed && seeds.missed.is_some()));
 }
 
 #[test]
-fn checking_a_program() {
+fn the_program_check_agrees_on_all_executors() {
     let text = "challenge Test\nlab workbench seed=1 nodes=3 variant=looks-once\n1s try Go.\nallow program\n2s crash n3\n\
                 goal agreed from 5s to 6s: A new leader.\nseeds 3\nvary 2s by 1s\nsolution variant corrected";
     let given = script("lab workbench variant=looks-once").setup.program().unwrap();
-    let task = assert_same_on_all_executors(|executor| examined(text, Some(&given), executor));
+    let task =
+        assert_same_on_all_executors(|executor| check_solution(text, Some(&given), executor));
     assert_eq!(task.checks.map(|checks| (checks.finished, checks.failures[0].0)), Some((4, 4)));
 }
 
 #[test]
-fn checking_a_lesson_with_the_seeds_of_names() {
+fn the_name_seed_check_works_through_json() {
     let fixed = "challenge Test\nlab raft seed=1\n1s try Go.\nallow crash\ngoal no-leader: Nobody leads.\nsolution crash n4";
     for (text, is_usable) in [(text_of("nobody-leads").unwrap(), true), (fixed, false)] {
         let mut check = NameSeedCheck::new(text);

@@ -30,7 +30,7 @@ fn edits() -> impl Strategy<Value = Vec<(Index, usize, String)>> {
     prop::collection::vec((any::<Index>(), 0..30_usize, "[\\[\\]:|#@= \n0-9a-zé💥]{0,6}"), 1..5)
 }
 
-fn edited(text: &str, edits: &[(Index, usize, String)]) -> String {
+fn apply_edits(text: &str, edits: &[(Index, usize, String)]) -> String {
     let mut text: Vec<char> = text.chars().collect();
     for (index, deleted, inserted) in edits {
         let start = index.index(text.len() + 1);
@@ -40,7 +40,7 @@ fn edited(text: &str, edits: &[(Index, usize, String)]) -> String {
 }
 
 /// Wraps a text at spaces and puts `prefix` before each line, as a mail program does.
-fn wrapped(text: &str, width: usize, prefix: &str) -> String {
+fn wrap_and_quote(text: &str, width: usize, prefix: &str) -> String {
     let mut lines: Vec<String> = Vec::new();
     for line in text.lines() {
         lines.push(prefix.into());
@@ -76,8 +76,8 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Default::default() })]
 
     #[test]
-    fn a_damaged_lesson_is_read_or_refused_at_one_of_its_lines(text in lessons(), edits in edits()) {
-        let text = edited(text, &edits);
+    fn a_damaged_lesson_parses_or_fails_with_a_valid_line_number(text in lessons(), edits in edits()) {
+        let text = apply_edits(text, &edits);
         match lesson::read(&text, ALL) {
             Ok(lesson) => prop_assert!(!lesson.cards.is_empty()),
             Err(error) => prop_assert!((1..=text.lines().count() + 1).contains(&error.line), "{}", error),
@@ -85,7 +85,7 @@ proptest! {
     }
 
     #[test]
-    fn a_lesson_is_the_same_however_an_editor_saves_it(
+    fn a_lesson_parses_the_same_with_any_line_ending_or_bom(
         text in lessons(),
         start in select(vec!["", "\u{feff}"]),
         line_end in select(vec!["\r\n", "\r", " \n", "\u{2028}"]),
@@ -103,13 +103,13 @@ proptest! {
         prefix in select(vec!["", "> ", "> > "]),
         around in "[A-Za-z ,.\n]{0,60}",
     ) {
-        let sent = format!("{around}\n{}\n{around}", wrapped(&text, width, prefix));
+        let sent = format!("{around}\n{}\n{around}", wrap_and_quote(&text, width, prefix));
         prop_assert_eq!(submission::find(&sent), submission::find(&text));
     }
 
     #[test]
     fn a_damaged_submission_is_read_or_refused_with_a_reason(text in submissions(), edits in edits()) {
-        for found in submission::find(&edited(&text, &edits)) {
+        for found in submission::find(&apply_edits(&text, &edits)) {
             let work = found.map_err(|broken| broken.why).and_then(|found| {
                 let Some(text) = text_of(&found.about.id) else { return Ok(()) };
                 found.work(&lesson::read(text, ALL).unwrap()).map(drop)
@@ -139,7 +139,7 @@ proptest! {
 
     #[test]
     fn only_frame_messages_with_our_namespace_are_answered(edits in edits()) {
-        let text = edited(r#"{"ns":"faultline","v":1,"id":"7","type":"seek","t":1.5}"#, &edits);
+        let text = apply_edits(r#"{"ns":"faultline","v":1,"id":"7","type":"seek","t":1.5}"#, &edits);
         let is_ours = serde_json::from_str::<serde_json::Value>(&text).is_ok_and(|it| it["ns"] == "faultline");
         prop_assert_eq!(HostRequest::read(&text) != Err(RequestError::NotOurs), is_ours);
     }

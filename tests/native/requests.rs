@@ -8,7 +8,7 @@ use faultline::sim::stage::{Look, Request};
 use faultline::sim::{Input, Span, Time};
 
 /// Returns a run with four busy threads and a long queue.
-fn overloaded() -> Box<dyn Run> {
+fn overloaded_run() -> Box<dyn Run> {
     let script: Script = "lab shed seed=1 policy=none rate=200".parse().unwrap();
     let mut run = script.setup.start().unwrap();
     run_until(run.as_mut(), Time::ZERO + Span::from_secs(1));
@@ -19,21 +19,21 @@ fn requests(run: &dyn Run) -> Vec<(Request, Look)> {
     run.scene().stage.requests()
 }
 
-fn told(run: &mut dyn Run, request: Request, what: &str) -> Result<usize, String> {
-    let input = Input::Fault(request.node, what.replace("it", &request.number.to_string()));
+fn inject_request_fault(run: &mut dyn Run, request: Request, fault: &str) -> Result<usize, String> {
+    let input = Input::Fault(request.node, fault.replace("it", &request.number.to_string()));
     run.apply(&input).map(|step| step.sent.len()).map_err(|error| error.0)
 }
 
 #[test]
 fn a_queued_or_running_request_can_be_dropped_without_a_reply() {
-    let mut run = overloaded();
+    let mut run = overloaded_run();
     let all = requests(run.as_ref());
     // Queued requests are listed before those on a thread.
     for (request, _) in [all[0], all[all.len() - 1]] {
-        assert_eq!(told(run.as_mut(), request, "drop it"), Ok(0));
+        assert_eq!(inject_request_fault(run.as_mut(), request, "drop it"), Ok(0));
         assert!(requests(run.as_ref()).iter().all(|(other, _)| *other != request));
         let gone = format!("request {} is not at {}", request.number, request.node);
-        assert_eq!(told(run.as_mut(), request, "drop it"), Err(gone));
+        assert_eq!(inject_request_fault(run.as_mut(), request, "drop it"), Err(gone));
     }
     let lasts = |fault: &FaultRecord| fault.present && fault.what.contains("drop");
     assert!(!run.faults().iter().any(lasts), "{:?}", run.faults());
@@ -41,9 +41,9 @@ fn a_queued_or_running_request_can_be_dropped_without_a_reply() {
 
 #[test]
 fn delayed_work_takes_longer() {
-    let mut run = overloaded();
+    let mut run = overloaded_run();
     let (request, _) = *requests(run.as_ref()).last().unwrap();
-    assert!(told(run.as_mut(), request, "delay it 2s").is_ok());
+    assert!(inject_request_fault(run.as_mut(), request, "delay it 2s").is_ok());
     let mut there = |ms| {
         run_until(run.as_mut(), Time::ZERO + Span::from_ms(ms));
         requests(run.as_ref()).iter().any(|(other, _)| *other == request)

@@ -7,7 +7,7 @@ use faultline::sim::{Input, Latency, LinkSettings, MsgId, NodeId, Ppm, Scene, Sp
 use faultline_testkit::effort;
 
 /// Returns a lab's scenarios and witnesses, each with a name.
-fn own_scripts(lab: &Lab) -> Vec<(String, Script)> {
+fn built_in_scripts(lab: &Lab) -> Vec<(String, Script)> {
     let scenarios = lab.scenarios.iter().map(|scenario| (scenario.id, scenario.script));
     let witnesses = lab.variants.iter().flat_map(|variant| variant.witnesses);
     let witnesses = witnesses.map(|witness| (witness.flaw, witness.script));
@@ -21,7 +21,7 @@ fn own_scripts(lab: &Lab) -> Vec<(String, Script)> {
 
 #[test]
 fn every_script_round_trips_through_text() {
-    for (name, script) in ALL.iter().flat_map(|lab| own_scripts(lab)) {
+    for (name, script) in ALL.iter().flat_map(|lab| built_in_scripts(lab)) {
         let text = script.to_string();
         let again: Script = text.parse().unwrap_or_else(|error| panic!("{name}: {error}\n{text}"));
         assert_eq!(again, script, "{name}");
@@ -35,7 +35,7 @@ fn the_manuals_example_passes_and_matches_the_module_documentation() {
     let (example, _) = example.split_once("```").expect("it has an end");
     let script: Script = format!("lab {example}").parse().expect("the example reads well");
     let outcome = run_script(&script, Limits::default()).expect("the setup is right");
-    assert!(outcome.is_well(), "{:#?}", outcome.problems);
+    assert!(outcome.is_success(), "{:#?}", outcome.problems);
     let lines: Vec<String> =
         format!("lab {example}").lines().map(|l| format!("//! {l}\n")).collect();
     let page = include_str!("../../src/play/script/mod.rs");
@@ -44,14 +44,14 @@ fn the_manuals_example_passes_and_matches_the_module_documentation() {
 
 #[test]
 fn every_script_passes_the_check() {
-    for (name, read) in ALL.iter().flat_map(|lab| own_scripts(lab)) {
+    for (name, read) in ALL.iter().flat_map(|lab| built_in_scripts(lab)) {
         assert_eq!(script::check(&read.to_string()), [], "{name}");
     }
 }
 
 #[test]
 fn a_session_and_the_script_runner_give_the_same_run() {
-    for (name, script) in ALL.iter().flat_map(|lab| own_scripts(lab)) {
+    for (name, script) in ALL.iter().flat_map(|lab| built_in_scripts(lab)) {
         let limits = Limits { settle: Span::ZERO, ..Limits::default() };
         let alone = run_script(&script, limits).expect("the setup is right");
         let mut session = Session::play_script(&script).expect("the setup is right");
@@ -71,7 +71,7 @@ fn a_session_and_the_script_runner_give_the_same_run() {
 #[test]
 fn every_sent_message_kind_is_declared() {
     for lab in ALL {
-        for (name, script) in own_scripts(lab) {
+        for (name, script) in built_in_scripts(lab) {
             for variant in [lab.variants[0].name, lab.variants[1].name, script.setup.variant().name]
             {
                 let script = script.with_variant(variant).expect("it is in the table");
@@ -98,8 +98,8 @@ fn every_sent_message_kind_is_declared() {
 /// Returns a random action, which may be invalid in the current state.
 fn random_action(lab: &Lab, scene: &Scene, rng: &mut Rng) -> String {
     let some_node = |rng: &mut Rng| {
-        let place = rng.below(scene.nodes.len() as u64) as usize;
-        scene.nodes.get(place).map_or("n1".into(), |node| node.id.to_string())
+        let index = rng.below(scene.nodes.len() as u64) as usize;
+        scene.nodes.get(index).map_or("n1".into(), |node| node.id.to_string())
     };
     let (one, other) = (some_node(rng), some_node(rng));
     let count = scene.messages.len() as u64;
@@ -151,7 +151,7 @@ fn random_operation(session: &mut Session, rng: &mut Rng) -> bool {
         7 | 8 => drop(session.play_for(Span(rng.below(800_000)), 2_000)),
         _ => {
             let act = random_action(session.lab(), &session.scene(), rng);
-            return session.act_in_words(&act).is_ok();
+            return session.act_from_text(&act).is_ok();
         }
     }
     false
@@ -188,7 +188,7 @@ fn a_recorded_script_reproduces_any_session() {
 
 #[test]
 fn a_recording_stays_exact_when_a_learner_changes_a_scenario() {
-    for (seed, (_, script)) in ALL.iter().flat_map(|lab| own_scripts(lab)).enumerate() {
+    for (seed, (_, script)) in ALL.iter().flat_map(|lab| built_in_scripts(lab)).enumerate() {
         let mut rng = Rng::new(seed as u64, Purpose::Outside(4), 0);
         let mut session = Session::play_script(&script).expect("the setup is right");
         for _ in 0..30 {
@@ -208,7 +208,7 @@ fn seeking_restores_the_scene_at_any_step() {
             session.step();
             if rng.below(20) == 0 && session.is_at_end() {
                 let act = random_action(lab, &session.scene(), &mut rng);
-                let _ = session.act_in_words(&act);
+                let _ = session.act_from_text(&act);
             }
             seen.push((session.position(), session.digest(), session.scene()));
         }
@@ -223,7 +223,7 @@ fn seeking_restores_the_scene_at_any_step() {
 #[test]
 fn no_text_makes_the_parser_panic() {
     let mut lines: Vec<String> = vec!["lab raft seed=1".into(), "1s link n1 n2 loss=20%".into()];
-    for (_, script) in ALL.iter().flat_map(|lab| own_scripts(lab)) {
+    for (_, script) in ALL.iter().flat_map(|lab| built_in_scripts(lab)) {
         lines.extend(script.to_string().lines().map(str::to_string));
     }
     let pieces: Vec<char> =
@@ -255,7 +255,7 @@ fn no_text_makes_the_parser_panic() {
 }
 
 /// Replays the session's actions from the start, without keyframes, as a reference.
-fn from_the_beginning(session: &Session) -> Box<dyn Run> {
+fn replay_from_start(session: &Session) -> Box<dyn Run> {
     let mut run = session.setup().start().expect("it started once");
     let acts = session.inputs().take_while(|act| act.step < session.position());
     for act in acts {
@@ -280,7 +280,7 @@ fn a_session_matches_a_replay_from_the_start() {
             let mut session = Session::new(Setup::new(lab, seed)).expect("the defaults make sense");
             for _ in 0..80 {
                 random_operation(&mut session, &mut rng);
-                let naive = from_the_beginning(&session);
+                let naive = replay_from_start(&session);
                 assert_eq!(session.digest(), naive.digest(), "{} {seed}", lab.id);
                 assert_eq!(session.scene(), naive.scene(), "{} {seed}", lab.id);
                 let marks = session.marks();

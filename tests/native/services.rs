@@ -4,7 +4,7 @@ use faultline::labs::{Lab, find};
 use faultline::play::{Limits, Outcome, Script, Session, run_script};
 use faultline::sim::faults::FaultStage;
 use faultline::sim::{Cause, Latency, Span, Step, Time};
-use faultline_testkit::story;
+use faultline_testkit::played_script;
 
 /// The labs about services and their callers.
 const LABS: [&str; 7] = ["breaker", "retry", "bulkhead", "shed", "toggle", "health", "supervisor"];
@@ -72,7 +72,7 @@ fn no_scenario_action_waits_for_a_condition() {
 }
 
 /// Continues the run for the longest quiet period that a recovery needs, and returns the scene.
-fn scene_after_calm(outcome: &faultline::play::Outcome) -> faultline::sim::Scene {
+fn scene_after_quiet_period(outcome: &faultline::play::Outcome) -> faultline::sim::Scene {
     let (mut run, end) = (outcome.run.snapshot(), outcome.time + faultline::sim::faults::HOLD_MAX);
     while run.next_at().is_some_and(|next| next <= end) {
         run.skip();
@@ -87,7 +87,7 @@ fn a_scenario_that_ends_fully_served_has_recovered_from_every_failure() {
     for lab in labs() {
         for scenario in lab.scenarios {
             let outcome = play(scenario.script);
-            let scene = scene_after_calm(&outcome);
+            let scene = scene_after_quiet_period(&outcome);
             if scene.failures.last().is_some_and(|(_, until)| *until >= outcome.time) {
                 continue;
             }
@@ -112,7 +112,8 @@ fn harmful_load_settings_and_leaks_are_reported_as_faults() {
         ("supervisor", "a-leak-is-lived-with", "fault w1 leak"),
         ("supervisor", "a-bad-configuration-is-not", "fault w2 bad-config"),
     ] {
-        let scene = scene_after_calm(&play(find(lab).unwrap().scenario(scenario).unwrap().script));
+        let scene =
+            scene_after_quiet_period(&play(find(lab).unwrap().scenario(scenario).unwrap().script));
         let fault = scene.faults.iter().find(|fault| fault.what == what);
         let fault = fault.unwrap_or_else(|| panic!("{lab}/{scenario}: {:?}", scene.faults));
         // Users barely notice a leak that restarts keep under control.
@@ -152,11 +153,12 @@ fn restarts_are_counted_whatever_else_is_violated_in_the_same_step() {
 #[test]
 fn restarts_that_do_not_help_back_off() {
     let text = "1s fault d1 refuse\n+60s stop";
-    let story = story::play_script(
+    let story = played_script::play_script(
         "lab health seed=1 liveness=deep backoff_ms=1000\n",
         &text.replace('\n', "; "),
     );
-    let orders = |step: &&Step| story::sends(step, "RESTART").iter().any(|to| to == "s1");
+    let orders =
+        |step: &&Step| played_script::recipients(step, "RESTART").iter().any(|to| to == "s1");
     let times: Vec<Time> = story.steps.iter().filter(orders).map(|step| step.time).collect();
     let waits: Vec<u64> =
         times.windows(2).map(|pair| pair[1].since(pair[0]).us() / 1_000_000).collect();
@@ -171,11 +173,11 @@ fn restarts_that_do_not_help_back_off() {
 
 /// Simulates a two-second outage. Returns the number of calls that reached the service, the time at which the breaker
 /// opened, and the number of rejections.
-fn outage(settings: &str) -> (usize, Option<Time>, usize) {
+fn simulate_outage(settings: &str) -> (usize, Option<Time>, usize) {
     let start = format!(
         "lab breaker seed=1 arrivals=constant rate=10 window=count size=10 attempts=3 retry_ms=100 {settings}\n"
     );
-    let story = story::play_script(&start, "1s fault s1 failing 100%; +2s stop");
+    let story = played_script::play_script(&start, "1s fault s1 failing 100%; +2s stop");
     let reaches = |step: &&Step| {
         let request = matches!(&step.cause, Cause::Deliver(message) if message.kind == "Request");
         request && step.time > Time(1_000_000) && step.node.is_some_and(|id| id.to_string() == "s1")
@@ -192,9 +194,9 @@ fn outage(settings: &str) -> (usize, Option<Time>, usize) {
 
 #[test]
 fn an_inner_breaker_counts_attempts_and_an_outer_breaker_counts_requests() {
-    let (inside, opened_inside, rejected) = outage("outermost=retries open_ms=60000");
-    let (outside, opened_outside, _) = outage("outermost=breaker open_ms=60000");
-    // Five successes and five failures of the last ten results.
+    let (inside, opened_inside, rejected) = simulate_outage("outermost=retries open_ms=60000");
+    let (outside, opened_outside, _) = simulate_outage("outermost=breaker open_ms=60000");
+    // The breaker opens at the fifth failed call, when the last ten results are five successes and five failures.
     assert_eq!((inside, rejected > 10), (5, true));
     // Seven requests had started when the fifth failed, and each makes three attempts.
     assert_eq!(outside, 21);
@@ -203,8 +205,8 @@ fn an_inner_breaker_counts_attempts_and_an_outer_breaker_counts_requests() {
 
 #[test]
 fn retrying_rejected_calls_causes_more_rejections() {
-    let (_, _, once) = outage("outermost=retries open_ms=60000");
-    let (_, _, thrice) = outage("outermost=retries open_ms=60000 retry_rejected=on");
+    let (_, _, once) = simulate_outage("outermost=retries open_ms=60000");
+    let (_, _, thrice) = simulate_outage("outermost=retries open_ms=60000 retry_rejected=on");
     // Requests that are still waiting to retry at the end are not counted.
     assert!(thrice * 2 > once * 3, "{once} and {thrice}");
 }
@@ -213,7 +215,7 @@ fn retrying_rejected_calls_causes_more_rejections() {
 
 /// Service A becomes ten seconds slower, and calls to it time out after 200 ms.
 #[test]
-fn a_timeout_frees_the_thread_or_only_the_user() {
+fn a_timeout_frees_the_thread_only_if_configured_to() {
     let busy = |after: &str| {
         let text = format!(
             "lab bulkhead seed=1 arrivals=constant work=constant call_timeout_ms=200 after_timeout={after}\n\
@@ -233,7 +235,7 @@ fn a_timeout_frees_the_thread_or_only_the_user() {
 
 /// Netflix's Gradient2 comes to treat a lasting overload as normal. Vegas does not.
 #[test]
-fn gradient2_learns_an_overload_and_vegas_does_not() {
+fn gradient2_accepts_a_lasting_overload_as_normal_and_vegas_does_not() {
     let served = |limit: &str| {
         let text = format!(
             "lab shed seed=1 policy=none limit={limit} bound=500 work=constant rate=125\n60s stop\n"

@@ -14,7 +14,7 @@ fn script(text: &str) -> Script {
 }
 
 /// Returns the images of a run, and how many there would be without a limit.
-fn drawn(text: &str, moments: Moments) -> (Vec<Picture>, usize) {
+fn render_series(text: &str, moments: Moments) -> (Vec<Picture>, usize) {
     let (slides, all) = series(&script(text), moments).expect("it starts");
     (pictures("lab", &slides), all)
 }
@@ -27,7 +27,7 @@ fn a_series_has_the_start_and_each_change_in_name_order() {
         turning += usize::from(step.time > Time::ZERO && step.is_turning_point());
     })
     .expect("it starts");
-    let (pictures, all) = drawn(story, Moments::Changes);
+    let (pictures, all) = render_series(story, Moments::Changes);
     assert_eq!((pictures.len(), all), (turning + 1, turning + 1));
     assert_eq!(pictures[0].name, "lab-01");
     assert!(pictures.iter().map(|picture| &picture.name).is_sorted());
@@ -41,7 +41,7 @@ fn a_series_has_the_start_and_each_change_in_name_order() {
 fn a_new_headline_gets_a_new_picture_unless_only_numbers_change() {
     let shed = ALL.iter().find(|lab| lab.id == "shed").expect("there is such a lab");
     let story = shed.scenario("unbounded").expect("it has such a story").script;
-    let (pictures, _) = drawn(story, Moments::Sentences);
+    let (pictures, _) = render_series(story, Moments::Sentences);
     let sentence = |picture: &Picture| {
         let (_, sentence) = picture.caption.split_once(" s ").expect("the time goes first");
         let words = sentence.split_inclusive('.').next().unwrap_or_default().split(' ');
@@ -55,7 +55,8 @@ fn a_new_headline_gets_a_new_picture_unless_only_numbers_change() {
 #[test]
 fn a_long_run_draws_the_first_pictures_and_counts_all() {
     let acts: String = (1..=70).map(|_| "+5ms crash n1\n+5ms restart n1\n").collect();
-    let (pictures, all) = drawn(&format!("lab bully seed=1\n{acts}+1ms stop\n"), Moments::Changes);
+    let (pictures, all) =
+        render_series(&format!("lab bully seed=1\n{acts}+1ms stop\n"), Moments::Changes);
     assert_eq!((pictures.len(), &*pictures[0].name), (PICTURES_MAX, "lab-001"));
     assert!(all > 140, "{all}");
 }
@@ -78,7 +79,9 @@ fn a_caption_describes_only_the_current_moment() {
 fn slides_of_every_lab_use_portable_svg_and_large_text() {
     let shapes = BTreeSet::from(["svg", "title", "rect", "g", "path", "circle", "text"]);
     for lab in ALL {
-        for Picture { name, svg, .. } in drawn(lab.scenarios[0].script, Moments::Sentences).0 {
+        for Picture { name, svg, .. } in
+            render_series(lab.scenarios[0].script, Moments::Sentences).0
+        {
             let name = format!("{}: {name}", lab.id);
             for word in ["var(", "url(", "rgb(", "color-mix", "class=", "style="] {
                 assert!(!svg.contains(word), "{name}: {word}");
@@ -87,7 +90,7 @@ fn slides_of_every_lab_use_portable_svg_and_large_text() {
             for shape in document.descendants().filter(roxmltree::Node::is_element) {
                 assert!(shapes.contains(shape.tag_name().name()), "{name}: {shape:?}");
             }
-            for (size, x, y, text) in words(&document) {
+            for (size, x, y, text) in text_elements(&document) {
                 assert!(size >= FONT_SIZE_MIN, "{name}: {text} is {size} high");
                 assert!((0.0..WIDTH).contains(&x) && (size..HEIGHT).contains(&y), "{name}: {text}");
             }
@@ -99,7 +102,7 @@ fn slides_of_every_lab_use_portable_svg_and_large_text() {
 const FONT_SIZE_MIN: f64 = 20.0;
 
 /// Returns each text in an image, with its absolute size and position.
-fn words<'a>(
+fn text_elements<'a>(
     document: &'a roxmltree::Document<'a>,
 ) -> impl Iterator<Item = (f64, f64, f64, &'a str)> {
     document.descendants().filter(|node| node.tag_name().name() == "text").map(|text| {

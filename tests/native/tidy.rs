@@ -42,18 +42,18 @@ fn lines_with(folder: &str, words: &[&str]) -> Vec<String> {
     found
 }
 
-fn assert_none(folder: &str, words: &[&str], why: &str) {
+fn assert_words_absent(folder: &str, words: &[&str], why: &str) {
     let found = lines_with(folder, words);
     assert!(found.is_empty(), "{why}:\n{}", found.join("\n"));
 }
 
 /// The folders whose code must behave identically natively and in wasm.
-const PORTABLE: [&str; 6] = ["sim", "rulebook", "kit", "labs", "play", "draw"];
+const PORTABLE_FOLDERS: [&str; 6] = ["sim", "rulebook", "kit", "labs", "play", "draw"];
 
 #[test]
 fn portable_code_reads_no_wall_clock() {
-    for room in PORTABLE {
-        assert_none(
+    for room in PORTABLE_FOLDERS {
+        assert_words_absent(
             room,
             &["std::time", "Instant::now", "SystemTime"],
             "time comes from the world",
@@ -63,16 +63,16 @@ fn portable_code_reads_no_wall_clock() {
 
 #[test]
 fn portable_code_uses_only_ordered_maps() {
-    for room in PORTABLE {
-        assert_none(room, &["HashMap", "HashSet"], "hash maps have no order");
+    for room in PORTABLE_FOLDERS {
+        assert_words_absent(room, &["HashMap", "HashSet"], "hash maps have no order");
     }
 }
 
 #[test]
 fn portable_code_uses_only_the_worlds_generator() {
     let others = ["StdRng", "SmallRng", "rand::rng(", "thread_rng", "getrandom"];
-    for room in PORTABLE {
-        assert_none(room, &others, "chance comes from the world's own streams");
+    for room in PORTABLE_FOLDERS {
+        assert_words_absent(room, &others, "chance comes from the world's own streams");
     }
 }
 
@@ -95,13 +95,13 @@ fn portable_code_uses_no_platform_float_function() {
         ".hypot(",
         ".tanh()",
     ];
-    for room in PORTABLE {
-        assert_none(room, &platform, "use the libm crate");
+    for room in PORTABLE_FOLDERS {
+        assert_words_absent(room, &platform, "use the libm crate");
     }
 }
 
 /// Returns the top-level modules of `src/ui` that a file refers to.
-fn modules_named(path: &str, text: &str, rooms: &BTreeSet<String>) -> BTreeSet<String> {
+fn referenced_modules(path: &str, text: &str, rooms: &BTreeSet<String>) -> BTreeSet<String> {
     let code: Vec<&str> =
         text.lines().map(|line| line.split("//").next().unwrap_or(line)).collect();
     let code = code.join("\n");
@@ -138,7 +138,7 @@ fn ui_modules_have_no_dependency_cycle() {
     let rooms: BTreeSet<String> = files.iter().map(|(path, _)| room(path)).collect();
     let mut needs: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for (path, text) in &files {
-        let mut named = modules_named(path, text, &rooms);
+        let mut named = referenced_modules(path, text, &rooms);
         named.remove(&room(path));
         needs.entry(room(path)).or_default().extend(named);
     }
@@ -161,6 +161,10 @@ fn no_test_is_ignored_and_none_sleeps() {
     let ignored = concat!("#[", "ignore");
     for folder in tests {
         let folder = folder.to_string_lossy().into_owned();
-        assert_none(&folder, &[sleeping, ignored], "a test is a claim that is always checked");
+        assert_words_absent(
+            &folder,
+            &[sleeping, ignored],
+            "a test is a claim that is always checked",
+        );
     }
 }

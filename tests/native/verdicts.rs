@@ -7,22 +7,22 @@ use faultline::play::{Limits, Outcome, Script, watch_script};
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases");
 
-fn case(name: &str) -> String {
+fn read_case(name: &str) -> String {
     fs::read_to_string(format!("{FOLDER}/{name}")).unwrap()
 }
 
 /// Plays a script, and returns its outcome and the narration of its notable steps.
 fn play(text: &str) -> (Outcome, Vec<String>) {
     let script: Script = text.replace("; ", "\n").parse().unwrap();
-    let (narrator, mut told) = (Narrator::new(script.setup.lab()), Vec::new());
+    let (narrator, mut sentences) = (Narrator::new(script.setup.lab()), Vec::new());
     let outcome = watch_script(&script, Limits::default(), &mut |step, _| {
-        told.extend(step.is_turning_point().then(|| narrator.sentence(step)));
+        sentences.extend(step.is_turning_point().then(|| narrator.sentence(step)));
     });
-    (outcome.unwrap(), told)
+    (outcome.unwrap(), sentences)
 }
 
-fn count(told: &[String], words: &str) -> usize {
-    told.iter().filter(|sentence| sentence.contains(words)).count()
+fn count_sentences_with(sentences: &[String], words: &str) -> usize {
+    sentences.iter().filter(|sentence| sentence.contains(words)).count()
 }
 
 #[test]
@@ -30,7 +30,7 @@ fn every_case_meets_its_expectations() {
     let names: Vec<_> = fs::read_dir(FOLDER).unwrap().map(|it| it.unwrap().file_name()).collect();
     assert!(names.len() >= 20);
     for name in names.iter().map(|name| name.to_str().unwrap()) {
-        let (outcome, _) = play(&case(name));
+        let (outcome, _) = play(&read_case(name));
         assert_eq!(outcome.problems, [], "{name}");
         let breaks_on_purpose =
             ["double-charge-is-a-failure.txt", "two-histories.txt"].contains(&name);
@@ -50,7 +50,11 @@ fn failures_and_recoveries_are_narrated_once_with_their_lasting_damage() {
         ("validation-detects.txt", "Detected: validation finds a syntax error", 1),
     ];
     for (name, words, times) in cases {
-        assert_eq!(count(&play(&case(name)).1, words), times, "{name}: {words}");
+        assert_eq!(
+            count_sentences_with(&play(&read_case(name)).1, words),
+            times,
+            "{name}: {words}"
+        );
     }
 }
 
@@ -59,8 +63,8 @@ fn a_smaller_canary_hurts_fewer_users_but_not_in_proportion() {
     let median = |percent: u64| {
         let hurt = |seed: u64| {
             let setup = format!("seed={seed} step_percent={percent}");
-            let text =
-                case("small-canary-hurts-fewer.txt").replace("seed=100001 step_percent=1", &setup);
+            let text = read_case("small-canary-hurts-fewer.txt")
+                .replace("seed=100001 step_percent=1", &setup);
             play(&text).0.scene().metrics[0].value
         };
         let mut all: Vec<u64> = (1..=15).map(hurt).collect();
@@ -85,8 +89,12 @@ fn the_narration_omits_false_or_redundant_sentences() {
         ("lab checkpoint; 40s fault w1 die; +60s stop", "repeated 2"),
     ];
     for (script, words) in cases {
-        let (outcome, told) = play(script);
-        assert_eq!((outcome.problems, count(&told, words)), (vec![], 0), "{script}");
+        let (outcome, sentences) = play(script);
+        assert_eq!(
+            (outcome.problems, count_sentences_with(&sentences, words)),
+            (vec![], 0),
+            "{script}"
+        );
     }
 }
 
@@ -97,7 +105,7 @@ fn a_client_that_lost_its_disk_counts_its_payments_from_zero() {
 }
 
 #[test]
-fn the_stage_explains_what_looks_like_a_contradiction() {
+fn the_stage_explains_apparent_contradictions() {
     let stage = |lab: &str, scenario: &str, until: &str| {
         let lab = faultline::labs::find(lab).unwrap();
         let mut script: Script = lab.scenario(scenario).unwrap().script.parse().unwrap();

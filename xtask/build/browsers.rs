@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 /// Finds Chromium or Chrome. `CHROMIUM` overrides the search.
 pub fn chromium() -> Option<PathBuf> {
-    find(
+    find_program(
         "CHROMIUM",
         &[
             "chromium",
@@ -23,7 +23,7 @@ pub fn chromium() -> Option<PathBuf> {
 
 /// Finds Chromium's driver. `CHROMEDRIVER` overrides the search.
 pub fn chromedriver() -> Option<PathBuf> {
-    find(
+    find_program(
         "CHROMEDRIVER",
         &[
             "chromedriver",
@@ -36,7 +36,7 @@ pub fn chromedriver() -> Option<PathBuf> {
 
 /// Finds Firefox. `FIREFOX` overrides the search.
 pub fn firefox() -> Option<PathBuf> {
-    find(
+    find_program(
         "FIREFOX",
         &[
             "firefox-esr",
@@ -49,26 +49,26 @@ pub fn firefox() -> Option<PathBuf> {
 
 /// Finds Firefox's driver, in `PATH` or where `cargo xtask test` installed it. `GECKODRIVER` overrides the search.
 pub fn geckodriver() -> Option<PathBuf> {
-    let own = crate::shell::target().join(TOOLS).join("bin/geckodriver");
-    find("GECKODRIVER", &["geckodriver", "firefox.geckodriver", &own.to_string_lossy()])
+    let own = crate::shell::target_dir().join(TOOLS_DIR).join("bin/geckodriver");
+    find_program("GECKODRIVER", &["geckodriver", "firefox.geckodriver", &own.to_string_lossy()])
 }
 
 /// Finds WebKitGTK's driver. `WEBKITDRIVER` overrides the search.
 pub fn webkit_driver() -> Option<PathBuf> {
-    find("WEBKITDRIVER", &["WebKitWebDriver"])
+    find_program("WEBKITDRIVER", &["WebKitWebDriver"])
 }
 
 /// Finds the display server for WebKit, which has no headless mode. `XVFB` overrides the search.
 pub fn xvfb() -> Option<PathBuf> {
-    find("XVFB", &["Xvfb"])
+    find_program("XVFB", &["Xvfb"])
 }
 
 /// The subfolder of the target folder for tools that are built from source.
-pub const TOOLS: &str = "tools";
+pub const TOOLS_DIR: &str = "tools";
 
 /// Returns the path in the environment variable, or else the first of `names` that exists. Relative names are looked up
 /// in `PATH`.
-fn find(variable: &str, names: &[&str]) -> Option<PathBuf> {
+fn find_program(variable: &str, names: &[&str]) -> Option<PathBuf> {
     if let Some(named) = std::env::var_os(variable) {
         return Some(named.into());
     }

@@ -13,7 +13,7 @@ use std::path::PathBuf;
 #[derive(Clone, Debug, PartialEq)]
 pub enum Link {
     /// `rel="css"`: a style sheet, and the bundle that it goes into.
-    Css(PathBuf, Sheet),
+    Css(PathBuf, CssBundle),
     /// `rel="icon"`: the favicon and its MIME type, copied and linked.
     Icon(PathBuf, String),
     /// `rel="copy-file"`: copied, not linked.
@@ -26,7 +26,7 @@ pub enum Link {
 
 /// The two bundles of style sheets, in the order of the cascade.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
-pub enum Sheet {
+pub enum CssBundle {
     /// Links with `data-first`: the styles of the first paint.
     First,
     /// The other styles, which are downloaded with the program.
@@ -60,14 +60,14 @@ pub fn rewrite(html: &str, mut replacement: impl FnMut(&Link) -> String) -> Resu
     let settings = RewriteStrSettings::new().append_element_content_handler(element!(
         "[data-trunk]",
         |element| {
-            element.replace(&replacement(&read(element)?), ContentType::Html);
+            element.replace(&replacement(&parse_link(element)?), ContentType::Html);
             Ok(())
         }
     ));
     rewrite_str(html, settings).map_err(|error| anyhow!("index.html: {error}"))
 }
 
-fn read(element: &Element) -> Result<Link> {
+fn parse_link(element: &Element) -> Result<Link> {
     if element.tag_name() != "link" {
         bail!("<{} data-trunk> is not supported here; use <link data-trunk …>", element.tag_name());
     }
@@ -79,8 +79,8 @@ fn read(element: &Element) -> Result<Link> {
         anyhow::Ok(PathBuf::from(href))
     };
     Ok(match rel.as_str() {
-        "css" if element.has_attribute("data-first") => Link::Css(href()?, Sheet::First),
-        "css" => Link::Css(href()?, Sheet::Rest),
+        "css" if element.has_attribute("data-first") => Link::Css(href()?, CssBundle::First),
+        "css" => Link::Css(href()?, CssBundle::Rest),
         "icon" => Link::Icon(
             href()?,
             element.get_attribute("type").unwrap_or_else(|| "image/svg+xml".into()),
@@ -105,7 +105,7 @@ mod tests {
         let html = r#"<head><link rel="canonical" href="x"><link data-trunk rel="css" href="a/b.css"><link data-trunk rel="rust" data-bin="page"></head>"#;
         assert_eq!(
             links(html).unwrap(),
-            [Link::Css("a/b.css".into(), Sheet::Rest), Link::Rust("page".into())]
+            [Link::Css("a/b.css".into(), CssBundle::Rest), Link::Rust("page".into())]
         );
         let out = rewrite(html, |link| format!("<!--{link:?}-->")).unwrap();
         assert_eq!(
@@ -120,7 +120,7 @@ mod tests {
         let rest = r#"<link data-trunk rel="css" href="b.css">"#;
         let program = r#"<link data-trunk rel="rust" data-bin="page">"#;
         let ordered = links(&[first, rest, program].concat()).unwrap();
-        assert_eq!(ordered[0], Link::Css("a.css".into(), Sheet::First));
+        assert_eq!(ordered[0], Link::Css("a.css".into(), CssBundle::First));
         let error = links(&[rest, first, program].concat()).unwrap_err();
         assert!(error.to_string().contains("`data-first` before the others"), "{error}");
     }

@@ -1,4 +1,5 @@
-//! Build steps shared by `cargo xtask`, the site builder and the browser tests. None of them needs the library.
+//! Build steps shared by `cargo xtask`, the site builder and the browser tests. None of them depends on the `faultline`
+//! library.
 
 pub mod browsers;
 pub mod editor;

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::shell::{cargo, root, run, target};
+use crate::shell::{cargo, root, run, target_dir};
 
 /// Returns the folder of a package that the page contains.
 pub fn dependency(name: &str) -> Result<PathBuf> {
@@ -20,7 +20,7 @@ pub fn dev_dependency(name: &str) -> Result<PathBuf> {
 
 /// Returns a native program from this platform's package of a development tool: `PREFIX-linux-x64/PATH`.
 pub fn program(prefix: &str, path: &str) -> Result<PathBuf> {
-    executable(
+    make_executable(
         dev_dependency(&format!("{prefix}-{}", platform()))?.join(format!("{path}{EXE_SUFFIX}")),
     )
 }
@@ -28,7 +28,7 @@ pub fn program(prefix: &str, path: &str) -> Result<PathBuf> {
 /// Returns esbuild, which bundles the page's JavaScript dependencies.
 pub fn bundler() -> Result<PathBuf> {
     let path = if cfg!(windows) { "esbuild.exe" } else { "bin/esbuild" };
-    executable(dependency(&format!("@esbuild/{}", platform()))?.join(path))
+    make_executable(dependency(&format!("@esbuild/{}", platform()))?.join(path))
 }
 
 /// Returns this platform as package names spell it: `linux-x64`.
@@ -37,7 +37,7 @@ fn platform() -> String {
     format!("{os}-{}", ARCH.replace("x86_64", "x64").replace("aarch64", "arm64"))
 }
 
-fn executable(program: PathBuf) -> Result<PathBuf> {
+fn make_executable(program: PathBuf) -> Result<PathBuf> {
     #[cfg(unix)]
     fs::set_permissions(&program, std::os::unix::fs::PermissionsExt::from_mode(0o755))?;
     Ok(program)
@@ -47,10 +47,10 @@ fn executable(program: PathBuf) -> Result<PathBuf> {
 ///
 /// `xtask/npm` does the work, so Node is not needed.
 fn install(group: &str) -> Result<PathBuf> {
-    let (lock, modules) = (root().join("package-lock.json"), target().join("node_modules"));
+    let (lock, modules) = (root().join("package-lock.json"), target_dir().join("node_modules"));
     let stamp = modules.join(format!(".{group}-lock.json"));
     if fs::read(&stamp).ok() != Some(fs::read(&lock)?) {
-        run(installer("run").arg("--").arg(&lock).arg(target()).arg(group))
+        run(installer_command("run").arg("--").arg(&lock).arg(target_dir()).arg(group))
             .context("the packages of package-lock.json could not be installed")?;
         fs::copy(&lock, stamp)?;
     }
@@ -58,9 +58,9 @@ fn install(group: &str) -> Result<PathBuf> {
 }
 
 /// Returns a Cargo command for `xtask/npm`, which is outside the workspace.
-pub fn installer(subcommand: &str) -> Command {
+pub fn installer_command(subcommand: &str) -> Command {
     let mut command = cargo();
     command.args([subcommand, "--locked", "--manifest-path", "xtask/npm/Cargo.toml"]);
-    command.arg("--target-dir").arg(target().join("npm"));
+    command.arg("--target-dir").arg(target_dir().join("npm"));
     command
 }

@@ -1,27 +1,27 @@
 //! Installs missing tools, or explains how to install them.
 
 use crate::browsers;
-use crate::shell::{cargo, output, run, target};
+use crate::shell::{cargo, output, run, target_dir};
 use anyhow::{Context, Result, bail};
 use std::path::Path;
 use std::process::Command;
 
 /// The page's compilation target.
-pub const WASM: &str = "wasm32-unknown-unknown";
+pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// Ensures that the wasm target is installed.
-pub fn wasm_target() -> Result<()> {
+pub fn ensure_wasm_target() -> Result<()> {
     let sysroot = output(Command::new("rustc").args(["--print", "sysroot"])).context(
         "`rustc` was not found. Install Rust from https://rustup.rs and open a new terminal",
     )?;
-    if Path::new(&sysroot).join("lib/rustlib").join(WASM).join("lib").exists() {
+    if Path::new(&sysroot).join("lib/rustlib").join(WASM_TARGET).join("lib").exists() {
         return Ok(());
     }
-    rustup(&["target", "add", WASM], &format!("the Rust target {WASM}"))
+    rustup(&["target", "add", WASM_TARGET], &format!("the Rust target {WASM_TARGET}"))
 }
 
 /// Ensures that `cargo fmt` and `cargo clippy` are installed.
-pub fn lints() -> Result<()> {
+pub fn ensure_lint_tools() -> Result<()> {
     for (tool, component) in [("rustfmt", "rustfmt"), ("cargo-clippy", "clippy")] {
         if output(Command::new(tool).arg("--version")).is_none() {
             rustup(&["component", "add", component], component)?;
@@ -30,38 +30,39 @@ pub fn lints() -> Result<()> {
     Ok(())
 }
 
-fn rustup(args: &[&str], what: &str) -> Result<()> {
+fn rustup(args: &[&str], component: &str) -> Result<()> {
     if output(Command::new("rustup").arg("--version")).is_none() {
         bail!(
-            "{what} is missing, and so is `rustup`, which would install it.\n\
+            "{component} is missing, and so is `rustup`, which would install it.\n\
              Either install rustup from https://rustup.rs and run this again,\n\
-             or install {what} with the package manager that installed Rust\n\
-             (Debian: libstd-rust-dev-wasm32, rustfmt, rust-clippy; Fedora: rust-std-static-{WASM}, rustfmt, clippy)."
+             or install {component} with the package manager that installed Rust\n\
+             (Debian: libstd-rust-dev-wasm32, rustfmt, rust-clippy; Fedora: rust-std-static-{WASM_TARGET}, rustfmt, clippy)."
         );
     }
     run(Command::new("rustup").args(args))
 }
 
 /// Ensures that Chromium and its driver are installed.
-pub fn chromium() -> Result<()> {
+pub fn ensure_chromium() -> Result<()> {
     let missing = || browsers::chromium().is_none() || browsers::chromedriver().is_none();
     if missing() {
-        apt(&["chromium", "chromium-driver", "fonts-dejavu-core"]).context(CHROMIUM)?;
+        apt_install(&["chromium", "chromium-driver", "fonts-dejavu-core"])
+            .context(CHROMIUM_INSTALL_HELP)?;
     }
     if missing() {
-        bail!(CHROMIUM);
+        bail!(CHROMIUM_INSTALL_HELP);
     }
     Ok(())
 }
 
 /// Ensures that the font DejaVu Sans is installed. Skips the check if `fc-list` is missing.
-pub fn fonts() -> Result<()> {
+pub fn ensure_fonts() -> Result<()> {
     let missing = || {
         let known = output(Command::new("fc-list").args([":", "family"]));
         known.is_some_and(|known| !known.lines().any(|it| it == "DejaVu Sans"))
     };
     if missing() {
-        apt(&["fonts-dejavu-core"])?;
+        apt_install(&["fonts-dejavu-core"])?;
     }
     if missing() {
         bail!(
@@ -72,48 +73,48 @@ pub fn fonts() -> Result<()> {
 }
 
 /// Ensures that WebKit's driver and a display server for it are installed.
-pub fn webkit() -> Result<()> {
+pub fn ensure_webkit() -> Result<()> {
     let missing = || browsers::webkit_driver().is_none() || browsers::xvfb().is_none();
     if missing() {
-        apt(&["webkit2gtk-driver", "xvfb"]).context(WEBKIT)?;
+        apt_install(&["webkit2gtk-driver", "xvfb"]).context(WEBKIT_INSTALL_HELP)?;
     }
     if missing() {
-        bail!(WEBKIT);
+        bail!(WEBKIT_INSTALL_HELP);
     }
     Ok(())
 }
 
-const WEBKIT: &str = "\
+const WEBKIT_INSTALL_HELP: &str = "\
 `--full` also tests in WebKit, which needs Linux with WebKitWebDriver and Xvfb.
   Debian, Ubuntu:   sudo apt-get install -y webkit2gtk-driver xvfb
 If they are elsewhere, set the environment variables WEBKITDRIVER and XVFB.";
 
 /// Ensures that Firefox and its driver are installed.
-pub fn firefox() -> Result<()> {
+pub fn ensure_firefox() -> Result<()> {
     if browsers::firefox().is_none() {
-        apt(&["firefox-esr"]).context(FIREFOX)?;
+        apt_install(&["firefox-esr"]).context(FIREFOX_INSTALL_HELP)?;
     }
     if browsers::firefox().is_none() {
-        bail!(FIREFOX);
+        bail!(FIREFOX_INSTALL_HELP);
     }
     if browsers::geckodriver().is_none() {
         // Debian does not package geckodriver. It only drives tests, so use a debug build, which compiles in half the
         // time.
         run(cargo()
             .args(["install", "geckodriver", "--locked", "--debug", "--root"])
-            .arg(target().join(browsers::TOOLS))
+            .arg(target_dir().join(browsers::TOOLS_DIR))
             .env("CARGO_PROFILE_DEV_DEBUG", "false")
             .env_remove("CARGO_TARGET_DIR"))
-        .context(FIREFOX)?;
+        .context(FIREFOX_INSTALL_HELP)?;
     }
     if browsers::geckodriver().is_none() {
-        bail!(FIREFOX);
+        bail!(FIREFOX_INSTALL_HELP);
     }
     Ok(())
 }
 
 /// Installs packages if running as root on a Debian-based system, and otherwise does nothing.
-fn apt(packages: &[&str]) -> Result<()> {
+fn apt_install(packages: &[&str]) -> Result<()> {
     let apt = output(Command::new("apt-get").arg("--version")).is_some();
     let root = output(Command::new("id").arg("-u")).as_deref() == Some("0");
     if apt && root {
@@ -127,7 +128,7 @@ fn apt(packages: &[&str]) -> Result<()> {
 }
 
 /// Instructions for installing Chromium manually.
-const CHROMIUM: &str = "\
+const CHROMIUM_INSTALL_HELP: &str = "\
 the browser tests need Chromium or Chrome, and the chromedriver of the same version.
   Debian:   sudo apt-get update && sudo apt-get install -y chromium chromium-driver
   Ubuntu:   sudo snap install chromium   (chromedriver comes with it, as chromium.chromedriver)
@@ -138,7 +139,7 @@ If they are elsewhere, set the environment variables CHROMIUM and CHROMEDRIVER.
 `cargo xtask test --quick` runs everything that needs no browser.";
 
 /// Instructions for installing Firefox manually.
-const FIREFOX: &str = "\
+const FIREFOX_INSTALL_HELP: &str = "\
 the browser tests need Firefox and geckodriver as well.
   Debian:   sudo apt-get update && sudo apt-get install -y firefox-esr
   Ubuntu:   sudo snap install firefox   (geckodriver comes with it, as firefox.geckodriver)

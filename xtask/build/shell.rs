@@ -10,7 +10,7 @@ pub fn root() -> &'static Path {
 }
 
 /// Returns Cargo's target folder.
-pub fn target() -> PathBuf {
+pub fn target_dir() -> PathBuf {
     root().join(std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
 }
 
@@ -30,7 +30,7 @@ pub fn cargo() -> Command {
 
 /// Prints a command and runs it with inherited output. Returns an error if it fails.
 pub fn run(command: &mut Command) -> Result<()> {
-    let shown = show(command);
+    let shown = format_command(command);
     eprintln!("$ {shown}");
     let status = command.status().with_context(|| format!("could not start `{shown}`"))?;
     if !status.success() {
@@ -56,7 +56,7 @@ pub fn exit_code(result: Result<()>) -> ExitCode {
     }
 }
 
-fn show(command: &Command) -> String {
+fn format_command(command: &Command) -> String {
     let program = Path::new(command.get_program());
     let mut words = vec![program.file_stem().unwrap_or(program.as_os_str()).to_string_lossy()];
     words.extend(command.get_args().map(|arg| arg.to_string_lossy()));

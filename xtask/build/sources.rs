@@ -15,31 +15,31 @@ use crate::{page, shell};
 const CONTEXT_LINES: usize = 28;
 
 /// Returns the ids of all labs, sorted.
-pub fn labs() -> Result<Vec<String>> {
+pub fn lab_ids() -> Result<Vec<String>> {
     let folder = shell::root().join("src/labs");
     let is_crate = |lab: &String| folder.join(lab).join("Cargo.toml").exists();
-    Ok(page::files(&folder)?.into_iter().filter(is_crate).collect())
+    Ok(page::file_names(&folder)?.into_iter().filter(is_crate).collect())
 }
 
 /// Returns the name of a lab's file, as the page requests it.
-pub fn file(lab: &str) -> String {
+pub fn file_name(lab: &str) -> String {
     format!("{lab}.rs.txt")
 }
 
 /// Writes the files of these labs into the folder of the program.
 pub fn write(labs: &[String], program: &Path) -> Result<()> {
-    labs.iter().try_for_each(|lab| Ok(fs::write(program.join(file(lab)), text(lab)?)?))
+    labs.iter().try_for_each(|lab| Ok(fs::write(program.join(file_name(lab)), file_content(lab)?)?))
 }
 
 /// Returns the content of a lab's file.
-pub fn text(lab: &str) -> Result<String> {
+pub fn file_content(lab: &str) -> Result<String> {
     let (own, kit) = (Path::new("src/labs").join(lab), Path::new("src/kit"));
     let mut files = Vec::new();
-    read(&own, &mut files)?;
+    collect_files(&own, &mut files)?;
     let lib = fs::read_to_string(shell::root().join(&own).join("lib.rs"))?;
-    for module in page::files(&shell::root().join(kit))? {
+    for module in page::file_names(&shell::root().join(kit))? {
         if lib.contains(&format!("{module}::RULES")) {
-            read(&kit.join(module), &mut files)?;
+            collect_files(&kit.join(module), &mut files)?;
         }
     }
     let (code, books): (Vec<_>, Vec<_>) = files.into_iter().partition(|(path, _)| is_rust(path));
@@ -52,7 +52,7 @@ pub fn text(lab: &str) -> Result<String> {
         for rule in Rulebook::parse(book).map_err(invalid)?.rules {
             let variant =
                 variant_name(book, &rule.name).with_context(|| path.display().to_string())?;
-            let source = find(&rule.name, &variant, [&near, &code]);
+            let source = find_handler(&rule.name, &variant, [&near, &code]);
             found.push(source.with_context(|| format!("{lab}: no handler fires {}", rule.name))?);
         }
     }
@@ -64,12 +64,12 @@ fn is_rust(path: &Path) -> bool {
 }
 
 /// Reads the Rust files and the rule files under a folder. All paths are relative to the repository.
-fn read(folder: &Path, files: &mut Vec<(PathBuf, String)>) -> Result<()> {
-    for name in page::files(&shell::root().join(folder))? {
+fn collect_files(folder: &Path, files: &mut Vec<(PathBuf, String)>) -> Result<()> {
+    for name in page::file_names(&shell::root().join(folder))? {
         let path = folder.join(&name);
         let absolute = shell::root().join(&path);
         if absolute.is_dir() {
-            read(&path, files)?;
+            collect_files(&path, files)?;
         } else if is_rust(&path) || name == "rules.txt" || name == "extensions.txt" {
             files.push((path, fs::read_to_string(absolute)?));
         }
@@ -77,8 +77,8 @@ fn read(folder: &Path, files: &mut Vec<(PathBuf, String)>) -> Result<()> {
     Ok(())
 }
 
-/// Returns whether a file only names, lists or checks the rules.
-fn only_names(path: &Path) -> bool {
+/// Returns whether a file only declares, lists or tests the rules, and so contains no handler that fires one.
+fn only_declares_rules(path: &Path) -> bool {
     let names = ["rules", "rule", "spec", "tests", "variants", "scenarios"];
     path.iter().any(|part| {
         let stem = Path::new(part).file_stem().unwrap_or_default().to_string_lossy();
@@ -90,7 +90,7 @@ fn only_names(path: &Path) -> bool {
 ///
 /// A message, timer or flaw often has the same name as a rule, so a path that ends in `Rule::Variant` is preferred in all
 /// groups. Any other `::Variant` is the fallback for an enum that is used under another name.
-fn find(rule: &str, variant: &str, groups: [&[(PathBuf, String)]; 2]) -> Option<Source> {
+fn find_handler(rule: &str, variant: &str, groups: [&[(PathBuf, String)]; 2]) -> Option<Source> {
     [format!("Rule::{variant}"), format!("::{variant}")]
         .iter()
         .find_map(|variant| groups.iter().find_map(|files| first_mention(rule, variant, files)))
@@ -98,10 +98,10 @@ fn find(rule: &str, variant: &str, groups: [&[(PathBuf, String)]; 2]) -> Option<
 
 /// Returns the first function that mentions `variant`, such as `Rule::GrantVote`.
 fn first_mention(rule: &str, variant: &str, files: &[(PathBuf, String)]) -> Option<Source> {
-    files.iter().filter(|(path, _)| !only_names(path)).find_map(|(path, text)| {
+    files.iter().filter(|(path, _)| !only_declares_rules(path)).find_map(|(path, text)| {
         let lines: Vec<&str> = text.lines().collect();
-        let at = lines.iter().position(|line| names(line, variant))?;
-        let (start, end) = function(&lines, at)?;
+        let at = lines.iter().position(|line| mentions_variant(line, variant))?;
+        let (start, end) = enclosing_function(&lines, at)?;
         // For a long function, show only the lines around the rule.
         let (start, end) = match end - start > 2 * CONTEXT_LINES {
             true => (start.max(at.saturating_sub(CONTEXT_LINES)), end.min(at + CONTEXT_LINES)),
@@ -110,7 +110,7 @@ fn first_mention(rule: &str, variant: &str, files: &[(PathBuf, String)]) -> Opti
         let shown = &lines[start..end];
         let indent = shown.iter().filter(|line| !line.trim().is_empty());
         let indent = indent.map(|line| line.len() - line.trim_start().len()).min().unwrap_or(0);
-        let marks = (0..shown.len()).filter(|&line| names(shown[line], variant));
+        let marks = (0..shown.len()).filter(|&line| mentions_variant(shown[line], variant));
         Some(Source {
             rule: rule.to_string(),
             at: format!("{}:{}", path.display(), start + 1),
@@ -121,14 +121,14 @@ fn first_mention(rule: &str, variant: &str, files: &[(PathBuf, String)]) -> Opti
 }
 
 /// Returns whether a line mentions the variant, and not just a longer name that starts with it.
-fn names(line: &str, variant: &str) -> bool {
+fn mentions_variant(line: &str, variant: &str) -> bool {
     let after = line.match_indices(variant).map(|(place, _)| &line[place + variant.len()..]);
     let mut after = after.map(|rest| rest.chars().next());
     after.any(|next| !next.is_some_and(|next| next.is_alphanumeric() || next == '_'))
 }
 
 /// Returns the line range of the function that contains line `at`, including its doc comment.
-fn function(lines: &[&str], at: usize) -> Option<(usize, usize)> {
+fn enclosing_function(lines: &[&str], at: usize) -> Option<(usize, usize)> {
     let is_fn = |line: &&str| {
         let words = line.trim_start();
         words.find("fn ").is_some_and(|place| {
@@ -158,7 +158,8 @@ mod tests {
             file("storage.rs", "fire(JobRule::Store);"),
         ];
         let at = |near: usize, all: usize| {
-            find("job_store", "Store", [&files[..near], &files[..all]]).map(|source| source.at)
+            find_handler("job_store", "Store", [&files[..near], &files[..all]])
+                .map(|source| source.at)
         };
         assert_eq!(at(2, 2).as_deref(), Some("storage.rs:1"));
         assert_eq!(at(1, 2).as_deref(), Some("storage.rs:1"));
@@ -169,8 +170,8 @@ mod tests {
     fn a_function_spans_from_its_comment_to_its_closing_brace() {
         let text = "/// a\nfn a() {\n    x\n}\n\n/// b\n/// b\nfn b() {\n    Rule::B;\n}\n";
         let lines: Vec<&str> = text.lines().collect();
-        assert_eq!(function(&lines, 8), Some((5, 10)));
-        assert!(names("cx.fire(Rule::GrantVote, ||", "::GrantVote"));
-        assert!(!names("cx.fire(Rule::GrantVoteLate, ||", "::GrantVote"));
+        assert_eq!(enclosing_function(&lines, 8), Some((5, 10)));
+        assert!(mentions_variant("cx.fire(Rule::GrantVote, ||", "::GrantVote"));
+        assert!(!mentions_variant("cx.fire(Rule::GrantVoteLate, ||", "::GrantVote"));
     }
 }

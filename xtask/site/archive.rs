@@ -16,10 +16,11 @@ pub fn write() -> Result<()> {
         .context("the sources are listed with `git ls-files`: run this in a git checkout")?;
     // The checkout's Cargo configuration would leave the page out of the installed program.
     let sources = tracked.split_terminator('\0').filter(|file| !file.starts_with(".cargo/"));
-    let site =
-        sizes::files(&page::dist())?.into_iter().filter(|file| !sizes::is(file, &["br", "gz"]));
+    let site = sizes::files(&page::dist())?
+        .into_iter()
+        .filter(|file| !sizes::has_extension(file, &["br", "gz"]));
 
-    let folder = shell::target().join("package");
+    let folder = shell::target_dir().join("package");
     fs::create_dir_all(&folder)?;
     let path = folder.join(format!("{name}.crate"));
     let mut archive =

@@ -23,17 +23,17 @@ use std::fs;
 use std::path::Path;
 
 use faultline_build::page;
-use faultline_build::site_url::Site;
+use faultline_build::site_url::SiteUrl;
 
 /// The folder of the landing pages in the built site.
 pub const FOLDER: &str = "lab";
 
 /// Approximate maximum and minimum number of messages in a poster.
-const MESSAGES: (usize, usize) = (40, 5);
+const POSTER_MESSAGES_RANGE: (usize, usize) = (40, 5);
 
 /// Maximum size of a poster, in uncompressed bytes. It must load before anything else, so the poster of a busy lab
 /// shows fewer messages.
-const POSTER_MAX: usize = 20_000;
+const POSTER_MAX_BYTES: usize = 20_000;
 
 /// Maximum number of steps of a scenario that are run for a poster.
 const STEPS_MAX: u64 = 100_000;
@@ -42,23 +42,23 @@ const STEPS_MAX: u64 = 100_000;
 const NODES_MAX: usize = 12;
 
 /// Width and height of a preview, in pixels. Sites show this size without cropping.
-const PREVIEW: (u32, u32) = (1200, 630);
+const PREVIEW_SIZE: (u32, u32) = (1200, 630);
 
 /// The script that redirects from a landing page.
-pub const SCRIPT: &str = "stub.js";
+pub const REDIRECT_SCRIPT: &str = "stub.js";
 
 /// Writes all landing pages into the built site.
-pub fn write(dist: &Path, site: Option<&Site>) -> Result<()> {
-    fs::write(dist.join(SCRIPT), page::asset(SCRIPT)?)?;
-    let fonts = fonts();
+pub fn write(dist: &Path, site: Option<&SiteUrl>) -> Result<()> {
+    fs::write(dist.join(REDIRECT_SCRIPT), page::asset(REDIRECT_SCRIPT)?)?;
+    let fonts = render_options();
     for lab in labs::ALL {
         let folder = dist.join(FOLDER).join(lab.id);
         fs::create_dir_all(&folder)?;
         let poster = poster(lab).with_context(|| format!("no poster of {}", lab.title))?;
-        fs::write(folder.join("preview.png"), png(&preview(lab)?, &fonts)?)?;
+        fs::write(folder.join("preview.png"), render_png(&preview(lab)?, &fonts)?)?;
         fs::write(folder.join("poster.svg"), poster)?;
         let place = format!("{FOLDER}/{}/", lab.id);
-        fs::write(folder.join("index.html"), named(&html(lab), &place, site)?)?;
+        fs::write(folder.join("index.html"), with_canonical_url(&html(lab), &place, site)?)?;
     }
     Ok(())
 }
@@ -72,8 +72,8 @@ fn poster(lab: &'static Lab) -> Result<String> {
         session.seek_time(Time::ZERO);
         if session.scene().nodes.len() <= NODES_MAX {
             session.follow_script(STEPS_MAX);
-            let poster = drawn(&mut session, &format!("{}: {}", lab.title, scenario.title));
-            if poster.len() <= POSTER_MAX {
+            let poster = render_poster(&mut session, &format!("{}: {}", lab.title, scenario.title));
+            if poster.len() <= POSTER_MAX_BYTES {
                 return Ok(poster);
             }
         }
@@ -83,14 +83,14 @@ fn poster(lab: &'static Lab) -> Result<String> {
     )
 }
 
-fn drawn(session: &mut Session, title: &str) -> String {
+fn render_poster(session: &mut Session, title: &str) -> String {
     let steps = session.steps(0..session.position());
-    let (mut messages, least) = MESSAGES;
+    let (mut messages, least) = POSTER_MESSAGES_RANGE;
     loop {
         let (from, to) = svg::key_interval(&steps, messages);
         let poster =
             svg::diagram(session, &DiagramOptions { title: title.into(), from, to, blank: false });
-        if poster.len() <= POSTER_MAX || messages <= least {
+        if poster.len() <= POSTER_MAX_BYTES || messages <= least {
             return poster;
         }
         messages = messages * 2 / 3;
@@ -98,7 +98,7 @@ fn drawn(session: &mut Session, title: &str) -> String {
 }
 
 /// Returns rendering options with the fonts for previews.
-fn fonts() -> usvg::Options<'static> {
+fn render_options() -> usvg::Options<'static> {
     let mut options = usvg::Options::default();
     let fonts = options.fontdb_mut();
     fonts.load_font_data(dejavu::sans_condensed::regular().to_vec());
@@ -109,7 +109,7 @@ fn fonts() -> usvg::Options<'static> {
 
 /// Returns a preview as SVG: the lab's title above its headline and stage at a key moment.
 fn preview(lab: &Lab) -> Result<String> {
-    let (width, height) = PREVIEW;
+    let (width, height) = PREVIEW_SIZE;
     let slide = key_moment(lab)?;
     let stage = slides::stage_elements(slide.scene(), f64::from(width) - 96.0, 440.0);
     let sentence = &slide.headline().text;
@@ -122,12 +122,12 @@ fn preview(lab: &Lab) -> Result<String> {
 <text x="56" y="124" font-size="{size:.0}" font-weight="700">{}</text>
 <g transform="translate(48 160)">{stage}</g>
 </svg>"##,
-        escaped(lab.title),
-        escaped(sentence),
+        escape_html(lab.title),
+        escape_html(sentence),
     ))
 }
 
-/// Returns the first moment at which the lab's first scenario makes its point, or else its last change.
+/// Returns the first slide of the lab's first scenario whose headline has the priority `Point`, or else the last slide.
 fn key_moment(lab: &Lab) -> Result<Slide> {
     let script = lab.scenarios.first().context("a lab has scenarios")?.script.parse()?;
     let (slides, _) = slides::series(&script, Moments::Sentences)?;
@@ -135,18 +135,18 @@ fn key_moment(lab: &Lab) -> Result<Slide> {
     point.or(slides.last()).cloned().context("a series has a beginning")
 }
 
-fn png(preview: &str, fonts: &usvg::Options) -> Result<Vec<u8>> {
+fn render_png(preview: &str, fonts: &usvg::Options) -> Result<Vec<u8>> {
     let tree = usvg::Tree::from_str(preview, fonts)?;
     let mut picture =
-        tiny_skia::Pixmap::new(PREVIEW.0, PREVIEW.1).context("a preview has a size")?;
+        tiny_skia::Pixmap::new(PREVIEW_SIZE.0, PREVIEW_SIZE.1).context("a preview has a size")?;
     resvg::render(&tree, tiny_skia::Transform::default(), &mut picture.as_mut());
     picture.encode_png().map_err(|error| anyhow!("the preview: {error}"))
 }
 
 fn html(lab: &Lab) -> String {
-    let (title, summary, id) = (escaped(lab.title), escaped(lab.summary), lab.id);
+    let (title, summary, id) = (escape_html(lab.title), escape_html(lab.summary), lab.id);
     let item = |name: &str, text: &str| {
-        format!("      <li><strong>{}</strong> {}</li>\n", escaped(name), escaped(text))
+        format!("      <li><strong>{}</strong> {}</li>\n", escape_html(name), escape_html(text))
     };
     let stories: String =
         lab.scenarios.iter().map(|scenario| item(scenario.title, scenario.shows)).collect();
@@ -170,7 +170,7 @@ fn html(lab: &Lab) -> String {
     <meta property="og:description" content="{summary}">
     <meta property="og:image" content="preview.png">
     <meta name="twitter:card" content="summary_large_image">
-    <script src="../../{SCRIPT}" data-lab="{id}"></script>
+    <script src="../../{REDIRECT_SCRIPT}" data-lab="{id}"></script>
     <link rel="icon" href="../../favicon.svg" type="image/svg+xml">
   </head>
   <body>
@@ -195,9 +195,9 @@ fn html(lab: &Lab) -> String {
 
 /// Adds a page's canonical URL and makes its image URL absolute, because many link previews need that. Without a site
 /// URL, returns the page unchanged.
-pub fn named(html: &str, place: &str, site: Option<&Site>) -> Result<String> {
-    let Some(Site(site)) = site else { return Ok(html.to_owned()) };
-    let page = format!("{site}{place}");
+pub fn with_canonical_url(html: &str, path: &str, site: Option<&SiteUrl>) -> Result<String> {
+    let Some(SiteUrl(site)) = site else { return Ok(html.to_owned()) };
+    let page = format!("{site}{path}");
     let picture = element!("meta[property='og:image']", |image| {
         let file = image.get_attribute("content").unwrap_or_default();
         image.set_attribute("content", &format!("{page}{file}"))?;
@@ -208,10 +208,10 @@ pub fn named(html: &str, place: &str, site: Option<&Site>) -> Result<String> {
         Ok(())
     });
     let settings = RewriteStrSettings::new().append_element_content_handler(picture);
-    rewrite_str(html, settings).map_err(|error| anyhow!("{place}: {error}"))
+    rewrite_str(html, settings).map_err(|error| anyhow!("{path}: {error}"))
 }
 
-fn escaped(text: &str) -> String {
+fn escape_html(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;").replace('`', "")
 }
 
@@ -238,15 +238,17 @@ mod tests {
             assert!(seen[0].starts_with(lab.title), "{seen:?}");
             assert_eq!(seen[1], lab.id);
             assert_eq!(seen[2], format!("../../#/lab/{}", lab.id));
-            assert!(html(lab).contains(&escaped(lab.scenarios[0].title)));
+            assert!(html(lab).contains(&escape_html(lab.scenarios[0].title)));
             assert!(!html(lab).contains("<script>"), "{}: a policy forbids scripts inside", lab.id);
         }
     }
 
     #[test]
     fn with_a_site_url_the_preview_image_url_is_absolute() {
-        let site: Site = "https://example.org/labs".parse().unwrap();
-        let page = named(&html(labs::find("bully").unwrap()), "lab/bully/", Some(&site)).unwrap();
+        let site: SiteUrl = "https://example.org/labs".parse().unwrap();
+        let page =
+            with_canonical_url(&html(labs::find("bully").unwrap()), "lab/bully/", Some(&site))
+                .unwrap();
         for name in [
             "property=\"og:image\" content=\"https://example.org/labs/lab/bully/preview.png\"",
             "property=\"og:url\" content=\"https://example.org/labs/lab/bully/\"",
@@ -254,15 +256,15 @@ mod tests {
         ] {
             assert!(page.contains(name), "{name}: {page}");
         }
-        assert_eq!(named("<p>", "", None).unwrap(), "<p>");
+        assert_eq!(with_canonical_url("<p>", "", None).unwrap(), "<p>");
         for wrong in ["example.org", "https://", "https:///x", "https://x/?a", "ftp://x/"] {
-            assert!(wrong.parse::<Site>().is_err(), "{wrong}");
+            assert!(wrong.parse::<SiteUrl>().is_err(), "{wrong}");
         }
     }
 
     #[test]
     fn every_lab_has_a_poster_and_a_preview_that_fit_into_an_embed() {
-        let fonts = fonts();
+        let fonts = render_options();
         for lab in labs::ALL {
             let poster = poster(lab).unwrap();
             let mut packed = Vec::new();
@@ -274,7 +276,8 @@ mod tests {
                 panic!("{}: a preview has two lines and a stage", lab.id);
             };
             for part in [title, sentence, stage].map(usvg::Node::abs_bounding_box) {
-                let fits = part.right() <= PREVIEW.0 as f32 && part.bottom() <= PREVIEW.1 as f32;
+                let fits =
+                    part.right() <= PREVIEW_SIZE.0 as f32 && part.bottom() <= PREVIEW_SIZE.1 as f32;
                 assert!(fits && part.width() > 100.0, "{}: {part:?}", lab.id);
             }
         }

@@ -5,15 +5,15 @@
 mod archive;
 mod landing_pages;
 mod offline;
-mod single;
+mod single_file;
 mod sizes;
 mod split;
 mod stills;
 
 use anyhow::{Context, Result, ensure};
 use clap::Parser;
-use faultline_build::page::{self, BOOT, Bindgen, Profile, WORKER};
-use faultline_build::site_url::Site;
+use faultline_build::page::{self, BOOT_SCRIPT, Bindgen, Profile, SERVICE_WORKER_SCRIPT};
+use faultline_build::site_url::SiteUrl;
 use faultline_build::{esbuild, shell, sources};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -29,7 +29,7 @@ enum Task {
         #[arg(long)]
         whole: bool,
         #[arg(long)]
-        site: Option<Site>,
+        site: Option<SiteUrl>,
         #[arg(long)]
         out: Option<PathBuf>,
     },
@@ -43,25 +43,26 @@ fn main() -> ExitCode {
         Task::Build { dev, whole, site, out } => {
             let profile = match (dev, whole) {
                 (true, _) => Profile::Quick,
-                (false, true) => Profile::Whole,
+                (false, true) => Profile::Unsplit,
                 (false, false) => Profile::Split,
             };
             build(profile, site.as_ref(), &out.unwrap_or_else(page::dist))
         }
-        Task::Single => single::write(&page::dist()),
+        Task::Single => single_file::write(&page::dist()),
         Task::Archive => archive::write(),
         Task::CompleteTrunk => complete_trunk(),
     })
 }
 
 /// Builds the site into `dist`. A build that fails leaves the previous site as it was.
-fn build(profile: Profile, site: Option<&Site>, dist: &Path) -> Result<()> {
+fn build(profile: Profile, site: Option<&SiteUrl>, dist: &Path) -> Result<()> {
     let started = Instant::now();
     let is_replaceable = |files: Vec<String>| {
-        files.iter().all(|file| file == single::FILE) || files.iter().any(|file| file == WORKER)
+        files.iter().all(|file| file == single_file::FILE)
+            || files.iter().any(|file| file == SERVICE_WORKER_SCRIPT)
     };
     ensure!(
-        page::files(dist).map_or(true, is_replaceable),
+        page::file_names(dist).map_or(true, is_replaceable),
         "{} is not a built page: name another folder",
         dist.display()
     );
@@ -70,10 +71,12 @@ fn build(profile: Profile, site: Option<&Site>, dist: &Path) -> Result<()> {
     let new = dist.with_extension("new");
     let manifest = format!("<link rel=\"manifest\" href=\"{}\">", offline::MANIFEST);
     let mut parts = Vec::new();
-    let program = page::assemble(&new, &sources::labs()?, &manifest, |out| {
+    let program = page::assemble(&new, &sources::lab_ids()?, &manifest, |out| {
         match profile {
             Profile::Split => parts = split::write(&wasm, out)?,
-            Profile::Whole | Profile::Quick => page::bind(&mut Bindgen::new(), &wasm, out)?,
+            Profile::Unsplit | Profile::Quick => {
+                page::generate_bindings(&mut Bindgen::new(), &wasm, out)?
+            }
         }
         let modules = page::MODULES.map(|file| out.join(file));
         modules.iter().filter(|file| file.exists()).try_for_each(|file| esbuild::minify(file))?;
@@ -81,16 +84,16 @@ fn build(profile: Profile, site: Option<&Site>, dist: &Path) -> Result<()> {
     })?;
     let index = new.join("index.html");
     let html = stills::with_front_page(&fs::read_to_string(&index)?)?;
-    fs::write(&index, landing_pages::named(&html, "", site)?)?;
+    fs::write(&index, landing_pages::with_canonical_url(&html, "", site)?)?;
     landing_pages::write(&new, site)?;
     offline::write(&new, &program)?;
     if profile != Profile::Quick {
-        single::write(&new)?;
+        single_file::write(&new)?;
         eprintln!("compressing");
         sizes::compress(&new)?;
         sizes::report(&new, &program, &parts)?;
     }
-    page::remove(dist)?;
+    page::remove_folder(dist)?;
     fs::rename(&new, dist)?;
     eprintln!("built {} in {:.1} s", dist.display(), started.elapsed().as_secs_f64());
     Ok(())
@@ -100,16 +103,16 @@ fn build(profile: Profile, site: Option<&Site>, dist: &Path) -> Result<()> {
 fn complete_trunk() -> Result<()> {
     let folder = std::env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
     let folder = folder.context("TRUNK_STAGING_DIR is not set: only Trunk runs this command")?;
-    fs::write(folder.join(BOOT), page::boot_script()?)?;
+    fs::write(folder.join(BOOT_SCRIPT), page::boot_script()?)?;
     // Without a list of files the service worker caches nothing.
-    for script in [page::JOBS, WORKER] {
+    for script in [page::JOB_WORKER_SCRIPT, SERVICE_WORKER_SCRIPT] {
         fs::write(folder.join(script), page::asset(script)?)?;
     }
     faultline_build::font::write(&folder)?;
     faultline_build::editor::write(&folder)?;
     offline::write_manifest(&folder)?;
     landing_pages::write(&folder, None)?;
-    sources::write(&sources::labs()?, &folder)
+    sources::write(&sources::lab_ids()?, &folder)
 }
 
 #[cfg(test)]
@@ -120,7 +123,7 @@ mod tests {
     #[test]
     fn the_source_of_every_rule_of_every_lab_is_found() {
         for lab in faultline::labs::ALL {
-            let found = faultline::play::sources::parse(&sources::text(lab.id).unwrap());
+            let found = faultline::play::sources::parse(&sources::file_content(lab.id).unwrap());
             let rules: BTreeSet<_> = lab.rulebook().rules.into_iter().map(|it| it.name).collect();
             assert_eq!(found.iter().map(|it| it.rule.clone()).collect::<BTreeSet<_>>(), rules);
             for source in found {

@@ -13,25 +13,28 @@ use std::path::Path;
 
 use crate::landing_pages;
 use faultline::labs::{self, Lab};
-use faultline_build::page::{self, WORKER};
+use faultline_build::page::{self, SERVICE_WORKER_SCRIPT};
 use faultline_build::shell;
 
 /// The web app manifest.
 pub const MANIFEST: &str = "manifest.webmanifest";
 
 /// The icon sizes that browsers require for installation, in pixels.
-const ICONS: [u32; 2] = [192, 512];
+const ICON_SIZES: [u32; 2] = [192, 512];
 
 /// Returns the icons' file names.
-pub fn icons() -> impl Iterator<Item = String> {
-    ICONS.into_iter().map(|size| format!("icon-{size}.png"))
+pub fn icon_names() -> impl Iterator<Item = String> {
+    ICON_SIZES.into_iter().map(|size| format!("icon-{size}.png"))
 }
 
 /// Writes the service worker, manifest and icons into the built site. `program` is the folder of its program.
 pub fn write(dist: &Path, program: &str) -> Result<()> {
     write_manifest(dist)?;
-    let script = fs::read_to_string(shell::root().join("assets").join(WORKER))?;
-    Ok(fs::write(dist.join(WORKER), filled(&script, &cached_files(dist, program)?)?)?)
+    let script = fs::read_to_string(shell::root().join("assets").join(SERVICE_WORKER_SCRIPT))?;
+    Ok(fs::write(
+        dist.join(SERVICE_WORKER_SCRIPT),
+        with_file_lists(&script, &cached_files(dist, program)?)?,
+    )?)
 }
 
 /// Writes only the manifest and its icons.
@@ -39,21 +42,26 @@ pub fn write_manifest(dist: &Path) -> Result<()> {
     let assets = shell::root().join("assets");
     fs::copy(assets.join(MANIFEST), dist.join(MANIFEST))?;
     let icon = fs::read_to_string(assets.join("favicon.svg"))?;
-    for (name, size) in icons().zip(ICONS) {
-        fs::write(dist.join(name), pixels(&icon, size)?)?;
+    for (name, size) in icon_names().zip(ICON_SIZES) {
+        fs::write(dist.join(name), render_png(&icon, size)?)?;
     }
     Ok(())
 }
 
 /// Content hashes by file name.
-type Files = BTreeMap<String, String>;
+type FileHashes = BTreeMap<String, String>;
 
 /// Returns the files that are cached in advance, and those that are cached only on first use.
-fn cached_files(dist: &Path, program: &str) -> Result<(Files, Files)> {
-    let mut files =
-        vec!["index.html".to_owned(), "favicon.svg".to_owned(), landing_pages::SCRIPT.to_owned()];
-    files.extend(page::files(&dist.join(program))?.iter().map(|file| format!("{program}/{file}")));
-    for lab in page::files(&dist.join(landing_pages::FOLDER))? {
+fn cached_files(dist: &Path, program: &str) -> Result<(FileHashes, FileHashes)> {
+    let mut files = vec![
+        "index.html".to_owned(),
+        "favicon.svg".to_owned(),
+        landing_pages::REDIRECT_SCRIPT.to_owned(),
+    ];
+    files.extend(
+        page::file_names(&dist.join(program))?.iter().map(|file| format!("{program}/{file}")),
+    );
+    for lab in page::file_names(&dist.join(landing_pages::FOLDER))? {
         files.push(format!("{}/{lab}/index.html", landing_pages::FOLDER));
     }
     let hashed = files.into_iter().map(|file| {
@@ -62,7 +70,7 @@ fn cached_files(dist: &Path, program: &str) -> Result<(Files, Files)> {
         let hash = format!("sha256-{}", STANDARD.encode(Sha256::digest(content)));
         Ok((file, hash))
     });
-    let files: Files = hashed.collect::<Result<_>>()?;
+    let files: FileHashes = hashed.collect::<Result<_>>()?;
     Ok(files.into_iter().partition(|(file, _)| !has_interpreter(file)))
 }
 
@@ -78,7 +86,7 @@ fn has_interpreter(file: &str) -> bool {
 }
 
 /// Returns `assets/sw.js` with this build's file lists filled in.
-fn filled(script: &str, (files, large): &(Files, Files)) -> Result<String> {
+fn with_file_lists(script: &str, (files, large): &(FileHashes, FileHashes)) -> Result<String> {
     let list = serde_json::to_string(&(files, large))?;
     let build = format!("{:x}", Sha256::digest(&list));
     let constants = [
@@ -86,11 +94,11 @@ fn filled(script: &str, (files, large): &(Files, Files)) -> Result<String> {
         ("const files = {};", json!(files)),
         ("const large = {};", json!(large)),
     ];
-    page::fill_in(WORKER, script, &constants)
+    page::fill_in_constants(SERVICE_WORKER_SCRIPT, script, &constants)
 }
 
 /// Renders a square SVG as a PNG.
-fn pixels(svg: &str, size: u32) -> Result<Vec<u8>> {
+fn render_png(svg: &str, size: u32) -> Result<Vec<u8>> {
     let tree = usvg::Tree::from_str(svg, &usvg::Options::default())?;
     let mut picture = tiny_skia::Pixmap::new(size, size).context("an icon has a size")?;
     let scale = size as f32 / tree.size().width();
@@ -107,7 +115,7 @@ mod tests {
         let script = "const build = \"\";\nconst files = {};\nconst large = {};\n";
         let build = |hash: &str| {
             let files = BTreeMap::from([("index.html".to_owned(), hash.to_owned())]);
-            filled(script, &(files, BTreeMap::new())).unwrap()
+            with_file_lists(script, &(files, BTreeMap::new())).unwrap()
         };
         assert_eq!(build("one"), build("one"));
         let first = |text: &str| text.lines().next().unwrap().to_owned();
@@ -128,16 +136,16 @@ mod tests {
     }
 
     #[test]
-    fn the_package_for_node_has_the_version_of_this_build() {
+    fn the_npm_package_has_the_crate_version() {
         let text = fs::read_to_string(shell::root().join("assets/package.json")).unwrap();
         let package: serde_json::Value = serde_json::from_str(&text).unwrap();
         assert_eq!(package["version"], env!("CARGO_PKG_VERSION"));
     }
 
     #[test]
-    fn every_icon_of_the_manifest_is_there() {
+    fn the_manifest_lists_exactly_the_built_icons() {
         let manifest = manifest();
-        let icons: Vec<_> = icons().chain(["favicon.svg".to_owned()]).collect();
+        let icons: Vec<_> = icon_names().chain(["favicon.svg".to_owned()]).collect();
         let listed = manifest["icons"].as_array().unwrap().iter().map(|icon| icon["src"].clone());
         assert_eq!(listed.collect::<Vec<_>>(), icons);
     }

@@ -1,6 +1,6 @@
 //! Compresses the built site and prints its sizes.
 
-use crate::{landing_pages, single, stills};
+use crate::{landing_pages, single_file, stills};
 use anyhow::{Context, Result};
 use faultline::labs;
 use faultline_build::{editor, font, page};
@@ -10,20 +10,23 @@ use std::path::{Path, PathBuf};
 use std::thread;
 
 /// The budget for a first visit to a lab, in bytes after brotli. A browser test fails above 800 kB.
-const LAB: u64 = 700_000;
+const LAB_BUDGET_BYTES: u64 = 700_000;
 
 /// Additional budget for the Python interpreter and its editor, in bytes.
-const INTERPRETER: u64 = 1_600_000;
+const INTERPRETER_BUDGET_BYTES: u64 = 1_600_000;
 
 /// The budget for an embedded lab before it scrolls into view, in bytes.
-const FRAME: u64 = 25_000;
+const FRAME_BUDGET_BYTES: u64 = 25_000;
 
 /// Extensions of files that are already compressed.
-const COMPRESSED: &[&str] = &["br", "gz", "png", "jpg", "webp", "woff2", "zip"];
+const COMPRESSED_EXTENSIONS: &[&str] = &["br", "gz", "png", "jpg", "webp", "woff2", "zip"];
 
 /// Writes a `.br` and a `.gz` beside each file.
 pub fn compress(dist: &Path) -> Result<()> {
-    let files: Vec<_> = files(dist)?.into_iter().filter(|file| !is(file, COMPRESSED)).collect();
+    let files: Vec<_> = files(dist)?
+        .into_iter()
+        .filter(|file| !has_extension(file, COMPRESSED_EXTENSIONS))
+        .collect();
     thread::scope(|scope| {
         let work: Vec<_> = files
             .iter()
@@ -36,7 +39,7 @@ pub fn compress(dist: &Path) -> Result<()> {
 fn brotli(file: &Path) -> Result<()> {
     let (quality, window) = (11, 22);
     let mut out = brotli::CompressorWriter::new(
-        fs::File::create(beside(file, "br"))?,
+        fs::File::create(with_added_extension(file, "br"))?,
         1 << 16,
         quality,
         window,
@@ -48,7 +51,7 @@ fn brotli(file: &Path) -> Result<()> {
 
 fn gzip(file: &Path) -> Result<()> {
     let mut out = flate2::write::GzEncoder::new(
-        fs::File::create(beside(file, "gz"))?,
+        fs::File::create(with_added_extension(file, "gz"))?,
         flate2::Compression::best(),
     );
     out.write_all(&fs::read(file)?)?;
@@ -65,45 +68,47 @@ pub fn report(dist: &Path, program: &str, parts: &[String]) -> Result<()> {
     let page = sizes_of("index.html")?;
     let mut start = page;
     // The rules' sources (`txt`) are downloaded only on demand, and a visit needs only one still (`html`).
-    let own = |file: &&String| !is(file, &["br", "gz", "txt", "html"]);
-    let still = |name: &str| in_program(&stills::file(name));
-    for file in page::files(&dist.join(program))?.iter().filter(own) {
-        row(file, in_program(file)?);
+    let own = |file: &&String| !has_extension(file, &["br", "gz", "txt", "html"]);
+    let still = |name: &str| in_program(&stills::file_name(name));
+    for file in page::file_names(&dist.join(program))?.iter().filter(own) {
+        print_row(file, in_program(file)?);
         let is_part = parts.iter().any(|part| *part == file.trim_end_matches(".wasm"));
         // A lab plays before its font arrives, and only a long job starts a worker.
-        if !is_part && ![editor::FILE, font::FILE, page::JOBS].contains(&file.as_str()) {
+        if !is_part && ![editor::FILE, font::FILE, page::JOB_WORKER_SCRIPT].contains(&file.as_str())
+        {
             start = sum(start, in_program(file)?);
         }
     }
-    row(single::FILE, sizes_of(single::FILE)?);
+    print_row(single_file::FILE, sizes_of(single_file::FILE)?);
     let front = sum(still(stills::FRONT)?, part("front").unwrap_or_default());
-    row("first visit to the catalogue", sum(start, front));
+    print_row("first visit to the catalogue", sum(start, front));
     for lab in parts.iter().filter_map(|part| labs::find(part)) {
         let (panel, budget) = match (lab.designer, lab.program) {
-            (Some(_), _) => (part("design")?, LAB),
-            (None, Some(_)) => {
-                (sum(part("program")?, in_program(&editor::FILE.into())?), LAB + INTERPRETER)
-            }
-            (None, None) => ([0; 3], LAB),
+            (Some(_), _) => (part("design")?, LAB_BUDGET_BYTES),
+            (None, Some(_)) => (
+                sum(part("program")?, in_program(&editor::FILE.into())?),
+                LAB_BUDGET_BYTES + INTERPRETER_BUDGET_BYTES,
+            ),
+            (None, None) => ([0; 3], LAB_BUDGET_BYTES),
         };
         let visit = [still(lab.id)?, part(lab.id)?, panel].into_iter().fold(start, sum);
-        load(&format!("first visit to {}", lab.id), visit, budget);
+        print_row_with_budget(&format!("first visit to {}", lab.id), visit, budget);
     }
     let posters = labs::ALL
         .iter()
         .map(|lab| sizes_of(&format!("{}/{}/poster.svg", landing_pages::FOLDER, lab.id)));
     let posters: Vec<_> = posters.collect::<Result<_>>()?;
     let largest = posters.into_iter().max_by_key(|[.., brotli]| *brotli).unwrap_or_default();
-    let frame = [page::FIRST_STYLES, page::BOOT].map(|file| in_program(&file.to_owned()));
+    let frame = [page::FIRST_STYLES, page::BOOT_SCRIPT].map(|file| in_program(&file.to_owned()));
     let frame =
         frame.into_iter().collect::<Result<Vec<_>>>()?.into_iter().fold(sum(page, largest), sum);
-    load("a frame until it comes into view", frame, FRAME);
+    print_row_with_budget("a frame until it comes into view", frame, FRAME_BUDGET_BYTES);
     Ok(())
 }
 
 /// Prints a row, with a warning if it exceeds its budget.
-fn load(name: &str, sizes: [u64; 3], budget: u64) {
-    row(name, sizes);
+fn print_row_with_budget(name: &str, sizes: [u64; 3], budget: u64) {
+    print_row(name, sizes);
     if sizes[2] > budget {
         println!("warning: this is over its budget of {budget} bytes (brotli)");
     }
@@ -112,7 +117,7 @@ fn load(name: &str, sizes: [u64; 3], budget: u64) {
 /// Returns a file's raw, gzip and brotli sizes.
 fn sizes(file: &Path) -> Result<[u64; 3]> {
     let raw = size(file)?;
-    let compressed = |extension| size(&beside(file, extension)).unwrap_or(raw);
+    let compressed = |extension| size(&with_added_extension(file, extension)).unwrap_or(raw);
     Ok([raw, compressed("gz"), compressed("br")])
 }
 
@@ -120,7 +125,7 @@ fn sum(a: [u64; 3], b: [u64; 3]) -> [u64; 3] {
     std::array::from_fn(|i| a[i] + b[i])
 }
 
-fn row(name: &str, [raw, gzip, brotli]: [u64; 3]) {
+fn print_row(name: &str, [raw, gzip, brotli]: [u64; 3]) {
     println!("{name:<40}{raw:>10}{gzip:>10}{brotli:>10}");
 }
 
@@ -129,14 +134,14 @@ fn size(file: &Path) -> Result<u64> {
 }
 
 /// Returns whether a file has one of these extensions.
-pub fn is(file: impl AsRef<Path>, extensions: &[&str]) -> bool {
+pub fn has_extension(file: impl AsRef<Path>, extensions: &[&str]) -> bool {
     file.as_ref()
         .extension()
         .is_some_and(|own| extensions.iter().any(|extension| own == *extension))
 }
 
-/// `page.js` → `page.js.br`
-fn beside(file: &Path, extension: &str) -> PathBuf {
+/// Appends an extension to a path: `page.js` → `page.js.br`.
+fn with_added_extension(file: &Path, extension: &str) -> PathBuf {
     let mut name = file.as_os_str().to_owned();
     name.push(".");
     name.push(extension);

@@ -23,8 +23,8 @@ const CHUNKS: &str = "chunks.js";
 
 /// Writes the main file, the parts and their scripts into `out`. Returns the names of the parts.
 pub fn write(wasm: &Path, out: &Path) -> Result<Vec<String>> {
-    let folder = shell::target().join("split");
-    page::remove(&folder)?;
+    let folder = shell::target_dir().join("split");
+    page::remove_folder(&folder)?;
     let input = fs::read(wasm).with_context(|| format!("{} cannot be read", wasm.display()))?;
     let (main, link, glue) =
         (folder.join("main.wasm"), format!("./{LOADER}"), format!("./{BINARY}.js"));
@@ -41,7 +41,7 @@ pub fn write(wasm: &Path, out: &Path) -> Result<Vec<String>> {
         let mut file = Vec::new();
         let contents = parts.entry(part.clone()).or_default();
         for module in modules {
-            let bytes = stripped(&folder.join(&module).with_extension("wasm"))?;
+            let bytes = strip_module(&folder.join(&module).with_extension("wasm"))?;
             contents.push((module, bytes.len()));
             file.extend(bytes);
         }
@@ -55,8 +55,11 @@ pub fn write(wasm: &Path, out: &Path) -> Result<Vec<String>> {
         );
     }
 
-    let chunks =
-        page::fill_in(CHUNKS, &page::asset(CHUNKS)?, &[("const parts = {};", json!(parts))])?;
+    let chunks = page::fill_in_constants(
+        CHUNKS,
+        &page::asset(CHUNKS)?,
+        &[("const parts = {};", json!(parts))],
+    )?;
     fs::write(out.join(CHUNKS), chunks)?;
     let loader = fs::read_to_string(folder.join(LOADER))?;
     fs::write(out.join(LOADER), format!("import {{ fetch }} from \"./{CHUNKS}\";\n{loader}"))?;
@@ -64,12 +67,12 @@ pub fn write(wasm: &Path, out: &Path) -> Result<Vec<String>> {
     let mut bindgen = Bindgen::new();
     // The parts call each other through the exported function table.
     bindgen.keep_lld_exports(true).remove_producers_section(true).remove_name_section(true);
-    page::bind(&mut bindgen, &main, out)?;
+    page::generate_bindings(&mut bindgen, &main, out)?;
     Ok(parts.into_keys().collect())
 }
 
 /// Returns a module without names, custom sections, unused imports and the linker's padding.
-fn stripped(path: &Path) -> Result<Vec<u8>> {
+fn strip_module(path: &Path) -> Result<Vec<u8>> {
     let mut config = ModuleConfig::new();
     config.generate_name_section(false).generate_producers_section(false);
     let mut module =

@@ -1,8 +1,8 @@
-//! The stills: static HTML that the site shows until the program starts. `assets/stills.js` selects one by the route.
+//! Stills: prerendered HTML that the site shows until the program starts. `assets/stills.js` selects one by the route.
 //!
 //! | file | content |
 //! |---|---|
-//! | `index.html` | the front page without its pictures, which every frame would have to download |
+//! | `index.html` | the front page, without pictures because every embedded frame also downloads this file |
 //! | `still-front.html` | the front page with its pictures |
 //! | `still-NAME.html` | a lab's title, headline and first picture |
 
@@ -18,36 +18,42 @@ use std::path::Path;
 pub const FRONT: &str = "front";
 
 /// Returns the file name of a lab's still, or of [`FRONT`].
-pub fn file(name: &str) -> String {
+pub fn file_name(name: &str) -> String {
     format!("still-{name}.html")
 }
 
 /// Writes the stills into the program's folder.
 pub fn write(folder: &Path) -> Result<()> {
-    fs::write(folder.join(file(FRONT)), front_with_pictures()?)?;
+    fs::write(folder.join(file_name(FRONT)), front_with_pictures()?)?;
     for lab in labs::ALL {
         let still = prerender::lab_page(lab).map_err(|why| anyhow!("{}: {why}", lab.title))?;
-        fs::write(folder.join(file(lab.id)), still)?;
+        fs::write(folder.join(file_name(lab.id)), still)?;
     }
     Ok(())
 }
 
 /// Returns `index.html` with the front page after its loading screen.
 pub fn with_front_page(index: &str) -> Result<String> {
-    let front = edit(&prerender::front_page(), ".thumb", |thumbnail| {
+    let front = rewrite_elements(&prerender::front_page(), ".thumb", |thumbnail| {
         thumbnail.set_inner_content("", ContentType::Html);
     })?;
     let still = format!("\n    <div id=\"still\">{front}</div>");
-    edit(index, "#loading", |loading| loading.after(&still, ContentType::Html))
+    rewrite_elements(index, "#loading", |loading| loading.after(&still, ContentType::Html))
 }
 
 fn front_with_pictures() -> Result<String> {
     let picture = prerender::demo_picture().context("the front page's demo does not start")?;
-    edit(&prerender::front_page(), ".live", |demo| demo.append(&picture, ContentType::Html))
+    rewrite_elements(&prerender::front_page(), ".live", |demo| {
+        demo.append(&picture, ContentType::Html)
+    })
 }
 
 /// Applies `change` to each element that matches a selector.
-fn edit(html: &str, selector: &str, mut change: impl FnMut(&mut Element)) -> Result<String> {
+fn rewrite_elements(
+    html: &str,
+    selector: &str,
+    mut change: impl FnMut(&mut Element),
+) -> Result<String> {
     let handler = element!(selector, |element| {
         change(element);
         Ok(())
@@ -62,7 +68,7 @@ mod tests {
 
     fn count(html: &str, selector: &str) -> usize {
         let mut count = 0;
-        edit(html, selector, |_| count += 1).unwrap();
+        rewrite_elements(html, selector, |_| count += 1).unwrap();
         count
     }
 
@@ -72,7 +78,7 @@ mod tests {
     }
 
     /// Selects everything that the Content Security Policy would block.
-    const INLINE: &str = "[style], style, script";
+    const CSP_BLOCKED_SELECTOR: &str = "[style], style, script";
 
     #[test]
     fn the_index_links_every_lab_and_has_no_pictures() {
@@ -83,7 +89,7 @@ mod tests {
             assert_eq!(count(&index, &link), 1, "{}", lab.id);
         }
         assert!(index.contains("Watch it recover.") && index.contains(labs::LISTING[0].tagline));
-        assert_eq!((count(&index, ".thumb *"), count(&index, INLINE)), (0, 0));
+        assert_eq!((count(&index, ".thumb *"), count(&index, CSP_BLOCKED_SELECTOR)), (0, 0));
         assert!(compressed_size(&index) < 6_000, "{} bytes", compressed_size(&index));
     }
 
@@ -94,7 +100,7 @@ mod tests {
         assert!(count(&index, ".thumb") > labs::LISTING.len());
         assert_eq!(count(&front, ".thumb > svg"), count(&index, ".thumb"));
         assert_eq!(count(&front, ".live > .still-stage > [data-for]"), 3);
-        assert_eq!(count(&front, INLINE), 0);
+        assert_eq!(count(&front, CSP_BLOCKED_SELECTOR), 0);
     }
 
     #[test]
@@ -109,7 +115,7 @@ mod tests {
             }
             assert_eq!(count(&still, "[data-shown=custom] .thumb > svg"), 1, "{}", lab.id);
             assert_eq!(count(&still, "[fill^='#'], [stroke^='#']"), 0, "{}: {still}", lab.id);
-            assert_eq!(count(&still, INLINE), 0, "{}", lab.id);
+            assert_eq!(count(&still, CSP_BLOCKED_SELECTOR), 0, "{}", lab.id);
             assert!(compressed_size(&still) < 12_000, "{}: {}", lab.id, compressed_size(&still));
         }
     }

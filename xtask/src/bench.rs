@@ -14,7 +14,7 @@
 
 use anyhow::{Context, Result, bail};
 use faultline_build::setup;
-use faultline_build::shell::{cargo, run, target};
+use faultline_build::shell::{cargo, run, target_dir};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs;
@@ -24,7 +24,7 @@ use std::time::SystemTime;
 
 /// The results of one benchmark.
 #[derive(Default)]
-struct Figures {
+struct BenchResult {
     /// Median time of one iteration, in nanoseconds.
     native: Option<f64>,
     wasm: Option<f64>,
@@ -33,31 +33,31 @@ struct Figures {
 }
 
 pub fn bench(dist: &Path) -> Result<()> {
-    setup::chromium()?;
+    setup::ensure_chromium()?;
 
     let started = SystemTime::now();
     run(cargo().args(["bench", "--package", "faultline", "--bench", "*"]))?;
     let mut figures = BTreeMap::new();
-    native(&target().join("criterion"), started, &mut figures)?;
+    read_native_results(&target_dir().join("criterion"), started, &mut figures)?;
 
     eprintln!("\nThe same in headless Chromium …");
-    let mut browser = browser(dist);
+    let mut browser = browser_command(dist);
     let output = browser.arg("bench").stdout(Stdio::piped()).spawn()?.wait_with_output()?;
     if !output.status.success() {
         bail!("the page's benchmarks did not end");
     }
-    wasm(&String::from_utf8_lossy(&output.stdout), &mut figures)?;
+    read_wasm_results(&String::from_utf8_lossy(&output.stdout), &mut figures)?;
 
-    print(&figures);
+    print_table(&figures);
     Ok(())
 }
 
 /// Takes a screenshot of the page.
 pub fn shot(dist: &Path, args: &[String]) -> Result<()> {
-    run(browser(dist).arg("shot").args(args))
+    run(browser_command(dist).arg("shot").args(args))
 }
 
-fn browser(dist: &Path) -> Command {
+fn browser_command(dist: &Path) -> Command {
     let mut command = cargo();
     command.args(["run", "--quiet", "--package", "browser", "--"]);
     command.env("FAULTLINE_DIST", dist);
@@ -65,10 +65,10 @@ fn browser(dist: &Path) -> Command {
 }
 
 /// Reads what criterion has written since `started`: `…/NAME/new/{benchmark,estimates}.json`.
-fn native(
+fn read_native_results(
     folder: &Path,
     started: SystemTime,
-    figures: &mut BTreeMap<String, Figures>,
+    figures: &mut BTreeMap<String, BenchResult>,
 ) -> Result<()> {
     for entry in fs::read_dir(folder)
         .with_context(|| format!("criterion left nothing in {}", folder.display()))?
@@ -80,7 +80,7 @@ fn native(
         let estimates = path.join("estimates.json");
         let fresh = || anyhow::Ok(fs::metadata(&estimates)?.modified()? >= started);
         if !(path.ends_with("new") && estimates.exists()) {
-            native(&path, started, figures)?;
+            read_native_results(&path, started, figures)?;
         } else if fresh()? {
             let benchmark: Value = serde_json::from_slice(&fs::read(path.join("benchmark.json"))?)?;
             let estimates: Value = serde_json::from_slice(&fs::read(&estimates)?)?;
@@ -93,7 +93,7 @@ fn native(
     Ok(())
 }
 
-fn wasm(json: &str, figures: &mut BTreeMap<String, Figures>) -> Result<()> {
+fn read_wasm_results(json: &str, figures: &mut BTreeMap<String, BenchResult>) -> Result<()> {
     let json: Value =
         serde_json::from_str(json).with_context(|| format!("#bench-result is not JSON: {json}"))?;
     for result in json["results"].as_array().context("#bench-result has no `results`")? {
@@ -104,12 +104,12 @@ fn wasm(json: &str, figures: &mut BTreeMap<String, Figures>) -> Result<()> {
     Ok(())
 }
 
-fn print(figures: &BTreeMap<String, Figures>) {
+fn print_table(figures: &BTreeMap<String, BenchResult>) {
     println!(
         "\n{:<40}{:>14}{:>14}{:>12}{:>14}",
         "benchmark", "native", "wasm", "wasm speed", "wasm, each s"
     );
-    for (id, Figures { native, wasm, elements }) in figures {
+    for (id, BenchResult { native, wasm, elements }) in figures {
         let time = |ns: &Option<f64>| ns.map_or("–".into(), |ns| format!("{:.1} µs", ns / 1e3));
         let ratio = native
             .zip(*wasm)

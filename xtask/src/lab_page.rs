@@ -1,8 +1,8 @@
 //! A page with a single lab. It is a generated crate, because Cargo compiles every dependency of the root crate.
 
 use anyhow::{Result, bail};
-use faultline_build::setup::{self, WASM};
-use faultline_build::shell::{cargo, root, run, target};
+use faultline_build::setup::{self, WASM_TARGET};
+use faultline_build::shell::{cargo, root, run, target_dir};
 use faultline_build::sources;
 use serde_json::json;
 use std::fs;
@@ -13,7 +13,7 @@ const CRATE: &str = "lab-page";
 
 /// Returns the id of the lab that `name` refers to: `raft`, `Raft`, `src/labs/raft/` or `faultline-raft`.
 pub fn lab_id(name: &str) -> Result<String> {
-    let labs = sources::labs()?;
+    let labs = sources::lab_ids()?;
     let last = Path::new(name.trim()).file_name().unwrap_or_default().to_string_lossy();
     let id = last.to_lowercase().replace("faultline-", "");
     if !labs.contains(&id) {
@@ -24,8 +24,8 @@ pub fn lab_id(name: &str) -> Result<String> {
 
 /// Compiles the page of one lab, and returns the path of its wasm.
 pub fn compile(lab: &str) -> Result<PathBuf> {
-    setup::wasm_target()?;
-    let folder = target().join(CRATE);
+    setup::ensure_wasm_target()?;
+    let folder = target_dir().join(CRATE);
     fs::create_dir_all(&folder)?;
     write_if_changed(&folder.join("Cargo.toml"), &manifest(lab)?)?;
     let guide = root().join("docs/lessons.md");
@@ -36,9 +36,9 @@ pub fn compile(lab: &str) -> Result<PathBuf> {
     fs::copy(root().join("Cargo.lock"), folder.join("Cargo.lock"))?;
 
     let mut build = cargo();
-    build.args(["build", "--profile", "serve", "--target", WASM, "--manifest-path"]);
-    run(build.arg(folder.join("Cargo.toml")).arg("--target-dir").arg(target()))?;
-    Ok(target().join(WASM).join("serve").join(CRATE).with_extension("wasm"))
+    build.args(["build", "--profile", "serve", "--target", WASM_TARGET, "--manifest-path"]);
+    run(build.arg(folder.join("Cargo.toml")).arg("--target-dir").arg(target_dir()))?;
+    Ok(target_dir().join(WASM_TARGET).join("serve").join(CRATE).with_extension("wasm"))
 }
 
 fn manifest(lab: &str) -> Result<String> {

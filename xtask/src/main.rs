@@ -10,7 +10,7 @@ mod tests;
 
 use anyhow::Result;
 use clap::{Parser, Subcommand};
-use faultline_build::site_url::Site;
+use faultline_build::site_url::SiteUrl;
 use faultline_build::{page, shell};
 use serve::ServeArgs;
 use std::io;
@@ -52,7 +52,7 @@ enum Task {
         ///
         /// Link previews need an absolute URL for their image. Everything else works without this option.
         #[arg(long, value_name = "ADDRESS", conflicts_with = "single")]
-        site: Option<Site>,
+        site: Option<SiteUrl>,
         /// Write the site into this folder instead of `dist/`, replacing any previous build there.
         #[arg(long, value_name = "FOLDER", conflicts_with = "single", value_parser = absolute)]
         out: Option<PathBuf>,
@@ -109,7 +109,7 @@ fn main() -> ExitCode {
 }
 
 /// Returns the command that runs a task of `xtask/site`.
-fn site(task: &str) -> Command {
+fn site_command(task: &str) -> Command {
     let mut command = shell::cargo();
     command.args(["run", "--package", "site", "--", task]);
     command
@@ -119,29 +119,29 @@ fn run(task: Task) -> Result<()> {
     std::env::set_current_dir(shell::root())?;
     match task {
         Task::Serve(args) => serve::serve(&args),
-        Task::Build { single: true, .. } => shell::run(&mut site("single")),
+        Task::Build { single: true, .. } => shell::run(&mut site_command("single")),
         Task::Build { dev, whole, site: url, out, .. } => {
-            let mut build = site("build");
+            let mut build = site_command("build");
             build.args(dev.then_some("--dev")).args(whole.then_some("--whole"));
-            build.args(url.map(|Site(url)| format!("--site={url}")));
+            build.args(url.map(|SiteUrl(url)| format!("--site={url}")));
             shell::run(build.arg("--out").arg(out.unwrap_or_else(page::dist)))
         }
         Task::Install => {
-            shell::run(&mut site("build"))?;
+            shell::run(&mut site_command("build"))?;
             // `build.rs` embeds the page.
             let install = ["install", "--locked", "--path", "."];
             shell::run(shell::cargo().args(install).env("FAULTLINE_PAGE", page::dist()))
         }
         Task::Package => {
-            shell::run(&mut site("build"))?;
-            shell::run(&mut site("archive"))
+            shell::run(&mut site_command("build"))?;
+            shell::run(&mut site_command("archive"))
         }
-        Task::CompleteTrunk => shell::run(&mut site("complete-trunk")),
+        Task::CompleteTrunk => shell::run(&mut site_command("complete-trunk")),
         Task::Test { quick: true, .. } => tests::test(Scope::Quick),
         Task::Test { full: true, .. } => tests::test(Scope::Full),
         Task::Test { .. } => tests::test(Scope::Default),
         Task::Bench => {
-            shell::run(&mut site("build"))?;
+            shell::run(&mut site_command("build"))?;
             bench::bench(&page::dist())
         }
         Task::Shot { no_build, dev, args } => {
@@ -150,7 +150,7 @@ fn run(task: Task) -> Result<()> {
             } else if dev {
                 serve::build_once()?
             } else {
-                shell::run(&mut site("build"))?;
+                shell::run(&mut site_command("build"))?;
                 page::dist()
             };
             bench::shot(&folder, &args)
@@ -159,7 +159,7 @@ fn run(task: Task) -> Result<()> {
 }
 
 #[cfg(test)]
-mod called_by_others {
+mod trunk_tests {
     use super::*;
 
     #[test]

@@ -3,7 +3,7 @@
 use anyhow::{Context, Result};
 use clap::Args;
 use faultline_build::page::{self, Bindgen, Profile};
-use faultline_build::shell::{root, target};
+use faultline_build::shell::{root, target_dir};
 use faultline_build::sources;
 use faultline_server::{Server, Site};
 use notify::{Event, RecursiveMode, Watcher};
@@ -17,15 +17,15 @@ use std::time::{Duration, Instant, SystemTime};
 use crate::lab_page;
 
 /// The folders and files that the page is built from.
-const FOLDERS: [&str; 4] = ["src", "styles", "assets", "docs"];
-const FILES: [&str; 2] = ["index.html", "Cargo.toml"];
+const SOURCE_FOLDERS: [&str; 4] = ["src", "styles", "assets", "docs"];
+const SOURCE_FILES: [&str; 2] = ["index.html", "Cargo.toml"];
 
 /// An editor saves a file in several steps. Changes that are closer than this cause one rebuild.
 const DEBOUNCE: Duration = Duration::from_millis(150);
 
 /// The script that reloads the page, and the file that it polls.
-const RELOAD: &str = "reload.js";
-const STATUS: &str = "status.json";
+const RELOAD_SCRIPT: &str = "reload.js";
+const STATUS_FILE: &str = "status.json";
 
 #[derive(Args)]
 pub struct ServeArgs {
@@ -58,13 +58,13 @@ pub fn serve(args: &ServeArgs) -> Result<()> {
     let mut watcher = notify::recommended_watcher(sender)?;
     // Editors replace a file rather than write to it, so a single file is watched through its folder.
     watcher.watch(root(), RecursiveMode::NonRecursive)?;
-    for folder in FOLDERS {
+    for folder in SOURCE_FOLDERS {
         watcher.watch(&root().join(folder), RecursiveMode::Recursive)?;
     }
 
     page.build()?;
     let server =
-        Server::start(Site::Folder(page.site()), args.port, "").with_context(port_in_use)?;
+        Server::start(Site::Folder(page.site_dir()), args.port, "").with_context(port_in_use)?;
     let route = page.lab.as_ref().map_or(String::new(), |lab| format!("#/lab/{lab}"));
     let url = server.url() + &route;
     println!("Faultline is at {url} (press Ctrl-C to stop)");
@@ -76,14 +76,14 @@ pub fn serve(args: &ServeArgs) -> Result<()> {
     }
 
     loop {
-        let changed = next_change(&events)?;
+        let changed = wait_for_change(&events)?;
         eprintln!("\n{} changed", changed.display());
-        page.report("building")?;
+        page.write_status("building")?;
         if let Err(error) = page.build() {
             eprintln!(
                 "error: {error:#}\nStill serving the last page that built. Save a fix to try again."
             );
-            page.report("failed")?;
+            page.write_status("failed")?;
         }
     }
 }
@@ -92,11 +92,11 @@ pub fn serve(args: &ServeArgs) -> Result<()> {
 pub fn build_once() -> Result<PathBuf> {
     let mut page = QuickPage::new(None);
     page.build()?;
-    Ok(page.site())
+    Ok(page.site_dir())
 }
 
 /// Waits until a source has changed and the changes have paused. Returns the first changed path.
-fn next_change(events: &Receiver<notify::Result<Event>>) -> Result<PathBuf> {
+fn wait_for_change(events: &Receiver<notify::Result<Event>>) -> Result<PathBuf> {
     loop {
         if let Some(path) = events.recv()?.ok().as_ref().and_then(changed_source) {
             let quiet_at = Instant::now() + DEBOUNCE;
@@ -111,7 +111,8 @@ fn changed_source(event: &Event) -> Option<PathBuf> {
     let is_source = |path: &&Path| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let is_temporary = name.starts_with(['.', '#']) || name.ends_with('~');
-        !is_temporary && FOLDERS.iter().chain(&FILES).any(|source| path.starts_with(source))
+        !is_temporary
+            && SOURCE_FOLDERS.iter().chain(&SOURCE_FILES).any(|source| path.starts_with(source))
     };
     let mut paths = event.paths.iter().filter_map(|path| path.strip_prefix(root()).ok());
     paths.find(is_source).filter(|_| !event.kind.is_access()).map(Path::to_owned)
@@ -122,18 +123,18 @@ struct QuickPage {
     lab: Option<String>,
     folder: PathBuf,
     /// The modification time of the wasm that wasm-bindgen last processed.
-    bound: Option<SystemTime>,
+    last_wasm_mtime: Option<SystemTime>,
     /// Identifies the build that is being served.
-    build: u128,
+    build_id: u128,
 }
 
 impl QuickPage {
     fn new(lab: Option<String>) -> QuickPage {
-        let folder = target().join("quick-page").join(lab.as_deref().unwrap_or("all"));
-        QuickPage { lab, folder, bound: None, build: 0 }
+        let folder = target_dir().join("quick-page").join(lab.as_deref().unwrap_or("all"));
+        QuickPage { lab, folder, last_wasm_mtime: None, build_id: 0 }
     }
 
-    fn site(&self) -> PathBuf {
+    fn site_dir(&self) -> PathBuf {
         self.folder.join("site")
     }
 
@@ -142,34 +143,35 @@ impl QuickPage {
         let started = Instant::now();
         let (wasm, labs) = match &self.lab {
             Some(lab) => (lab_page::compile(lab)?, vec![lab.clone()]),
-            None => (page::compile(Profile::Quick)?, sources::labs()?),
+            None => (page::compile(Profile::Quick)?, sources::lab_ids()?),
         };
         let (bindings, modified) = (self.folder.join("bindings"), fs::metadata(&wasm)?.modified()?);
-        if self.bound != Some(modified) {
+        if self.last_wasm_mtime != Some(modified) {
             eprintln!("generating the JavaScript bindings");
-            page::bind(&mut Bindgen::new(), &wasm, &bindings)?;
-            self.bound = Some(modified);
+            page::generate_bindings(&mut Bindgen::new(), &wasm, &bindings)?;
+            self.last_wasm_mtime = Some(modified);
         }
 
         let (new, build) = (self.folder.join("new"), SystemTime::UNIX_EPOCH.elapsed()?.as_millis());
-        let head = format!("<script type=\"module\" src=\"{RELOAD}?build={build}\"></script>");
+        let head =
+            format!("<script type=\"module\" src=\"{RELOAD_SCRIPT}?build={build}\"></script>");
         page::assemble(&new, &labs, &head, |out| page::copy_folder(&bindings, out))?;
-        fs::write(new.join(RELOAD), page::asset(RELOAD)?)?;
-        fs::write(new.join(STATUS), status(build, "ready"))?;
-        page::remove(&self.site())?;
-        fs::rename(&new, self.site())?;
-        self.build = build;
+        fs::write(new.join(RELOAD_SCRIPT), page::asset(RELOAD_SCRIPT)?)?;
+        fs::write(new.join(STATUS_FILE), status(build, "ready"))?;
+        page::remove_folder(&self.site_dir())?;
+        fs::rename(&new, self.site_dir())?;
+        self.build_id = build;
         eprintln!("built the page in {:.1} s", started.elapsed().as_secs_f64());
         Ok(())
     }
 
     /// Shows the state of the next build in the open pages.
-    fn report(&self, state: &str) -> Result<()> {
-        Ok(fs::write(self.site().join(STATUS), status(self.build, state))?)
+    fn write_status(&self, state: &str) -> Result<()> {
+        Ok(fs::write(self.site_dir().join(STATUS_FILE), status(self.build_id, state))?)
     }
 }
 
-/// Returns the content of [`STATUS`], as `assets/reload.js` reads it.
+/// Returns the content of [`STATUS_FILE`], as `assets/reload.js` reads it.
 fn status(build: u128, state: &str) -> String {
     json!({ "build": build.to_string(), "state": state }).to_string()
 }

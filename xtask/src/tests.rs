@@ -4,7 +4,7 @@ use anyhow::Result;
 use faultline_build::npm;
 use faultline_build::page::{self, Profile};
 use faultline_build::setup::{self};
-use faultline_build::shell::{cargo, root, run, target};
+use faultline_build::shell::{cargo, root, run, target_dir};
 use std::panic;
 use std::process::Command;
 use std::sync::Mutex;
@@ -23,7 +23,7 @@ pub enum Scope {
 }
 
 pub fn test(scope: Scope) -> Result<()> {
-    let stages = Stages { started: Instant::now(), done: Mutex::default() };
+    let stages = StageTimer { started: Instant::now(), done: Mutex::default() };
     let result = run_stages(scope, &stages);
     stages.print();
     result?;
@@ -32,16 +32,16 @@ pub fn test(scope: Scope) -> Result<()> {
     Ok(())
 }
 
-fn run_stages(scope: Scope, stages: &Stages) -> Result<()> {
+fn run_stages(scope: Scope, stages: &StageTimer) -> Result<()> {
     stages.run("format", || {
-        setup::lints()?;
-        setup::wasm_target()?;
+        setup::ensure_lint_tools()?;
+        setup::ensure_wasm_target()?;
         run(cargo().args(["fmt", "--all", "--check"]))?;
         run(cargo().args(["fmt", "--check", "--manifest-path", "xtask/npm/Cargo.toml"]))
     })?;
     if scope == Scope::Quick {
-        stages.run("lints", lints)?;
-        return stages.run("native tests", || native(scope));
+        stages.run("lints", run_lints)?;
+        return stages.run("native tests", || run_native_tests(scope));
     }
 
     // Downloads, link-time optimization and the last test of each binary each leave a core idle, so two sequences of
@@ -49,46 +49,52 @@ fn run_stages(scope: Scope, stages: &Stages) -> Result<()> {
     thread::scope(|threads| {
         let page = threads.spawn(|| {
             stages.run("install the browsers", || {
-                setup::chromium().and_then(|()| setup::fonts()).and_then(|()| setup::firefox())?;
-                if scope == Scope::Full { setup::webkit() } else { Ok(()) }
+                setup::ensure_chromium()
+                    .and_then(|()| setup::ensure_fonts())
+                    .and_then(|()| setup::ensure_firefox())?;
+                if scope == Scope::Full { setup::ensure_webkit() } else { Ok(()) }
             })?;
             stages.run("compile the page", || {
                 page::compile(Profile::Split)?;
-                page::compile(Profile::Whole).map(drop)
+                page::compile(Profile::Unsplit).map(drop)
             })
         });
-        stages.run("lints", lints)?;
-        stages.run("compile the tests", || run(workspace("build").args(["--bins", "--tests"])))?;
-        stages.run("native tests", || native(scope))?;
-        stages.run("documentation", || {
-            run(workspace("doc").arg("--no-deps").env("RUSTDOCFLAGS", "-D warnings"))
+        stages.run("lints", run_lints)?;
+        stages.run("compile the tests", || {
+            run(workspace_command("build").args(["--bins", "--tests"]))
         })?;
-        joined(page)
+        stages.run("native tests", || run_native_tests(scope))?;
+        stages.run("documentation", || {
+            run(workspace_command("doc").arg("--no-deps").env("RUSTDOCFLAGS", "-D warnings"))
+        })?;
+        join_or_resume_panic(page)
     })?;
     // `cargo run` would select other features than the tests did, and compile the library again.
-    stages
-        .run("assemble the site", || run(Command::new(target().join("debug/site")).arg("build")))?;
+    stages.run("assemble the site", || {
+        run(Command::new(target_dir().join("debug/site")).arg("build"))
+    })?;
 
     // A test spends more time waiting for its browser than computing.
     let threads = 2 * thread::available_parallelism()?.get();
-    stages.run("browser tests", || browser("page", scope, threads))?;
+    stages.run("browser tests", || run_browser_tests("page", scope, threads))?;
     if scope == Scope::Full {
-        stages.run("serve, package and install", || browser("delivery", scope, 1))?;
+        stages.run("serve, package and install", || run_browser_tests("delivery", scope, 1))?;
     }
     Ok(())
 }
 
-/// Returns a Cargo command for all crates. They all resolve the same features, and so share what is compiled.
-fn workspace(subcommand: &str) -> Command {
+/// Returns a Cargo command for the whole workspace. All such commands resolve the same features, and so share their
+/// build artifacts.
+fn workspace_command(subcommand: &str) -> Command {
     let mut command = cargo();
     command.args([subcommand, "--workspace", "--locked"]);
     command
 }
 
-fn lints() -> Result<()> {
+fn run_lints() -> Result<()> {
     let strict = ["--", "-D", "warnings"];
-    run(workspace("clippy").args(["--all-targets", "--all-features"]).args(strict))?;
-    run(npm::installer("clippy").arg("--all-targets").args(strict))?;
+    run(workspace_command("clippy").args(["--all-targets", "--all-features"]).args(strict))?;
+    run(npm::installer_command("clippy").arg("--all-targets").args(strict))?;
     // TypeScript reads the types of the page's own dependencies.
     npm::dependency("@codemirror/view")?;
     let javascript = |package, program| npm::program(package, program).map(Command::new);
@@ -101,35 +107,35 @@ fn lints() -> Result<()> {
 }
 
 /// Returns the command that runs the tests of all crates.
-fn tests(scope: Scope) -> Command {
-    let mut command = workspace("test");
+fn test_command(scope: Scope) -> Command {
+    let mut command = workspace_command("test");
     command.envs((scope == Scope::Full).then_some(("FAULTLINE_FULL", "1")));
     command
 }
 
-fn native(scope: Scope) -> Result<()> {
-    run(tests(scope).arg("--no-fail-fast"))?;
-    run(&mut npm::installer("test"))
+fn run_native_tests(scope: Scope) -> Result<()> {
+    run(test_command(scope).arg("--no-fail-fast"))?;
+    run(&mut npm::installer_command("test"))
 }
 
 /// Runs one test binary of `tests/browser`.
-fn browser(binary: &str, scope: Scope, threads: usize) -> Result<()> {
-    let mut command = tests(scope);
+fn run_browser_tests(binary: &str, scope: Scope, threads: usize) -> Result<()> {
+    let mut command = test_command(scope);
     command.args(["--test", binary, "--"]).arg(format!("--test-threads={threads}"));
     run(command.env("FAULTLINE_DIST", page::dist()))
 }
 
-fn joined<T>(thread: ScopedJoinHandle<Result<T>>) -> Result<T> {
+fn join_or_resume_panic<T>(thread: ScopedJoinHandle<Result<T>>) -> Result<T> {
     thread.join().unwrap_or_else(|panic| panic::resume_unwind(panic))
 }
 
 /// Records when each stage starts and how long it takes.
-struct Stages {
+struct StageTimer {
     started: Instant,
     done: Mutex<Vec<(Duration, Duration, &'static str)>>,
 }
 
-impl Stages {
+impl StageTimer {
     fn run(&self, name: &'static str, stage: impl FnOnce() -> Result<()>) -> Result<()> {
         let start = self.started.elapsed();
         eprintln!("\n── {name} ── (at {} s)", start.as_secs());

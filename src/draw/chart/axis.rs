@@ -8,7 +8,7 @@ use super::Tick;
 const OUTLIER_FACTOR: u64 = 4;
 
 /// Returns a value's position within a range, from 0 to 1.
-pub fn share(value: u64, (least, most): (u64, u64)) -> f64 {
+pub fn fraction_of_range(value: u64, (least, most): (u64, u64)) -> f64 {
     let gone = value.clamp(least, most.max(least)) - least;
     gone as f64 / most.saturating_sub(least).max(1) as f64
 }
@@ -29,7 +29,7 @@ pub fn round_step(range: u64, parts: u64) -> u64 {
 
 /// Returns a round upper end for an axis that starts at zero. It covers `level` and all values except outliers, which
 /// are the top 5% if they are far above the rest.
-pub fn ceiling(mut values: Vec<u64>, level: u64) -> u64 {
+pub fn axis_max(mut values: Vec<u64>, level: u64) -> u64 {
     values.sort();
     let most = values.last().copied().unwrap_or(0);
     let usual = values.get(values.len() * 19 / 20).copied().unwrap_or(0).max(level);
@@ -52,7 +52,7 @@ pub fn round_values(least: u64, most: u64, parts: u64) -> Vec<u64> {
 }
 
 /// Formats a value without trailing zeros and with thousands separators: `1.5`, `15,000`.
-pub fn short(scale: Scale, value: u64) -> String {
+pub fn format_value(scale: Scale, value: u64) -> String {
     let digits = scale.digits(value);
     let (whole, rest) = digits.split_once('.').unwrap_or((&digits, ""));
     let rest = rest.trim_end_matches('0');
@@ -78,14 +78,14 @@ pub fn ticks(
     let text = |(place, value): (usize, u64)| {
         // If the axis title has no unit, only the last tick shows it.
         let unit = if place == last && !scale.unit.is_empty() { scale.unit } else { "" };
-        let text = format!("{} {unit}", short(scale, value));
+        let text = format!("{} {unit}", format_value(scale, value));
         Tick { at: at(value), text: text.trim_end().to_string() }
     };
     values.into_iter().enumerate().map(text).collect()
 }
 
 /// Formats the title of an axis: `offered (requests/s)`.
-pub fn title(name: &str, unit: &str) -> String {
+pub fn axis_title(name: &str, unit: &str) -> String {
     match (name, unit) {
         (name, "") => name.to_string(),
         ("", unit) => unit.to_string(),
@@ -112,7 +112,7 @@ mod tests {
         assert_eq!(texts(ms), ["200", "300", "400 ms"]);
         assert_eq!(texts(without_unit(ms)), ["200", "300", "400"]);
         assert_eq!(round_values(0, 3, 4), [0, 1, 2, 3]);
-        let short = |decimals, value| short(Scale { unit: "s", decimals }, value);
+        let short = |decimals, value| format_value(Scale { unit: "s", decimals }, value);
         assert_eq!(
             [short(6, 1_500_000), short(0, 1_500), short(0, 15_000)],
             ["1.5", "1500", "15,000"]
@@ -122,12 +122,12 @@ mod tests {
 
     #[test]
     fn a_single_spike_does_not_flatten_the_chart_and_a_lasting_rise_is_not_clipped() {
-        let with = |more: &[u64]| ceiling([&[60; 40][..], more].concat(), 0);
+        let with = |more: &[u64]| axis_max([&[60; 40][..], more].concat(), 0);
         assert_eq!(with(&[15_000]), 100);
         assert_eq!(with(&[200]), 200, "that is not far above the others");
         assert_eq!(with(&[15_000; 10]), 15_000);
-        assert_eq!(ceiling(vec![0; 40], 0), 1);
-        assert_eq!(ceiling([vec![0; 40], vec![7]].concat(), 0), 10, "all others are zero");
-        assert_eq!(ceiling(vec![3; 40], 100), 100, "the axis includes the limit");
+        assert_eq!(axis_max(vec![0; 40], 0), 1);
+        assert_eq!(axis_max([vec![0; 40], vec![7]].concat(), 0), 10, "all others are zero");
+        assert_eq!(axis_max(vec![3; 40], 100), 100, "the axis includes the limit");
     }
 }

@@ -18,9 +18,9 @@ mod axis;
 use faultline_sim::panel::{Line, Mark, Scale};
 use faultline_sim::{Panel, Span, Time};
 
-use super::pictures::queue_note;
+use super::panel_summary::queue_note;
 pub(super) use axis::round_step;
-use axis::{ceiling, share, short, ticks, title, without_unit};
+use axis::{axis_max, axis_title, format_value, fraction_of_range, ticks, without_unit};
 
 /// The width of a chart in its own units. The page scales it to the available space.
 pub const WIDTH: f64 = 340.0;
@@ -43,7 +43,7 @@ pub const SAMPLE: f64 = 20.0;
 pub struct Chart {
     /// The total height, including labels and legend.
     pub height: f64,
-    /// The y coordinate of the bottom of the plot area.
+    /// The y coordinate of the bottom edge of the plot area.
     pub foot: f64,
     /// The bars of a histogram or a gauge, or the cells of a queue.
     pub bars: Vec<Bar>,
@@ -150,31 +150,38 @@ pub fn chart(panel: &Panel) -> Option<Chart> {
         | Panel::Pools { .. }
         | Panel::Switch { .. }
         | Panel::Page { .. } => None,
-        Panel::Gauge { scale, value, max, marks, .. } => Some(gauge(*scale, *value, *max, marks)),
+        Panel::Gauge { scale, value, max, marks, .. } => {
+            Some(gauge_chart(*scale, *value, *max, marks))
+        }
         Panel::Queue { total, each, capacity, deadline, items, .. } => {
             let ages: Vec<Span> = items.iter().map(|item| item.age).collect();
             let free = capacity.map_or(0, |most| most.saturating_sub(*total) / (*each).max(1));
             let note = queue_note((*total, *each), *capacity, *deadline, ages.first().copied());
-            Some(Chart { note, ..queue(&ages, free as usize, *deadline) })
+            Some(Chart { note, ..queue_chart(&ages, free as usize, *deadline) })
         }
         Panel::Histogram { scale, across, up, first, width, counts, open, marks, .. } => {
-            Some(histogram((across, *scale), up, (*first, *width), counts, *open, marks))
+            Some(histogram_chart((across, *scale), up, (*first, *width), counts, *open, marks))
         }
-        Panel::Series { title, scale, lines, marks } => Some(series(title, *scale, lines, marks)),
+        Panel::Series { title, scale, lines, marks } => {
+            Some(series_chart(title, *scale, lines, marks))
+        }
         Panel::Curve { across, up, curves, marks, .. } => {
             let points = || curves.iter().flat_map(|curve| curve.points.iter().copied());
-            let plot = Plot {
-                x: range(points().map(|point| point.0)),
-                y: (0, ceiling(Vec::new(), points().map(|point| point.1).max().unwrap_or(0))),
+            let plot = PlotArea {
+                x_range: value_range(points().map(|point| point.0)),
+                y_range: (
+                    0,
+                    axis_max(Vec::new(), points().map(|point| point.1).max().unwrap_or(0)),
+                ),
                 top: 0.0,
             };
-            let (mut chart, plot) = with_axes(plot, *across, *up, marks, None);
+            let (mut chart, plot) = chart_with_axes(plot, *across, *up, marks, None);
             for curve in curves {
                 let pieces = vec![plot.line(&curve.points)];
                 let name = curve.name.to_string();
                 chart.lines.push(Polyline { pieces, name, name_at: (0.0, 0.0) });
             }
-            label_x_axis(&mut chart);
+            layout_legend(&mut chart);
             Some(chart)
         }
     }
@@ -188,30 +195,33 @@ pub fn spark_line(panel: &Panel) -> Vec<(f64, f64)> {
     let times = (points.first().map_or(0, |it| it.0.0), points.last().map_or(0, |it| it.0.0));
     let most = points.iter().map(|it| it.1).max().unwrap_or(0);
     let place = |(time, value): &(Time, u64)| {
-        (share(time.0, times) * 100.0, 28.0 - share(*value, (0, most)) * 26.0)
+        (
+            fraction_of_range(time.0, times) * 100.0,
+            28.0 - fraction_of_range(*value, (0, most)) * 26.0,
+        )
     };
     points.iter().map(place).collect()
 }
 
 /// The mapping from values to chart coordinates.
 #[derive(Clone, Copy)]
-struct Plot {
-    x: (u64, u64),
-    y: (u64, u64),
+struct PlotArea {
+    x_range: (u64, u64),
+    y_range: (u64, u64),
     top: f64,
 }
 
-impl Plot {
-    fn foot(&self) -> f64 {
+impl PlotArea {
+    fn bottom(&self) -> f64 {
         self.top + PLOT_HEIGHT
     }
 
-    fn across(&self, value: u64) -> f64 {
-        MARGIN_LEFT + share(value, self.x) * (WIDTH - MARGIN_LEFT - MARGIN_EDGE)
+    fn to_x(&self, value: u64) -> f64 {
+        MARGIN_LEFT + fraction_of_range(value, self.x_range) * (WIDTH - MARGIN_LEFT - MARGIN_EDGE)
     }
 
-    fn up(&self, value: u64) -> f64 {
-        self.foot() - share(value, self.y) * PLOT_HEIGHT
+    fn to_y(&self, value: u64) -> f64 {
+        self.bottom() - fraction_of_range(value, self.y_range) * PLOT_HEIGHT
     }
 
     /// Returns a line through at most [`POINTS_MAX`] evenly sampled points, plus the last point.
@@ -219,7 +229,7 @@ impl Plot {
         let every = points.len().div_ceil(POINTS_MAX).max(1);
         let last = points.last().filter(|_| every > 1 && points.len() % every != 1);
         let kept = points.iter().step_by(every).chain(last);
-        let mut line: Vec<_> = kept.map(|&(x, y)| (self.across(x), self.up(y))).collect();
+        let mut line: Vec<_> = kept.map(|&(x, y)| (self.to_x(x), self.to_y(y))).collect();
         // Draw a single point as a short line, so that it is visible.
         if let [(x, y)] = line[..] {
             line = vec![(x - 1.0, y), (x + 1.0, y)];
@@ -229,104 +239,105 @@ impl Plot {
 }
 
 /// Returns the minimum and the maximum, widened if necessary so that they differ.
-fn range(values: impl Iterator<Item = u64> + Clone) -> (u64, u64) {
+fn value_range(values: impl Iterator<Item = u64> + Clone) -> (u64, u64) {
     let least = values.clone().min().unwrap_or(0);
     (least, values.max().unwrap_or(0).max(least + 1))
 }
 
 /// Returns a chart with its axes, their titles and the vertical lines, and the plot area moved down to make space for
 /// the labels. A `peak` that exceeds the plot is labelled with its value.
-fn with_axes(
-    mut plot: Plot,
+fn chart_with_axes(
+    mut plot: PlotArea,
     across: (&str, Scale),
     up: (&str, Scale),
     marks: &[Mark],
     peak: Option<(u64, u64)>,
-) -> (Chart, Plot) {
-    let up_title = ChartLabel { text: title(up.0, up.1.unit), at: (2.0, 10.0), before: false };
-    let within = |mark: &&Mark| (plot.x.0..=plot.x.1).contains(&mark.at);
+) -> (Chart, PlotArea) {
+    let up_title = ChartLabel { text: axis_title(up.0, up.1.unit), at: (2.0, 10.0), before: false };
+    let within = |mark: &&Mark| (plot.x_range.0..=plot.x_range.1).contains(&mark.at);
     let marks = marks.iter().filter(within).map(|mark| (mark.at, mark.name.to_string()));
-    let peak = peak.map(|(at, value)| (at, format!("↑ {}", short(up.1, value))));
+    let peak = peak.map(|(at, value)| (at, format!("↑ {}", format_value(up.1, value))));
     let has_peak = peak.is_some();
     let named: Vec<(f64, String)> =
-        marks.chain(peak).map(|(at, text)| (plot.across(at), text)).collect();
+        marks.chain(peak).map(|(at, text)| (plot.to_x(at), text)).collect();
     let (mut names, rows) = stagger_labels(named, Some(&up_title));
     plot.top = rows * ROW_HEIGHT + 4.0;
-    let foot = plot.foot();
+    let foot = plot.bottom();
     let mut words = vec![up_title];
     if has_peak {
         words.extend(names.pop().map(|peak| peak.name));
     }
     let mut chart = Chart { height: foot + MARGIN_BOTTOM, foot, marks: names, ..Chart::default() };
-    let across_title = title(across.0, across.1.unit);
+    let across_title = axis_title(across.0, across.1.unit);
     if !across_title.is_empty() {
         chart.height += ROW_HEIGHT;
         words.push(ChartLabel { text: across_title, at: (WIDTH - 4.0, foot + 28.0), before: true });
     }
     // A single instant gets no ticks.
-    if plot.x.1 > plot.x.0 + 1 {
-        chart.across = ticks(plot.x.0, plot.x.1, without_unit(across.1), 4, |it| plot.across(it));
+    if plot.x_range.1 > plot.x_range.0 + 1 {
+        chart.across =
+            ticks(plot.x_range.0, plot.x_range.1, without_unit(across.1), 4, |it| plot.to_x(it));
     }
-    chart.up = ticks(0, plot.y.1, without_unit(up.1), 3, |value| plot.up(value));
+    chart.up = ticks(0, plot.y_range.1, without_unit(up.1), 3, |value| plot.to_y(value));
     chart.words = words;
     (chart, plot)
 }
 
 /// Lays out a time series.
-fn series(heading: &str, scale: Scale, lines: &[Line], marks: &[Mark]) -> Chart {
+fn series_chart(heading: &str, scale: Scale, lines: &[Line], marks: &[Mark]) -> Chart {
     let points = || lines.iter().flat_map(|line| line.points.iter());
     let values: Vec<u64> = points().map(|point| point.1).collect();
     let level = marks.iter().map(|mark| mark.at).max().unwrap_or(0);
-    let plot = Plot {
-        x: range(points().map(|point| point.0.0)),
-        y: (0, ceiling(values, level)),
+    let plot = PlotArea {
+        x_range: value_range(points().map(|point| point.0.0)),
+        y_range: (0, axis_max(values, level)),
         top: 0.0,
     };
     let peak = points().max_by_key(|point| point.1).map(|point| (point.0.0, point.1));
     let time = ("time in the run", Scale { unit: "s", decimals: 6 });
     let up = (if scale.unit.is_empty() { heading } else { "" }, scale);
     let (mut chart, plot) =
-        with_axes(plot, time, up, &[], peak.filter(|(_, value)| *value > plot.y.1));
+        chart_with_axes(plot, time, up, &[], peak.filter(|(_, value)| *value > plot.y_range.1));
     for line in lines {
-        let last = line.points.last().map(|point| format!(" {}", short(scale, point.1)));
+        let last = line.points.last().map(|point| format!(" {}", format_value(scale, point.1)));
         let name = match line.name {
             "" => String::new(),
             name => format!("{name}{}", last.unwrap_or_default()),
         };
-        let apart = |a: &(Time, u64), b: &(Time, u64)| {
+        let is_contiguous = |a: &(Time, u64), b: &(Time, u64)| {
             line.every.is_none_or(|every| b.0.since(a.0) <= every)
         };
         let piece = |points: &[(Time, u64)]| {
             let points: Vec<_> = points.iter().map(|&(time, value)| (time.0, value)).collect();
             plot.line(&points)
         };
-        let pieces = line.points.chunk_by(apart).map(piece).collect();
+        let pieces = line.points.chunk_by(is_contiguous).map(piece).collect();
         chart.lines.push(Polyline { pieces, name, name_at: (0.0, 0.0) });
     }
     chart.limits = marks
         .iter()
         .map(|mark| Limit {
-            at: plot.up(mark.at),
+            at: plot.to_y(mark.at),
             name: format!("{} {}", mark.name, scale.text(mark.at)),
             name_at: (0.0, 0.0),
         })
         .collect();
-    label_x_axis(&mut chart);
+    layout_legend(&mut chart);
     chart
 }
 
-fn width(text: &str) -> f64 {
+fn text_width(text: &str) -> f64 {
     text.chars().count() as f64 * CHAR_WIDTH
 }
 
 /// Places the legend below the chart, where it covers no line.
-fn label_x_axis(chart: &mut Chart) {
+fn layout_legend(chart: &mut Chart) {
     let (mut x, mut y) = (MARGIN_EDGE, chart.height + ROW_HEIGHT - 2.0);
     let lines = chart.lines.iter_mut().map(|line| (&line.name, &mut line.name_at));
     let limits = chart.limits.iter_mut().map(|limit| (&limit.name, &mut limit.name_at));
     let mut named = false;
     for (name, at) in lines.chain(limits).filter(|(name, _)| !name.is_empty()) {
-        let wide = SAMPLE + 4.0 + width(name) + 12.0;
+        let wide = SAMPLE + 4.0 + text_width(name) + 12.0;
         if x > MARGIN_EDGE && x + wide > WIDTH {
             (x, y) = (MARGIN_EDGE, y + ROW_HEIGHT);
         }
@@ -348,15 +359,15 @@ fn stagger_labels(
     /// Far more rows than any chart needs.
     const ROWS_MAX: u32 = 9;
     let mut taken: Vec<(u32, f64, f64)> = Vec::new();
-    taken.extend(title.map(|title| (0, title.at.0, title.at.0 + width(&title.text) + 6.0)));
+    taken.extend(title.map(|title| (0, title.at.0, title.at.0 + text_width(&title.text) + 6.0)));
     let mut lines: Vec<(u32, f64)> = Vec::new();
     // Start at the right, where a label must be placed to the left of its line.
     let mut order: Vec<usize> = (0..named.len()).collect();
     order.sort_by(|one, other| named[*other].0.total_cmp(&named[*one].0));
     let mut marks: Vec<(usize, VerticalLine)> = Vec::new();
-    for place in order {
-        let (at, ref text) = named[place];
-        let wide = width(text) + 6.0;
+    for index in order {
+        let (at, ref text) = named[index];
+        let wide = text_width(text) + 6.0;
         let fits = |row: u32, (left, right): (f64, f64)| {
             right <= WIDTH
                 && taken.iter().all(|&(other, from, to)| {
@@ -374,7 +385,7 @@ fn stagger_labels(
         let aside = if before { -3.0 } else { 3.0 };
         let at_words = (at + aside, 10.0 + ROW_HEIGHT * f64::from(row));
         marks.push((
-            place,
+            index,
             VerticalLine { at, name: ChartLabel { text: text.clone(), at: at_words, before } },
         ));
     }
@@ -383,9 +394,9 @@ fn stagger_labels(
     (marks.into_iter().map(|(_, mark)| mark).collect(), f64::from(rows))
 }
 
-fn gauge(scale: Scale, value: u64, max: u64, marks: &[Mark]) -> Chart {
+fn gauge_chart(scale: Scale, value: u64, max: u64, marks: &[Mark]) -> Chart {
     let most = marks.iter().map(|mark| mark.at).chain([max, value]).max().unwrap_or(1).max(1);
-    let wide = |value| share(value, (0, most)) * (WIDTH - 2.0 * MARGIN_EDGE);
+    let wide = |value| fraction_of_range(value, (0, most)) * (WIDTH - 2.0 * MARGIN_EDGE);
     let named = marks.iter().map(|mark| (MARGIN_EDGE + wide(mark.at), mark.name.to_string()));
     let (marks, rows) = stagger_labels(named.collect(), None);
     let top = rows * ROW_HEIGHT + 4.0;
@@ -402,7 +413,7 @@ fn gauge(scale: Scale, value: u64, max: u64, marks: &[Mark]) -> Chart {
 }
 
 /// Lays out a queue as cells from the left, oldest first. A bounded queue also shows its free slots.
-fn queue(ages: &[Span], free: usize, deadline: Option<Span>) -> Chart {
+fn queue_chart(ages: &[Span], free: usize, deadline: Option<Span>) -> Chart {
     const PER_ROW: usize = 20;
     let places = (ages.len() + free).clamp(1, 6 * PER_ROW);
     let side = (WIDTH - 2.0 * MARGIN_EDGE) / PER_ROW as f64;
@@ -414,10 +425,10 @@ fn queue(ages: &[Span], free: usize, deadline: Option<Span>) -> Chart {
         Some(_) | None if age.us() * 3 < whole * 2 => BarFill::Middling,
         Some(_) | None => BarFill::Old,
     };
-    let bars = (0..places).map(|place| {
+    let bars = (0..places).map(|index| {
         let at =
-            (MARGIN_EDGE + (place % PER_ROW) as f64 * side, 6.0 + (place / PER_ROW) as f64 * side);
-        let age = ages.get(place);
+            (MARGIN_EDGE + (index % PER_ROW) as f64 * side, 6.0 + (index / PER_ROW) as f64 * side);
+        let age = ages.get(index);
         // A free slot is drawn small.
         let (inset, ink) = age.map_or((side / 2.0 - 2.0, BarFill::Free), |&age| (1.5, ink(age)));
         let size = side - 2.0 * inset;
@@ -428,7 +439,7 @@ fn queue(ages: &[Span], free: usize, deadline: Option<Span>) -> Chart {
     Chart { height: rows * side + 12.0, bars, ..Chart::default() }
 }
 
-fn histogram(
+fn histogram_chart(
     across: (&str, Scale),
     up: &str,
     (first, width): (u64, u64),
@@ -438,21 +449,25 @@ fn histogram(
 ) -> Chart {
     let end = first + width * counts.len() as u64;
     let most = counts.iter().copied().max().unwrap_or(0);
-    let plot = Plot { x: (first, end.max(first + 1)), y: (0, ceiling(Vec::new(), most)), top: 0.0 };
-    let (mut chart, plot) = with_axes(plot, across, (up, Scale::whole("")), marks, None);
-    let bar = |(count, place): (&u64, u64)| {
-        let (left, right) = (first + place * width, first + (place + 1) * width);
-        let (x, y) = (plot.across(left), plot.up(*count));
-        let size = ((plot.across(right) - x - 1.0).max(0.5), plot.up(0) - y);
+    let plot = PlotArea {
+        x_range: (first, end.max(first + 1)),
+        y_range: (0, axis_max(Vec::new(), most)),
+        top: 0.0,
+    };
+    let (mut chart, plot) = chart_with_axes(plot, across, (up, Scale::whole("")), marks, None);
+    let bar = |(count, index): (&u64, u64)| {
+        let (left, right) = (first + index * width, first + (index + 1) * width);
+        let (x, y) = (plot.to_x(left), plot.to_y(*count));
+        let size = ((plot.to_x(right) - x - 1.0).max(0.5), plot.to_y(0) - y);
         Bar { at: (x, y), size, ink: BarFill::Full }
     };
     chart.bars = counts.iter().zip(0..).map(bar).collect();
     if open {
         // The last bucket is open-ended, so replace the ticks near it with one "and more" label.
         let last = end - width;
-        let before = plot.across(last) - 30.0;
+        let before = plot.to_x(last) - 30.0;
         chart.across.retain(|tick| tick.at < before);
-        let text = format!("{} and more", short(across.1, last));
+        let text = format!("{} and more", format_value(across.1, last));
         chart.across.push(Tick { at: WIDTH - MARGIN_EDGE, text });
     }
     chart

@@ -1,4 +1,4 @@
-use super::super::pictures::chart_name;
+use super::super::panel_summary::describe_panel;
 use super::*;
 use faultline_sim::panel::{Curve, Waiting};
 
@@ -25,7 +25,7 @@ fn a_series_runs_from_left_to_right_with_larger_values_higher_up() {
     assert!(points[1].1 < points[2].1 && points[2].1 < points[0].1);
     assert!(chart.limits[0].at < points[1].1, "the limit is above all that was measured");
     assert_eq!(chart.limits[0].name, "limit 10 requests/s");
-    assert_eq!(chart_name(&panel), "load, over time; last: offered 4 requests/s");
+    assert_eq!(describe_panel(&panel), "load, over time; last: offered 4 requests/s");
 }
 
 #[test]
@@ -90,7 +90,7 @@ fn queued_items_are_coloured_by_age_and_hollow_when_expired() {
         inks,
         [BarFill::Hollow, BarFill::Old, BarFill::Middling, BarFill::Fresh, BarFill::Free]
     );
-    assert_eq!(chart_name(&panel), "queue: 4 waiting of at most 5, 1 expired");
+    assert_eq!(describe_panel(&panel), "queue: 4 waiting of at most 5, 1 expired");
     let note = chart(&panel).unwrap().note;
     assert!(
         note.starts_with(
@@ -118,7 +118,7 @@ fn each_square_of_a_long_queue_represents_several_items() {
         "{note}"
     );
     assert!(bars.len() == 50 && bars.iter().all(|bar| bar.ink != BarFill::Free));
-    assert_eq!(chart_name(&panel), "queue: 500 waiting, about 100 expired");
+    assert_eq!(describe_panel(&panel), "queue: 500 waiting, about 100 expired");
 }
 
 /// Returns one panel of each chart type, with labels that are numerous, long or close together.
@@ -187,13 +187,13 @@ fn no_label_overlaps_the_plot_or_another_label() {
         let marks = chart.marks.iter().map(|mark| &mark.name);
         let mut boxes: Vec<(String, f64, f64, f64)> = Vec::new();
         for ChartLabel { text, at, before } in chart.words.iter().chain(marks) {
-            let left = if *before { at.0 - width(text) } else { at.0 };
-            boxes.push((text.clone(), left, left + width(text), at.1));
+            let left = if *before { at.0 - text_width(text) } else { at.0 };
+            boxes.push((text.clone(), left, left + text_width(text), at.1));
         }
         let lines = chart.lines.iter().map(|line| (&line.name, line.name_at));
         let limits = chart.limits.iter().map(|limit| (&limit.name, limit.name_at));
         for (name, (x, y)) in lines.chain(limits) {
-            boxes.push((name.clone(), x, x + SAMPLE + 4.0 + width(name), y));
+            boxes.push((name.clone(), x, x + SAMPLE + 4.0 + text_width(name), y));
         }
         for (place, (text, left, right, y)) in boxes.iter().enumerate() {
             assert!(*left >= 0.0 && *right <= WIDTH && *y <= chart.height, "{text} is outside");

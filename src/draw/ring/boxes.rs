@@ -5,9 +5,9 @@ use super::{Detail, Point};
 /// The space that a timer's arc needs outside the node.
 pub const TIMER_ARC_SPACE: f64 = 9.0;
 /// The space that a node without a timer arc needs outside its radius.
-pub const BARE_RIM: f64 = 2.0;
+pub const RIM_SPACE: f64 = 2.0;
 /// The gap between a node and its caption.
-const GAP: f64 = 5.0;
+const CAPTION_GAP: f64 = 5.0;
 
 /// An axis-aligned rectangle.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -39,13 +39,13 @@ impl Rect {
     }
 
     /// Returns the rectangle with this top left corner and size.
-    pub fn rect_at(left: f64, top: f64, width: f64, height: f64) -> Rect {
+    pub fn from_origin_size(left: f64, top: f64, width: f64, height: f64) -> Rect {
         Rect { left, top, right: left + width, bottom: top + height }
     }
 
     /// Returns the rectangle with this centre and size.
-    pub fn rect_around(at: Point, width: f64, height: f64) -> Rect {
-        Rect::rect_at(at.x - width / 2.0, at.y - height / 2.0, width, height)
+    pub fn from_centre_size(at: Point, width: f64, height: f64) -> Rect {
+        Rect::from_origin_size(at.x - width / 2.0, at.y - height / 2.0, width, height)
     }
 
     /// Returns the midpoint.
@@ -69,11 +69,17 @@ impl Rect {
     }
 
     /// Returns whether the two rectangles overlap. Touching edges do not count.
-    pub fn meets(&self, other: &Rect) -> bool {
+    pub fn overlaps(&self, other: &Rect) -> bool {
         self.left < other.right
             && other.left < self.right
             && self.top < other.bottom
             && other.top < self.bottom
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `overlaps`")]
+    pub fn meets(&self, other: &Rect) -> bool {
+        self.overlaps(other)
     }
 
     /// Returns whether the line segment from `a` to `b` passes through the rectangle.
@@ -141,7 +147,7 @@ impl Card {
 }
 
 /// Returns the width and the height of a caption at the default text size.
-fn size(detail: Detail, is_client: bool) -> (f64, f64) {
+fn caption_size(detail: Detail, is_client: bool) -> (f64, f64) {
     match detail {
         Detail::Full if is_client => (96.0, 42.0),
         Detail::Full => (172.0, 42.0),
@@ -154,7 +160,7 @@ fn size(detail: Detail, is_client: bool) -> (f64, f64) {
 }
 
 /// Returns the caption area of a node with this centre and radius.
-pub fn card(
+pub fn caption_area(
     detail: Detail,
     side: Side,
     at: Point,
@@ -162,9 +168,13 @@ pub fn card(
     unit: f64,
     is_client: bool,
 ) -> Card {
-    let gap = if matches!(side, Side::Left | Side::Right) { 2.0 * GAP } else { GAP / 2.0 };
-    let rim = radius + (if is_client { BARE_RIM } else { TIMER_ARC_SPACE } + gap) * unit;
-    let (width, height) = size(detail, is_client);
+    let gap = if matches!(side, Side::Left | Side::Right) {
+        2.0 * CAPTION_GAP
+    } else {
+        CAPTION_GAP / 2.0
+    };
+    let rim = radius + (if is_client { RIM_SPACE } else { TIMER_ARC_SPACE } + gap) * unit;
+    let (width, height) = caption_size(detail, is_client);
     let (width, height) = (width * unit, height * unit);
     let (left, top) = match side {
         Side::Left => (at.x - rim - width, at.y - height / 2.0),

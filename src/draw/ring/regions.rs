@@ -3,14 +3,14 @@
 use faultline_play::words::SceneExt;
 use faultline_sim::{NodeId, Scene};
 
-use super::{Point, Rect, Ring, way};
+use super::{Point, Rect, Ring, message_path};
 
 /// Maximum number of regions. With more sides, each cut link is marked instead.
 const SIDES_MAX: usize = 3;
 
 /// The margin on each side of a border, and the height of a region's label, at the default text size.
 const MARGIN: f64 = 14.0;
-const LABEL: f64 = 22.0;
+const LABEL_HEIGHT: f64 = 22.0;
 
 /// One side of a partition.
 #[derive(Clone, Debug, PartialEq)]
@@ -27,7 +27,11 @@ pub struct Region {
 
 /// Returns the groups of members that are completely cut off from each other, or an empty list if there is only one
 /// group or too many. A client joins a group if it can reach only that one.
-pub(super) fn sides(scene: &Scene, members: &[NodeId], clients: &[NodeId]) -> Vec<Vec<NodeId>> {
+pub(super) fn partition_sides(
+    scene: &Scene,
+    members: &[NodeId],
+    clients: &[NodeId],
+) -> Vec<Vec<NodeId>> {
     let joined = |a: NodeId, b: NodeId| !scene.is_cut(a, b) || !scene.is_cut(b, a);
     let mut sides: Vec<Vec<NodeId>> = Vec::new();
     for &member in members {
@@ -54,7 +58,7 @@ pub(super) fn sides(scene: &Scene, members: &[NodeId], clients: &[NodeId]) -> Ve
 
 impl Ring {
     /// Divides the space among the sides, adds the borders, and returns the area for each side's nodes.
-    pub(super) fn divide(&mut self, room: Rect, sides: &[Vec<NodeId>]) -> Vec<Rect> {
+    pub(super) fn divide_into_regions(&mut self, room: Rect, sides: &[Vec<NodeId>]) -> Vec<Rect> {
         let is_stacked = room.height() > 1.4 * room.width();
         // One or two nodes need only a column or a row.
         let weight =
@@ -79,10 +83,14 @@ impl Ring {
             }
             let (left, right) = (whole.left + margin.0, whole.right - margin.0);
             let bottom = whole.bottom - margin.1;
-            let area =
-                Rect { left, right, top: whole.top + margin.1, bottom: bottom - LABEL * self.unit };
-            let members = side.iter().filter(|id| self.cast.members.contains(id)).count();
-            let text = format!("{members} of {} nodes", self.cast.members.len());
+            let area = Rect {
+                left,
+                right,
+                top: whole.top + margin.1,
+                bottom: bottom - LABEL_HEIGHT * self.unit,
+            };
+            let members = side.iter().filter(|id| self.structure.members.contains(id)).count();
+            let text = format!("{members} of {} nodes", self.structure.members.len());
             let label = Point { x: (left + right) / 2.0, y: bottom - 4.0 * self.unit };
             self.regions.push(Region { area, nodes: side.clone(), text, label });
         }
@@ -96,8 +104,8 @@ impl Ring {
     }
 
     /// Returns the fraction of its path at which a message hits a cut: just before a border, or else halfway.
-    pub fn cut_share(&self, from: NodeId, to: NodeId) -> f64 {
-        let (a, b) = way(self, from, to);
+    pub fn cut_fraction(&self, from: NodeId, to: NodeId) -> f64 {
+        let (a, b) = message_path(self, from, to);
         let crossings =
             self.borders.iter().filter(|_| self.are_apart(from, to)).map(|(start, end)| {
                 let (gap, whole) = if start.x == end.x {
@@ -114,14 +122,14 @@ impl Ring {
     }
 }
 
-/// Returns the corners of a zigzag line between two points, with the amplitude `swing`.
-pub fn zigzag(from: Point, to: Point, swing: f64) -> Vec<Point> {
-    let count = (from.distance(to) / (swing * 4.0)).round().max(3.0) as usize;
+/// Returns the corners of a zigzag line between two points, with the amplitude `amplitude`.
+pub fn zigzag(from: Point, to: Point, amplitude: f64) -> Vec<Point> {
+    let count = (from.distance(to) / (amplitude * 4.0)).round().max(3.0) as usize;
     let corner = |index: usize| {
         let side = match index {
             _ if index == 0 || index == count => 0.0,
-            _ if index.is_multiple_of(2) => swing,
-            _ => -swing,
+            _ if index.is_multiple_of(2) => amplitude,
+            _ => -amplitude,
         };
         super::offset_sideways(from.towards(to, index as f64 / count as f64), (from, to), side)
     };

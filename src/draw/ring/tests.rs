@@ -6,10 +6,10 @@ use faultline_sim::Look;
 use faultline_sim::fixtures::node;
 
 fn ring(members: u8, clients: u8, width: f64, height: f64) -> Ring {
-    drawn(members, clients, (width, height, 1.0))
+    ring_on_stage(members, clients, (width, height, 1.0))
 }
 
-fn drawn(members: u8, clients: u8, (width, height, unit): (f64, f64, f64)) -> Ring {
+fn ring_on_stage(members: u8, clients: u8, (width, height, unit): (f64, f64, f64)) -> Ring {
     let members = (1..=members).map(|n| node(NodeId::server(n), Look::Follower));
     let clients = (1..=clients).map(|n| node(NodeId::client(n), Look::Client));
     Ring::new(&members.chain(clients).collect::<Vec<_>>(), width, height, unit)
@@ -17,7 +17,7 @@ fn drawn(members: u8, clients: u8, (width, height, unit): (f64, f64, f64)) -> Ri
 
 /// The stage's width, height and text scale on the lab page, for viewports of 1440×900, 1280×720, 1024×768, 800×600,
 /// 390×844 and 320×640. The last three are the first three viewports in projector mode.
-const STAGES: [(f64, f64, f64); 9] = [
+const STAGE_SIZES: [(f64, f64, f64); 9] = [
     (1376.0, 550.0, 1.0),
     (786.0, 550.0, 1.0),
     (976.0, 430.0, 1.0),
@@ -30,7 +30,7 @@ const STAGES: [(f64, f64, f64); 9] = [
 ];
 
 /// Other stage sizes: without a script, in an embed, and side by side.
-const SIZES: [(f64, f64); 8] = [
+const OTHER_STAGE_SIZES: [(f64, f64); 8] = [
     (1046.0, 400.0),
     (1016.0, 430.0),
     (720.0, 430.0),
@@ -54,7 +54,7 @@ fn overlaps(ring: &Ring) -> Vec<String> {
             found.push(format!("{id} leaves the stage: {rect:?}"));
         }
         for (other, theirs) in &all[place + 1..] {
-            if rect.meets(theirs) {
+            if rect.overlaps(theirs) {
                 found.push(format!("{id} {rect:?} meets {other} {theirs:?}"));
             }
         }
@@ -64,7 +64,7 @@ fn overlaps(ring: &Ring) -> Vec<String> {
 
 #[test]
 fn nothing_overlaps_at_three_to_nine_nodes_with_up_to_four_clients_on_every_stage() {
-    for (width, height) in SIZES {
+    for (width, height) in OTHER_STAGE_SIZES {
         for members in 3..=9 {
             for clients in 0..=4 {
                 let ring = ring(members, clients, width, height);
@@ -78,10 +78,10 @@ fn nothing_overlaps_at_three_to_nine_nodes_with_up_to_four_clients_on_every_stag
 
 #[test]
 fn nothing_overlaps_with_nine_voters_three_learners_and_four_clients_on_any_screen() {
-    for stage in STAGES {
+    for stage in STAGE_SIZES {
         for members in 3..=12 {
             for clients in 0..=4 {
-                let ring = drawn(members, clients, stage);
+                let ring = ring_on_stage(members, clients, stage);
                 let found = overlaps(&ring);
                 let what = format!("{stage:?}, {members} + {clients}, {:?}", ring.detail);
                 assert!(found.is_empty(), "{what}: {found:#?}");
@@ -92,9 +92,9 @@ fn nothing_overlaps_with_nine_voters_three_learners_and_four_clients_on_any_scre
 
 #[test]
 fn no_link_crosses_a_third_node_with_three_to_nine_nodes() {
-    for stage in STAGES.into_iter().filter(|(.., unit)| *unit < 1.5) {
+    for stage in STAGE_SIZES.into_iter().filter(|(.., unit)| *unit < 1.5) {
         for members in 3..=9 {
-            let ring = drawn(members, 2, stage);
+            let ring = ring_on_stage(members, 2, stage);
             for tie in &ring.ties {
                 let (a, b) = (ring.at(tie.a), ring.at(tie.b));
                 let others = ring.seats.iter().filter(|seat| seat.id != tie.a && seat.id != tie.b);
@@ -112,9 +112,9 @@ fn no_link_crosses_a_third_node_with_three_to_nine_nodes() {
 fn a_ring_is_laid_out_again_only_when_its_nodes_or_size_change() {
     let nodes: Vec<_> = (1..=5).map(|n| node(NodeId::server(n), Look::Follower)).collect();
     let ring = Ring::new(&nodes, 700.0, 400.0, 1.0);
-    assert_eq!(ring.renewed(&nodes, 700.0, 400.0, 1.0), None);
+    assert_eq!(ring.relayout_for_nodes(&nodes, 700.0, 400.0, 1.0), None);
     for (count, width, unit) in [(4, 700.0, 1.0), (5, 699.0, 1.0), (5, 700.0, 1.25)] {
-        let renewed = ring.renewed(&nodes[..count], width, 400.0, unit);
+        let renewed = ring.relayout_for_nodes(&nodes[..count], width, 400.0, unit);
         assert_eq!(renewed, Some(Ring::new(&nodes[..count], width, 400.0, unit)));
     }
 }
@@ -132,20 +132,22 @@ fn nothing_overlaps_when_the_text_is_a_quarter_larger() {
 
 #[test]
 fn five_nodes_show_their_beliefs_on_every_screen() {
-    for stage in STAGES.into_iter().filter(|(.., unit)| *unit < 1.5) {
-        let detail = drawn(5, 2, stage).detail;
+    for stage in STAGE_SIZES.into_iter().filter(|(.., unit)| *unit < 1.5) {
+        let detail = ring_on_stage(5, 2, stage).detail;
         assert!(matches!(detail, Detail::Full | Detail::Belief), "{stage:?}: {detail:?}");
     }
 }
 
 #[test]
 fn most_nodes_without_captions_have_space_for_a_crashed_label() {
-    let crowds =
-        STAGES.into_iter().filter(|(width, ..)| *width > 320.0).map(|stage| drawn(12, 2, stage));
+    let crowds = STAGE_SIZES
+        .into_iter()
+        .filter(|(width, ..)| *width > 320.0)
+        .map(|stage| ring_on_stage(12, 2, stage));
     let dots: Vec<Ring> = crowds.filter(|ring| ring.detail == Detail::Dots).collect();
     assert!(!dots.is_empty());
     for ring in dots {
-        // The others are still drawn cracked.
+        // A node without space for the label is still drawn as cracked.
         let has_room =
             |seat: &&Seat| label_of_node(&ring, seat, "crashed", &mut Vec::new()).is_some();
         let count =
@@ -160,7 +162,7 @@ fn services_are_arranged_in_tiers_from_clients_to_stores() {
     let members = (1_u8..).zip(looks).map(|(n, look)| node(NodeId::server(n), look));
     let clients = (1..=2).map(|n| node(NodeId::client(n), Look::Client));
     let nodes: Vec<SceneNode> = members.chain(clients).collect();
-    for (width, height) in SIZES {
+    for (width, height) in OTHER_STAGE_SIZES {
         let ring = Ring::new(&nodes, width, height, 1.0);
         assert!(overlaps(&ring).is_empty(), "{width}×{height}: {:?}", overlaps(&ring));
         // Two links from the clients to the relay, two from the relay to the servers, and two from the servers to the
@@ -194,8 +196,8 @@ fn a_node_that_declares_its_callees_is_linked_only_to_them() {
 }
 
 #[test]
-fn every_pair_of_the_ring_has_a_handle_off_the_nodes() {
-    for (width, height) in SIZES {
+fn every_link_has_a_handle_that_covers_no_node() {
+    for (width, height) in OTHER_STAGE_SIZES {
         for members in 2..=9 {
             let ring = ring(members, 0, width, height);
             assert_eq!(ring.ties.len(), usize::from(members) * usize::from(members - 1) / 2);
@@ -211,7 +213,7 @@ fn every_pair_of_the_ring_has_a_handle_off_the_nodes() {
 #[test]
 fn a_selected_client_has_a_link_to_every_member() {
     let (client, other) = (NodeId::client(2), NodeId::server(1));
-    for (width, height) in SIZES {
+    for (width, height) in OTHER_STAGE_SIZES {
         let usual = ring(5, 2, width, height);
         let reaching = usual.reaching(Some(client));
         let own = &reaching.ties[usual.ties.len()..];
@@ -236,9 +238,9 @@ fn the_links_of_a_client_remain_when_the_stage_is_resized() {
     let client = NodeId::client(1);
     let nodes: Vec<_> = members.chain([node(client, Look::Client)]).collect();
     let ring = Ring::new(&nodes, 700.0, 400.0, 1.0).reaching(Some(client));
-    assert_eq!(ring.renewed(&nodes, 700.0, 400.0, 1.0), None);
+    assert_eq!(ring.relayout_for_nodes(&nodes, 700.0, 400.0, 1.0), None);
     let larger = Ring::new(&nodes, 900.0, 400.0, 1.0).reaching(Some(client));
-    assert_eq!(ring.renewed(&nodes, 900.0, 400.0, 1.0), Some(larger));
+    assert_eq!(ring.relayout_for_nodes(&nodes, 900.0, 400.0, 1.0), Some(larger));
 }
 
 /// Links are omitted when there are too many to distinguish, and no node hides another.
@@ -290,7 +292,7 @@ fn five_nodes_are_large_with_full_captions_on_a_desktop() {
 }
 
 /// Returns a scene in which the first `minority` of `count` nodes are cut off from the others.
-fn partitioned(count: u8, minority: u8) -> Scene {
+fn partitioned_scene(count: u8, minority: u8) -> Scene {
     let mut scene = faultline_sim::fixtures::scene(count);
     for (a, b) in (1..=minority).flat_map(|a| (minority + 1..=count).map(move |b| (a, b))) {
         let link = |from, to| faultline_sim::view::SceneLink {
@@ -306,9 +308,9 @@ fn partitioned(count: u8, minority: u8) -> Scene {
 
 #[test]
 fn a_partition_is_two_regions_with_a_border_between_them() {
-    for (width, height, unit) in STAGES {
+    for (width, height, unit) in STAGE_SIZES {
         for (count, minority) in [(3, 1), (5, 1), (5, 2), (7, 3)] {
-            let ring = Ring::of_scene(&partitioned(count, minority), width, height, unit);
+            let ring = Ring::from_scene(&partitioned_scene(count, minority), width, height, unit);
             let what = format!("{width}×{height}, {minority} of {count}");
             assert_eq!(overlaps(&ring), [""; 0], "{what}");
             let [few, many] = &ring.regions[..] else { panic!("{what}: {:?}", ring.regions) };
@@ -327,7 +329,7 @@ fn a_partition_is_two_regions_with_a_border_between_them() {
 
 #[test]
 fn an_incomplete_partition_has_no_regions() {
-    let mut scene = partitioned(5, 2);
+    let mut scene = partitioned_scene(5, 2);
     scene.links.truncate(scene.links.len() - 1);
-    assert_eq!(Ring::of_scene(&scene, 976.0, 430.0, 1.0).regions, []);
+    assert_eq!(Ring::from_scene(&scene, 976.0, 430.0, 1.0).regions, []);
 }

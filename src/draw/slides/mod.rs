@@ -8,7 +8,7 @@ mod shapes;
 
 use std::rc::Rc;
 
-use shapes::{Shapes, TextStyle};
+use shapes::{SvgWriter, TextStyle};
 
 use super::stage::{Anchor, picture, text_metrics};
 use super::svg::escape_xml;
@@ -35,7 +35,7 @@ const POLL_INTERVAL: Span = Span::from_ms(100);
 const MARGIN: f64 = 40.0;
 
 /// The y coordinates of the top and the bottom of the stage.
-const STAGE: (f64, f64) = (196.0, 812.0);
+const STAGE_Y_RANGE: (f64, f64) = (196.0, 812.0);
 
 /// Candidate magnifications of the stage relative to the page. The first that fits is used; if none does, the stage
 /// shrinks to fit.
@@ -139,7 +139,7 @@ fn without_numbers(text: &str) -> String {
 
 /// Draws the slides at a common scale. The file names start with `name`.
 pub fn pictures(name: &str, slides: &[Slide]) -> Vec<Picture> {
-    let scale = slides.iter().map(|slide| scale(&slide.scene)).fold(SCALES[0], f64::min);
+    let scale = slides.iter().map(|slide| fitting_scale(&slide.scene)).fold(SCALES[0], f64::min);
     let digits = slides.len().to_string().len().max(2);
     let picture = |(place, slide): (usize, &Slide)| Picture {
         name: match slides.len() {
@@ -147,7 +147,7 @@ pub fn pictures(name: &str, slides: &[Slide]) -> Vec<Picture> {
             _ => format!("{name}-{:0digits$}", place + 1),
         },
         caption: caption(slide),
-        svg: drawn(slide, scale),
+        svg: render_slide(slide, scale),
     };
     slides.iter().enumerate().map(picture).collect()
 }
@@ -162,25 +162,25 @@ fn caption(slide: &Slide) -> String {
     let parts = [&format_clock(scene.time), &headline.text, &headline.more, event];
     let parts: Vec<&str> =
         parts.into_iter().map(String::as_str).filter(|part| !part.is_empty()).collect();
-    plain(&parts.join(" "))
+    replace_backticks(&parts.join(" "))
 }
 
 /// Replaces backticks with quotation marks.
-fn plain(sentence: &str) -> String {
+fn replace_backticks(sentence: &str) -> String {
     sentence.replace('`', "\"")
 }
 
 /// Returns the size available to a stage that is magnified by `scale`.
-fn room(scale: f64) -> (f64, f64) {
-    ((WIDTH - 2.0 * MARGIN) / scale, (STAGE.1 - STAGE.0) / scale)
+fn stage_size(scale: f64) -> (f64, f64) {
+    ((WIDTH - 2.0 * MARGIN) / scale, (STAGE_Y_RANGE.1 - STAGE_Y_RANGE.0) / scale)
 }
 
 /// Returns the largest magnification at which a scene's stage fits.
-fn scale(scene: &Scene) -> f64 {
+fn fitting_scale(scene: &Scene) -> f64 {
     let fits = |scale: &f64| {
-        let (width, height) = room(*scale);
+        let (width, height) = stage_size(*scale);
         if scene.stage.parts.is_empty() {
-            return matches!(Ring::of_scene(scene, width, height, 1.0).detail, Detail::Full);
+            return matches!(Ring::from_scene(scene, width, height, 1.0).detail, Detail::Full);
         }
         let picture = picture(scene, width, height);
         picture.width <= width && picture.height <= height
@@ -188,33 +188,36 @@ fn scale(scene: &Scene) -> f64 {
     SCALES.into_iter().find(fits).unwrap_or(SCALES[SCALES.len() - 1])
 }
 
-fn drawn(slide: &Slide, scale: f64) -> String {
-    let mut out = Shapes::default();
-    out.put(format_args!(
+fn render_slide(slide: &Slide, scale: f64) -> String {
+    let mut out = SvgWriter::default();
+    out.append(format_args!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {HEIGHT}\" width=\"{WIDTH}\" \
          height=\"{HEIGHT}\" role=\"img\" font-family=\"Inter,Arial,Helvetica,sans-serif\" fill=\"{TEXT_COLOUR}\">\n\
          <title>{}</title>\n<rect width=\"{WIDTH}\" height=\"{HEIGHT}\" fill=\"#ffffff\"/>\n",
         escape_xml(&caption(slide)),
     ));
-    let below = paragraph(&slide.headline.text, 16.0, &[44.0, 38.0, 32.0], true, &mut out);
-    paragraph(&slide.headline.more, below + 4.0, &[26.0, 22.0], false, &mut out);
-    out.put(format_args!("<g transform=\"translate({MARGIN} {}) scale({scale})\">", STAGE.0));
-    stage(&slide.scene, slide.step.as_ref(), room(scale), &mut out);
+    let below = draw_paragraph(&slide.headline.text, 16.0, &[44.0, 38.0, 32.0], true, &mut out);
+    draw_paragraph(&slide.headline.more, below + 4.0, &[26.0, 22.0], false, &mut out);
+    out.append(format_args!(
+        "<g transform=\"translate({MARGIN} {}) scale({scale})\">",
+        STAGE_Y_RANGE.0
+    ));
+    draw_stage(&slide.scene, slide.step.as_ref(), stage_size(scale), &mut out);
     out.svg.push_str("</g>\n");
     let time = format_clock(slide.scene.time);
     let words = match slide.event.as_str() {
         "" => time,
         event => format!("{time}: {event}"),
     };
-    paragraph(&words, STAGE.1 + 6.0, &[26.0, 22.0], false, &mut out);
+    draw_paragraph(&words, STAGE_Y_RANGE.1 + 6.0, &[26.0, 22.0], false, &mut out);
     out.svg.push_str("</svg>\n");
     out.svg
 }
 
 /// Writes up to two lines of text from `top` downwards, in the largest size that fits. Returns the last baseline.
-fn paragraph(text: &str, top: f64, sizes: &[f64], bold: bool, out: &mut Shapes) -> f64 {
+fn draw_paragraph(text: &str, top: f64, sizes: &[f64], bold: bool, out: &mut SvgWriter) -> f64 {
     let room = WIDTH - 2.0 * MARGIN;
-    let set = |size: f64| (size, text_metrics::lines(text, size, bold, room));
+    let set = |size: f64| (size, text_metrics::wrap_lines(text, size, bold, room));
     let fitting = sizes.iter().map(|size| set(*size)).find(|(_, lines)| lines.len() <= 2);
     let (size, mut lines) = fitting.unwrap_or_else(|| set(sizes[sizes.len() - 1]));
     if lines.len() > 2 {
@@ -225,28 +228,33 @@ fn paragraph(text: &str, top: f64, sizes: &[f64], bold: bool, out: &mut Shapes) 
     let mut base = top;
     for line in &lines {
         base += size * 1.18;
-        out.text(Point { x: MARGIN, y: base }, look, &plain(line));
+        out.text(Point { x: MARGIN, y: base }, look, &replace_backticks(line));
     }
     base
 }
 
 /// Draws the stage in an area of this size, shrinking it if necessary.
-fn stage(scene: &Scene, step: Option<&Rc<Step>>, (width, height): (f64, f64), out: &mut Shapes) {
+fn draw_stage(
+    scene: &Scene,
+    step: Option<&Rc<Step>>,
+    (width, height): (f64, f64),
+    out: &mut SvgWriter,
+) {
     if scene.stage.parts.is_empty() {
-        return ring::draw(scene, &Ring::of_scene(scene, width, height, 1.0), step, out);
+        return ring::draw(scene, &Ring::from_scene(scene, width, height, 1.0), step, out);
     }
     let picture = picture(scene, width, height);
     let zoom = (width / picture.width).min(height / picture.height).min(1.0);
     let left = (width - picture.width * zoom) / 2.0;
-    out.put(format_args!("<g transform=\"translate({left:.1} 0) scale({zoom:.3})\">"));
-    picture.marks.iter().for_each(|mark| out.mark(mark));
+    out.append(format_args!("<g transform=\"translate({left:.1} 0) scale({zoom:.3})\">"));
+    picture.marks.iter().for_each(|mark| out.draw_mark(mark));
     out.svg.push_str("</g>");
 }
 
 /// Returns only the stage, as SVG elements for an area of this size. They need no style sheet.
 pub fn stage_elements(scene: &Scene, width: f64, height: f64) -> String {
-    let mut out = Shapes::default();
-    stage(scene, None, (width, height), &mut out);
+    let mut out = SvgWriter::default();
+    draw_stage(scene, None, (width, height), &mut out);
     out.svg
 }
 

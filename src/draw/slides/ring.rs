@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use super::shapes::{Edge, Shapes, TextStyle, colour};
+use super::shapes::{Stroke, SvgWriter, TextStyle, colour};
 use crate::stage::{Anchor, Paint};
 use crate::{
-    Detail, LABEL_SIZE, LOG_COLUMNS, Point, Rect, Ring, Seat, Single, caption, flight_at, label_at,
-    label_of_node, label_rect, line, link_notes, log_rows, loss_at, loss_position, stage_label,
-    traffic, way, zigzag,
+    Detail, LABEL_SIZE, LOG_COLUMNS, Point, Rect, Ring, Seat, SingleMessage, caption, flight_at,
+    label_at, label_of_node, label_rect, line, link_notes, log_rows, loss_at, loss_position,
+    message_path, stage_label, traffic, zigzag,
 };
 use faultline_play::words::SceneExt;
 use faultline_sim::view::{Flight, SceneNode};
@@ -23,27 +23,27 @@ fn text_style(size: f64, bold: bool, paint: Paint) -> TextStyle {
 }
 
 /// Draws a scene just after a step. `ring` must be this scene's layout at the default text size.
-pub(super) fn draw(scene: &Scene, ring: &Ring, step: Option<&Rc<Step>>, out: &mut Shapes) {
+pub(super) fn draw(scene: &Scene, ring: &Ring, step: Option<&Rc<Step>>, out: &mut SvgWriter) {
     let recent: Vec<Rc<Step>> = step.into_iter().cloned().collect();
     let scene = &with_messages_advanced(scene);
     let traffic = traffic(scene, ring, None, false, None, &recent);
-    links(scene, ring, out);
+    draw_links(scene, ring, out);
     for flow in &traffic.flows {
-        let (a, b) = way(ring, flow.from, flow.to);
+        let (a, b) = message_path(ring, flow.from, flow.to);
         out.line(&[a, b], (colour(Paint::Special), 7.0, ""));
     }
     let mut taken = traffic.taken.clone();
     for node in &scene.nodes {
         if let Some(seat) = ring.seat_of(node.id) {
-            self::node(node, seat, ring, out);
-            words(scene, node, seat, ring, &mut taken, out);
+            self::draw_node(node, seat, ring, out);
+            draw_caption(scene, node, seat, ring, &mut taken, out);
         }
     }
     if let Some(area) = ring.logs {
-        logs(scene, area, out);
+        draw_logs(scene, area, out);
     }
     for pill in &traffic.pills {
-        out.clear_text(
+        out.text_with_halo(
             Point { y: pill.at.y + 4.0, ..pill.at },
             text_style(12.0, true, Paint::Ink),
             &pill.words,
@@ -51,11 +51,11 @@ pub(super) fn draw(scene: &Scene, ring: &Ring, step: Option<&Rc<Step>>, out: &mu
     }
     for single in &traffic.singles {
         if let Some(flight) = scene.messages.iter().find(|flight| flight.message.id == single.id) {
-            message(single, flight_at(flight, ring, scene.time, false), out);
+            draw_message(single, flight_at(flight, ring, scene.time, false), out);
         }
     }
     if let Some(step) = step {
-        trace(&step.cause, ring, &taken, out);
+        draw_arrival_or_loss(&step.cause, ring, &taken, out);
     }
 }
 
@@ -71,7 +71,7 @@ fn with_messages_advanced(scene: &Scene) -> Scene {
 }
 
 /// Draws the ring's links, any other links that are cut, and the borders of a partition.
-fn links(scene: &Scene, ring: &Ring, out: &mut Shapes) {
+fn draw_links(scene: &Scene, ring: &Ring, out: &mut SvgWriter) {
     let mut pairs: Vec<(NodeId, NodeId)> = ring.ties.iter().map(|tie| (tie.a, tie.b)).collect();
     for link in scene.links.iter().filter(|link| link.cut) {
         if !pairs.contains(&(link.from, link.to)) && !pairs.contains(&(link.to, link.from)) {
@@ -95,7 +95,7 @@ fn links(scene: &Scene, ring: &Ring, out: &mut Shapes) {
         .iter()
         .for_each(|it| out.text(it.label, text_style(13.0, false, Paint::Soft), &it.text));
     for note in link_notes(scene, ring) {
-        out.clear_text(note.at, text_style(12.0, false, Paint::Ink), &note.text);
+        out.text_with_halo(note.at, text_style(12.0, false, Paint::Ink), &note.text);
     }
 }
 
@@ -103,7 +103,7 @@ fn topic_paint(topic: Topic) -> Paint {
     if topic == Topic::Election { Paint::Doubt } else { Paint::Blue }
 }
 
-fn message(single: &Single, at: Point, out: &mut Shapes) {
+fn draw_message(single: &SingleMessage, at: Point, out: &mut SvgWriter) {
     let paint = topic_paint(single.topic);
     out.line(
         &[single.way.0, at],
@@ -118,7 +118,7 @@ fn message(single: &Single, at: Point, out: &mut Shapes) {
         out.text(Point { y: at.y + 5.0, ..at }, text_style(LABEL_SIZE, true, ink), &single.tag);
     }
     if let Some(label) = &single.label {
-        out.clear_text(
+        out.text_with_halo(
             Point { y: at.y + label.below, ..at },
             text_style(12.0, false, Paint::Ink),
             &label.text,
@@ -127,21 +127,22 @@ fn message(single: &Single, at: Point, out: &mut Shapes) {
 }
 
 /// Draws the arrival or loss of the message that triggered the step.
-fn trace(cause: &Cause, ring: &Ring, taken: &[Rect], out: &mut Shapes) {
+fn draw_arrival_or_loss(cause: &Cause, ring: &Ring, taken: &[Rect], out: &mut SvgWriter) {
     let (Cause::Deliver(message) | Cause::Undelivered { message, .. }) = cause else { return };
-    let ((from, to), label) = (way(ring, message.from, message.to), stage_label(message, ring));
+    let ((from, to), label) =
+        (message_path(ring, message.from, message.to), stage_label(message, ring));
     let (end, paint) = (loss_position(cause, ring).unwrap_or(to), colour(topic_paint(label.topic)));
     out.line(&[from, end], (paint, 3.0, ""));
     let (at, text) = if let Cause::Undelivered { why, .. } = cause {
         out.circle(end, 10.0, colour(Paint::Bad), None);
-        cross(end, 3.6, (WHITE, 2.2, ""), out);
+        draw_cross(end, 3.6, (WHITE, 2.2, ""), out);
         (end, loss_at(*why).0.into())
     } else {
-        out.head(from, to, 10.0, paint);
+        out.arrowhead(from, to, 10.0, paint);
         (from.towards(to, 0.5), label.text.into())
     };
     if let Some(label) = label_at(ring, at, text, taken) {
-        out.clear_text(
+        out.text_with_halo(
             Point { y: at.y + label.below, ..at },
             text_style(12.0, false, Paint::Ink),
             &label.text,
@@ -149,13 +150,13 @@ fn trace(cause: &Cause, ring: &Ring, taken: &[Rect], out: &mut Shapes) {
     }
 }
 
-fn cross(at: Point, arm: f64, edge: Edge, out: &mut Shapes) {
+fn draw_cross(at: Point, arm: f64, edge: Stroke, out: &mut SvgWriter) {
     let corner = |x: f64, y: f64| Point { x: at.x + x * arm, y: at.y + y * arm };
     out.line(&[corner(-1.0, -1.0), corner(1.0, 1.0)], edge);
     out.line(&[corner(1.0, -1.0), corner(-1.0, 1.0)], edge);
 }
 
-fn node(node: &SceneNode, seat: &Seat, ring: &Ring, out: &mut Shapes) {
+fn draw_node(node: &SceneNode, seat: &Seat, ring: &Ring, out: &mut SvgWriter) {
     let (at, r) = (seat.at, ring.radius_of(node.id));
     let (fill, edge, ink) = match (node.condition, node.view.look) {
         (Condition::Down, _) => (Paint::PaleBad, Paint::Bad, Paint::BadInk),
@@ -171,7 +172,7 @@ fn node(node: &SceneNode, seat: &Seat, ring: &Ring, out: &mut Shapes) {
     let is_crowned = node.condition == Condition::Up && node.view.look == Look::Leader;
     let base = Point { y: at.y + if is_crowned { r * 0.5 } else { 0.35 * size }, ..at };
     if is_crowned {
-        crown(Point { y: at.y - r * 0.4, ..at }, r * 0.28, WHITE, out);
+        draw_crown(Point { y: at.y - r * 0.4, ..at }, r * 0.28, WHITE, out);
     }
     if node.condition == Condition::Down {
         let [top, bottom] =
@@ -183,24 +184,24 @@ fn node(node: &SceneNode, seat: &Seat, ring: &Ring, out: &mut Shapes) {
     }
 }
 
-fn words(
+fn draw_caption(
     scene: &Scene,
     node: &SceneNode,
     seat: &Seat,
     ring: &Ring,
     taken: &mut Vec<Rect>,
-    out: &mut Shapes,
+    out: &mut SvgWriter,
 ) {
     for line in caption(scene, ring, node, seat) {
         let look =
             TextStyle { anchor: line.anchor, ..text_style(line.size, line.is_title, line.paint) };
-        out.clear_text(line.at, look, &line.text);
+        out.text_with_halo(line.at, look, &line.text);
     }
     let is_unsaid = ring.detail == Detail::Dots && node.condition != Condition::Up;
     if let Some(label) =
         is_unsaid.then(|| label_of_node(ring, seat, node.condition.word(), taken)).flatten()
     {
-        out.clear_text(
+        out.text_with_halo(
             Point { y: seat.at.y + label.below, ..seat.at },
             text_style(12.0, false, Paint::BadInk),
             &label.text,
@@ -209,7 +210,7 @@ fn words(
 }
 
 /// Draws the end of each log. Committed entries are filled.
-fn logs(scene: &Scene, area: Rect, out: &mut Shapes) {
+fn draw_logs(scene: &Scene, area: Rect, out: &mut SvgWriter) {
     let (rows, wide) = (log_rows(scene), (area.width() - 32.0) / LOG_COLUMNS as f64);
     let title = Point { x: area.left, y: area.centre().y - 18.0 * rows.len() as f64 - 10.0 };
     out.text(
@@ -244,7 +245,7 @@ fn logs(scene: &Scene, area: Rect, out: &mut Shapes) {
 }
 
 /// Draws the leader's crown.
-fn crown(at: Point, half: f64, fill: &str, out: &mut Shapes) {
+fn draw_crown(at: Point, half: f64, fill: &str, out: &mut SvgWriter) {
     let (left, right, high, low) =
         (at.x - half, at.x + half, at.y - half * 0.67, at.y + half * 0.67);
     let (a, b) = (at.x - half / 2.0, at.x + half / 2.0);

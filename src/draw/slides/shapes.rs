@@ -8,7 +8,7 @@ use crate::svg::escape_xml;
 use crate::{Point, Rect};
 
 /// A stroke: its colour, its width, and its SVG dash array, which is empty for a solid line.
-pub(super) type Edge = (&'static str, f64, &'static str);
+pub(super) type Stroke = (&'static str, f64, &'static str);
 
 /// The style of a text.
 #[derive(Clone, Copy)]
@@ -24,28 +24,28 @@ const HATCH_SPACING: f64 = 8.0;
 
 /// An SVG drawing in progress.
 #[derive(Default)]
-pub(super) struct Shapes {
+pub(super) struct SvgWriter {
     pub svg: String,
 }
 
-impl Shapes {
-    pub fn put(&mut self, part: Arguments<'_>) {
+impl SvgWriter {
+    pub fn append(&mut self, part: Arguments<'_>) {
         // Writing to a `String` cannot fail.
         let _ = self.svg.write_fmt(part);
     }
 
-    pub fn path(&mut self, d: &str, fill: &str, edge: Option<Edge>) {
-        self.put(format_args!("<path d=\"{d}\" fill=\"{fill}\""));
+    pub fn path(&mut self, d: &str, fill: &str, edge: Option<Stroke>) {
+        self.append(format_args!("<path d=\"{d}\" fill=\"{fill}\""));
         if let Some((colour, thick, dashes)) = edge {
-            self.put(format_args!(" stroke=\"{colour}\" stroke-width=\"{thick:.1}\""));
+            self.append(format_args!(" stroke=\"{colour}\" stroke-width=\"{thick:.1}\""));
             if !dashes.is_empty() {
-                self.put(format_args!(" stroke-dasharray=\"{dashes}\""));
+                self.append(format_args!(" stroke-dasharray=\"{dashes}\""));
             }
         }
         self.svg.push_str("/>");
     }
 
-    pub fn line(&mut self, through: &[Point], edge: Edge) {
+    pub fn line(&mut self, through: &[Point], edge: Stroke) {
         let mut d = String::new();
         for (place, point) in through.iter().enumerate() {
             let letter = if place == 0 { 'M' } else { 'L' };
@@ -55,9 +55,9 @@ impl Shapes {
     }
 
     /// Draws a rectangle with this corner radius.
-    pub fn rect(&mut self, at: Rect, round: f64, fill: &str, edge: Option<Edge>) {
+    pub fn rect(&mut self, at: Rect, radius: f64, fill: &str, edge: Option<Stroke>) {
         let (wide, high) = (at.right - at.left, at.bottom - at.top);
-        let r = round.min(wide / 2.0).min(high / 2.0);
+        let r = radius.min(wide / 2.0).min(high / 2.0);
         let (x, y) = (at.left + r, at.top);
         // Clamp tiny negative lengths, which would put a second minus sign into the path.
         let [w, h] = [wide, high].map(|side| (side - 2.0 * r).max(0.0));
@@ -71,7 +71,7 @@ impl Shapes {
         self.path(&d, fill, edge);
     }
 
-    pub fn circle(&mut self, at: Point, r: f64, fill: &str, edge: Option<Edge>) {
+    pub fn circle(&mut self, at: Point, r: f64, fill: &str, edge: Option<Stroke>) {
         self.rect(Rect::around(at, r), r, fill, edge);
     }
 
@@ -82,7 +82,7 @@ impl Shapes {
 
     /// Draws a text with a white halo, so that it is legible over lines. Few programs support `paint-order`, so the
     /// halo is a separate text.
-    pub fn clear_text(&mut self, at: Point, style: TextStyle, text: &str) {
+    pub fn text_with_halo(&mut self, at: Point, style: TextStyle, text: &str) {
         let outline = " stroke=\"#ffffff\" stroke-width=\"4\" stroke-linejoin=\"round\"";
         self.draw_text(at, TextStyle { colour: "#ffffff", ..style }, text, outline);
         self.text(at, style, text);
@@ -99,7 +99,7 @@ impl Shapes {
             Anchor::End => "end",
         };
         let weight = if bold { 700 } else { 400 };
-        self.put(format_args!(
+        self.append(format_args!(
             "<text x=\"{:.1}\" y=\"{:.1}\" font-size=\"{size:.1}\" font-weight=\"{weight}\" text-anchor=\"{anchor}\" \
              fill=\"{colour}\"{more}>{}</text>",
             at.x,
@@ -109,13 +109,13 @@ impl Shapes {
     }
 
     /// Draws one mark of a stage picture.
-    pub fn mark(&mut self, mark: &Mark) {
+    pub fn draw_mark(&mut self, mark: &Mark) {
         let at = mark.at;
         match &mark.ink {
-            MarkShape::Box(it) => self.part(at, it),
-            MarkShape::Boxes(it, places) => places
-                .iter()
-                .for_each(|place| self.part(Point { x: at.x + place.x, y: at.y + place.y }, it)),
+            MarkShape::Box(it) => self.draw_box(at, it),
+            MarkShape::Boxes(it, places) => places.iter().for_each(|place| {
+                self.draw_box(Point { x: at.x + place.x, y: at.y + place.y }, it)
+            }),
             MarkShape::Text { text, size, bold, paint, anchor } => {
                 let colour = colour(*paint);
                 self.text(
@@ -128,7 +128,7 @@ impl Shapes {
                 let colour = colour(*paint);
                 self.line(through, (colour, *thick, if *dashed { "2 6" } else { "" }));
                 if let (true, [.., from, to]) = (*arrow, &through[..]) {
-                    self.head(*from, *to, thick * 3.0, colour);
+                    self.arrowhead(*from, *to, thick * 3.0, colour);
                 }
             }
             MarkShape::Dot { .. }
@@ -144,7 +144,7 @@ impl Shapes {
         }
     }
 
-    fn part(&mut self, at: Point, it: &Box) {
+    fn draw_box(&mut self, at: Point, it: &Box) {
         let Box { width, height, round, fill, edge, thick, dashed, hatched } = it;
         let area = Rect { left: at.x, top: at.y, right: at.x + width, bottom: at.y + height };
         let dashes = if *dashed { "4 3" } else { "" };
@@ -175,7 +175,7 @@ impl Shapes {
     }
 
     /// Draws an arrowhead with its tip at `to`.
-    pub fn head(&mut self, from: Point, to: Point, size: f64, colour: &str) {
+    pub fn arrowhead(&mut self, from: Point, to: Point, size: f64, colour: &str) {
         let length = from.distance(to).max(1.0);
         let (x, y) = ((to.x - from.x) / length * size, (to.y - from.y) / length * size);
         let d = format!(
@@ -193,11 +193,11 @@ impl Shapes {
 
 /// Returns a paint's literal colour in the light theme.
 pub(super) fn colour(paint: Paint) -> &'static str {
-    fallback(paint.css()).unwrap_or(paint.css())
+    fallback_colour(paint.css()).unwrap_or(paint.css())
 }
 
 /// Extracts the colour from `var(--name,COLOUR)`.
-fn fallback(css: &str) -> Option<&str> {
+fn fallback_colour(css: &str) -> Option<&str> {
     css.strip_prefix("var(")?.split_once(',')?.1.strip_suffix(')')
 }
 

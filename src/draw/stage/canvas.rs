@@ -19,24 +19,24 @@ pub(super) struct Canvas<'a> {
     /// The key of the part that is being painted.
     pub key: Key,
     pub marks: Vec<Mark>,
-    pub touches: Vec<Target>,
-    pub spots: Vec<Spot>,
+    pub click_targets: Vec<Target>,
+    pub part_bounds: Vec<PartBounds>,
     /// The wires to draw once all parts are positioned, each with the action of a click on its label.
     pub wires: Vec<(Wire, Option<ClickAction>)>,
     /// The cut links that the picture already shows.
     pub shown_cuts: Vec<(NodeId, NodeId)>,
     /// The areas of the texts, which labels must not cover.
-    pub taken: Vec<Rect>,
-    counts: BTreeMap<Key, u16>,
+    pub text_areas: Vec<Rect>,
+    mark_counts: BTreeMap<Key, u16>,
 }
 
 /// The position of a part.
 #[derive(Clone, Copy)]
-pub(super) struct Spot {
+pub(super) struct PartBounds {
     pub key: Key,
     /// The area of the part's symbol, without the caption.
     pub body: Rect,
-    pub whole: Rect,
+    pub with_caption: Rect,
     pub is_round: bool,
     /// Whether `body` has been set. If so, symbols inside a unit do not overwrite it.
     has_body: bool,
@@ -46,7 +46,7 @@ pub(super) struct Spot {
 #[derive(Clone, Copy)]
 pub(super) struct Pen {
     pub paint: Paint,
-    pub thick: f64,
+    pub width: f64,
     pub dashed: bool,
 }
 
@@ -54,7 +54,7 @@ impl Pen {
     pub const NONE: Pen = Pen::new(Paint::None, 0.0);
 
     pub const fn new(paint: Paint, thick: f64) -> Pen {
-        Pen { paint, thick, dashed: false }
+        Pen { paint, width: thick, dashed: false }
     }
 
     /// Returns the pen for ordinary outlines.
@@ -74,33 +74,33 @@ impl<'a> Canvas<'a> {
             bounds,
             key: Key::NONE,
             marks: Vec::new(),
-            touches: Vec::new(),
-            spots: Vec::new(),
+            click_targets: Vec::new(),
+            part_bounds: Vec::new(),
             wires: Vec::new(),
             shown_cuts: Vec::new(),
-            taken: Vec::new(),
-            counts: BTreeMap::new(),
+            text_areas: Vec::new(),
+            mark_counts: BTreeMap::new(),
         }
     }
 
     /// Converts a length to the picture's scale.
-    pub fn u(&self, length: f64) -> f64 {
-        self.style.u(length)
+    pub fn scaled(&self, length: f64) -> f64 {
+        self.style.scaled(length)
     }
 
     /// Runs `paint`, and gives this key to the marks that it adds.
-    pub fn within(&mut self, key: Key, paint: impl FnOnce(&mut Canvas<'a>)) {
+    pub fn with_key(&mut self, key: Key, paint: impl FnOnce(&mut Canvas<'a>)) {
         let outer = std::mem::replace(&mut self.key, key);
         paint(self);
         self.key = outer;
     }
 
     /// Records the area of the current part.
-    pub fn add_spot(&mut self, area: Rect) {
-        self.spots.push(Spot {
+    pub fn add_part_bounds(&mut self, area: Rect) {
+        self.part_bounds.push(PartBounds {
             key: self.key,
             body: area,
-            whole: area,
+            with_caption: area,
             is_round: false,
             has_body: false,
         });
@@ -108,25 +108,28 @@ impl<'a> Canvas<'a> {
 
     /// Records the area of the current part's symbol.
     pub fn set_body(&mut self, body: Rect, is_round: bool) {
-        if let Some(spot) =
-            self.spots.iter_mut().rfind(|spot| spot.key == self.key).filter(|spot| !spot.has_body)
+        if let Some(spot) = self
+            .part_bounds
+            .iter_mut()
+            .rfind(|spot| spot.key == self.key)
+            .filter(|spot| !spot.has_body)
         {
             (spot.body, spot.is_round, spot.has_body) = (body, is_round, true);
         }
     }
 
-    pub fn spot(&self, key: Key) -> Option<Spot> {
-        self.spots.iter().find(|spot| spot.key == key).copied()
+    pub fn bounds_of(&self, key: Key) -> Option<PartBounds> {
+        self.part_bounds.iter().find(|spot| spot.key == key).copied()
     }
 
     /// Makes an area of the current part clickable.
-    pub fn add_touch(&mut self, area: Rect, touch: &ClickAction, words: String) {
-        self.touches.push(Target::new(self.key, area, touch, words));
+    pub fn add_click_target(&mut self, area: Rect, action: &ClickAction, label: String) {
+        self.click_targets.push(Target::new(self.key, area, action, label));
     }
 
-    pub fn put(&mut self, at: Point, ink: MarkShape) {
-        let count = self.counts.entry(self.key).or_default();
-        self.marks.push(Mark { key: (self.key, *count), at, ink });
+    pub fn add_mark(&mut self, at: Point, shape: MarkShape) {
+        let count = self.mark_counts.entry(self.key).or_default();
+        self.marks.push(Mark { key: (self.key, *count), at, ink: shape });
         *count += 1;
     }
 
@@ -139,11 +142,11 @@ impl<'a> Canvas<'a> {
         anchor: Anchor,
     ) {
         if !text.is_empty() {
-            self.put(
+            self.add_mark(
                 at.moved(0.0, size * 0.35),
                 MarkShape::Text { text: text.into(), size, bold, paint, anchor },
             );
-            self.taken.extend(self.marks.last().map(Mark::area));
+            self.text_areas.extend(self.marks.last().map(Mark::area));
         }
     }
 
@@ -152,7 +155,7 @@ impl<'a> Canvas<'a> {
         let Rect { left, top, right, bottom } = self.bounds.inset(-4.0);
         let is_inside =
             area.left >= left && area.top >= top && area.right <= right && area.bottom <= bottom;
-        is_inside && !self.taken.iter().any(|taken| taken.meets(&area))
+        is_inside && !self.text_areas.iter().any(|taken| taken.overlaps(&area))
     }
 
     /// Writes one line of text centred on `at`, shifted sideways to stay within `limits`. Returns false and draws
@@ -161,25 +164,28 @@ impl<'a> Canvas<'a> {
         let half = font.width(text) / 2.0;
         let at = Point { x: at.x.min(limits.right - half).max(limits.left + half), ..at };
         let fits = 2.0 * half <= limits.width() + 0.5
-            && self.is_free(Rect::rect_around(at, 2.0 * half + 6.0, font.size * 1.15));
+            && self.is_free(Rect::from_centre_size(at, 2.0 * half + 6.0, font.size * 1.15));
         if fits {
             self.text(at, text, font, Anchor::Middle);
         }
         fits
     }
 
-    pub fn rect(&mut self, area: Rect, round: f64, fill: Paint, pen: Pen) {
-        self.put(area.at(0.0, 0.0), MarkShape::Box(boxed(area, round, fill, pen)));
+    pub fn rect(&mut self, area: Rect, radius: f64, fill: Paint, pen: Pen) {
+        self.add_mark(area.at(0.0, 0.0), MarkShape::Box(box_shape(area, radius, fill, pen)));
     }
 
     /// Draws rectangles of equal size as one mark.
-    pub fn rects(&mut self, areas: &[Rect], round: f64, fill: Paint, pen: Pen) {
+    pub fn rects(&mut self, areas: &[Rect], radius: f64, fill: Paint, pen: Pen) {
         let Some(first) = areas.first() else { return };
         let least = |of: fn(&Rect) -> f64| areas.iter().map(of).fold(f64::MAX, f64::min);
         let origin = Point { x: least(|area| area.left), y: least(|area| area.top) };
         let places =
             areas.iter().map(|area| Point { x: area.left - origin.x, y: area.top - origin.y });
-        self.put(origin, MarkShape::Boxes(boxed(*first, round, fill, pen), places.collect()));
+        self.add_mark(
+            origin,
+            MarkShape::Boxes(box_shape(*first, radius, fill, pen), places.collect()),
+        );
     }
 
     pub fn disc(&mut self, at: Point, radius: f64, fill: Paint, pen: Pen) {
@@ -187,37 +193,42 @@ impl<'a> Canvas<'a> {
     }
 
     pub fn line(&mut self, points: &[Point], pen: Pen) {
-        self.area(points, Paint::None, pen, 1.0);
+        self.polygon(points, Paint::None, pen, 1.0);
     }
 
-    pub fn area(&mut self, points: &[Point], fill: Paint, pen: Pen, opacity: f64) {
+    pub fn polygon(&mut self, points: &[Point], fill: Paint, pen: Pen, opacity: f64) {
         if points.len() < 2 {
             return;
         }
         let least = |of: fn(&Point) -> f64| points.iter().map(of).fold(f64::MAX, f64::min);
         let origin = Point { x: least(|point| point.x), y: least(|point| point.y) };
         let points = points.iter().map(|point| point.moved(-origin.x, -origin.y)).collect();
-        let Pen { paint: edge, thick, dashed } = pen;
-        self.put(
+        let Pen { paint: edge, width: thick, dashed } = pen;
+        self.add_mark(
             origin,
             MarkShape::Outline(Outline { points, fill, edge, thick, dashed, opacity }),
         );
     }
 
     pub fn sign(&mut self, at: Point, size: f64, sign: Sign) {
-        self.put(at.moved(-size / 2.0, -size / 2.0), MarkShape::Sign { size, sign });
+        self.add_mark(at.moved(-size / 2.0, -size / 2.0), MarkShape::Sign { size, sign });
     }
 
     pub fn dot(&mut self, at: Point, size: f64, look: Look, letter: Option<char>) {
-        self.put(at.moved(-size / 2.0, -size / 2.0), MarkShape::Dot { size, look, letter });
+        self.add_mark(at.moved(-size / 2.0, -size / 2.0), MarkShape::Dot { size, look, letter });
     }
 
     pub fn glyph(&mut self, at: Point, size: f64, glyph: Glyph, paint: Paint) {
-        self.put(at.moved(-size / 2.0, -size / 2.0), MarkShape::Glyph { glyph, size, paint });
+        self.add_mark(at.moved(-size / 2.0, -size / 2.0), MarkShape::Glyph { glyph, size, paint });
     }
 }
 
-fn boxed(area: Rect, round: f64, fill: Paint, Pen { paint: edge, thick, dashed }: Pen) -> Box {
+fn box_shape(
+    area: Rect,
+    round: f64,
+    fill: Paint,
+    Pen { paint: edge, width: thick, dashed }: Pen,
+) -> Box {
     let (width, height) = (area.width().max(0.0), area.height().max(0.0));
     Box { width, height, round, fill, edge, thick, dashed, hatched: false }
 }

@@ -12,21 +12,22 @@ use crate::Rect;
 /// The scales that are tried, largest first.
 const SCALES: [f64; 11] = [1.5, 1.35, 1.2, 1.1, 1.0, 0.92, 0.84, 0.76, 0.68, 0.6, 0.52];
 /// The available width that corresponds to scale 1, for a wide and for an upright picture.
-const FULL_WIDTHS: (f64, f64) = (1_150.0, 420.0);
-/// A picture is always upright below `PORTRAIT_BELOW_WIDTH`, and always wide from `WIDE_FROM` upwards.
+const FULL_SCALE_WIDTHS: (f64, f64) = (1_150.0, 420.0);
+/// A picture is always in portrait orientation below `PORTRAIT_BELOW_WIDTH`, and always in landscape from
+/// `LANDSCAPE_FROM_WIDTH` upwards.
 const PORTRAIT_BELOW_WIDTH: f64 = 560.0;
-const WIDE_FROM: f64 = 800.0;
+const LANDSCAPE_FROM_WIDTH: f64 = 800.0;
 /// The margin for badges and outlines at the edges.
 const MARGIN: f64 = 10.0;
 /// The side of one request slot at scale 1.
 const SLOT_SIZE: f64 = 24.0;
 
 /// The minimum zoom, used when even the smallest scale does not fit. Anything that still does not fit is scrolled.
-pub const SHRINKS_TO: f64 = 0.7;
+pub const ZOOM_MIN: f64 = 0.7;
 
 /// The scale of a picture.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Grain {
+pub struct PictureScale {
     /// The side of one request slot, in CSS pixels.
     pub dot: f64,
     /// The ratio of the available width to the available height.
@@ -38,12 +39,12 @@ pub struct Grain {
 /// Returns the picture of a paused scene for this size in CSS pixels. The picture is taller than requested if its
 /// content does not fit.
 pub fn picture(scene: &Scene, width: f64, height: f64) -> Picture {
-    best(scene, (width, height), None).paint()
+    best_layout(scene, (width, height), None).paint()
 }
 
 /// Returns the picture of a playing scene. It keeps the scale of the `last` picture for as long as that fits.
 pub fn next_picture(scene: &Scene, last: &Picture, width: f64, height: f64) -> Picture {
-    best(scene, (width, height), Some(last)).paint()
+    best_layout(scene, (width, height), Some(last)).paint()
 }
 
 /// Returns the picture for an area on the page, zoomed out if no scale fits; see [`Picture::zoom`].
@@ -53,10 +54,10 @@ pub fn fit_to_area(scene: &Scene, last: Option<&Picture>, (width, height): (f64,
     let first = last
         .filter(|last| last.room == (width / last.zoom, height / last.zoom))
         .map_or(1.0, |last| last.zoom);
-    let at = |zoom: f64| (zoom, best(scene, (width / zoom, height / zoom), last));
+    let at = |zoom: f64| (zoom, best_layout(scene, (width / zoom, height / zoom), last));
     let mut zooms = [1.0, 0.9, 0.8].into_iter().filter(|zoom| *zoom <= first).map(at);
     let (zoom, layout) =
-        zooms.find(|(_, layout)| layout.excess() <= 1.0).unwrap_or_else(|| at(SHRINKS_TO));
+        zooms.find(|(_, layout)| layout.overflow_ratio() <= 1.0).unwrap_or_else(|| at(ZOOM_MIN));
     let smallest =
         style(scene, width, SCALES[SCALES.len() - 1], width < PORTRAIT_BELOW_WIDTH, false);
     Picture { zoom, needed_height: Layout::new(smallest, (width, height)).size.1, ..layout.paint() }
@@ -67,18 +68,18 @@ fn style(scene: &Scene, width: f64, scale: f64, is_upright: bool, is_playing: bo
 }
 
 /// Returns the largest layout that fits, or else the one that overflows least.
-fn best<'a>(scene: &'a Scene, room: (f64, f64), last: Option<&Picture>) -> Layout<'a> {
+fn best_layout<'a>(scene: &'a Scene, room: (f64, f64), last: Option<&Picture>) -> Layout<'a> {
     let (width, is_playing) = (room.0, last.is_some());
     let last = last.filter(|last| last.room == room);
     let orientations: &[bool] = match last {
         Some(last) if last.is_upright => &[true],
         _ if width < PORTRAIT_BELOW_WIDTH => &[true],
-        _ if width < WIDE_FROM => &[false, true],
+        _ if width < LANDSCAPE_FROM_WIDTH => &[false, true],
         _ => &[false],
     };
     let mut closest: Option<Layout<'a>> = None;
     for &is_upright in orientations {
-        let full = if is_upright { FULL_WIDTHS.1 } else { FULL_WIDTHS.0 };
+        let full = if is_upright { FULL_SCALE_WIDTHS.1 } else { FULL_SCALE_WIDTHS.0 };
         let most = last
             .map_or((width / full).clamp(0.76, if is_upright { 1.0 } else { 1.5 }), |last| {
                 last.grain.dot / SLOT_SIZE
@@ -89,10 +90,13 @@ fn best<'a>(scene: &'a Scene, room: (f64, f64), last: Option<&Picture>) -> Layou
             // Prefer a smaller scale to text that wraps everywhere.
             let is_squeezed =
                 !is_upright && scale > 0.7 && layout.frame.width.ideal > layout.style.width * 1.04;
-            if layout.excess() <= 1.0 && !is_squeezed {
+            if layout.overflow_ratio() <= 1.0 && !is_squeezed {
                 return layout;
             }
-            if closest.as_ref().is_none_or(|closest| layout.excess() < closest.excess()) {
+            if closest
+                .as_ref()
+                .is_none_or(|closest| layout.overflow_ratio() < closest.overflow_ratio())
+            {
                 closest = Some(layout);
             }
         }
@@ -104,34 +108,37 @@ fn best<'a>(scene: &'a Scene, room: (f64, f64), last: Option<&Picture>) -> Layou
 struct Layout<'a> {
     style: Style<'a>,
     frame: Frame<'a>,
-    room: (f64, f64),
+    available: (f64, f64),
     /// The layout's width and required height, including the margins.
     size: (f64, f64),
 }
 
 impl<'a> Layout<'a> {
     fn new(style: Style<'a>, room: (f64, f64)) -> Layout<'a> {
-        let parts =
-            style.spread(style.frames(&style.scene.stage.parts), style.by_orientation(18.0, 14.0));
+        let parts = style.spaced_column(
+            style.frames(&style.scene.stage.parts),
+            style.by_orientation(18.0, 14.0),
+        );
         let frame = Frame::column(
             vec![parts.slack(super::frame::UNLIMITED_SLACK / 100.0), style.other_nodes()],
-            style.u(14.0),
+            style.scaled(14.0),
         );
-        let width = style.width.max(frame.width.least);
+        let width = style.width.max(frame.width.minimum);
         let size = (width + 2.0 * MARGIN, frame.size(width).0 + 2.0 * MARGIN);
-        Layout { style, frame, room, size }
+        Layout { style, frame, available: room, size }
     }
 
     /// Returns the layout's size relative to the available space. Excess width weighs more, because it cannot be
     /// scrolled.
-    fn excess(&self) -> f64 {
-        libm::pow(self.size.0 / (self.room.0 + 0.5), 8.0).max(self.size.1 / (self.room.1 + 0.5))
+    fn overflow_ratio(&self) -> f64 {
+        libm::pow(self.size.0 / (self.available.0 + 0.5), 8.0)
+            .max(self.size.1 / (self.available.1 + 0.5))
     }
 
     fn paint(self) -> Picture {
-        let Layout { style, frame, room, size } = self;
+        let Layout { style, frame, available: room, size } = self;
         let (width, height) = (size.0.max(room.0), size.1.max(room.1));
-        let bounds = Rect::rect_at(0.0, 0.0, width, height).inset(MARGIN);
+        let bounds = Rect::from_origin_size(0.0, 0.0, width, height).inset(MARGIN);
         let mut canvas = Canvas::new(style, bounds);
         frame.paint_in(&mut canvas, bounds, Align::Middle);
         style.scene.stage.parts.iter().for_each(|part| collect_wires(part, &mut canvas));
@@ -141,11 +148,11 @@ impl<'a> Layout<'a> {
         Picture {
             width,
             height,
-            areas: canvas.spots.iter().map(|spot| (spot.key, spot.whole)).collect(),
+            areas: canvas.part_bounds.iter().map(|spot| (spot.key, spot.with_caption)).collect(),
             marks: canvas.marks,
-            touches: canvas.touches,
+            touches: canvas.click_targets,
             room,
-            grain: Grain { dot: style.u(SLOT_SIZE), flat: room.0 / room.1, folds: 1 },
+            grain: PictureScale { dot: style.scaled(SLOT_SIZE), flat: room.0 / room.1, folds: 1 },
             needed_height: size.1,
             zoom: 1.0,
             is_upright: style.is_upright,

@@ -24,16 +24,16 @@ pub(super) struct Frame<'a> {
     padding: [f64; 4],
     align: Align,
     /// Whether the first child of a column stays at the top when there is spare height.
-    pub is_headed: bool,
+    pub has_pinned_header: bool,
     key: Option<Key>,
-    touch: Option<(ClickAction, String)>,
-    behind: Option<Painter<'a>>,
+    click_action: Option<(ClickAction, String)>,
+    background: Option<Painter<'a>>,
 }
 
 /// The widths that a frame can have.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Width {
-    pub least: f64,
+    pub minimum: f64,
     /// The width at which nothing wraps.
     pub ideal: f64,
     /// The frame's weight when spare width is distributed.
@@ -69,7 +69,7 @@ pub(super) struct Tiles {
     pub cell: (f64, f64),
     pub gap: f64,
     /// The preferred number of cells in a row.
-    pub across: usize,
+    pub preferred_columns: usize,
 }
 
 /// Frames in rows and columns.
@@ -87,7 +87,7 @@ pub(super) const UNLIMITED_SLACK: f64 = 2_000.0;
 impl Tiles {
     fn columns(&self, width: f64) -> usize {
         let fit = ((width + self.gap + 0.01) / (self.cell.0 + self.gap)) as usize;
-        fit.min(self.across).min(self.count).max(1)
+        fit.min(self.preferred_columns).min(self.count).max(1)
     }
 
     fn width_of(&self, columns: usize) -> f64 {
@@ -95,7 +95,7 @@ impl Tiles {
     }
 
     /// Returns the number of columns and rows at this width.
-    pub fn shape(&self, width: f64) -> (usize, usize) {
+    pub fn grid_size(&self, width: f64) -> (usize, usize) {
         let columns = self.columns(width);
         (columns, self.count.div_ceil(columns))
     }
@@ -105,7 +105,7 @@ impl Tiles {
         let columns = self.columns(area.width());
         let (x, y) = ((index % columns) as f64, (index / columns) as f64);
         let (width, height) = self.cell;
-        Rect::rect_at(
+        Rect::from_origin_size(
             area.left + x * (width + self.gap),
             area.top + y * (height + self.gap),
             width,
@@ -116,13 +116,13 @@ impl Tiles {
 
 impl Width {
     fn fixed(width: f64) -> Width {
-        Width { least: width, ideal: width, ..Width::default() }
+        Width { minimum: width, ideal: width, ..Width::default() }
     }
 
     /// Returns the combined width of frames that are side by side.
     fn sum(widths: impl Iterator<Item = Width>, gap: f64) -> Width {
         let sum = widths.reduce(|sum, next| Width {
-            least: sum.least + gap + next.least,
+            minimum: sum.minimum + gap + next.minimum,
             ideal: sum.ideal + gap + next.ideal,
             grow: sum.grow + next.grow,
             spare: sum.spare + next.spare,
@@ -135,7 +135,7 @@ impl Width {
         widths.fold(Width::default(), |most, next| {
             let ideal = most.ideal.max(next.ideal);
             Width {
-                least: most.least.max(next.least),
+                minimum: most.minimum.max(next.minimum),
                 ideal,
                 grow: most.grow.max(next.grow),
                 spare: (most.ideal + most.spare).max(next.ideal + next.spare) - ideal,
@@ -145,11 +145,11 @@ impl Width {
 }
 
 /// Divides the width `total` among frames that are side by side.
-fn share(widths: &[Width], gap: f64, total: f64) -> Vec<f64> {
+fn distribute_width(widths: &[Width], gap: f64, total: f64) -> Vec<f64> {
     let sum = Width::sum(widths.iter().copied(), gap);
     if total < sum.ideal {
-        let kept = ((total - sum.least) / (sum.ideal - sum.least).max(0.01)).max(0.0);
-        return widths.iter().map(|it| it.least + (it.ideal - it.least) * kept).collect();
+        let kept = ((total - sum.minimum) / (sum.ideal - sum.minimum).max(0.01)).max(0.0);
+        return widths.iter().map(|it| it.minimum + (it.ideal - it.minimum) * kept).collect();
     }
     let mut extras = vec![0.0; widths.len()];
     // Width that one frame cannot use goes to the others in the next pass.
@@ -165,7 +165,7 @@ fn share(widths: &[Width], gap: f64, total: f64) -> Vec<f64> {
 }
 
 /// Divides an area's spare height among stacked frames, and returns the top and the height of each.
-fn stack(sizes: &[(f64, f64)], gap: f64, area: Rect) -> Vec<(f64, f64)> {
+fn distribute_height(sizes: &[(f64, f64)], gap: f64, area: Rect) -> Vec<(f64, f64)> {
     let needed = sizes.iter().map(|(height, _)| height + gap).sum::<f64>() - gap;
     let (spare, slack) =
         ((area.height() - needed).max(0.0), sizes.iter().map(|it| it.1).sum::<f64>());
@@ -180,7 +180,7 @@ fn stack(sizes: &[(f64, f64)], gap: f64, area: Rect) -> Vec<(f64, f64)> {
 }
 
 /// Returns the combined height and slack of frames that are side by side.
-fn tallest(sizes: impl Iterator<Item = (f64, f64)>) -> (f64, f64) {
+fn row_size(sizes: impl Iterator<Item = (f64, f64)>) -> (f64, f64) {
     let (height, most) = sizes.fold((0.0_f64, 0.0_f64), |(height, most), (own, slack)| {
         (height.max(own), most.max(own + slack))
     });
@@ -198,27 +198,27 @@ impl Table<'_> {
 
     fn row_sizes(&self, widths: &[f64]) -> Vec<(f64, f64)> {
         let size = |row: &Vec<Frame<'_>>| {
-            tallest(row.iter().zip(widths).map(|(cell, width)| cell.size(*width)))
+            row_size(row.iter().zip(widths).map(|(cell, width)| cell.size(*width)))
         };
         self.rows.iter().map(size).collect()
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, area: Rect) {
-        let widths = share(&self.columns(), self.gaps.0, area.width());
+        let widths = distribute_width(&self.columns(), self.gaps.0, area.width());
         let left = |column: usize| {
             area.left + widths[..column].iter().map(|it| it + self.gaps.0).sum::<f64>()
         };
-        let rows = stack(&self.row_sizes(&widths), self.gaps.1, area);
+        let rows = distribute_height(&self.row_sizes(&widths), self.gaps.1, area);
         for (columns, key) in &self.cards {
             let (left, right) = (left(columns.start), left(columns.end) - self.gaps.0);
-            let card = Rect { left, right, ..area }.inset(-canvas.style.u(16.0));
-            canvas.within(*key, |canvas| canvas.table_card(card));
+            let card = Rect { left, right, ..area }.inset(-canvas.style.scaled(16.0));
+            canvas.with_key(*key, |canvas| canvas.draw_table_card(card));
         }
         for (row, (top, height)) in self.rows.iter().zip(rows) {
             for (column, cell) in row.iter().enumerate() {
                 cell.paint_in(
                     canvas,
-                    Rect::rect_at(left(column), top, widths[column], height),
+                    Rect::from_origin_size(left(column), top, widths[column], height),
                     Align::Middle,
                 );
             }
@@ -241,15 +241,15 @@ impl<'a> Frame<'a> {
         let longest = text.split(' ').map(|word| font.width(word)).fold(0.0, f64::max);
         // A narrower column of text would be too tall to read.
         let least = longest.max(ideal.min(font.size * 5.5));
-        let width = Width { least, ideal, ..Width::default() };
+        let width = Width { minimum: least, ideal, ..Width::default() };
         Frame { content: Content::Text(text.into(), font, anchor), width, ..Frame::default() }
     }
 
     /// Returns tiles that may wrap down to `fewest` per row.
     pub fn tiles(tiles: Tiles, fewest: usize) -> Frame<'a> {
-        let across = tiles.across.min(tiles.count);
+        let across = tiles.preferred_columns.min(tiles.count);
         let (least, ideal) = (tiles.width_of(fewest.min(across)), tiles.width_of(across));
-        let width = Width { least, ideal, ..Width::default() };
+        let width = Width { minimum: least, ideal, ..Width::default() };
         Frame { content: Content::Tiles(tiles), width, ..Frame::default() }
     }
 
@@ -291,7 +291,7 @@ impl<'a> Frame<'a> {
     }
 
     /// Sets the minimum height.
-    pub fn high(self, min_height: f64) -> Frame<'a> {
+    pub fn with_min_height(self, min_height: f64) -> Frame<'a> {
         Frame { min_height, ..self }
     }
 
@@ -303,7 +303,7 @@ impl<'a> Frame<'a> {
 
     /// Makes the content wrap at this width.
     pub fn wrap_at(mut self, width: f64) -> Frame<'a> {
-        self.width.ideal = self.width.ideal.min(width).max(self.width.least);
+        self.width.ideal = self.width.ideal.min(width).max(self.width.minimum);
         self
     }
 
@@ -315,7 +315,7 @@ impl<'a> Frame<'a> {
 
     /// Adds padding at the top, right, bottom and left.
     pub fn pad(mut self, padding: [f64; 4]) -> Frame<'a> {
-        self.width.least += padding[1] + padding[3];
+        self.width.minimum += padding[1] + padding[3];
         self.width.ideal += padding[1] + padding[3];
         self.padding = std::array::from_fn(|side| self.padding[side] + padding[side]);
         self
@@ -330,13 +330,13 @@ impl<'a> Frame<'a> {
         Frame { key: (key != Key::NONE).then_some(key).or(self.key), ..self }
     }
 
-    pub fn touch(self, touch: ClickAction, words: String) -> Frame<'a> {
-        Frame { touch: Some((touch, words)), ..self }
+    pub fn on_click(self, touch: ClickAction, label: String) -> Frame<'a> {
+        Frame { click_action: Some((touch, label)), ..self }
     }
 
     /// Sets a painter for the frame's whole area, which runs before the content is drawn.
-    pub fn behind(self, painter: impl Fn(&mut Canvas<'_>, Rect) + 'a) -> Frame<'a> {
-        Frame { behind: Some(Box::new(painter)), ..self }
+    pub fn with_background(self, painter: impl Fn(&mut Canvas<'_>, Rect) + 'a) -> Frame<'a> {
+        Frame { background: Some(Box::new(painter)), ..self }
     }
 
     /// Returns the height that the frame needs at this width, and how much more it can use.
@@ -350,32 +350,33 @@ impl<'a> Frame<'a> {
         let (height, slack) = match &self.content {
             Content::Empty => (0.0, 0.0),
             Content::Text(text, font, _) => {
-                (lines(text, *font, width).len() as f64 * font.line_height(), 0.0)
+                (wrap_text(text, *font, width).len() as f64 * font.line_height(), 0.0)
             }
             Content::Tiles(tiles) => (
-                (tiles.shape(width).1 as f64 * (tiles.cell.1 + tiles.gap) - tiles.gap).max(0.0),
+                (tiles.grid_size(width).1 as f64 * (tiles.cell.1 + tiles.gap) - tiles.gap).max(0.0),
                 0.0,
             ),
-            Content::Row(children, gap) => tallest(
+            Content::Row(children, gap) => row_size(
                 children
                     .iter()
                     .zip(row_widths(children, *gap, width))
                     .map(|(child, width)| child.size(width)),
             ),
             Content::Column(children, gap) => total(self.column_sizes(children, width), *gap),
-            Content::Table(table) => {
-                total(table.row_sizes(&share(&table.columns(), table.gaps.0, width)), table.gaps.1)
-            }
+            Content::Table(table) => total(
+                table.row_sizes(&distribute_width(&table.columns(), table.gaps.0, width)),
+                table.gaps.1,
+            ),
         };
         ((height + top + bottom).max(self.min_height), slack + self.slack)
     }
 
     fn column_sizes(&self, children: &[Frame<'_>], width: f64) -> Vec<(f64, f64)> {
-        children.iter().map(|child| child.size(self.width_of(child, width))).collect()
+        children.iter().map(|child| child.size(self.child_width(child, width))).collect()
     }
 
     /// Returns the width of a child of this column.
-    fn width_of(&self, child: &Frame<'_>, width: f64) -> f64 {
+    fn child_width(&self, child: &Frame<'_>, width: f64) -> f64 {
         match self.align {
             Align::Stretch => width,
             Align::Start | Align::Middle => width.min(child.width.ideal + child.width.spare),
@@ -393,14 +394,14 @@ impl<'a> Frame<'a> {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, area: Rect) {
-        canvas.within(self.key.unwrap_or(canvas.key), |canvas| {
+        canvas.with_key(self.key.unwrap_or(canvas.key), |canvas| {
             if self.key.is_some() {
-                canvas.add_spot(area);
+                canvas.add_part_bounds(area);
             }
-            if let Some((touch, words)) = &self.touch {
-                canvas.touches.push(Target::new(canvas.key, area, touch, words.clone()));
+            if let Some((touch, words)) = &self.click_action {
+                canvas.click_targets.push(Target::new(canvas.key, area, touch, words.clone()));
             }
-            if let Some(painter) = &self.behind {
+            if let Some(painter) = &self.background {
                 painter(canvas, area);
             }
             let [top, right, bottom, left] = self.padding;
@@ -423,7 +424,7 @@ impl<'a> Frame<'a> {
                     Anchor::Middle => area.centre().x,
                     Anchor::End => area.right,
                 };
-                let lines = lines(text, *font, area.width());
+                let lines = wrap_text(text, *font, area.width());
                 let first = area.centre().y - (lines.len() - 1) as f64 * font.line_height() / 2.0;
                 for (index, line) in lines.iter().enumerate() {
                     canvas.text(
@@ -444,18 +445,22 @@ impl<'a> Frame<'a> {
                 }
             }
             Content::Column(children, gap) => {
-                let mut places = stack(&self.column_sizes(children, area.width()), *gap, area);
-                if let Some((top, _)) = places.first_mut().filter(|_| self.is_headed) {
+                let mut places =
+                    distribute_height(&self.column_sizes(children, area.width()), *gap, area);
+                if let Some((top, _)) = places.first_mut().filter(|_| self.has_pinned_header) {
                     *top = area.top;
                 }
                 for (child, (top, height)) in children.iter().zip(places) {
-                    let width = self.width_of(child, area.width());
+                    let width = self.child_width(child, area.width());
                     let indent = if self.align == Align::Middle {
                         (area.width() - width) / 2.0
                     } else {
                         0.0
                     };
-                    child.paint(canvas, Rect::rect_at(area.left + indent, top, width, height));
+                    child.paint(
+                        canvas,
+                        Rect::from_origin_size(area.left + indent, top, width, height),
+                    );
                 }
             }
             Content::Table(table) => table.paint(canvas, area),
@@ -464,9 +469,9 @@ impl<'a> Frame<'a> {
 }
 
 fn row_widths(children: &[Frame<'_>], gap: f64, width: f64) -> Vec<f64> {
-    share(&children.iter().map(|child| child.width).collect::<Vec<_>>(), gap, width)
+    distribute_width(&children.iter().map(|child| child.width).collect::<Vec<_>>(), gap, width)
 }
 
-fn lines(text: &str, font: Font, width: f64) -> Vec<String> {
-    text_metrics::lines(text, font.size, font.bold, width + 0.5)
+fn wrap_text(text: &str, font: Font, width: f64) -> Vec<String> {
+    text_metrics::wrap_lines(text, font.size, font.bold, width + 0.5)
 }

@@ -83,7 +83,7 @@ impl Glyph {
 }
 
 /// Returns the glyph of a sign, the colour of its disc, and the colour of the glyph.
-pub(super) fn of_sign(sign: Sign) -> (Glyph, Paint, Paint) {
+pub(super) fn sign_style(sign: Sign) -> (Glyph, Paint, Paint) {
     match sign {
         Sign::Fault => (Glyph::Bolt, Paint::Bad, Paint::OnBlue),
         Sign::Wrong => (Glyph::Cross, Paint::Bad, Paint::OnBlue),

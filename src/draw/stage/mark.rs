@@ -3,7 +3,7 @@
 use crate::{Point, Rect};
 use faultline_sim::stage::{ClickAction, Key, Look, Sign};
 
-use super::fit::Grain;
+use super::fit::PictureScale;
 use super::glyphs::Glyph;
 use super::palette::Paint;
 
@@ -21,7 +21,7 @@ pub struct Picture {
     /// The width and the height that the picture was laid out for.
     pub room: (f64, f64),
     /// The scale that the layout chose.
-    pub grain: Grain,
+    pub grain: PictureScale,
     /// The minimum height that the picture needs at this width.
     pub needed_height: f64,
     /// The factor by which to scale the picture when it is displayed.

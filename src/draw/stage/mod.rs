@@ -24,7 +24,7 @@ pub mod text_metrics;
 mod wires;
 
 pub use faultline_sim::stage::*;
-pub use fit::{Grain, SHRINKS_TO, fit_to_area, next_picture, picture};
+pub use fit::{PictureScale, ZOOM_MIN, fit_to_area, next_picture, picture};
 pub use glyphs::Glyph;
 pub use mark::{Anchor, Box, Mark, MarkShape, Outline, Picture, Target};
 pub use palette::Paint;

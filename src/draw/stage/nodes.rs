@@ -5,7 +5,7 @@ use faultline_sim::stage::{ClickAction, Key, Look, Part, PartKind, Sign, Tone};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, NodeId, Standing};
 
-use super::canvas::{Canvas, Spot};
+use super::canvas::{Canvas, PartBounds};
 use super::frame::Frame;
 use super::mark::{Anchor, Mark, MarkShape};
 use super::style::Style;
@@ -25,13 +25,13 @@ impl<'a> Style<'a> {
         };
         let missing: Vec<&SceneNode> = self.scene.nodes.iter().filter(is_missing).collect();
         let has_captions = missing.len() <= self.by_orientation(CAPTIONS_MAX, 3);
-        let font = self.font(14.0, false, self.note(Tone::Quiet).paint);
+        let font = self.font(14.0, false, self.note_font(Tone::Quiet).paint);
         let title =
             Frame::text(if missing.is_empty() { "" } else { "Other nodes:" }, font, Anchor::Start);
-        let chips = missing.into_iter().map(|node| self.chip(node, has_captions));
-        self.wrapped(
+        let chips = missing.into_iter().map(|node| self.node_chip(node, has_captions));
+        self.wrapping_row(
             [title].into_iter().filter(|it| !it.is_empty()).chain(chips).collect(),
-            self.u(self.by_orientation(22.0, 12.0)),
+            self.scaled(self.by_orientation(22.0, 12.0)),
         )
     }
 
@@ -52,28 +52,28 @@ impl<'a> Style<'a> {
         part.inner(self.is_upright).into_iter().for_each(|part| self.collect_nodes(part, keys));
     }
 
-    fn chip(self, node: &'a SceneNode, has_caption: bool) -> Frame<'a> {
-        let (id, size) = (node.id, self.u(34.0).max(26.0));
+    fn node_chip(self, node: &'a SceneNode, has_caption: bool) -> Frame<'a> {
+        let (id, size) = (node.id, self.scaled(34.0).max(26.0));
         let (role, tone) = match node.condition {
             Condition::Up => {
                 (node.view.role.split(',').next().unwrap_or_default().to_string(), Tone::Quiet)
             }
             condition => (format!("{id} is {}", condition.word()), Tone::Bad),
         };
-        let disc = Frame::fixed(size, size).behind(move |canvas, area| {
+        let disc = Frame::fixed(size, size).with_background(move |canvas, area| {
             canvas.set_body(area, true);
-            canvas.process(area.centre(), size / 2.0, Tone::Plain);
+            canvas.draw_process(area.centre(), size / 2.0, Tone::Plain);
             if node.condition != Condition::Down {
-                let font = self.font(13.0, true, self.title(Tone::Plain).paint);
+                let font = self.font(13.0, true, self.title_font(Tone::Plain).paint);
                 canvas.text(area.centre(), &id.to_string(), font, Anchor::Middle);
             }
         });
         let caption =
             if has_caption || node.condition == Condition::Down { role.as_str() } else { "" };
-        let font = self.font(14.0, false, self.note(tone).paint);
-        Frame::row(vec![disc, Frame::text(caption, font, Anchor::Start)], self.u(8.0))
+        let font = self.font(14.0, false, self.note_font(tone).paint);
+        Frame::row(vec![disc, Frame::text(caption, font, Anchor::Start)], self.scaled(8.0))
             .key(Key::node(id))
-            .touch(ClickAction::Node(id), format!("Node {id}, {role}"))
+            .on_click(ClickAction::Node(id), format!("Node {id}, {role}"))
     }
 }
 
@@ -92,15 +92,15 @@ impl Canvas<'_> {
             };
             let signs =
                 [(node.condition == Condition::Paused, Sign::Paused), (is_cut_off, Sign::Cut)];
-            let Some(spot) = self.spot(Key::node(node.id)) else { continue };
+            let Some(spot) = self.bounds_of(Key::node(node.id)) else { continue };
             let (size, inset) = (
-                self.u(28.0).min(spot.body.width() * 0.55).max(15.0),
+                self.scaled(28.0).min(spot.body.width() * 0.55).max(15.0),
                 if spot.is_round { 0.14 } else { 0.0 },
             );
             for (index, (_, sign)) in signs.into_iter().filter(|(applies, _)| *applies).enumerate()
             {
                 let at = spot.body.at(inset, inset).moved(3.0, 3.0 + index as f64 * size);
-                self.within(spot.key, |canvas| canvas.sign(at, size, sign));
+                self.with_key(spot.key, |canvas| canvas.sign(at, size, sign));
             }
         }
     }
@@ -119,30 +119,33 @@ impl Canvas<'_> {
             return;
         }
         let clients = self.style.scene.nodes.iter().filter(|node| node.id.letter() == 'c');
-        let spots: Vec<Spot> = clients.filter_map(|node| self.spot(Key::node(node.id))).collect();
+        let spots: Vec<PartBounds> =
+            clients.filter_map(|node| self.bounds_of(Key::node(node.id))).collect();
         if let [spot] = spots[..] {
-            return self
-                .within(spot.key, |canvas| canvas.badge(spot.body, spot.is_round, Sign::Wrong));
+            return self.with_key(spot.key, |canvas| {
+                canvas.draw_badge(spot.body, spot.is_round, Sign::Wrong)
+            });
         }
         let (text, font) = (
             format!("{} of {} not served", service.failing, service.total),
-            self.style.label(Tone::Bad),
+            self.style.label_font(Tone::Bad),
         );
         let (bounds, size) = (self.bounds, font.size * 1.4);
         let (width, inner) = (size + 6.0 + font.width(&text), bounds.inset(size / 2.0));
         let corners = [(0.0, 1.0), (1.0, 1.0), (1.0, 0.0), (0.0, 0.0)];
         let areas = corners.map(|(x, y)| {
-            Rect::rect_at(
+            Rect::from_origin_size(
                 bounds.left + x * (bounds.width() - width),
                 inner.at(0.0, y).y - size / 2.0,
                 width,
                 size,
             )
         });
-        let covers_node =
-            |area: &Rect| self.spots.iter().any(|spot| spot.is_round && spot.body.meets(area));
+        let covers_node = |area: &Rect| {
+            self.part_bounds.iter().any(|spot| spot.is_round && spot.body.overlaps(area))
+        };
         let free = areas.into_iter().find(|area| self.is_free(*area) && !covers_node(area));
-        self.within(Key("failure note", 0), |canvas| {
+        self.with_key(Key("failure note", 0), |canvas| {
             let area = free.unwrap_or(areas[3]);
             canvas.sign(area.at(0.0, 0.5).moved(size / 2.0, 0.0), size, Sign::Wrong);
             if free.is_some() {

@@ -42,13 +42,13 @@ pub(super) fn s_curve(from: Point, to: Point, is_vertical: bool, steps: usize) -
     bezier([from, control(from), control(to), to], steps)
 }
 
-pub(super) fn length(path: &[Point]) -> f64 {
+pub(super) fn path_length(path: &[Point]) -> f64 {
     path.windows(2).map(|pair| pair[0].distance(pair[1])).sum()
 }
 
 /// Returns the point at a fraction of a path's length, and the direction there as a unit vector.
-pub(super) fn along(path: &[Point], fraction: f64) -> (Point, Point) {
-    let mut left = length(path) * fraction.clamp(0.0, 1.0);
+pub(super) fn point_along(path: &[Point], fraction: f64) -> (Point, Point) {
+    let mut left = path_length(path) * fraction.clamp(0.0, 1.0);
     let mut found = (path[0], Point { x: 1.0, y: 0.0 });
     for pair in path.windows(2) {
         let step = pair[0].distance(pair[1]);
@@ -67,8 +67,8 @@ pub(super) fn along(path: &[Point], fraction: f64) -> (Point, Point) {
 
 impl Canvas<'_> {
     /// Draws a machine's card. It is tinted if its node is down.
-    pub fn card(&mut self, area: Rect, tone: Tone) {
-        let round = self.u(20.0).min(area.height() * 0.3);
+    pub fn draw_card(&mut self, area: Rect, tone: Tone) {
+        let round = self.scaled(20.0).min(area.height() * 0.3);
         let (fill, pen) = match tone {
             _ if self.style.is_down(self.key) => (Paint::PaleBad, Pen::new(Paint::Bad, 1.8)),
             Tone::Pending | Tone::Gone => {
@@ -87,14 +87,14 @@ impl Canvas<'_> {
     }
 
     /// Draws the card behind some columns of a table.
-    pub fn table_card(&mut self, area: Rect) {
-        self.card(area, Tone::Plain);
+    pub fn draw_table_card(&mut self, area: Rect) {
+        self.draw_card(area, Tone::Plain);
     }
 
     /// Draws a process, cracked if its node is down. Returns the colour for text on it.
-    pub fn process(&mut self, at: Point, radius: f64, tone: Tone) -> Paint {
+    pub fn draw_process(&mut self, at: Point, radius: f64, tone: Tone) -> Paint {
         if self.style.is_down(self.key) {
-            self.cracked_disc(at, radius);
+            self.draw_cracked_disc(at, radius);
             return Paint::BadInk;
         }
         let colours = palette(tone);
@@ -107,7 +107,7 @@ impl Canvas<'_> {
         colours.on_solid
     }
 
-    pub fn cracked_disc(&mut self, at: Point, radius: f64) {
+    pub fn draw_cracked_disc(&mut self, at: Point, radius: f64) {
         let (radius, apart) = (radius * 0.95, radius * 0.06);
         let top = -PI / 2.0 + 0.26;
         let crack =
@@ -116,17 +116,17 @@ impl Canvas<'_> {
             let half = arc(at, (radius, radius), top, top + turn).into_iter().chain(crack);
             let half: Vec<Point> =
                 half.map(|point| point.moved(side * apart, side * apart * 0.25)).collect();
-            self.area(&half, Paint::PaleBad, Pen::new(Paint::Bad, 1.7), 1.0);
+            self.polygon(&half, Paint::PaleBad, Pen::new(Paint::Bad, 1.7), 1.0);
         }
     }
 
     /// Returns half the height of a drum's lid.
     pub fn lid_half_height(&self, area: Rect) -> f64 {
-        (area.width() * 0.13).min(self.u(24.0)).min(area.height() * 0.16)
+        (area.width() * 0.13).min(self.scaled(24.0)).min(area.height() * 0.16)
     }
 
     /// Draws a store, cracked if its node is down.
-    pub fn drum(&mut self, area: Rect, tone: Tone) {
+    pub fn draw_drum(&mut self, area: Rect, tone: Tone) {
         let is_down = self.style.is_down(self.key);
         let tone = if is_down { Tone::Bad } else { tone };
         let (colours, radii) = (palette(tone), (area.width() / 2.0, self.lid_half_height(area)));
@@ -134,8 +134,13 @@ impl Canvas<'_> {
             (area.at(0.5, 0.0).moved(0.0, radii.1), area.at(0.5, 1.0).moved(0.0, -radii.1));
         let pen = Pen::thin(colours.line).dashed(tone == Tone::Pending);
         let body = [arc(top, radii, PI, TAU), arc(bottom, radii, 0.0, PI)].concat();
-        self.area(&body, if tone == Tone::Bad { Paint::PaleBad } else { Paint::Surface }, pen, 1.0);
-        self.area(
+        self.polygon(
+            &body,
+            if tone == Tone::Bad { Paint::PaleBad } else { Paint::Surface },
+            pen,
+            1.0,
+        );
+        self.polygon(
             &arc(top, radii, 0.0, TAU),
             if tone == Tone::Pending { Paint::Surface } else { colours.tint },
             pen,
@@ -145,15 +150,15 @@ impl Canvas<'_> {
             let crack =
                 [(0.58, 0.0), (0.42, 0.2), (0.6, 0.4), (0.4, 0.6), (0.58, 0.78), (0.46, 1.0)];
             let crack = crack.map(|(x, y)| area.inset(1.0).at(x, y));
-            self.line(&crack, Pen::new(Paint::Bad, self.u(8.0) + 2.0));
-            self.line(&crack, Pen::new(Paint::Ground, self.u(8.0) - 1.0));
+            self.line(&crack, Pen::new(Paint::Bad, self.scaled(8.0) + 2.0));
+            self.line(&crack, Pen::new(Paint::Ground, self.scaled(8.0) - 1.0));
         }
     }
 
     /// Draws a sign on the top right corner of a symbol.
-    pub fn badge(&mut self, body: Rect, is_round: bool, sign: Sign) {
+    pub fn draw_badge(&mut self, body: Rect, is_round: bool, sign: Sign) {
         let inset = if is_round { 0.14 } else { 0.04 };
-        let size = self.u(28.0).min(body.width() * 0.5).max(15.0);
+        let size = self.scaled(28.0).min(body.width() * 0.5).max(15.0);
         // At the largest scales, half a badge is wider than the picture's margin.
         let (corner, right) = (body.at(1.0 - inset, inset), self.bounds.right + self.bounds.left);
         let at = Point { x: corner.x.min(right - size / 2.0), y: corner.y.max(size / 2.0) };
@@ -162,13 +167,13 @@ impl Canvas<'_> {
 
     /// Returns the area of a pill with this text.
     pub fn pill_area(&self, at: Point, text: &str, has_arrow: bool) -> Rect {
-        let font = self.style.label(Tone::Plain);
+        let font = self.style.label_font(Tone::Plain);
         let width = font.width(text) + font.size * if has_arrow { 2.7 } else { 1.5 };
-        Rect::rect_around(at, width, font.size * 1.95)
+        Rect::from_centre_size(at, width, font.size * 1.95)
     }
 
     /// Draws a message's label, with an arrow if its direction is given.
-    pub fn pill(
+    pub fn draw_pill(
         &mut self,
         at: Point,
         text: &str,
@@ -183,7 +188,7 @@ impl Canvas<'_> {
             _ => (colours.solid, Pen::NONE, colours.on_solid),
         };
         self.rect(area, area.height(), fill, pen);
-        let font = self.style.label(tone).with_paint(paint);
+        let font = self.style.label_font(tone).with_paint(paint);
         let side = direction.map_or(0.0, |it| if it.x < -0.01 { -1.0 } else { 1.0 });
         self.text(at.moved(-side * font.size * 0.6, 0.0), text, font, Anchor::Middle);
         if let Some(direction) = direction {
@@ -194,35 +199,38 @@ impl Canvas<'_> {
                     direction.y * font.size * 0.4 * sign,
                 )
             };
-            self.arrow(&[end(-1.0), end(1.0)], Pen::new(paint, 1.6), font.size * 0.32);
+            self.draw_arrow(&[end(-1.0), end(1.0)], Pen::new(paint, 1.6), font.size * 0.32);
         }
-        self.taken.push(area);
+        self.text_areas.push(area);
     }
 
-    pub fn arrow(&mut self, path: &[Point], pen: Pen, head: f64) {
+    pub fn draw_arrow(&mut self, path: &[Point], pen: Pen, head: f64) {
         self.line(path, pen);
-        let (tip, direction) = along(path, 1.0);
-        self.chevron(tip, direction, head, pen.dashed(false));
+        let (tip, direction) = point_along(path, 1.0);
+        self.draw_chevron(tip, direction, head, pen.dashed(false));
     }
 
-    pub fn chevron(&mut self, tip: Point, Point { x, y }: Point, size: f64, pen: Pen) {
+    pub fn draw_chevron(&mut self, tip: Point, Point { x, y }: Point, size: f64, pen: Pen) {
         let wing =
             |side: f64| tip.moved(size * (-x - side * y * 0.8), size * (-y + side * x * 0.8));
         self.line(&[wing(1.0), tip, wing(-1.0)], pen);
     }
 
     /// Draws the jagged line of a cut across the middle of a path.
-    pub fn cut(&mut self, path: &[Point]) {
-        let ((at, Point { x, y }), reach) = (along(path, 0.5), self.u(30.0));
+    pub fn draw_cut(&mut self, path: &[Point]) {
+        let ((at, Point { x, y }), reach) = (point_along(path, 0.5), self.scaled(30.0));
         let ends = (at.moved(-y * reach, x * reach), at.moved(y * reach, -x * reach));
-        self.line(&zigzag(ends.0, ends.1, self.u(4.0)), Pen::new(Paint::Bad, self.u(3.0)));
+        self.line(
+            &zigzag(ends.0, ends.1, self.scaled(4.0)),
+            Pen::new(Paint::Bad, self.scaled(3.0)),
+        );
     }
 
     /// Draws requests that move along a path as simulated time passes. A higher rate gives more dots.
     ///
     /// The path works like a conveyor belt of slots. A change in the rate fills or empties slots, but does not move any
     /// dot.
-    pub fn stream(
+    pub fn draw_stream(
         &mut self,
         path: &[Point],
         per_second: u64,
@@ -232,23 +240,25 @@ impl Canvas<'_> {
         if per_second == 0 {
             return;
         }
-        let (length, pitch) = (length(path), size * 1.35);
+        let (length, pitch) = (path_length(path), size * 1.35);
         let density = (f64::from(per_second.ilog2() + 2) / 9.0).min(1.0);
-        let travelled = self.style.scene.time.0 as f64 / 1e6 * self.u(STREAM_SPEED) / pitch;
+        let travelled = self.style.scene.time.0 as f64 / 1e6 * self.scaled(STREAM_SPEED) / pitch;
         let (first, count) = (travelled as u64, ((length - size) / pitch).max(0.0) as u64 + 1);
-        let belt = self.marks_key(path);
+        let belt = self.path_id(path);
         for index in 0..count {
             let slot = (first + 1_024 - index) % 1_024;
             let distance = size / 2.0 + (index as f64 + travelled.fract()) * pitch;
             if (slot as f64 * 0.618_034).fract() < density && distance <= length - size / 2.0 {
-                let (at, direction) = along(path, distance / length);
-                self.within(Key("stream", belt << 10 | slot), |canvas| draw(canvas, at, direction));
+                let (at, direction) = point_along(path, distance / length);
+                self.with_key(Key("stream", belt << 10 | slot), |canvas| {
+                    draw(canvas, at, direction)
+                });
             }
         }
     }
 
     /// Returns a number that distinguishes a path from the others in the picture.
-    fn marks_key(&self, path: &[Point]) -> u64 {
+    fn path_id(&self, path: &[Point]) -> u64 {
         let end = path[path.len() - 1];
         [path[0].y, end.y, end.x]
             .into_iter()
@@ -256,7 +266,7 @@ impl Canvas<'_> {
     }
 
     /// Draws a request in motion.
-    pub fn moving_dot(&mut self, at: Point, size: f64, look: Look, tone: Tone) {
+    pub fn draw_moving_dot(&mut self, at: Point, size: f64, look: Look, tone: Tone) {
         match (look, tone) {
             (Look::Waits, Tone::Doubt) => self.glyph(at, size * 1.2, Glyph::Drop, Paint::Doubt),
             (Look::Waits, _) => self.dot(at, size * 0.82, look, None),
@@ -265,17 +275,17 @@ impl Canvas<'_> {
     }
 
     /// Draws a selectable node that has no frame of its own.
-    pub fn member(&mut self, node: faultline_sim::NodeId, at: Point, radius: f64, tone: Tone) {
-        self.within(Key::node(node), |canvas| {
+    pub fn draw_member(&mut self, node: faultline_sim::NodeId, at: Point, radius: f64, tone: Tone) {
+        self.with_key(Key::node(node), |canvas| {
             let body = Rect::around(at, radius);
-            canvas.add_spot(body);
+            canvas.add_part_bounds(body);
             canvas.set_body(body, true);
-            let paint = canvas.process(at, radius, tone);
-            let (name, font) = (node.to_string(), canvas.style.label(tone).with_paint(paint));
+            let paint = canvas.draw_process(at, radius, tone);
+            let (name, font) = (node.to_string(), canvas.style.label_font(tone).with_paint(paint));
             if font.width(&name) + 4.0 <= 2.0 * radius && !canvas.style.is_down(canvas.key) {
                 canvas.text(at, &name, font, Anchor::Middle);
             }
-            canvas.add_touch(body, &ClickAction::Node(node), format!("Node {node}"));
+            canvas.add_click_target(body, &ClickAction::Node(node), format!("Node {node}"));
         });
     }
 }

@@ -8,7 +8,7 @@ use super::palette::{Paint, palette};
 use super::text_metrics;
 
 /// Minimum size of any text, in CSS pixels.
-const FONT_MIN: f64 = 12.0;
+const FONT_SIZE_MIN: f64 = 12.0;
 
 /// The scene, scale and orientation of one picture.
 #[derive(Clone, Copy)]
@@ -32,30 +32,30 @@ pub(super) struct Font {
 
 impl<'a> Style<'a> {
     /// Converts a length to this scale.
-    pub fn u(&self, length: f64) -> f64 {
+    pub fn scaled(&self, length: f64) -> f64 {
         length * self.scale
     }
 
-    /// Returns the first value for a wide picture and the second for an upright one.
+    /// Returns the first value for a landscape picture, and the second for an upright (portrait) picture.
     pub fn by_orientation<T>(&self, wide: T, upright: T) -> T {
         if self.is_upright { upright } else { wide }
     }
 
     pub fn font(&self, size: f64, bold: bool, paint: Paint) -> Font {
-        Font { size: self.u(size).max(FONT_MIN), bold, paint }
+        Font { size: self.scaled(size).max(FONT_SIZE_MIN), bold, paint }
     }
 
-    pub fn title(&self, tone: Tone) -> Font {
+    pub fn title_font(&self, tone: Tone) -> Font {
         self.font(17.0, true, palette(tone).text)
     }
 
     /// Returns the font for remarks, which is grey unless the tone has a colour.
-    pub fn note(&self, tone: Tone) -> Font {
+    pub fn note_font(&self, tone: Tone) -> Font {
         self.font(15.5, false, palette(if tone == Tone::Plain { Tone::Quiet } else { tone }).text)
     }
 
     /// Returns the font for short labels.
-    pub fn label(&self, tone: Tone) -> Font {
+    pub fn label_font(&self, tone: Tone) -> Font {
         self.font(15.5, true, palette(tone).text)
     }
 
@@ -82,9 +82,9 @@ impl Font {
         Font { paint, ..self }
     }
 
-    /// Returns the font, made smaller if the text would be wider than `room`.
-    pub fn within(self, text: &str, room: f64) -> Font {
-        let factor = (room / self.width(text).max(1.0)).min(1.0);
-        Font { size: (self.size * factor).max(FONT_MIN), ..self }
+    /// Returns the font, made smaller if the text would be wider than `max_width`.
+    pub fn shrunk_to_fit(self, text: &str, max_width: f64) -> Font {
+        let factor = (max_width / self.width(text).max(1.0)).min(1.0);
+        Font { size: (self.size * factor).max(FONT_SIZE_MIN), ..self }
     }
 }

@@ -16,22 +16,22 @@ pub const HATCH: &str = "<pattern id=\"stage-hatch\" width=\"6\" height=\"6\" \
     orient=\"auto-start-reverse\"><path d=\"M0 0L10 5L0 10Z\" fill=\"context-stroke\"/></marker>";
 
 /// Returns a standalone SVG document of the picture, with the headline above it and the suggested actions below.
-pub fn document(picture: &Picture, sentence: (&str, &str), acts: &[&str]) -> String {
+pub fn document(picture: &Picture, headline: (&str, &str), actions: &[&str]) -> String {
     let mut elements = String::new();
     picture.marks.iter().for_each(|it| mark(&mut elements, it));
-    wrap_in_document(&elements, (picture.width, picture.height), sentence, acts)
+    wrap_in_document(&elements, (picture.width, picture.height), headline, actions)
 }
 
 /// Returns an SVG document that has `elements` of this size between the headline and the suggested actions.
 pub fn wrap_in_document(
     elements: &str,
     (width, height): (f64, f64),
-    sentence: (&str, &str),
-    acts: &[&str],
+    headline: (&str, &str),
+    actions: &[&str],
 ) -> String {
     const FOOTER_HEIGHT: f64 = 52.0;
-    let lines = |text, size, bold| super::text_metrics::lines(text, size, bold, width - 24.0);
-    let (first, more) = (lines(sentence.0, 20.0, true), lines(sentence.1, 13.0, false));
+    let lines = |text, size, bold| super::text_metrics::wrap_lines(text, size, bold, width - 24.0);
+    let (first, more) = (lines(headline.0, 20.0, true), lines(headline.1, 13.0, false));
     let head = 12.0 + 25.0 * first.len() as f64 + 17.0 * more.len() as f64;
     let height = height + head + FOOTER_HEIGHT;
     let mut svg = format!(
@@ -43,27 +43,27 @@ pub fn wrap_in_document(
     let mut bottom = 5.0;
     for (line, size, high, weight) in first.chain(more.iter().map(|line| (line, 13, 17.0, 400))) {
         bottom += high;
-        put(
+        append(
             &mut svg,
             format_args!(
                 "<text x=\"12\" y=\"{bottom}\" font-size=\"{size}\" font-weight=\"{weight}\" \
                  fill=\"var(--ink,#171a21)\">"
             ),
         );
-        escape(&mut svg, line);
+        write_escaped(&mut svg, line);
         svg.push_str("</text>");
     }
-    put(&mut svg, format_args!("<g transform=\"translate(0 {head})\">"));
+    append(&mut svg, format_args!("<g transform=\"translate(0 {head})\">"));
     svg.push_str(elements);
     svg.push_str("</g>");
     let (mut x, y) = (12.0, height - FOOTER_HEIGHT + 8.0);
-    for (place, act) in acts.iter().enumerate() {
+    for (place, act) in actions.iter().enumerate() {
         let wide = super::text_metrics::width(act, 14.0, true) + 24.0;
         let (fill, ink) = match place {
             0 => ("var(--work,#2450d8)", "var(--on-solid,#fff)"),
             _ => ("var(--surface,#fff)", "var(--work,#2450d8)"),
         };
-        put(
+        append(
             &mut svg,
             format_args!(
                 "<rect x=\"{x:.1}\" y=\"{y:.1}\" width=\"{wide:.1}\" height=\"34\" rx=\"8\" fill=\"{fill}\" \
@@ -73,7 +73,7 @@ pub fn wrap_in_document(
                 y + 22.0
             ),
         );
-        escape(&mut svg, act);
+        write_escaped(&mut svg, act);
         svg.push_str("</text>");
         x += wide + 10.0;
     }
@@ -85,25 +85,27 @@ pub fn wrap_in_document(
 pub fn mark(svg: &mut String, Mark { at, ink, .. }: &Mark) {
     let (x, y) = (at.x, at.y);
     match ink {
-        MarkShape::Box(it) => rect(svg, x, y, it),
+        MarkShape::Box(it) => write_rect(svg, x, y, it),
         MarkShape::Boxes(it, at) => {
-            at.iter().for_each(|point| rect(svg, x + point.x, y + point.y, it))
+            at.iter().for_each(|point| write_rect(svg, x + point.x, y + point.y, it))
         }
-        MarkShape::Dot { size, look, letter } => dot(svg, (x, y), *size, *look, *letter),
-        MarkShape::Sign { size, sign } => badge(svg, (x, y), *size, *sign),
-        MarkShape::Glyph { glyph: which, size, paint } => glyph(svg, (x, y), *size, *which, *paint),
+        MarkShape::Dot { size, look, letter } => write_dot(svg, (x, y), *size, *look, *letter),
+        MarkShape::Sign { size, sign } => write_badge(svg, (x, y), *size, *sign),
+        MarkShape::Glyph { glyph: which, size, paint } => {
+            write_glyph(svg, (x, y), *size, *which, *paint)
+        }
         MarkShape::Users { size } => {
             let (person, one) = (Glyph::Emblem(Emblem::Person), size * 0.52);
-            glyph(svg, (x, y), one, person, Paint::Line);
-            glyph(svg, (x + size - one, y), one, person, Paint::Line);
+            write_glyph(svg, (x, y), one, person, Paint::Line);
+            write_glyph(svg, (x + size - one, y), one, person, Paint::Line);
             let front = (x + (size - one) / 2.0, y + one * 0.66);
-            disc(svg, (front.0 - one * 0.05, front.1 - one * 0.1), one * 1.1, Paint::Ground);
-            glyph(svg, front, one, person, Paint::Ink);
+            write_disc(svg, (front.0 - one * 0.05, front.1 - one * 0.1), one * 1.1, Paint::Ground);
+            write_glyph(svg, front, one, person, Paint::Ink);
         }
-        MarkShape::Outline(it) => outline(svg, (x, y), it),
+        MarkShape::Outline(it) => write_outline(svg, (x, y), it),
         MarkShape::Arm { length, degrees, thick, knob } => {
             let ink = Paint::Ink.css();
-            put(
+            append(
                 svg,
                 format_args!(
                     "<g transform=\"translate({x:.1} {y:.1}) rotate({degrees:.0})\" stroke=\"{ink}\">\
@@ -122,7 +124,7 @@ pub fn mark(svg: &mut String, Mark { at, ink, .. }: &Mark) {
                 Anchor::End => "end",
             };
             let weight = if *bold { " font-weight=\"600\"" } else { "" };
-            put(
+            append(
                 svg,
                 format_args!(
                     "<text x=\"{x:.1}\" y=\"{y:.1}\" font-size=\"{size:.1}\" text-anchor=\"{anchor}\"{weight} \
@@ -130,7 +132,7 @@ pub fn mark(svg: &mut String, Mark { at, ink, .. }: &Mark) {
                     paint.css()
                 ),
             );
-            escape(svg, text);
+            write_escaped(svg, text);
             svg.push_str("</text>");
         }
         MarkShape::Line { through, paint, thick, dashed, arrow } => {
@@ -139,11 +141,11 @@ pub fn mark(svg: &mut String, Mark { at, ink, .. }: &Mark) {
             );
             for (place, point) in through.iter().enumerate() {
                 let letter = if place == 0 { 'M' } else { 'L' };
-                put(svg, format_args!("{letter}{:.1} {:.1}", point.x, point.y));
+                append(svg, format_args!("{letter}{:.1} {:.1}", point.x, point.y));
             }
             let dashes = if *dashed { " stroke-dasharray=\"2 6\"" } else { "" };
             let end = if *arrow { " marker-end=\"url(#stage-arrow)\"" } else { "" };
-            put(
+            append(
                 svg,
                 format_args!(
                     "\" stroke=\"{}\" stroke-width=\"{thick}\"{dashes}{end}/>",
@@ -154,43 +156,43 @@ pub fn mark(svg: &mut String, Mark { at, ink, .. }: &Mark) {
     }
 }
 
-fn rect(svg: &mut String, x: f64, y: f64, it: &Box) {
+fn write_rect(svg: &mut String, x: f64, y: f64, it: &Box) {
     let Box { width, height, round, fill, edge, thick, dashed, hatched } = it;
     let round = round.min(width / 2.0).min(height / 2.0);
     let shape = format!(
         "x=\"{x:.1}\" y=\"{y:.1}\" width=\"{width:.1}\" height=\"{height:.1}\" rx=\"{round:.1}\""
     );
-    put(svg, format_args!("<rect {shape} fill=\"{}\"", fill.css()));
+    append(svg, format_args!("<rect {shape} fill=\"{}\"", fill.css()));
     if *edge != Paint::None {
-        put(svg, format_args!(" stroke=\"{}\" stroke-width=\"{thick:.1}\"", edge.css()));
+        append(svg, format_args!(" stroke=\"{}\" stroke-width=\"{thick:.1}\"", edge.css()));
     }
     svg.push_str(if *dashed { " stroke-dasharray=\"4 3\"/>" } else { "/>" });
     if *hatched {
-        put(svg, format_args!("<rect {shape} fill=\"url(#stage-hatch)\"/>"));
+        append(svg, format_args!("<rect {shape} fill=\"url(#stage-hatch)\"/>"));
     }
 }
 
 /// Draws a request. Its shape shows its state, so colour is not the only cue.
-fn dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter: Option<char>) {
+fn write_dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter: Option<char>) {
     let (radius, (cx, cy)) = (size / 2.0, (x + size / 2.0, y + size / 2.0));
     match look {
-        Look::Served => badge(svg, (x, y), size, Sign::Right),
-        Look::Failed => badge(svg, (x, y), size, Sign::Wrong),
-        Look::Waits => disc(svg, (x, y), size, Paint::Blue),
+        Look::Served => write_badge(svg, (x, y), size, Sign::Right),
+        Look::Failed => write_badge(svg, (x, y), size, Sign::Wrong),
+        Look::Waits => write_disc(svg, (x, y), size, Paint::Blue),
         // Strike the dot out, because a hollow one would look like a free slot.
         Look::Abandoned => {
-            disc(svg, (x, y), size, Paint::Line);
+            write_disc(svg, (x, y), size, Paint::Line);
             let (reach, colour) = (radius * 0.72, Paint::Sunken.css());
             let (from, thick) = (format!("{:.1} {:.1}", cx - reach, cy + reach), radius * 0.3);
             let long = 2.0 * reach;
-            put(
+            append(
                 svg,
                 format_args!(
                     "<path d=\"M{from}l{long:.1} -{long:.1}\" stroke=\"{colour}\" stroke-width=\"{thick:.1}\"/>"
                 ),
             );
         }
-        Look::Rejected => put(
+        Look::Rejected => append(
             svg,
             format_args!(
                 "<g stroke=\"{}\" stroke-width=\"{:.1}\"><circle cx=\"{cx:.1}\" cy=\"{cy:.1}\" r=\"{:.1}\" fill=\"{}\"/>\
@@ -213,53 +215,53 @@ fn dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter: Opti
     }
 }
 
-fn disc(svg: &mut String, (x, y): (f64, f64), size: f64, paint: Paint) {
+fn write_disc(svg: &mut String, (x, y): (f64, f64), size: f64, paint: Paint) {
     let (radius, fill) = (size / 2.0, paint.css());
     let (cx, cy) = (x + radius, y + radius);
-    put(
+    append(
         svg,
         format_args!("<circle cx=\"{cx:.1}\" cy=\"{cy:.1}\" r=\"{radius:.1}\" fill=\"{fill}\"/>"),
     );
 }
 
-fn badge(svg: &mut String, (x, y): (f64, f64), size: f64, sign: Sign) {
-    let (which, fill, paint) = glyphs::of_sign(sign);
-    disc(svg, (x, y), size, fill);
-    glyph(svg, (x + size * 0.18, y + size * 0.18), size * 0.64, which, paint);
+fn write_badge(svg: &mut String, (x, y): (f64, f64), size: f64, sign: Sign) {
+    let (which, fill, paint) = glyphs::sign_style(sign);
+    write_disc(svg, (x, y), size, fill);
+    write_glyph(svg, (x + size * 0.18, y + size * 0.18), size * 0.64, which, paint);
 }
 
-fn glyph(svg: &mut String, (x, y): (f64, f64), size: f64, glyph: Glyph, paint: Paint) {
+fn write_glyph(svg: &mut String, (x, y): (f64, f64), size: f64, glyph: Glyph, paint: Paint) {
     let ((path, thick), colour) = (glyph.path(), paint.css());
     let (cx, cy, scale) = (x + size / 2.0, y + size / 2.0, size / 24.0);
-    put(
+    append(
         svg,
         format_args!(
             "<path transform=\"translate({cx:.1} {cy:.1}) scale({scale:.3})\" d=\"{path}\" "
         ),
     );
     match thick > 0.0 {
-        true => put(
+        true => append(
             svg,
             format_args!(
                 "fill=\"none\" stroke=\"{colour}\" stroke-width=\"{thick}\" {ROUND_STROKE}/>"
             ),
         ),
-        false => put(svg, format_args!("fill=\"{colour}\" fill-rule=\"evenodd\"/>")),
+        false => append(svg, format_args!("fill=\"{colour}\" fill-rule=\"evenodd\"/>")),
     }
 }
 
 const ROUND_STROKE: &str = "stroke-linecap=\"round\" stroke-linejoin=\"round\"";
 
-fn outline(svg: &mut String, (x, y): (f64, f64), it: &Outline) {
+fn write_outline(svg: &mut String, (x, y): (f64, f64), it: &Outline) {
     svg.push_str("<path d=\"");
     for (index, point) in it.points.iter().enumerate() {
         let command = if index == 0 { 'M' } else { 'L' };
-        put(svg, format_args!("{command}{:.1} {:.1}", x + point.x, y + point.y));
+        append(svg, format_args!("{command}{:.1} {:.1}", x + point.x, y + point.y));
     }
     let end = if it.fill == Paint::None { "" } else { "z" };
-    put(svg, format_args!("{end}\" fill=\"{}\"", it.fill.css()));
+    append(svg, format_args!("{end}\" fill=\"{}\"", it.fill.css()));
     if it.edge != Paint::None {
-        put(
+        append(
             svg,
             format_args!(
                 " stroke=\"{}\" stroke-width=\"{:.1}\" {ROUND_STROKE}",
@@ -269,15 +271,15 @@ fn outline(svg: &mut String, (x, y): (f64, f64), it: &Outline) {
         );
     }
     if it.dashed {
-        put(svg, format_args!(" stroke-dasharray=\"2 {:.0}\"", 4.0 + 1.6 * it.thick));
+        append(svg, format_args!(" stroke-dasharray=\"2 {:.0}\"", 4.0 + 1.6 * it.thick));
     }
     if it.opacity < 1.0 {
-        put(svg, format_args!(" opacity=\"{:.2}\"", it.opacity));
+        append(svg, format_args!(" opacity=\"{:.2}\"", it.opacity));
     }
     svg.push_str("/>");
 }
 
-fn escape(svg: &mut String, text: &str) {
+fn write_escaped(svg: &mut String, text: &str) {
     for letter in text.chars() {
         match letter {
             '<' => svg.push_str("&lt;"),
@@ -287,7 +289,7 @@ fn escape(svg: &mut String, text: &str) {
     }
 }
 
-fn put(svg: &mut String, part: Arguments<'_>) {
+fn append(svg: &mut String, part: Arguments<'_>) {
     // Writing to a `String` cannot fail.
     let _ = svg.write_fmt(part);
 }

@@ -9,14 +9,14 @@ pub fn width(text: &str, size: f64, bold: bool) -> f64 {
     f64::from(thousandths) * size / 1_000.0
 }
 
-/// Wraps a text at spaces into lines no wider than `room`. A single long word may exceed that width.
-pub fn lines(text: &str, size: f64, bold: bool, room: f64) -> Vec<String> {
+/// Wraps a text at spaces into lines no wider than `max_width`. A single long word may exceed that width.
+pub fn wrap_lines(text: &str, size: f64, bold: bool, max_width: f64) -> Vec<String> {
     let space = width(" ", size, bold);
     let (mut lines, mut used) = (Vec::<String>::new(), 0.0);
     for word in text.split(' ').filter(|word| !word.is_empty()) {
         let wide = width(word, size, bold);
         match lines.last_mut() {
-            Some(line) if used + space + wide <= room => {
+            Some(line) if used + space + wide <= max_width => {
                 line.push(' ');
                 line.push_str(word);
                 used += space + wide;
@@ -69,7 +69,7 @@ mod tests {
     #[test]
     fn wrapping_keeps_words_whole_and_lines_within_the_width() {
         let text = "3 calls may try in 0.4 s";
-        let lines = lines(text, 13.0, false, 90.0);
+        let lines = wrap_lines(text, 13.0, false, 90.0);
         assert!(lines.len() > 1 && lines.join(" ") == text);
         assert!(lines.iter().all(|line| width(line, 13.0, false) <= 90.0), "{lines:?}");
     }

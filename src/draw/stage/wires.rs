@@ -5,9 +5,9 @@ use faultline_sim::stage::{ClickAction, Key, Look, Route, Stroke, Tone, Wire};
 use faultline_sim::view::{DeliveryOutcome, Flight};
 use faultline_sim::{NodeId, Span, Topic};
 
-use super::canvas::{Canvas, Pen, Spot};
+use super::canvas::{Canvas, PartBounds, Pen};
 use super::palette::{Paint, palette};
-use super::shapes::{along, bezier, length, s_curve};
+use super::shapes::{bezier, path_length, point_along, s_curve};
 use crate::{Point, Rect};
 
 /// Maximum number of messages drawn on one link.
@@ -15,7 +15,7 @@ const FLIGHTS_MAX: usize = 8;
 /// Maximum number of labelled messages in a picture.
 const LABELS_MAX: usize = 4;
 /// While playing, a lane with a stream shows only the messages that take at least this long.
-const SLOW: Span = Span::from_ms(100);
+const SLOW_MESSAGE_MIN: Span = Span::from_ms(100);
 
 impl Canvas<'_> {
     /// Draws all wires, then their labels and messages.
@@ -28,37 +28,42 @@ impl Canvas<'_> {
             Some((wire, touch, self.route(wire, wires.iter().any(is_opposite))?))
         });
         let routed: Vec<_> = routed.collect();
-        let key = |wire: &Wire| Key("wire", hash(wire));
+        let key = |wire: &Wire| Key("wire", wire_id(wire));
         for (wire, _, path) in &routed {
-            self.within(key(wire), |canvas| canvas.stroke(wire, path));
+            self.with_key(key(wire), |canvas| canvas.draw_wire(wire, path));
         }
         for (wire, touch, path) in &routed {
-            self.within(key(wire), |canvas| canvas.annotate(wire, touch.as_ref(), path));
+            self.with_key(key(wire), |canvas| canvas.draw_wire_label(wire, touch.as_ref(), path));
         }
         for (wire, _, path) in &routed {
             // If the wire has a label, that label represents the message.
             if let Some(link) = wire.link.filter(|_| wire.label.is_empty()) {
-                self.flights(path, link, wire.stream.is_some());
+                self.draw_messages(path, link, wire.stream.is_some());
             }
         }
     }
 
     fn route(&self, wire: &Wire, has_opposite: bool) -> Option<Vec<Point>> {
-        let (from, to) = (self.spot(wire.from)?, self.spot(wire.to)?);
-        let clear =
-            if matches!(wire.stroke, Stroke::Line | Stroke::Track) { 0.0 } else { self.u(9.0) };
+        let (from, to) = (self.bounds_of(wire.from)?, self.bounds_of(wire.to)?);
+        let clear = if matches!(wire.stroke, Stroke::Line | Stroke::Track) {
+            0.0
+        } else {
+            self.scaled(9.0)
+        };
         let apart = |a: Rect, b: Rect| {
             ((a.left - b.right).max(b.left - a.right), (a.top - b.bottom).max(b.top - a.bottom))
         };
         let (gap_x, gap_y) = apart(from.body, to.body);
         let is_vertical =
             gap_x <= 0.0 || gap_y > 0.0 && (self.style.is_upright || wire.route == Route::Fall);
-        let (start, end) = (side(from, to, is_vertical, clear), side(to, from, is_vertical, clear));
+        let (start, end) =
+            (side_anchor(from, to, is_vertical, clear), side_anchor(to, from, is_vertical, clear));
         let path = match wire.route {
             Route::Curve | Route::Fall => s_curve(start, end, is_vertical, 20),
             Route::Level => {
-                let size =
-                    |spot: Spot| if is_vertical { spot.body.width() } else { spot.body.height() };
+                let size = |spot: PartBounds| {
+                    if is_vertical { spot.body.width() } else { spot.body.height() }
+                };
                 let level = if size(from) <= size(to) { start } else { end };
                 let snap = |point: Point| {
                     if is_vertical {
@@ -70,24 +75,26 @@ impl Canvas<'_> {
                 vec![snap(start), snap(end)]
             }
             Route::Straight => {
-                let ends =
-                    [border(from, to.body.centre(), clear), border(to, from.body.centre(), clear)];
-                let (_, direction) = along(&ends, 0.0);
-                let shift = if has_opposite { self.u(20.0).max(13.0) } else { 0.0 };
+                let ends = [
+                    border_point(from, to.body.centre(), clear),
+                    border_point(to, from.body.centre(), clear),
+                ];
+                let (_, direction) = point_along(&ends, 0.0);
+                let shift = if has_opposite { self.scaled(20.0).max(13.0) } else { 0.0 };
                 ends.map(|end| end.moved(direction.y * shift, -direction.x * shift)).to_vec()
             }
             Route::Over | Route::Under => self.arc_between(from, to, wire.route == Route::Over),
         };
-        (length(&path) > 4.0).then_some(path)
+        (path_length(&path) > 4.0).then_some(path)
     }
 
     /// Returns an arc alongside a row or a column. Longer arcs swing further out.
-    fn arc_between(&self, from: Spot, to: Spot, is_over: bool) -> Vec<Point> {
+    fn arc_between(&self, from: PartBounds, to: PartBounds, is_over: bool) -> Vec<Point> {
         let (a, b, bounds) = (from.body.centre(), to.body.centre(), self.bounds);
-        let (out, clear) = (if is_over { -1.0 } else { 1.0 }, self.u(8.0));
+        let (out, clear) = (if is_over { -1.0 } else { 1.0 }, self.scaled(8.0));
         let is_row = (a.x - b.x).abs() >= (a.y - b.y).abs();
         let reach = a.distance(b) / if is_row { bounds.width() } else { bounds.height() };
-        let end = |spot: Spot, other: Point| {
+        let end = |spot: PartBounds, other: Point| {
             let centre = spot.body.centre();
             // Longer arcs start closer to the symbol's centre, so that they do not cross shorter ones.
             let lean = 0.42 * (1.0 - reach) * (1.0 - reach);
@@ -97,7 +104,11 @@ impl Canvas<'_> {
                     out * (spot.body.height() / 2.0 + clear),
                 ),
                 false => Point {
-                    x: if is_over { spot.body.left - clear } else { spot.whole.right + clear },
+                    x: if is_over {
+                        spot.body.left - clear
+                    } else {
+                        spot.with_caption.right + clear
+                    },
                     y: centre.y + (other.y - centre.y).signum() * spot.body.height() * lean,
                 },
             }
@@ -106,14 +117,14 @@ impl Canvas<'_> {
         let room = match (is_row, is_over) {
             (true, true) => start.y.min(stop.y) - bounds.top,
             // Leave space for a remark in the last line.
-            (true, false) => bounds.bottom - self.u(22.0) - start.y.max(stop.y),
+            (true, false) => bounds.bottom - self.scaled(22.0) - start.y.max(stop.y),
             (false, true) => start.x.min(stop.x) - bounds.left,
             (false, false) => bounds.right - start.x.max(stop.x),
         };
         let rise = out
             * 1.3
-            * ((room - self.u(14.0)).max(0.0) * (0.3 + 0.75 * reach).min(1.0))
-                .max(room.min(self.u(34.0)));
+            * ((room - self.scaled(14.0)).max(0.0) * (0.3 + 0.75 * reach).min(1.0))
+                .max(room.min(self.scaled(34.0)));
         let control = |end: Point, other: Point| {
             let point = end.towards(other, 0.14);
             if is_row { point.moved(0.0, rise) } else { point.moved(rise, 0.0) }
@@ -122,25 +133,25 @@ impl Canvas<'_> {
     }
 
     /// Returns whether a link is cut in either direction, and records that the picture shows the cut.
-    pub fn shows_cut(&mut self, link: Option<(NodeId, NodeId)>) -> bool {
+    pub fn record_shown_cut(&mut self, link: Option<(NodeId, NodeId)>) -> bool {
         let scene = self.style.scene;
         let cut = link.filter(|(a, b)| scene.is_cut(*a, *b) || scene.is_cut(*b, *a));
         self.shown_cuts.extend(cut);
         cut.is_some()
     }
 
-    fn stroke(&mut self, wire: &Wire, path: &[Point]) {
+    fn draw_wire(&mut self, wire: &Wire, path: &[Point]) {
         let colours = palette(wire.tone);
         let is_idle = wire.link.is_some_and(|(a, b)| {
             [a, b].into_iter().any(|node| self.style.is_down(Key::node(node)))
         });
-        let is_cut = self.shows_cut(wire.link);
+        let is_cut = self.record_shown_cut(wire.link);
         let (paint, thick) = match wire.tone {
             Tone::Quiet => {
                 (if wire.stroke == Stroke::Line { Paint::Wire } else { Paint::Line }, 1.5)
             }
-            Tone::Plain => (Paint::Ink, self.u(4.5)),
-            _ => (colours.line, self.u(2.6).max(1.6)),
+            Tone::Plain => (Paint::Ink, self.scaled(4.5)),
+            _ => (colours.line, self.scaled(2.6).max(1.6)),
         };
         let pen = Pen::new(paint, thick);
         match wire.stroke {
@@ -149,26 +160,30 @@ impl Canvas<'_> {
             }
             Stroke::Line => self.line(path, pen),
             Stroke::Dashed => self.line(path, Pen::new(colours.line, 1.6).dashed(true)),
-            Stroke::Arrow => self.arrow(path, pen, self.u(8.0).max(5.0)),
+            Stroke::Arrow => self.draw_arrow(path, pen, self.scaled(8.0).max(5.0)),
             Stroke::Track if wire.tone == Tone::Doubt => {}
             Stroke::Track => self.paint_underneath(|canvas| {
-                canvas.line(path, Pen::new(colours.tint, canvas.u(28.0)))
+                canvas.line(path, Pen::new(colours.tint, canvas.scaled(28.0)))
             }),
             Stroke::Bold => {
                 let inner = [
-                    along(path, self.u(12.0) / length(path)).0,
-                    along(path, 1.0 - self.u(12.0) / length(path)).0,
+                    point_along(path, self.scaled(12.0) / path_length(path)).0,
+                    point_along(path, 1.0 - self.scaled(12.0) / path_length(path)).0,
                 ];
-                self.line(&inner, Pen::new(colours.tint, self.u(32.0)));
-                self.arrow(&inner, Pen::new(colours.line, self.u(7.0)), self.u(14.0));
+                self.line(&inner, Pen::new(colours.tint, self.scaled(32.0)));
+                self.draw_arrow(
+                    &inner,
+                    Pen::new(colours.line, self.scaled(7.0)),
+                    self.scaled(14.0),
+                );
             }
         }
         if is_cut {
-            self.cut(path);
+            self.draw_cut(path);
         } else if let Some((look, per_second)) = wire.stream {
-            let size = self.u(if per_second > 64 { 14.0 } else { 22.0 }).max(8.0);
-            self.stream(path, per_second, size, |canvas, at, _| {
-                canvas.moving_dot(at, size, look, wire.tone)
+            let size = self.scaled(if per_second > 64 { 14.0 } else { 22.0 }).max(8.0);
+            self.draw_stream(path, per_second, size, |canvas, at, _| {
+                canvas.draw_moving_dot(at, size, look, wire.tone)
             });
         }
     }
@@ -181,19 +196,20 @@ impl Canvas<'_> {
         self.marks.rotate_right(added);
     }
 
-    fn annotate(&mut self, wire: &Wire, touch: Option<&ClickAction>, path: &[Point]) {
+    fn draw_wire_label(&mut self, wire: &Wire, touch: Option<&ClickAction>, path: &[Point]) {
         if let Some(sign) = wire.sign {
-            let near_end = 1.0 - self.u(16.0) / length(path);
+            let near_end = 1.0 - self.scaled(16.0) / path_length(path);
             let fraction =
                 if wire.label.is_empty() && wire.route != Route::Level { 0.5 } else { near_end };
-            self.sign(along(path, fraction).0, self.u(22.0).max(14.0), sign);
+            self.sign(point_along(path, fraction).0, self.scaled(22.0).max(14.0), sign);
         }
         if wire.label.is_empty() {
             return;
         }
         if matches!(wire.stroke, Stroke::Bold | Stroke::Track) {
-            let (at, font) = (along(path, 0.5).0, self.style.title(wire.tone));
-            let (above, aside) = (self.u(34.0), font.width(&wire.label) / 2.0 + self.u(24.0));
+            let (at, font) = (point_along(path, 0.5).0, self.style.title_font(wire.tone));
+            let (above, aside) =
+                (self.scaled(34.0), font.width(&wire.label) / 2.0 + self.scaled(24.0));
             let places = match (path[0].x - at.x).abs() > (path[0].y - at.y).abs() {
                 true => [at.moved(0.0, -above), at.moved(0.0, above)],
                 false => [at.moved(aside, 0.0), at.moved(-aside, 0.0)],
@@ -202,17 +218,17 @@ impl Canvas<'_> {
             return;
         }
         let has_arrow = wire.stroke == Stroke::Arrow;
-        let places = [0.5, 0.38, 0.62, 0.28, 0.72].map(|fraction| along(path, fraction));
+        let places = [0.5, 0.38, 0.62, 0.28, 0.72].map(|fraction| point_along(path, fraction));
         let Some((at, direction)) = places
             .into_iter()
             .find(|(at, _)| self.is_free(self.pill_area(*at, &wire.label, has_arrow)))
         else {
             return;
         };
-        self.pill(at, &wire.label, (wire.tone, wire.is_reply), has_arrow.then_some(direction));
+        self.draw_pill(at, &wire.label, (wire.tone, wire.is_reply), has_arrow.then_some(direction));
         if let Some(touch) = touch {
             let area = self.pill_area(at, &wire.label, has_arrow);
-            self.add_touch(
+            self.add_click_target(
                 area.inset(-(12.5 - area.height() / 2.0).max(0.0)),
                 touch,
                 format!("Change “{}”", wire.label),
@@ -221,7 +237,7 @@ impl Canvas<'_> {
     }
 
     /// Draws the messages between two nodes on a path from the first to the second. Returns whether there are any.
-    pub fn flights(
+    pub fn draw_messages(
         &mut self,
         path: &[Point],
         (from, to): (NodeId, NodeId),
@@ -231,18 +247,18 @@ impl Canvas<'_> {
         let is_shown = |Flight { message, .. }: &&Flight| {
             let ends = (message.from, message.to);
             (ends == (from, to) || ends == (to, from))
-                && !(hides_quick && message.arrives_at.since(message.sent_at) < SLOW)
+                && !(hides_quick && message.arrives_at.since(message.sent_at) < SLOW_MESSAGE_MIN)
         };
         let flights: Vec<&Flight> =
             scene.messages.iter().rev().filter(is_shown).take(FLIGHTS_MAX).collect();
         for flight in &flights {
-            self.flight(flight, path, flight.message.from == from, !has_stream);
+            self.draw_message(flight, path, flight.message.from == from, !has_stream);
         }
         !flights.is_empty()
     }
 
     /// Draws one message on a path, unless the picture already contains it.
-    pub fn flight(
+    pub fn draw_message(
         &mut self,
         Flight { message, fate }: &Flight,
         path: &[Point],
@@ -250,22 +266,23 @@ impl Canvas<'_> {
         may_have_label: bool,
     ) {
         let key = Key("message", message.id.0);
-        if self.touches.iter().any(|target| target.key == key) {
+        if self.click_targets.iter().any(|target| target.key == key) {
             return;
         }
         let duration = message.arrives_at.since(message.sent_at).us().max(1) as f64;
-        let gone = (self.style.scene.time.since(message.sent_at).us() as f64 / duration).min(1.0);
-        let margin = (self.u(14.0) / length(path).max(1.0)).min(0.4);
+        let progress =
+            (self.style.scene.time.since(message.sent_at).us() as f64 / duration).min(1.0);
+        let margin = (self.scaled(14.0) / path_length(path).max(1.0)).min(0.4);
         let is_lost = !matches!(
             fate,
             DeliveryOutcome::Travelling | DeliveryOutcome::Waiting | DeliveryOutcome::Corrupted
         );
-        let gone = margin + gone * if is_lost { 0.5 - margin } else { 1.0 - 2.0 * margin };
-        let (at, direction) = along(path, if is_forward { gone } else { 1.0 - gone });
+        let progress = margin + progress * if is_lost { 0.5 - margin } else { 1.0 - 2.0 * margin };
+        let (at, direction) = point_along(path, if is_forward { progress } else { 1.0 - progress });
         let direction =
             if is_forward { direction } else { Point { x: -direction.x, y: -direction.y } };
         let labels = self
-            .touches
+            .click_targets
             .iter()
             .filter(|target| target.key.0 == "message" && target.area.width() > 30.0)
             .count();
@@ -275,45 +292,45 @@ impl Canvas<'_> {
                 && labels < LABELS_MAX
                 && self.is_free(self.pill_area(at, &label.text, true))
         });
-        self.within(key, |canvas| {
+        self.with_key(key, |canvas| {
             let mut area = Rect::around(at, 12.0);
             match label {
                 Some(label) => {
                     let tone =
                         if label.topic == Topic::Election { Tone::Doubt } else { Tone::Special };
-                    canvas.pill(at, &label.text, (tone, label.is_reply), Some(direction));
+                    canvas.draw_pill(at, &label.text, (tone, label.is_reply), Some(direction));
                     area = canvas.pill_area(at, &label.text, true);
                 }
                 None if is_lost || message.kind == "Error" => {
-                    canvas.dot(at, canvas.u(20.0).max(12.0), Look::Failed, None)
+                    canvas.dot(at, canvas.scaled(20.0).max(12.0), Look::Failed, None)
                 }
-                None => canvas.dot(at, canvas.u(15.0).max(9.0), Look::Waits, None),
+                None => canvas.dot(at, canvas.scaled(15.0).max(9.0), Look::Waits, None),
             }
             let words = format!(
                 "{} from {} to {}: {}",
                 message.kind, message.from, message.to, message.text
             );
-            canvas.add_touch(area, &ClickAction::Message(message.id), words);
+            canvas.add_click_target(area, &ClickAction::Message(message.id), words);
         });
     }
 }
 
 /// Returns the point at which a wire leaves `spot` towards `other`, past its caption.
-fn side(spot: Spot, other: Spot, is_vertical: bool, clear: f64) -> Point {
+fn side_anchor(spot: PartBounds, other: PartBounds, is_vertical: bool, clearance: f64) -> Point {
     let (centre, target) = (spot.body.centre(), other.body.centre());
-    let Spot { body, whole, .. } = spot;
+    let PartBounds { body, with_caption: whole, .. } = spot;
     let has_side_caption = (whole.centre().x - centre.x).abs() > 2.0;
     let (wide, high) = if has_side_caption { (whole, body) } else { (body, whole) };
     match is_vertical {
-        true if target.y > centre.y => Point { y: high.bottom + clear, ..centre },
-        true => Point { y: high.top - clear, ..centre },
-        false if target.x > centre.x => Point { x: wide.right + clear, ..centre },
-        false => Point { x: wide.left - clear, ..centre },
+        true if target.y > centre.y => Point { y: high.bottom + clearance, ..centre },
+        true => Point { y: high.top - clearance, ..centre },
+        false if target.x > centre.x => Point { x: wide.right + clearance, ..centre },
+        false => Point { x: wide.left - clearance, ..centre },
     }
 }
 
 /// Returns the point at which a straight line from the centre of `spot` to `target` leaves it.
-fn border(spot: Spot, target: Point, clear: f64) -> Point {
+fn border_point(spot: PartBounds, target: Point, clearance: f64) -> Point {
     let (centre, (half_x, half_y)) =
         (spot.body.centre(), (spot.body.width() / 2.0, spot.body.height() / 2.0));
     let distance = centre.distance(target).max(0.01);
@@ -326,11 +343,11 @@ fn border(spot: Spot, target: Point, clear: f64) -> Point {
                     .min(1.0)
         }
     };
-    centre.towards(target, (reach + clear) / distance)
+    centre.towards(target, (reach + clearance) / distance)
 }
 
 /// Returns a number that stays the same while a wire connects the same parts.
-fn hash(wire: &Wire) -> u64 {
+fn wire_id(wire: &Wire) -> u64 {
     let numbers = |key: Key| key.0.bytes().map(u64::from).chain([key.1]);
     numbers(wire.from)
         .chain(numbers(wire.to))

@@ -26,14 +26,14 @@ pub struct Settings {
     pub slow_after: Span,
     /// How long the breaker stays open.
     pub open_for: Span,
-    /// Whether the open time doubles whenever the probes fail, up to a factor of [`GROWTH_MAX`].
+    /// Whether the open time doubles whenever the probes fail, up to a factor of [`OPEN_TIME_FACTOR_MAX`].
     pub grows: bool,
     /// Number of probe calls permitted while half-open.
     pub permits: u32,
 }
 
 /// Maximum factor by which the open time can grow.
-pub const GROWTH_MAX: u64 = 16;
+pub const OPEN_TIME_FACTOR_MAX: u64 = 16;
 
 choices! {
     /// Type of sliding window.
@@ -63,11 +63,11 @@ pub enum State {
     HalfOpen(Probes),
 }
 
-/// Permit counts of a half-open breaker. `free + in_flight + judged` must equal `all`.
+/// Permit counts of a half-open breaker. `free + in_flight + completed` must equal `permits`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Probes {
     /// Number of permits.
-    pub all: u32,
+    pub permits: u32,
     /// Number of results needed to close or reopen the breaker.
     pub needed: u32,
     /// Permits that no call has taken.
@@ -75,7 +75,7 @@ pub struct Probes {
     /// Probes without a result yet.
     pub in_flight: u32,
     /// Probes with a result.
-    pub judged: u32,
+    pub completed: u32,
     /// Probes that failed.
     pub failed: u32,
     /// Probes that were slow.
@@ -91,7 +91,7 @@ pub struct Ticket {
 
 /// A call's result, as the breaker classifies it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Result {
+pub enum CallOutcome {
     /// The callee answered.
     Success,
     /// The callee failed or did not answer.
@@ -125,7 +125,7 @@ pub enum Decision {
     /// The slow-call rate reached its threshold, so the breaker opened.
     TooManySlow(Rates),
     /// The breaker opened after this many consecutive failures.
-    InARow(u32),
+    ConsecutiveFailures(u32),
     /// Enough probes succeeded, so the breaker closed.
     ProbesSucceeded,
     /// Too many probes failed or were slow, so the breaker reopened. For `InARow`, one failure is enough.
@@ -177,7 +177,7 @@ impl Breaker {
             return false;
         }
         let (all, needed) = (settings.permits, settings.probes_needed());
-        let probes = Probes { all, needed, free: all, ..Probes::default() };
+        let probes = Probes { permits: all, needed, free: all, ..Probes::default() };
         self.transition(State::HalfOpen(probes));
         true
     }
@@ -187,7 +187,7 @@ impl Breaker {
         &mut self,
         now: Time,
         ticket: Ticket,
-        result: Result,
+        result: CallOutcome,
         took: Span,
         settings: &Settings,
     ) -> Decision {
@@ -196,21 +196,21 @@ impl Breaker {
         }
         let slow = took > settings.slow_after;
         match &mut self.state {
-            State::Closed if result == Result::Ignored => Decision::Ignored,
+            State::Closed if result == CallOutcome::Ignored => Decision::Ignored,
             State::Closed => {
-                self.window.push(now, result == Result::Failure, slow, settings);
+                self.window.push(now, result == CallOutcome::Failure, slow, settings);
                 self.evaluate_window(now, settings)
             }
             // Unreachable: an open breaker admits no calls, so no ticket has its generation.
             State::Open { .. } => Decision::Stale,
             State::HalfOpen(probes) => {
                 probes.in_flight -= 1;
-                if result == Result::Ignored {
+                if result == CallOutcome::Ignored {
                     probes.free += 1;
                     return Decision::Ignored;
                 }
-                probes.judged += 1;
-                probes.failed += u32::from(result == Result::Failure);
+                probes.completed += 1;
+                probes.failed += u32::from(result == CallOutcome::Failure);
                 probes.slow += u32::from(slow);
                 self.evaluate_probes(now, settings)
             }
@@ -220,8 +220,8 @@ impl Breaker {
     fn evaluate_window(&mut self, now: Time, settings: &Settings) -> Decision {
         let rates = self.window.rates(now, settings);
         let decision = match settings.window {
-            Kind::InARow if self.window.in_a_row() >= settings.size => {
-                Decision::InARow(self.window.in_a_row())
+            Kind::InARow if self.window.consecutive_failures() >= settings.size => {
+                Decision::ConsecutiveFailures(self.window.consecutive_failures())
             }
             Kind::InARow => return Decision::Counted,
             Kind::Count | Kind::Time if rates.calls < settings.min_calls() => {
@@ -243,10 +243,10 @@ impl Breaker {
         let State::HalfOpen(probes) = self.state else { return Decision::Counted };
         // gobreaker does not wait for the other probes.
         let enough = settings.window == Kind::InARow && probes.failed > 0;
-        if probes.judged < probes.needed && !enough {
+        if probes.completed < probes.needed && !enough {
             return Decision::Counted;
         }
-        let Probes { judged: calls, failed, slow, .. } = probes;
+        let Probes { completed: calls, failed, slow, .. } = probes;
         let rates = Rates { calls, failed, slow };
         let bad = match settings.window {
             Kind::InARow => failed > 0,
@@ -266,7 +266,7 @@ impl Breaker {
 
     fn open(&mut self, now: Time, settings: &Settings) {
         let growth = if settings.grows { 1 << self.openings.min(10) } else { 1 };
-        let wait = Span(settings.open_for.us() * growth.min(GROWTH_MAX));
+        let wait = Span(settings.open_for.us() * growth.min(OPEN_TIME_FACTOR_MAX));
         self.openings += 1;
         self.transition(State::Open { since: now, wait });
     }

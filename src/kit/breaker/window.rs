@@ -58,14 +58,14 @@ pub struct Window {
     kind: Kind,
     buckets: VecDeque<(u64, Rates)>,
     sum: Rates,
-    in_a_row: u32,
+    consecutive_failures: u32,
 }
 
 impl Window {
     /// Returns an empty window.
     pub fn new(settings: &Settings) -> Window {
         let kind = settings.window;
-        Window { kind, buckets: VecDeque::new(), sum: Rates::default(), in_a_row: 0 }
+        Window { kind, buckets: VecDeque::new(), sum: Rates::default(), consecutive_failures: 0 }
     }
 
     /// Evicts old results, and adapts the window if the user has changed its kind or size.
@@ -87,7 +87,7 @@ impl Window {
     /// Adds the result of a call.
     pub fn push(&mut self, now: Time, failed: bool, slow: bool, settings: &Settings) {
         self.evict_and_resize(now, settings);
-        self.in_a_row = if failed { self.in_a_row + 1 } else { 0 };
+        self.consecutive_failures = if failed { self.consecutive_failures + 1 } else { 0 };
         let call = Rates { calls: 1, failed: failed.into(), slow: slow.into() };
         match settings.window {
             Kind::InARow => {}
@@ -119,8 +119,8 @@ impl Window {
     }
 
     /// Returns the number of consecutive failures.
-    pub fn in_a_row(&self) -> u32 {
-        self.in_a_row
+    pub fn consecutive_failures(&self) -> u32 {
+        self.consecutive_failures
     }
 
     /// Evicts buckets older than `size` seconds, counting the current second.

@@ -50,18 +50,24 @@ impl Beat {
     }
 
     /// Classifies this heartbeat, given the newest one received so far.
-    pub fn news(self, heard: Option<Beat>) -> BeatStatus {
-        let Some(heard) = heard else { return BeatStatus::First };
-        if self.incarnation > heard.incarnation {
+    pub fn classify(self, newest: Option<Beat>) -> BeatStatus {
+        let Some(newest) = newest else { return BeatStatus::First };
+        if self.incarnation > newest.incarnation {
             return BeatStatus::NewLife;
         }
-        if self <= heard {
+        if self <= newest {
             return BeatStatus::Old;
         }
-        match self.number - heard.number - 1 {
+        match self.number - newest.number - 1 {
             0 => BeatStatus::Next,
             missed => BeatStatus::Missed(missed),
         }
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `classify`")]
+    pub fn news(self, heard: Option<Beat>) -> BeatStatus {
+        self.classify(heard)
     }
 }
 
@@ -80,11 +86,11 @@ mod tests {
     #[test]
     fn heartbeats_are_classified_by_incarnation_and_number() {
         let at = |incarnation, number| Beat { incarnation, number };
-        assert_eq!(at(1, 1).news(None), BeatStatus::First);
-        assert_eq!(at(1, 5).news(Some(at(1, 4))), BeatStatus::Next);
-        assert_eq!(at(1, 7).news(Some(at(1, 4))), BeatStatus::Missed(2));
-        assert_eq!(at(1, 4).news(Some(at(1, 4))), BeatStatus::Old);
-        assert_eq!(at(1, 900).news(Some(at(2, 1))), BeatStatus::Old);
-        assert_eq!(at(2, 1).news(Some(at(1, 900))), BeatStatus::NewLife);
+        assert_eq!(at(1, 1).classify(None), BeatStatus::First);
+        assert_eq!(at(1, 5).classify(Some(at(1, 4))), BeatStatus::Next);
+        assert_eq!(at(1, 7).classify(Some(at(1, 4))), BeatStatus::Missed(2));
+        assert_eq!(at(1, 4).classify(Some(at(1, 4))), BeatStatus::Old);
+        assert_eq!(at(1, 900).classify(Some(at(2, 1))), BeatStatus::Old);
+        assert_eq!(at(2, 1).classify(Some(at(1, 900))), BeatStatus::NewLife);
     }
 }

@@ -56,16 +56,16 @@ pub struct Opinion {
 pub struct Pairs {
     list: Vec<Pair>,
     tally: Tally,
-    /// Number of suspicions that began in the last step, and number that ended.
-    changes: (u32, u32),
+    /// Numbers of suspicions that began and that ended in the last step.
+    suspicion_changes: (u32, u32),
     /// The node that became suspected in the last step, if any.
-    began: Option<NodeId>,
+    newly_suspected: Option<NodeId>,
     /// The current upper bound on a monitor's timeout, or `None` if there is no bound.
-    bound: Option<Span>,
+    timeout_bound: Option<Span>,
     /// Number of pairs per monitor. `list` is grouped by monitor, in id order.
-    each: usize,
-    watchers: char,
-    watched: char,
+    pairs_per_watcher: usize,
+    watcher_letter: char,
+    watched_letter: char,
     /// Whether any node is suspected or unreachable. If not, most checks can be skipped.
     has_trouble: bool,
     /// Whether monitors probe indirectly when they get no answer. If so, a node counts as unreachable only when no
@@ -76,17 +76,18 @@ pub struct Pairs {
 #[derive(Clone, Debug)]
 struct Pair {
     watcher: NodeId,
-    of: NodeId,
+    watched: NodeId,
     suspected: bool,
     newest: Option<Beat>,
     /// Since when the monitored node has been unreachable: it is not up, or its link to the monitor is cut. With
     /// indirect probes, no round trip is possible.
     unreachable_since: Option<Time>,
-    /// When the monitor's current wait began: at its last direct or relayed news of the node, or at its own start.
-    silent: Option<Time>,
+    /// When the monitor's current wait began: when it last heard from the node, directly or through a relay, or else
+    /// when the monitor started.
+    silent_since: Option<Time>,
     /// The longest bound that applied during this wait before a parameter changed. The monitor may not have noticed the
     /// change yet.
-    before: Span,
+    previous_bound: Span,
 }
 
 /// Statistics on the correctness and speed of the suspicions so far.
@@ -119,12 +120,12 @@ impl Pairs {
             let others = roster.all(watched).iter().filter(move |of| **of != watcher);
             others.map(move |&of| Pair {
                 watcher,
-                of,
+                watched: of,
                 suspected: false,
                 newest: None,
                 unreachable_since: None,
-                silent: None,
-                before: Span::ZERO,
+                silent_since: None,
+                previous_bound: Span::ZERO,
             })
         };
         let list: Vec<Pair> = roster.all(watchers).iter().copied().flat_map(pair).collect();
@@ -134,24 +135,24 @@ impl Pairs {
         Pairs {
             list,
             tally,
-            changes,
-            began,
-            bound,
-            each,
-            watchers,
-            watched,
+            suspicion_changes: changes,
+            newly_suspected: began,
+            timeout_bound: bound,
+            pairs_per_watcher: each,
+            watcher_letter: watchers,
+            watched_letter: watched,
             has_trouble,
             asks_others,
         }
     }
 
     /// Returns the range of a monitor's pairs in `list`. It is empty for a node that is not a monitor.
-    fn range(&self, watcher: NodeId) -> Range<usize> {
-        if watcher.letter() != self.watchers {
+    fn watcher_range(&self, watcher: NodeId) -> Range<usize> {
+        if watcher.letter() != self.watcher_letter {
             return 0..0;
         }
-        let first = (usize::from(watcher.number()) - 1) * self.each;
-        first..first + self.each
+        let first = (usize::from(watcher.number()) - 1) * self.pairs_per_watcher;
+        first..first + self.pairs_per_watcher
     }
 
     /// Returns the statistics so far.
@@ -176,30 +177,30 @@ impl Pairs {
             StepKind::Disturbed | StepKind::Start | StepKind::Asked => {
                 self.update_reachability(world, last.node);
             }
-            StepKind::Deliver { from, .. } => self.record_heard(last.node, from, now),
+            StepKind::Deliver { from, .. } => self.record_message(last.node, from, now),
             StepKind::Timer | StepKind::Undelivered | StepKind::Held => {}
         }
         let mut broken = Ok(());
-        (self.changes, self.began) = ((0, 0), None);
+        (self.suspicion_changes, self.newly_suspected) = ((0, 0), None);
         let Some(id) = last.node else {
-            self.update_troubled();
+            self.update_has_trouble();
             return self.check_bound(world);
         };
         if let Some(node) = world.node(id) {
             let prompt = world.is_prompt(id);
-            let own = self.range(id);
+            let own = self.watcher_range(id);
             let asks_others = self.asks_others;
             for pair in &mut self.list[own] {
-                let Some(verdict) = verdict(node, pair.of) else {
-                    pair.silent = None;
+                let Some(verdict) = verdict(node, pair.watched) else {
+                    pair.silent_since = None;
                     continue;
                 };
                 if !prompt {
                     // A slow monitor may handle its timeout late, so restart the wait.
-                    pair.silent = pair.silent.map(|_| now);
+                    pair.silent_since = pair.silent_since.map(|_| now);
                 }
                 let before = pair.suspected;
-                let (of, begins) = (pair.of, !before && verdict.suspected);
+                let (of, begins) = (pair.watched, !before && verdict.suspected);
                 // It is correct to suspect a node that is unreachable or hanging.
                 let right = begins
                     && (pair.unreachable_since.is_some()
@@ -210,21 +211,21 @@ impl Pairs {
                         });
                 broken = broken.and(pair.update(verdict, now, right, &mut self.tally));
                 if !before && pair.suspected {
-                    self.changes.0 += 1;
-                    self.began = Some(pair.of);
+                    self.suspicion_changes.0 += 1;
+                    self.newly_suspected = Some(pair.watched);
                 }
-                self.changes.1 += u32::from(before && !pair.suspected);
+                self.suspicion_changes.1 += u32::from(before && !pair.suspected);
             }
         }
         let touched =
             matches!(last.happening, StepKind::Disturbed | StepKind::Start | StepKind::Asked);
-        if touched || self.changes != (0, 0) {
-            self.update_troubled();
+        if touched || self.suspicion_changes != (0, 0) {
+            self.update_has_trouble();
         }
         broken.and_then(|()| self.check_bound(world))
     }
 
-    fn update_troubled(&mut self) {
+    fn update_has_trouble(&mut self) {
         self.has_trouble =
             self.list.iter().any(|pair| pair.suspected || pair.unreachable_since.is_some());
     }
@@ -232,15 +233,15 @@ impl Pairs {
     /// Returns how the users of the monitored nodes are served. A node serves its users unless it is down, paused, or
     /// suspected by a majority of the monitors, which then send it no traffic.
     pub fn service<P: Protocol>(&self, world: &World<P>) -> Service {
-        let watched = world.roster().all(self.watched);
+        let watched = world.roster().all(self.watched_letter);
         let up = |id: NodeId| world.condition(id) == Some(Condition::Up);
         let mut suspecting = [0_usize; 256];
         if self.has_trouble {
             for pair in self.list.iter().filter(|pair| pair.suspected && up(pair.watcher)) {
-                suspecting[usize::from(pair.of.number())] += 1;
+                suspecting[usize::from(pair.watched.number())] += 1;
             }
         }
-        let watchers = world.roster().all(self.watchers).iter().filter(|id| up(**id)).count();
+        let watchers = world.roster().all(self.watcher_letter).iter().filter(|id| up(**id)).count();
         let serves =
             |id: &&NodeId| up(**id) && suspecting[usize::from(id.number())] * 2 <= watchers;
         let total = watched.len() as u32;
@@ -250,28 +251,30 @@ impl Pairs {
 
     /// Sets the timeout bound. Waits that are already in progress may still use the previous bound.
     fn set_bound(&mut self, bound: Option<Span>) {
-        if bound == self.bound {
+        if bound == self.timeout_bound {
             return;
         }
-        if let Some(before) = std::mem::replace(&mut self.bound, bound) {
-            self.list.iter_mut().for_each(|pair| pair.before = pair.before.max(before));
+        if let Some(before) = std::mem::replace(&mut self.timeout_bound, bound) {
+            self.list
+                .iter_mut()
+                .for_each(|pair| pair.previous_bound = pair.previous_bound.max(before));
         }
     }
 
     /// Returns the node that became suspected in the last step, if any.
     pub fn just_suspected(&self) -> Option<NodeId> {
-        self.began
+        self.newly_suspected
     }
 
     /// Checks that the last step reported as many new and withdrawn suspicions as actually began and ended.
-    pub fn check_events(&self, declared: usize, taken_back: usize) -> Result<(), Broken> {
-        let (began, ended) = (self.changes.0 as usize, self.changes.1 as usize);
+    pub fn check_events(&self, reported: usize, withdrawn: usize) -> Result<(), Broken> {
+        let (began, ended) = (self.suspicion_changes.0 as usize, self.suspicion_changes.1 as usize);
         // One message can both begin and end a suspicion, which reports two events without a net change.
-        if declared >= began && declared - began == taken_back.saturating_sub(ended) {
+        if reported >= began && reported - began == withdrawn.saturating_sub(ended) {
             return Ok(());
         }
         let why = format!(
-            "{declared} suspicions reported although {began} began, {taken_back} withdrawn \
+            "{reported} suspicions reported although {began} began, {withdrawn} withdrawn \
              although {ended} ended"
         );
         Err(Broken { invariant: ONE_EVENT_A_CHANGE.name, why })
@@ -282,50 +285,50 @@ impl Pairs {
         let now = world.now();
         for pair in &mut self.list {
             let heard = match self.asks_others {
-                true => can_probe(world, pair.watcher, pair.of),
-                false => !world.is_cut(pair.of, pair.watcher),
+                true => can_probe(world, pair.watcher, pair.watched),
+                false => !world.is_cut(pair.watched, pair.watcher),
             };
-            let lost = world.condition(pair.of) != Some(Condition::Up) || !heard;
+            let lost = world.condition(pair.watched) != Some(Condition::Up) || !heard;
             pair.unreachable_since = match (lost, pair.unreachable_since) {
                 (true, since) => since.or(Some(now)),
                 (false, _) => None,
             };
             if touched == Some(pair.watcher) {
-                pair.silent = pair.silent.map(|_| now);
+                pair.silent_since = pair.silent_since.map(|_| now);
                 if world.last().happening == StepKind::Start {
-                    (pair.suspected, pair.newest, pair.silent) = (false, None, Some(now));
+                    (pair.suspected, pair.newest, pair.silent_since) = (false, None, Some(now));
                 } else if world.node(pair.watcher).is_none() {
-                    (pair.suspected, pair.newest, pair.silent) = (false, None, None);
+                    (pair.suspected, pair.newest, pair.silent_since) = (false, None, None);
                 }
             }
         }
     }
 
-    fn record_heard(&mut self, to: Option<NodeId>, from: NodeId, now: Time) {
-        let own = to.map_or(0..0, |to| self.range(to));
-        if let Some(pair) = self.list[own].iter_mut().find(|pair| pair.of == from) {
-            (pair.silent, pair.before) = (Some(now), Span::ZERO);
+    fn record_message(&mut self, to: Option<NodeId>, from: NodeId, now: Time) {
+        let own = to.map_or(0..0, |to| self.watcher_range(to));
+        if let Some(pair) = self.list[own].iter_mut().find(|pair| pair.watched == from) {
+            (pair.silent_since, pair.previous_bound) = (Some(now), Span::ZERO);
         }
     }
 
     /// Checks that every node that has been unreachable and silent for longer than the bound is suspected.
     fn check_bound<P: Protocol>(&self, world: &World<P>) -> Result<(), Broken> {
-        let Some(bound) = self.bound else { return Ok(()) };
+        let Some(bound) = self.timeout_bound else { return Ok(()) };
         let now = world.now();
         let missed = |pair: &&Pair| {
-            let over = |since: Time| now.since(since) > bound.max(pair.before);
-            let silent = pair.silent.is_some_and(over);
+            let over = |since: Time| now.since(since) > bound.max(pair.previous_bound);
+            let silent = pair.silent_since.is_some_and(over);
             !pair.suspected
                 && silent
                 && pair.unreachable_since.is_some_and(over)
                 && world.condition(pair.watcher) == Some(Condition::Up)
         };
         // After a monitor's step, check only its own pairs. After any other step, check all pairs.
-        let own = world.last().node.map_or(0..0, |id| self.range(id));
+        let own = world.last().node.map_or(0..0, |id| self.watcher_range(id));
         let checked = if own.is_empty() { &self.list[..] } else { &self.list[own] };
         match checked.iter().find(missed) {
             None => Ok(()),
-            Some(Pair { watcher, of, .. }) => {
+            Some(Pair { watcher, watched: of, .. }) => {
                 let why = format!(
                     "{of} has been silent for more than {bound}, but {watcher} still trusts it"
                 );
@@ -335,16 +338,28 @@ impl Pairs {
     }
 
     /// Returns whether every monitor that is up has the correct opinion of every node that it monitors.
+    pub fn all_opinions_correct<P: Protocol>(&self, world: &World<P>) -> bool {
+        self.count_wrong_opinions(world).0 == 0
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `all_opinions_correct`")]
     pub fn all_right<P: Protocol>(&self, world: &World<P>) -> bool {
-        self.wrong(world).0 == 0
+        self.all_opinions_correct(world)
     }
 
     /// Returns the number of wrong opinions and the total number of opinions, among the monitors that are up.
-    pub fn wrong<P: Protocol>(&self, world: &World<P>) -> (u32, u32) {
+    pub fn count_wrong_opinions<P: Protocol>(&self, world: &World<P>) -> (u32, u32) {
         let up = |pair: &&Pair| world.condition(pair.watcher) == Some(Condition::Up);
         let all = self.list.iter().filter(up);
         let wrong = all.clone().filter(|pair| pair.is_wrong(world)).count();
         (wrong as u32, all.count() as u32)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `count_wrong_opinions`")]
+    pub fn wrong<P: Protocol>(&self, world: &World<P>) -> (u32, u32) {
+        self.count_wrong_opinions(world)
     }
 
     /// Describes one wrong opinion, if there is any.
@@ -354,7 +369,7 @@ impl Pairs {
         }
         let up = |pair: &&Pair| world.condition(pair.watcher) == Some(Condition::Up);
         let pair = self.list.iter().filter(up).find(|pair| pair.is_wrong(world))?;
-        let Pair { watcher, of, .. } = pair;
+        let Pair { watcher, watched: of, .. } = pair;
         Some(match pair.suspected {
             true => format!("{watcher} suspects {of}, which is up and reachable"),
             false => format!("{watcher} still trusts {of}, which it cannot hear"),
@@ -363,7 +378,7 @@ impl Pairs {
 
     /// Returns the first node that any monitor suspects.
     pub fn suspected(&self) -> Option<NodeId> {
-        self.list.iter().find(|pair| pair.suspected).map(|pair| pair.of)
+        self.list.iter().find(|pair| pair.suspected).map(|pair| pair.watched)
     }
 
     /// Returns a monitor's beliefs about the nodes that it monitors, each compared with the truth.
@@ -374,17 +389,17 @@ impl Pairs {
         note: impl Fn(&P, NodeId) -> String,
     ) -> Vec<Belief> {
         let Some(node) = world.node(watcher) else { return Vec::new() };
-        let own = self.list[self.range(watcher)].iter();
+        let own = self.list[self.watcher_range(watcher)].iter();
         own.map(|pair| Belief {
-            about: name(pair.of),
+            about: name(pair.watched),
             believes: if pair.suspected { "failed" } else { "up" }.into(),
             truth: match pair.unreachable_since {
                 // With indirect probes, the state of the direct link does not matter.
                 None if self.asks_others => "up".into(),
-                None | Some(_) => truth(world, pair.of, watcher).into(),
+                None | Some(_) => truth(world, pair.watched, watcher).into(),
             },
             right: !pair.is_wrong(world),
-            note: note(node, pair.of),
+            note: note(node, pair.watched),
         })
         .collect()
     }
@@ -395,7 +410,7 @@ impl Pair {
     /// yet.
     fn is_wrong<P: Protocol>(&self, world: &World<P>) -> bool {
         match self.suspected {
-            true => self.unreachable_since.is_none() && world.is_prompt(self.of),
+            true => self.unreachable_since.is_none() && world.is_prompt(self.watched),
             false => self.unreachable_since.is_some(),
         }
     }
@@ -415,11 +430,11 @@ impl Pair {
         let stale = revived && newest.is_some() && !newer;
         if newer {
             self.newest = newest;
-            self.silent = self.silent.map(|_| now);
+            self.silent_since = self.silent_since.map(|_| now);
         }
         match (before, suspected, right) {
             (false, true, true) => {
-                let took = now.since(self.unreachable_since.or(self.silent).unwrap_or(now));
+                let took = now.since(self.unreachable_since.or(self.silent_since).unwrap_or(now));
                 tally.detections += 1;
                 (tally.last, tally.longest) = (took, tally.longest.max(took));
                 tally.total += took;
@@ -428,7 +443,7 @@ impl Pair {
             (true, _, _) | (false, false, _) => {}
         }
         if stale {
-            let Pair { watcher, of, .. } = self;
+            let Pair { watcher, watched: of, .. } = self;
             let why = format!("{watcher} trusts {of} again without a newer message");
             return Err(Broken { invariant: OLD_BEATS_REVIVE_NOBODY.name, why });
         }
@@ -437,26 +452,26 @@ impl Pair {
 }
 
 /// Returns whether a probe can reach a node and return, either directly or through one other node that is up.
-fn can_probe<P: Protocol>(world: &World<P>, watcher: NodeId, of: NodeId) -> bool {
+fn can_probe<P: Protocol>(world: &World<P>, watcher: NodeId, target: NodeId) -> bool {
     let linked =
         |one: NodeId, other: NodeId| !world.is_cut(one, other) && !world.is_cut(other, one);
     let helps = |helper: &NodeId| {
         let up = world.condition(*helper) == Some(Condition::Up);
-        up && linked(watcher, *helper) && linked(*helper, of)
+        up && linked(watcher, *helper) && linked(*helper, target)
     };
-    linked(watcher, of) || world.roster().all(of.letter()).iter().any(helps)
+    linked(watcher, target) || world.roster().all(target.letter()).iter().any(helps)
 }
 
 /// Describes a node's true state, including whether it can communicate with the monitor.
-pub fn truth<P: Protocol>(world: &World<P>, of: NodeId, watcher: NodeId) -> &'static str {
-    match world.condition(of) {
+pub fn truth<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> &'static str {
+    match world.condition(node) {
         Some(Condition::Down) | None => "down",
         Some(Condition::Paused) => "paused",
-        Some(Condition::Up) => match (world.is_cut(of, watcher), world.is_cut(watcher, of)) {
+        Some(Condition::Up) => match (world.is_cut(node, watcher), world.is_cut(watcher, node)) {
             (true, true) => "up, cut off",
             (true, false) => "up, cannot be heard",
             (false, true) => "up, hears nothing",
-            (false, false) if !world.is_prompt(of) => "up, slow",
+            (false, false) if !world.is_prompt(node) => "up, slow",
             (false, false) => "up",
         },
     }

@@ -78,10 +78,10 @@ pub struct Phi {
     /// The latest intervals in microseconds, oldest first.
     intervals: VecDeque<u64>,
     sum: u64,
-    squares: u128,
+    sum_of_squares: u128,
     last: Option<Time>,
     /// Whether `last` is the time at which the first heartbeat was due, rather than a real heartbeat.
-    expected: bool,
+    awaits_first_beat: bool,
 }
 
 /// Upper bound of the search for a timeout.
@@ -93,13 +93,13 @@ impl Phi {
     /// `ExpectedFirstHeartbeat`).
     pub fn expect(&mut self, now: Time, settings: &Settings) {
         self.beat(now, false, settings);
-        self.expected = true;
+        self.awaits_first_beat = true;
     }
 
     /// Records a heartbeat. Pass `outage` if the node was suspected until now: that interval says nothing about its
     /// regularity, and is not recorded.
     pub fn beat(&mut self, now: Time, outage: bool, settings: &Settings) {
-        if self.expected {
+        if self.awaits_first_beat {
             *self = Phi::default();
         }
         match self.last {
@@ -122,11 +122,11 @@ impl Phi {
     pub fn record(&mut self, interval_us: u64, settings: &Settings) {
         self.intervals.push_back(interval_us);
         self.sum += interval_us;
-        self.squares += u128::from(interval_us) * u128::from(interval_us);
+        self.sum_of_squares += u128::from(interval_us) * u128::from(interval_us);
         while self.intervals.len() > settings.window.max(1) {
             let oldest = self.intervals.pop_front().expect("the window is not empty");
             self.sum -= oldest;
-            self.squares -= u128::from(oldest) * u128::from(oldest);
+            self.sum_of_squares -= u128::from(oldest) * u128::from(oldest);
         }
     }
 
@@ -156,7 +156,7 @@ impl Phi {
             return 0.0;
         }
         // n·Σx² − (Σx)² is exact in integers, and never negative.
-        let spread = count * self.squares - u128::from(self.sum) * u128::from(self.sum);
+        let spread = count * self.sum_of_squares - u128::from(self.sum) * u128::from(self.sum);
         (spread as f64).sqrt() / count as f64
     }
 
@@ -173,7 +173,7 @@ impl Phi {
     }
 
     /// Returns the effective timeout: the shortest silence at which phi reaches `threshold`, to the microsecond.
-    pub fn patience(&self, threshold: f64, settings: &Settings) -> Span {
+    pub fn timeout(&self, threshold: f64, settings: &Settings) -> Span {
         let reached = |us: u64| self.phi_after(Span(us), settings) >= threshold;
         let mut high = 1_024;
         while !reached(high) {
@@ -190,16 +190,28 @@ impl Phi {
         Span(high)
     }
 
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `timeout`")]
+    pub fn patience(&self, threshold: f64, settings: &Settings) -> Span {
+        self.timeout(threshold, settings)
+    }
+
     /// Returns an upper bound on the effective timeout for any history. Every interval is at most `longest`, so the
     /// standard deviation is at most half of that.
-    pub fn patience_max(threshold: f64, settings: &Settings) -> Span {
+    pub fn max_timeout(threshold: f64, settings: &Settings) -> Span {
         let longest = settings.longest.max(settings.first_due());
         let mut worst = Phi::default();
         let wide = Settings { window: 2, ..*settings };
         let deviation = Span(longest.0 / 2).max(settings.deviation_min);
         worst.record(longest.0, &wide);
         let wide = Settings { deviation_min: deviation, ..wide };
-        worst.patience(threshold, &wide)
+        worst.timeout(threshold, &wide)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `max_timeout`")]
+    pub fn patience_max(threshold: f64, settings: &Settings) -> Span {
+        Self::max_timeout(threshold, settings)
     }
 }
 
@@ -255,7 +267,7 @@ mod tests {
                 detector.beat(Time(second * 1_000_000 + second % 3 * 40_000), false, &settings);
             }
             for threshold in [0.5, 1.0, 3.0, 8.0, 16.0] {
-                let patience = detector.patience(threshold, &settings);
+                let patience = detector.timeout(threshold, &settings);
                 assert!(detector.phi_after(patience, &settings) >= threshold);
                 assert!(detector.phi_after(Span(patience.0 - 1), &settings) < threshold);
             }
@@ -266,13 +278,13 @@ mod tests {
     fn the_timeout_never_exceeds_its_upper_bound() {
         for shape in Shape::ALL {
             let settings = Settings { shape, window: 10, longest: Span::from_secs(3), ..SETTINGS };
-            let bound = Phi::patience_max(8.0, &settings);
+            let bound = Phi::max_timeout(8.0, &settings);
             let mut detector = Phi::default();
             let mut now = Time::ZERO;
             for place in 0..40_u64 {
                 now = now + Span::from_ms(if place % 2 == 0 { 1 } else { 3_000 });
                 detector.beat(now, false, &settings);
-                assert!(detector.patience(8.0, &settings) <= bound);
+                assert!(detector.timeout(8.0, &settings) <= bound);
             }
         }
     }

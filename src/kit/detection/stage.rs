@@ -17,13 +17,13 @@ const HEARTBEATS_MAX: usize = 24;
 
 /// The latest heartbeats sent to one monitor, both received and lost.
 #[derive(Clone, Debug, Default)]
-pub struct Beats(Rc<Vec<Line>>);
+pub struct Beats(Rc<Vec<BeatHistory>>);
 
 /// The heartbeats of one node, in world time.
 #[derive(Clone, Debug)]
-struct Line {
-    of: NodeId,
-    heard: VecDeque<Time>,
+struct BeatHistory {
+    node: NodeId,
+    received: VecDeque<Time>,
     lost: VecDeque<Time>,
 }
 
@@ -36,7 +36,7 @@ impl Beats {
         if id == watcher {
             match last.happening {
                 StepKind::Deliver { from, .. } if from.letter() == watched => {
-                    push(&mut self.line(from).heard, now);
+                    push_bounded(&mut self.history_mut(from).received, now);
                 }
                 StepKind::Start => self.0 = Rc::default(),
                 _ => {}
@@ -46,35 +46,36 @@ impl Beats {
             let lost =
                 |fate| !matches!(fate, DeliveryOutcome::Travelling | DeliveryOutcome::Waiting);
             if to_watcher.is_some_and(|(flight, _)| lost(flight.fate)) {
-                push(&mut self.line(id).lost, now);
+                push_bounded(&mut self.history_mut(id).lost, now);
             }
         }
     }
 
-    fn line(&mut self, of: NodeId) -> &mut Line {
+    fn history_mut(&mut self, node: NodeId) -> &mut BeatHistory {
         let lines = Rc::make_mut(&mut self.0);
-        let place = lines.iter().position(|line| line.of == of).unwrap_or_else(|| {
-            lines.push(Line { of, heard: VecDeque::new(), lost: VecDeque::new() });
+        let index = lines.iter().position(|line| line.node == node).unwrap_or_else(|| {
+            lines.push(BeatHistory { node, received: VecDeque::new(), lost: VecDeque::new() });
             lines.len() - 1
         });
-        &mut lines[place]
+        &mut lines[index]
     }
 
     /// Returns how long a node has been silent, or `None` if no heartbeat has arrived from it.
-    pub fn silence(&self, of: NodeId, now: Time) -> Option<Span> {
-        let line = self.0.iter().find(|line| line.of == of)?;
-        line.heard.back().map(|last| now.since(*last))
+    pub fn silence(&self, node: NodeId, now: Time) -> Option<Span> {
+        let line = self.0.iter().find(|line| line.node == node)?;
+        line.received.back().map(|last| now.since(*last))
     }
 
     /// Returns the heartbeat trace of a node that is suspected after a silence of `limit`.
-    pub fn ticks(&self, of: NodeId, now: Time, interval: Span, limit: Span) -> PartKind {
+    pub fn ticks(&self, node: NodeId, now: Time, interval: Span, limit: Span) -> PartKind {
         let span = Span(interval.us() * 12);
-        let line = self.0.iter().find(|line| line.of == of);
+        let line = self.0.iter().find(|line| line.node == node);
         let ago = |times: &VecDeque<Time>| times.iter().map(|at| now.since(*at)).collect();
-        let silence = self.silence(of, now).filter(|silence| silence.us() * 2 > interval.us() * 3);
+        let silence =
+            self.silence(node, now).filter(|silence| silence.us() * 2 > interval.us() * 3);
         PartKind::Ticks(Ticks {
             span,
-            heard: line.map_or_else(Vec::new, |line| ago(&line.heard)),
+            heard: line.map_or_else(Vec::new, |line| ago(&line.received)),
             lost: line.map_or_else(Vec::new, |line| ago(&line.lost)),
             limit: Some(limit),
             silence: silence
@@ -83,7 +84,7 @@ impl Beats {
     }
 }
 
-fn push(times: &mut VecDeque<Time>, now: Time) {
+fn push_bounded(times: &mut VecDeque<Time>, now: Time) {
     if times.len() == HEARTBEATS_MAX {
         times.pop_front();
     }

@@ -24,11 +24,11 @@ impl Suspicion {
     /// Adds a confirmation. Returns whether it counts: it must come from a new node, while there are fewer than
     /// `needed`.
     pub fn confirm(&mut self, by: NodeId, needed: u32) -> bool {
-        let news = self.confirmations() < needed && !self.by.contains(&by);
-        if news {
+        let counts = self.confirmations() < needed && !self.by.contains(&by);
+        if counts {
             self.by.push(by);
         }
-        news
+        counts
     }
 
     /// Returns the number of confirmations.
@@ -38,15 +38,21 @@ impl Suspicion {
 
     /// Returns the suspicion's total timeout, which falls from `most` to `least` as the confirmations approach
     /// `needed`.
-    pub fn lasts(&self, needed: u32, least: Span, most: Span) -> Span {
-        let lasts = |count: u32| Span(whole_us(count, needed, least, most));
+    pub fn timeout(&self, needed: u32, least: Span, most: Span) -> Span {
+        let lasts = |count: u32| Span(timeout_us(count, needed, least, most));
         lasts(self.confirmations())
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `timeout`")]
+    pub fn lasts(&self, needed: u32, least: Span, most: Span) -> Span {
+        self.timeout(needed, least, most)
     }
 }
 
 /// Computes `most − (most − least) · log(count + 1) / log(needed + 1)` in microseconds, but at least `least`. It is
 /// rounded down to whole milliseconds, as in memberlist.
-fn whole_us(count: u32, needed: u32, least: Span, most: Span) -> u64 {
+fn timeout_us(count: u32, needed: u32, least: Span, most: Span) -> u64 {
     if needed == 0 {
         return least.0;
     }

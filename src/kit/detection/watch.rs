@@ -72,7 +72,7 @@ pub struct Thresholds {
 
 impl Thresholds {
     /// Returns the loop's interval in µs, and the number of late ticks after which it suspects a node.
-    fn ticks(&self) -> (u64, u64) {
+    fn loop_schedule(&self) -> (u64, u64) {
         let interval = self.phi.estimate.0.max(1);
         (interval, self.timeout.0.div_ceil(interval).max(1))
     }
@@ -81,54 +81,60 @@ impl Thresholds {
 /// The heartbeat history of one monitored node.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    heard: Phi,
+    history: Phi,
 }
 
 impl Watch {
     /// Records a heartbeat. Pass `outage` if the node was suspected until now.
     pub fn beat(&mut self, now: Time, outage: bool, thresholds: &Thresholds) {
-        self.heard.beat(now, outage, &thresholds.phi);
+        self.history.beat(now, outage, &thresholds.phi);
     }
 
     /// See [`Phi::expect`].
     pub fn expect(&mut self, now: Time, thresholds: &Thresholds) {
-        self.heard.expect(now, &thresholds.phi);
+        self.history.expect(now, &thresholds.phi);
     }
 
     /// See [`Phi::last`].
     pub fn last(&self) -> Option<Time> {
-        self.heard.last()
+        self.history.last()
     }
 
     /// Returns the underlying window of intervals.
     pub fn phi(&self) -> &Phi {
-        &self.heard
+        &self.history
     }
 
     /// Returns the current timeout: how long after the last heartbeat the detector suspects the node.
-    pub fn patience(&self, detector: Detector, thresholds: &Thresholds) -> Span {
+    pub fn timeout(&self, detector: Detector, thresholds: &Thresholds) -> Span {
         match detector {
             Detector::Timeout => thresholds.timeout,
             Detector::Expected => {
-                let mean = Span(self.heard.mean_us() as u64);
+                let mean = Span(self.history.mean_us() as u64);
                 mean.max(Span::from_us(1)) + thresholds.margin
             }
             Detector::Phi(shape) => {
                 let settings = Settings { shape, ..thresholds.phi };
-                self.heard.patience(thresholds.threshold, &settings)
+                self.history.timeout(thresholds.threshold, &settings)
             }
             Detector::Loop => {
-                let (interval, count) = thresholds.ticks();
+                let (interval, count) = thresholds.loop_schedule();
                 let last = self.last().unwrap_or_default().0;
-                // The first tick at which the silence exceeds one interval (HB-2).
+                // The first tick at which the silence exceeds one interval, as in the course's polling loop (HB-2).
                 let late = (last / interval + 2) * interval;
                 Span(late - last + (count - 1) * interval)
             }
         }
     }
 
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `timeout`")]
+    pub fn patience(&self, detector: Detector, thresholds: &Thresholds) -> Span {
+        self.timeout(detector, thresholds)
+    }
+
     /// Returns an upper bound on a detector's timeout for any history.
-    pub fn patience_max(detector: Detector, thresholds: &Thresholds) -> Span {
+    pub fn max_timeout(detector: Detector, thresholds: &Thresholds) -> Span {
         match detector {
             Detector::Timeout => thresholds.timeout,
             Detector::Expected => {
@@ -136,13 +142,19 @@ impl Watch {
                 settings.longest.max(settings.first_due()) + thresholds.margin
             }
             Detector::Phi(shape) => {
-                Phi::patience_max(thresholds.threshold, &Settings { shape, ..thresholds.phi })
+                Phi::max_timeout(thresholds.threshold, &Settings { shape, ..thresholds.phi })
             }
             Detector::Loop => {
-                let (interval, count) = thresholds.ticks();
+                let (interval, count) = thresholds.loop_schedule();
                 Span((count + 1) * interval)
             }
         }
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `max_timeout`")]
+    pub fn patience_max(detector: Detector, thresholds: &Thresholds) -> Span {
+        Self::max_timeout(detector, thresholds)
     }
 }
 
@@ -168,8 +180,8 @@ mod tests {
         {
             let mut watch = Watch::default();
             watch.beat(Time::ZERO + Span::from_ms(last_ms), false, &thresholds);
-            assert_eq!(watch.patience(Detector::Loop, &thresholds), Span::from_ms(expected_ms));
+            assert_eq!(watch.timeout(Detector::Loop, &thresholds), Span::from_ms(expected_ms));
         }
-        assert_eq!(Watch::patience_max(Detector::Loop, &thresholds), Span::from_secs(20));
+        assert_eq!(Watch::max_timeout(Detector::Loop, &thresholds), Span::from_secs(20));
     }
 }

@@ -5,7 +5,7 @@
 
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Span, Time, Value, exactly};
 
-use super::message::{Answer, JobMsg, JobTimer, Request, TaskId, Written};
+use super::message::{Answer, JobMsg, JobTimer, Request, StorageWrite, TaskId};
 use super::rules::JobRule;
 use super::{Job, JobProtocol, Jobs, node_index};
 
@@ -18,7 +18,7 @@ pub struct JobClient {
     /// The client's current activity.
     pub doing: Activity,
     /// Number of requests started so far. It also numbers the client's writes.
-    asked: u32,
+    requests_started: u32,
     /// For a writer, the number of its last accepted write. For a reader or a publisher, the newest version that it has
     /// seen.
     pub newest: u32,
@@ -34,19 +34,19 @@ pub struct JobClient {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Activity {
     /// Idle until the next request is due.
-    Waits,
+    Idle,
     /// Waiting for the answer to a request first sent at `since`, after following `hints` redirects.
-    Asks { request: Request, since: Time, hints: u8 },
+    AwaitingAnswer { request: Request, since: Time, hints: u8 },
     /// Holding the lock until `until`, with `writes` writes left to do.
-    Holds { token: u64, until: Time, writes: u8 },
+    HoldingLock { token: u64, until: Time, writes: u8 },
     /// The client has checked that its lease is still valid, and is about to send the write.
-    Looked { token: u64, until: Time, writes: u8 },
+    LeaseChecked { token: u64, until: Time, writes: u8 },
     /// A write is in flight to the storage.
-    Writes { token: u64, until: Time, writes: u8 },
+    Writing { token: u64, until: Time, writes: u8 },
     /// Working on a task.
-    Works { task: TaskId },
+    Working { task: TaskId },
     /// The task's result is in flight to the storage.
-    Delivers { task: TaskId },
+    Delivering { task: TaskId },
 }
 
 /// Number of writes that a holder makes before it releases the lock.
@@ -71,8 +71,8 @@ impl JobClient {
         JobClient {
             job,
             leader,
-            doing: Activity::Waits,
-            asked: 0,
+            doing: Activity::Idle,
+            requests_started: 0,
             newest: 0,
             done: 0,
             last_task: None,
@@ -87,7 +87,8 @@ impl JobClient {
 
     /// Returns whether the client is working on this task or delivering its result.
     pub fn works_on(&self, task: TaskId) -> bool {
-        let (Activity::Works { task: own } | Activity::Delivers { task: own }) = self.doing else {
+        let (Activity::Working { task: own } | Activity::Delivering { task: own }) = self.doing
+        else {
             return false;
         };
         own == task
@@ -96,24 +97,26 @@ impl JobClient {
     /// Handles one of the client's timers.
     pub fn on_timer<P: JobProtocol>(&mut self, timer: JobTimer, cx: &mut Cx<'_, P>) {
         match (timer, self.doing) {
-            (JobTimer::Pause, Activity::Waits) => self.start_request(cx),
-            (JobTimer::Answer, Activity::Asks { request, .. }) => self.try_next_server(request, cx),
-            (JobTimer::Answer, Activity::Writes { token, until, writes }) => {
-                // The storage has not answered. Continue with the next write.
-                self.resume(token, until, writes, cx);
+            (JobTimer::Pause, Activity::Idle) => self.start_request(cx),
+            (JobTimer::Answer, Activity::AwaitingAnswer { request, .. }) => {
+                self.try_next_server(request, cx)
             }
-            (JobTimer::Answer, Activity::Delivers { task }) => self.deliver(task, cx),
-            (JobTimer::Work, Activity::Holds { token, until, writes }) => {
+            (JobTimer::Answer, Activity::Writing { token, until, writes }) => {
+                // The storage has not answered. Continue with the next write.
+                self.continue_writing(token, until, writes, cx);
+            }
+            (JobTimer::Answer, Activity::Delivering { task }) => self.deliver_result(task, cx),
+            (JobTimer::Work, Activity::HoldingLock { token, until, writes }) => {
                 self.check_lease(token, until, writes, cx);
             }
-            (JobTimer::Work, Activity::Works { task }) => self.deliver(task, cx),
-            (JobTimer::Write, Activity::Looked { token, until, writes }) => {
+            (JobTimer::Work, Activity::Working { task }) => self.deliver_result(task, cx),
+            (JobTimer::Write, Activity::LeaseChecked { token, until, writes }) => {
                 let storage = cx.all('s')[0];
                 cx.fire(JobRule::WriteUnderLease.into(), || {
                     format!("it checked its clock {WRITE_DELAY} ago; its token is {token}")
                 });
-                self.doing = Activity::Writes { token, until, writes: writes - 1 };
-                cx.send(storage, JobMsg::Store(Written::Under(token)).into());
+                self.doing = Activity::Writing { token, until, writes: writes - 1 };
+                cx.send(storage, JobMsg::Store(StorageWrite::WithToken(token)).into());
                 cx.set_timer(JobTimer::Answer.into(), exactly(jobs(cx).patience));
             }
             // The timer belongs to an activity that has already ended.
@@ -124,17 +127,17 @@ impl JobClient {
     /// Handles an answer from a cluster member or from the storage.
     pub fn on_message<P: JobProtocol>(&mut self, from: NodeId, msg: JobMsg, cx: &mut Cx<'_, P>) {
         match (msg, self.doing) {
-            (JobMsg::Answer(answer), Activity::Asks { request, hints, .. }) => {
+            (JobMsg::Answer(answer), Activity::AwaitingAnswer { request, hints, .. }) => {
                 self.on_answer(from, answer, (request, hints), cx);
             }
-            (JobMsg::Stored, Activity::Writes { token, until, writes }) => {
-                self.resume(token, until, writes, cx);
+            (JobMsg::Stored, Activity::Writing { token, until, writes }) => {
+                self.continue_writing(token, until, writes, cx);
             }
-            (JobMsg::Stored, Activity::Delivers { task }) => {
+            (JobMsg::Stored, Activity::Delivering { task }) => {
                 cx.cancel_timer(JobTimer::Answer.into());
-                self.ask(Request::Finish(task), cx);
+                self.send_new_request(Request::Finish(task), cx);
             }
-            (JobMsg::Fenced(seen), Activity::Writes { token, .. }) => {
+            (JobMsg::Fenced(seen), Activity::Writing { token, .. }) => {
                 cx.fire(JobRule::FencedOff.into(), || {
                     format!("its token is {token}, and {from} has already seen {seen}")
                 });
@@ -156,18 +159,18 @@ impl JobClient {
     /// Starts the client's next request.
     fn start_request<P: JobProtocol>(&mut self, cx: &mut Cx<'_, P>) {
         let publishes = cx.me().number() == 1;
-        self.asked += 1;
+        self.requests_started += 1;
         let request = match self.job {
-            Job::Primary => Request::Write(self.asked),
+            Job::Primary => Request::Write(self.requests_started),
             Job::Lock => Request::Acquire(cx.now()),
             Job::Tasks => Request::Take,
             Job::Config if publishes => Request::Publish,
             Job::Config => Request::Read,
         };
-        self.ask(request, cx);
+        self.send_new_request(request, cx);
     }
 
-    fn ask<P: JobProtocol>(&mut self, request: Request, cx: &mut Cx<'_, P>) {
+    fn send_new_request<P: JobProtocol>(&mut self, request: Request, cx: &mut Cx<'_, P>) {
         let leader = self.leader;
         cx.fire(JobRule::Ask.into(), || format!("{leader} was the last leader it knew: {request}"));
         self.send(request, 0, cx);
@@ -175,16 +178,16 @@ impl JobClient {
 
     fn send<P: JobProtocol>(&mut self, request: Request, hints: u8, cx: &mut Cx<'_, P>) {
         let since = match self.doing {
-            Activity::Asks { request: before, since, .. } if before == request => since,
-            Activity::Asks { .. }
-            | Activity::Waits
-            | Activity::Holds { .. }
-            | Activity::Looked { .. }
-            | Activity::Writes { .. }
-            | Activity::Works { .. }
-            | Activity::Delivers { .. } => cx.now(),
+            Activity::AwaitingAnswer { request: before, since, .. } if before == request => since,
+            Activity::AwaitingAnswer { .. }
+            | Activity::Idle
+            | Activity::HoldingLock { .. }
+            | Activity::LeaseChecked { .. }
+            | Activity::Writing { .. }
+            | Activity::Working { .. }
+            | Activity::Delivering { .. } => cx.now(),
         };
-        self.doing = Activity::Asks { request, since, hints };
+        self.doing = Activity::AwaitingAnswer { request, since, hints };
         cx.send(self.leader, JobMsg::Ask(request).into());
         cx.set_timer(JobTimer::Answer.into(), exactly(jobs(cx).patience));
     }
@@ -221,33 +224,33 @@ impl JobClient {
             (Answer::Granted { token, .. }, Request::Acquire(_))
                 if self.last_token >= Some(token) =>
             {
-                self.ask(Request::Release(token), cx);
+                self.send_new_request(Request::Release(token), cx);
             }
             (Answer::Granted { token, left, asked }, Request::Acquire(_)) => {
-                self.answered(from, answer, cx);
+                self.complete_request(from, answer, cx);
                 let until = asked + left;
                 self.last_token = Some(token);
-                self.doing = Activity::Holds { token, until, writes: WRITES_PER_LOCK };
+                self.doing = Activity::HoldingLock { token, until, writes: WRITES_PER_LOCK };
                 cx.set_timer(JobTimer::Work.into(), exactly(WRITE_INTERVAL));
             }
             (Answer::Task(task), Request::Take) if self.last_task != Some(task) => {
-                self.answered(from, answer, cx);
-                self.doing = Activity::Works { task };
+                self.complete_request(from, answer, cx);
+                self.doing = Activity::Working { task };
                 cx.set_timer(JobTimer::Work.into(), exactly(TASK_DURATION));
             }
-            (Answer::Version(version), Request::Read) => self.read(from, version, cx),
+            (Answer::Version(version), Request::Read) => self.on_version(from, version, cx),
             (Answer::Version(version), Request::Publish) => {
-                self.answered(from, answer, cx);
+                self.complete_request(from, answer, cx);
                 self.newest = self.newest.max(version);
                 self.become_idle(cx);
             }
             (Answer::Accepted(done), _) if done == request => {
-                self.answered(from, answer, cx);
-                self.note(done);
+                self.complete_request(from, answer, cx);
+                self.record_accepted(done);
                 self.become_idle(cx);
             }
             (Answer::Busy, _) => {
-                self.answered(from, answer, cx);
+                self.complete_request(from, answer, cx);
                 self.become_idle(cx);
             }
             // Ignore the answer to an earlier request.
@@ -259,7 +262,7 @@ impl JobClient {
     }
 
     /// Notes that the leader has recorded a request.
-    fn note(&mut self, done: Request) {
+    fn record_accepted(&mut self, done: Request) {
         match done {
             Request::Write(number) => self.newest = number,
             Request::Finish(task) => self.last_task = Some(task),
@@ -271,7 +274,12 @@ impl JobClient {
         }
     }
 
-    fn answered<P: JobProtocol>(&mut self, from: NodeId, answer: Answer, cx: &mut Cx<'_, P>) {
+    fn complete_request<P: JobProtocol>(
+        &mut self,
+        from: NodeId,
+        answer: Answer,
+        cx: &mut Cx<'_, P>,
+    ) {
         cx.fire(JobRule::Answered.into(), || format!("{from} replied: {answer}"));
         cx.cancel_timer(JobTimer::Answer.into());
         if answer != Answer::Busy {
@@ -280,7 +288,7 @@ impl JobClient {
     }
 
     /// Handles the version that a reader has received.
-    fn read<P: JobProtocol>(&mut self, from: NodeId, version: u32, cx: &mut Cx<'_, P>) {
+    fn on_version<P: JobProtocol>(&mut self, from: NodeId, version: u32, cx: &mut Cx<'_, P>) {
         let newest = self.newest;
         if jobs(cx).monotonic && version < newest {
             cx.fire(JobRule::RefuseOlder.into(), || {
@@ -313,32 +321,38 @@ impl JobClient {
         cx.fire(JobRule::LookAtClock.into(), || {
             format!("its lease lasts another {}, and a write takes {WRITE_DELAY}", until.since(now))
         });
-        self.doing = Activity::Looked { token, until, writes };
+        self.doing = Activity::LeaseChecked { token, until, writes };
         cx.set_timer(JobTimer::Write.into(), exactly(WRITE_DELAY));
     }
 
     /// Schedules the next write, or releases the lock after the last one.
-    fn resume<P: JobProtocol>(&mut self, token: u64, until: Time, writes: u8, cx: &mut Cx<'_, P>) {
+    fn continue_writing<P: JobProtocol>(
+        &mut self,
+        token: u64,
+        until: Time,
+        writes: u8,
+        cx: &mut Cx<'_, P>,
+    ) {
         cx.cancel_timer(JobTimer::Answer.into());
         if writes == 0 {
-            return self.ask(Request::Release(token), cx);
+            return self.send_new_request(Request::Release(token), cx);
         }
-        self.doing = Activity::Holds { token, until, writes };
+        self.doing = Activity::HoldingLock { token, until, writes };
         cx.set_timer(JobTimer::Work.into(), exactly(WRITE_INTERVAL));
     }
 
-    fn deliver<P: JobProtocol>(&mut self, task: TaskId, cx: &mut Cx<'_, P>) {
+    fn deliver_result<P: JobProtocol>(&mut self, task: TaskId, cx: &mut Cx<'_, P>) {
         let storage = cx.all('s')[0];
         cx.fire(JobRule::DoWork.into(), || {
             format!("{task} is finished, and the result goes to {storage}")
         });
-        self.doing = Activity::Delivers { task };
-        cx.send(storage, JobMsg::Store(Written::Effect(task)).into());
+        self.doing = Activity::Delivering { task };
+        cx.send(storage, JobMsg::Store(StorageWrite::TaskResult(task)).into());
         cx.set_timer(JobTimer::Answer.into(), exactly(jobs(cx).patience));
     }
 
     fn become_idle<P: JobProtocol>(&mut self, cx: &mut Cx<'_, P>) {
-        self.doing = Activity::Waits;
+        self.doing = Activity::Idle;
         cx.cancel_timer(JobTimer::Answer.into());
         cx.set_timer(JobTimer::Pause.into(), pause_range(cx));
     }
@@ -346,13 +360,13 @@ impl JobClient {
     /// Returns the client's state for display.
     pub fn view(&self) -> NodeView {
         let (role, token) = match self.doing {
-            Activity::Waits => ("waits", Value::None),
-            Activity::Asks { .. } => ("asks", Value::None),
-            Activity::Holds { token, .. } => ("holds lock", token.into()),
-            Activity::Looked { token, .. } => ("will write", token.into()),
-            Activity::Writes { token, .. } => ("writes", token.into()),
-            Activity::Works { task } => ("works", u64::from(task.number).into()),
-            Activity::Delivers { task } => ("delivers", u64::from(task.number).into()),
+            Activity::Idle => ("waits", Value::None),
+            Activity::AwaitingAnswer { .. } => ("asks", Value::None),
+            Activity::HoldingLock { token, .. } => ("holds lock", token.into()),
+            Activity::LeaseChecked { token, .. } => ("will write", token.into()),
+            Activity::Writing { token, .. } => ("writes", token.into()),
+            Activity::Working { task } => ("works", u64::from(task.number).into()),
+            Activity::Delivering { task } => ("delivers", u64::from(task.number).into()),
         };
         let (newest, holds, look) = match self.job {
             Job::Primary => ("newest accepted", "token", Look::Client),

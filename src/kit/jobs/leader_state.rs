@@ -11,18 +11,18 @@ use super::message::{Answer, Record, Request, TaskId};
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LeaderState {
     /// The writes of each writer.
-    rows: BTreeMap<NodeId, Rows>,
+    rows: BTreeMap<NodeId, WriteSet>,
     /// The latest grant of the lock, unless it has been released.
     lock: Option<Grant>,
     /// The highest token granted so far.
-    token: u64,
+    highest_token: u64,
     tasks: BTreeMap<u32, Task>,
     version: u32,
 }
 
 /// The writes of one writer, which numbers them from 1.
 #[derive(Clone, Debug, Default, PartialEq)]
-struct Rows {
+struct WriteSet {
     newest: u32,
     /// The numbers below `newest` that are missing.
     missing: Vec<u32>,
@@ -33,7 +33,7 @@ struct Grant {
     holder: NodeId,
     token: u64,
     /// When the grant was recorded, on this member's clock.
-    at: Time,
+    granted_at: Time,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -41,7 +41,7 @@ struct Task {
     id: TaskId,
     worker: NodeId,
     /// When the task was assigned to `worker`, on this member's clock.
-    at: Time,
+    assigned_at: Time,
     done: bool,
 }
 
@@ -79,12 +79,14 @@ impl LeaderState {
         match request {
             Request::Write(number) => record(Record::Row { writer: from, number }),
             Request::Acquire(asked) => match self.lock {
-                Some(grant) if now.since(grant.at) < jobs.lease => match grant.holder == from {
-                    true => record(Record::Grant { holder: from, token: grant.token, asked }),
-                    false => Decision::Answer(Answer::Busy),
-                },
+                Some(grant) if now.since(grant.granted_at) < jobs.lease => {
+                    match grant.holder == from {
+                        true => record(Record::Grant { holder: from, token: grant.token, asked }),
+                        false => Decision::Answer(Answer::Busy),
+                    }
+                }
                 Some(_) | None => {
-                    let token = token.max(self.token + 1);
+                    let token = token.max(self.highest_token + 1);
                     record(Record::Grant { holder: from, token, asked })
                 }
             },
@@ -109,7 +111,7 @@ impl LeaderState {
             let record = Record::Assigned { task: own.id, worker: from };
             return Decision::Record { record, again: false };
         }
-        if let Some(late) = open().find(|task| now.since(task.at) >= lease) {
+        if let Some(late) = open().find(|task| now.since(task.assigned_at) >= lease) {
             let record = Record::Assigned { task: late.id, worker: from };
             return Decision::Record { record, again: true };
         }
@@ -117,7 +119,7 @@ impl LeaderState {
             return Decision::Answer(Answer::Busy);
         }
         let number = self.tasks.last_key_value().map_or(0, |(number, _)| *number) + 1;
-        let task = TaskId { number, by: me, made };
+        let task = TaskId { number, created_by: me, leader_token: made };
         Decision::Record { record: Record::Assigned { task, worker: from }, again: false }
     }
 
@@ -125,9 +127,9 @@ impl LeaderState {
     pub fn record(&mut self, record: Record, now: Time) {
         match record {
             Record::Row { writer, number } => self.rows.entry(writer).or_default().add(number),
-            Record::Grant { holder, token, .. } if token >= self.token => {
-                self.token = token;
-                self.lock = Some(Grant { holder, token, at: now });
+            Record::Grant { holder, token, .. } if token >= self.highest_token => {
+                self.highest_token = token;
+                self.lock = Some(Grant { holder, token, granted_at: now });
             }
             // Ignore a stale grant from an earlier leader.
             Record::Grant { .. } => {}
@@ -135,14 +137,14 @@ impl LeaderState {
                 self.lock = self.lock.filter(|grant| grant.token != token);
             }
             Record::Assigned { task, worker } => {
-                let task_now = Task { id: task, worker, at: now, done: false };
+                let task_now = Task { id: task, worker, assigned_at: now, done: false };
                 let known = self.tasks.entry(task.number).or_insert(task_now);
                 if !known.done {
                     *known = task_now;
                 }
             }
             Record::Done { task, worker } => {
-                let done = Task { id: task, worker, at: now, done: true };
+                let done = Task { id: task, worker, assigned_at: now, done: true };
                 self.tasks.insert(task.number, done);
             }
             Record::Published { version, .. } => self.version = self.version.max(version),
@@ -158,7 +160,7 @@ impl LeaderState {
 
     /// Returns the remaining time of the current lease, or a full `lease` if the lock is free.
     pub fn left(&self, now: Time, lease: Span) -> Span {
-        self.lock.map_or(lease, |grant| (grant.at + lease).since(now).min(lease))
+        self.lock.map_or(lease, |grant| (grant.granted_at + lease).since(now).min(lease))
     }
 
     /// Returns whether this member has the given write.
@@ -185,13 +187,13 @@ impl LeaderState {
         if self.version > 0 {
             return Some(Field::new("version", u64::from(self.version)));
         }
-        let count = |rows: &Rows| u64::from(rows.newest) - rows.missing.len() as u64;
+        let count = |rows: &WriteSet| u64::from(rows.newest) - rows.missing.len() as u64;
         let rows: u64 = self.rows.values().map(count).sum();
         (rows > 0).then(|| Field::new("rows", rows))
     }
 }
 
-impl Rows {
+impl WriteSet {
     fn add(&mut self, number: u32) {
         if number > self.newest {
             self.missing.extend(self.newest + 1..number);
@@ -242,7 +244,10 @@ mod tests {
     fn a_repeated_request_is_recorded_again_before_it_is_answered() {
         let mut state = LeaderState::default();
         let grant = Record::Grant { holder: w(1), token: 1, asked: ms(0) };
-        let task = Record::Assigned { task: TaskId { number: 1, by: N, made: 0 }, worker: w(1) };
+        let task = Record::Assigned {
+            task: TaskId { number: 1, created_by: N, leader_token: 0 },
+            worker: w(1),
+        };
         let free = |token| Record::Free { holder: w(1), token };
         state.record(grant, ms(0));
         state.record(task, ms(0));
@@ -258,11 +263,11 @@ mod tests {
     }
 
     #[test]
-    fn a_task_is_given_to_another_when_its_worker_takes_too_long() {
+    fn a_task_is_reassigned_when_its_worker_takes_too_long() {
         let mut state = LeaderState::default();
-        let task = TaskId { number: 1, by: N, made: 0 };
+        let task = TaskId { number: 1, created_by: N, leader_token: 0 };
         state.record(Record::Assigned { task, worker: w(1) }, ms(0));
-        let next = TaskId { number: 2, by: N, made: 0 };
+        let next = TaskId { number: 2, created_by: N, leader_token: 0 };
         let fresh = Record::Assigned { task: next, worker: w(2) };
         let decision = decide(&state, w(2), Request::Take, ms(499));
         assert_eq!(decision, Decision::Record { record: fresh, again: false });

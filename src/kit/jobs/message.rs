@@ -14,7 +14,7 @@ pub enum JobMsg {
     /// A record that a leader copies to the other members, in labs that keep records in memory.
     Copy(Record),
     /// A write to the storage.
-    Store(Written),
+    Store(StorageWrite),
     /// The storage has accepted the write, or already had it.
     Stored,
     /// The storage has rejected the write, because it has seen this higher token.
@@ -71,9 +71,9 @@ pub enum Answer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TaskId {
     pub number: u32,
-    pub by: NodeId,
+    pub created_by: NodeId,
     /// The leader's token value when it created the task. It distinguishes tasks from before and after a restart.
-    pub made: u64,
+    pub leader_token: u64,
 }
 
 /// A decision of the leader that must not be forgotten.
@@ -127,11 +127,11 @@ pub enum Record {
 
 /// A write to the storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Written {
+pub enum StorageWrite {
     /// A write by a lock holder, with the token of its grant.
-    Under(u64),
+    WithToken(u64),
     /// A worker's result for a task.
-    Effect(TaskId),
+    TaskResult(TaskId),
 }
 
 /// The timers of a job client. `Display` gives the name used in scripts.
@@ -230,8 +230,8 @@ impl fmt::Display for JobMsg {
             JobMsg::Ask(request) => write!(f, "{request}"),
             JobMsg::Answer(answer) => write!(f, "{answer}"),
             JobMsg::Copy(record) => write!(f, "{record}"),
-            JobMsg::Store(Written::Under(token)) => write!(f, "under token {token}"),
-            JobMsg::Store(Written::Effect(task)) => write!(f, "result of {task}"),
+            JobMsg::Store(StorageWrite::WithToken(token)) => write!(f, "under token {token}"),
+            JobMsg::Store(StorageWrite::TaskResult(task)) => write!(f, "result of {task}"),
             JobMsg::Stored => f.write_str("stored"),
             JobMsg::Fenced(token) => write!(f, "rejected: token {token} is newer"),
         }
@@ -268,7 +268,7 @@ impl fmt::Display for Answer {
 
 impl fmt::Display for TaskId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "task {} of {}", self.number, self.by)
+        write!(f, "task {} of {}", self.number, self.created_by)
     }
 }
 

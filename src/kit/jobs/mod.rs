@@ -28,17 +28,17 @@
 //! * The storage is assumed not to fail. If the learner crashes it, it loses its data.
 //! * A task's effect is a single write to the storage, after which the worker reports to the leader.
 
-mod account;
 mod client;
 mod leader_state;
 mod message;
+mod monitor;
 mod rules;
 mod storage;
 
-pub use account::{CONFIG_FORWARD, DONE_ONCE, FENCED, IN_ORDER, JobMonitor, WRITES_KEPT};
 pub use client::JobClient;
 pub use leader_state::{Decision, LeaderState};
 pub use message::{Answer, JobMsg, JobTimer, Record, Request};
+pub use monitor::{CONFIG_FORWARD, DONE_ONCE, FENCED, IN_ORDER, JobMonitor, WRITES_KEPT};
 pub use rules::JobRule;
 pub use storage::Storage;
 
@@ -165,7 +165,7 @@ impl Jobs {
     /// Returns settings without a job.
     #[cfg(test)]
     pub fn none() -> Jobs {
-        Jobs::of(None, [false; 3], Span::from_ms(500))
+        Jobs::with_settings(None, [false; 3], Span::from_ms(500))
     }
 
     /// Reads the job settings from a setup. The lab must declare this module's parameters.
@@ -179,10 +179,13 @@ impl Jobs {
         };
         let switches = [FENCING, IDEMPOTENT, MONOTONIC].map(|param| setup.param(param.name) == 1);
         let takes_any_token = setup.variant().name == TAKES_ANY_TOKEN;
-        Jobs { takes_any_token, ..Jobs::of(job, switches, Span::from_ms(setup.param(LEASE.name))) }
+        Jobs {
+            takes_any_token,
+            ..Jobs::with_settings(job, switches, Span::from_ms(setup.param(LEASE.name)))
+        }
     }
 
-    fn of(job: Option<Job>, switches: [bool; 3], lease: Span) -> Jobs {
+    fn with_settings(job: Option<Job>, switches: [bool; 3], lease: Span) -> Jobs {
         let [fencing, idempotent, monotonic] = switches;
         let (pause, patience) = (Span::from_ms(150), Span::from_ms(250));
         let takes_any_token = false;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Value};
 
 use super::JobProtocol;
-use super::message::{JobMsg, TaskId, Written};
+use super::message::{JobMsg, StorageWrite, TaskId};
 use super::rules::JobRule;
 
 /// The storage node. Its own failures are not the subject of these labs, so it keeps everything in memory.
@@ -29,8 +29,8 @@ impl Storage {
     /// Handles a write from a lock holder or a worker, and ignores other messages.
     pub fn on_message<P: JobProtocol>(&mut self, from: NodeId, msg: JobMsg, cx: &mut Cx<'_, P>) {
         match msg {
-            JobMsg::Store(Written::Under(token)) => self.write(from, token, cx),
-            JobMsg::Store(Written::Effect(task)) => self.effect(from, task, cx),
+            JobMsg::Store(StorageWrite::WithToken(token)) => self.write(from, token, cx),
+            JobMsg::Store(StorageWrite::TaskResult(task)) => self.apply_task_result(from, task, cx),
             JobMsg::Ask(_)
             | JobMsg::Answer(_)
             | JobMsg::Copy(_)
@@ -65,7 +65,12 @@ impl Storage {
         cx.send(from, JobMsg::Stored.into());
     }
 
-    fn effect<P: JobProtocol>(&mut self, from: NodeId, task: TaskId, cx: &mut Cx<'_, P>) {
+    fn apply_task_result<P: JobProtocol>(
+        &mut self,
+        from: NodeId,
+        task: TaskId,
+        cx: &mut Cx<'_, P>,
+    ) {
         let known = self.effects.keys().find(|known| known.number == task.number).copied();
         if let (Some(known), true) = (known, P::jobs(cx.config()).idempotent) {
             cx.fire(JobRule::KnowAgain.into(), || {
@@ -89,8 +94,14 @@ impl Storage {
     }
 
     /// Returns the number of tasks that took effect more than once.
-    pub fn twice(&self) -> u64 {
+    pub fn duplicated_tasks(&self) -> u64 {
         self.effects.values().filter(|times| **times > 1).count() as u64
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `duplicated_tasks`")]
+    pub fn twice(&self) -> u64 {
+        self.duplicated_tasks()
     }
 
     /// Returns the storage's state for display.
@@ -107,7 +118,7 @@ impl Storage {
             Field::new("greatest token", token(self.newest)),
             Field::notable("late writes", self.late),
             Field::notable("refused", self.fenced),
-            Field::notable("done twice", self.twice()),
+            Field::notable("done twice", self.duplicated_tasks()),
         ];
         NodeView { role: "storage", look: Look::Store, badge: "writes", fields }
     }

@@ -22,9 +22,9 @@ impl<M: Mechanism> PathNode<M> {
     /// Asks the mechanism for the next step of a request, and carries it out.
     pub(super) fn advance(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
         let Some(job) = self.jobs.get_mut(id) else { return };
-        if let JobState::Sleeping(due) = job.stage {
+        if let JobState::Sleeping(due) = job.state {
             self.agendas[RETRY_AGENDA].remove(due, id);
-            job.stage = JobState::Calling;
+            job.state = JobState::Calling;
         }
         let step = self.mech.before(job, cx);
         match step {
@@ -33,7 +33,7 @@ impl<M: Mechanism> PathNode<M> {
                 self.next_call += 1;
                 job.calls = job.calls.saturating_add(1);
                 job.open += 1;
-                job.stage = JobState::Calling;
+                job.state = JobState::Calling;
                 let Job { key, class, nature, calls: attempt, .. } = *job;
                 let request = Request { call, key, attempt, left, class, nature };
                 cx.send(to, Msg::Request(request));
@@ -50,24 +50,24 @@ impl<M: Mechanism> PathNode<M> {
                 }
             }
             Step::Wait(span) => self.schedule_recheck(id, span),
-            Step::Stay => job.stage = JobState::Calling,
+            Step::Stay => job.state = JobState::Calling,
             Step::Answer(outcome) => self.finish(id, outcome, cx),
         }
     }
 
     fn schedule_recheck(&mut self, id: u64, after: Span) {
         let Some(job) = self.jobs.get_mut(id) else { return };
-        if let JobState::Sleeping(due) = job.stage {
+        if let JobState::Sleeping(due) = job.state {
             self.agendas[RETRY_AGENDA].remove(due, id);
         }
         let due = self.clock + after;
-        job.stage = JobState::Sleeping(due);
+        job.state = JobState::Sleeping(due);
         self.agendas[RETRY_AGENDA].add(due, id);
     }
 
     pub(super) fn on_reply(&mut self, from: NodeId, reply: Reply, cx: &mut Cx<'_, Self>) {
         let Reply { call, outcome, pushback } = reply;
-        self.silences.hear(from, self.clock);
+        self.timeout_history.record_reply(from, self.clock);
         cx.trust(from);
         if self.calls.get(call).is_none() {
             self.tally.late += u64::from(outcome.is_good());
@@ -77,7 +77,7 @@ impl<M: Mechanism> PathNode<M> {
         self.end_call(call, outcome, pushback, cx);
     }
 
-    pub(super) fn timed_out(&mut self, call: CallId, cx: &mut Cx<'_, Self>) {
+    pub(super) fn on_call_timeout(&mut self, call: CallId, cx: &mut Cx<'_, Self>) {
         let Some(&Attempt { to, sent, job: id, .. }) = self.calls.get(call) else { return };
         let Some(job) = self.jobs.get(id) else { return };
         if job.given_up {
@@ -85,14 +85,14 @@ impl<M: Mechanism> PathNode<M> {
         }
         let waited = self.clock.since(sent);
         self.tally.timed_out += 1;
-        if self.silences.time_out(to, sent) {
+        if self.timeout_history.record_timeout(to, sent) {
             cx.suspect(to);
         }
         cx.fire(Rule::Path(PathRule::TimeOut), || {
             format!("{to} did not answer {call} within {waited}")
         });
         match self.mech.keeps_thread(job, cx) {
-            Some(longest) => self.give_up(id, call, longest, cx),
+            Some(longest) => self.report_timeout_upstream(id, call, longest, cx),
             None => self.end_call(call, Outcome::TimedOut, None, cx),
         }
         // A user who gives up has only noticed a failure, whereas a client that retries has detected a fault.
@@ -102,7 +102,13 @@ impl<M: Mechanism> PathNode<M> {
     }
 
     /// Reports the timeout upstream, while the thread keeps waiting for the answer for up to `longest`.
-    fn give_up(&mut self, id: u64, call: CallId, longest: Span, cx: &mut Cx<'_, Self>) {
+    fn report_timeout_upstream(
+        &mut self,
+        id: u64,
+        call: CallId,
+        longest: Span,
+        cx: &mut Cx<'_, Self>,
+    ) {
         let expires = self.clock + longest;
         if let (Some(job), Some(attempt)) = (self.jobs.get_mut(id), self.calls.get_mut(call)) {
             job.given_up = true;
@@ -121,13 +127,13 @@ impl<M: Mechanism> PathNode<M> {
         pushback: Option<Span>,
         cx: &mut Cx<'_, Self>,
     ) {
-        let Some(attempt) = self.forget_call(call) else { return };
+        let Some(attempt) = self.remove_call(call) else { return };
         let Attempt { job: id, to, sent, ticket, .. } = attempt;
         let Some(job) = self.jobs.get_mut(id) else { return };
         job.open -= 1;
         let took = self.clock.since(sent);
-        let over = CallResult { call, to, ticket, outcome, pushback, took };
-        let verdict = self.mech.after(job, over, cx);
+        let result = CallResult { call, to, ticket, outcome, pushback, took };
+        let verdict = self.mech.after(job, result, cx);
         if let AfterCall::Again(wait) = verdict
             && wait > Span::ZERO
         {
@@ -140,7 +146,7 @@ impl<M: Mechanism> PathNode<M> {
         }
     }
 
-    pub(super) fn forget_call(&mut self, call: CallId) -> Option<Attempt<M::Ticket>> {
+    pub(super) fn remove_call(&mut self, call: CallId) -> Option<Attempt<M::Ticket>> {
         let attempt = self.calls.remove(call)?;
         if let Some(expires) = attempt.expires {
             self.agendas[TIMEOUT_AGENDA].remove(expires, call.0);

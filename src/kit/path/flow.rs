@@ -35,7 +35,7 @@ const BUCKET_WIDTH: Span = Span::from_ms(100);
 
 /// Number of 100 ms buckets in the "last second": ten complete ones and the current one. With fewer, the answers to one
 /// burst would be forgotten before the next burst, a second later.
-pub const RECENT: usize = 11;
+pub const RECENT_BUCKETS: usize = 11;
 
 /// Grace period for new requests, in buckets. It keeps a run from starting with a failure.
 const GRACE_BUCKETS: u64 = 5;
@@ -46,11 +46,11 @@ const POINTS_MAX: usize = 120;
 /// Traffic statistics of a whole path, updated after every step.
 #[derive(Clone, Debug)]
 pub struct Flow {
-    seen: Vec<Tally>,
+    last_tallies: Vec<Tally>,
     /// The number of busy threads and of queued requests in each pool of each node, after the node's last step.
-    inside: Vec<Vec<(u32, u32)>>,
+    occupancy: Vec<Vec<(u32, u32)>>,
     /// A ring of the latest buckets, each with its number.
-    recent: [(u64, Counts); RECENT],
+    recent: [(u64, Counts); RECENT_BUCKETS],
     history: Rc<History>,
     /// The counts of the whole run.
     pub total: Counts,
@@ -71,22 +71,28 @@ pub struct Flow {
 /// The total of a node's counter across restarts, which reset the counter.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct LifetimeCount {
-    before: u64,
-    now: u64,
+    earlier_total: u64,
+    current: u64,
 }
 
 impl LifetimeCount {
     /// Records the counter's current value. Call this after each step of the node, so that no restart is missed.
-    pub fn see(&mut self, now: u64) {
-        if now < self.now {
-            self.before += self.now;
+    pub fn observe(&mut self, value: u64) {
+        if value < self.current {
+            self.earlier_total += self.current;
         }
-        self.now = now;
+        self.current = value;
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `observe`")]
+    pub fn see(&mut self, now: u64) {
+        self.observe(now)
     }
 
     /// Returns the sum over all of the node's incarnations.
     pub fn total(self) -> u64 {
-        self.before + self.now
+        self.earlier_total + self.current
     }
 }
 
@@ -102,9 +108,9 @@ impl Flow {
     pub fn new<M: Mechanism>(world: &World<PathNode<M>>) -> Flow {
         let count = world.roster().ids().len();
         Flow {
-            seen: vec![Tally::default(); count],
-            inside: vec![Vec::new(); count],
-            recent: [(0, Counts::default()); RECENT],
+            last_tallies: vec![Tally::default(); count],
+            occupancy: vec![Vec::new(); count],
+            recent: [(0, Counts::default()); RECENT_BUCKETS],
             history: Rc::new(History { width: BUCKET_WIDTH, points: Vec::new() }),
             total: Counts::default(),
             called: 0,
@@ -121,7 +127,7 @@ impl Flow {
         let Some(id) = world.last().node else { return };
         let (Some(slot), Some(node)) = (world.roster().slot(id), world.node(id)) else { return };
         let now = node.tally;
-        let mut before = std::mem::replace(&mut self.seen[slot], now);
+        let mut before = std::mem::replace(&mut self.last_tallies[slot], now);
         // A restarted node counts from zero.
         if world.last().happening == StepKind::Start {
             if node.is_client() {
@@ -164,7 +170,7 @@ impl Flow {
     ) -> Result<(), Broken> {
         let Some((id, node)) = active_node(world) else { return Ok(()) };
         let Some(slot) = world.roster().slot(id) else { return Ok(()) };
-        let before = &mut self.inside[slot];
+        let before = &mut self.occupancy[slot];
         before.resize(node.pools.len(), (0, 0));
         for (pool, before) in node.pools.iter().zip(before) {
             let now = (pool.busy, pool.queue.len() as u32);
@@ -188,7 +194,7 @@ impl Flow {
     fn add(&mut self, now: Time, counts: Counts) {
         self.total.add(&counts);
         let tenth = now.0 / BUCKET_WIDTH.us();
-        let place = &mut self.recent[(tenth % RECENT as u64) as usize];
+        let place = &mut self.recent[(tenth % RECENT_BUCKETS as u64) as usize];
         if place.0 != tenth {
             *place = (tenth, Counts::default());
         }
@@ -204,15 +210,15 @@ impl Flow {
 
     /// Returns the counts of the last second.
     pub fn last_second(&self, now: Time) -> Counts {
-        self.before(now, 0)
+        self.last_second_excluding(now, 0)
     }
 
-    /// Returns the counts of the last second, without the newest `least` buckets.
-    fn before(&self, now: Time, least: u64) -> Counts {
+    /// Returns the counts of the last second, without the newest `skipped_buckets` buckets.
+    fn last_second_excluding(&self, now: Time, skipped_buckets: u64) -> Counts {
         let tenth = now.0 / BUCKET_WIDTH.us();
         let mut sum = Counts::default();
         for (number, counts) in &self.recent {
-            if number + RECENT as u64 > tenth && number + least <= tenth {
+            if number + RECENT_BUCKETS as u64 > tenth && number + skipped_buckets <= tenth {
                 sum.add(counts);
             }
         }
@@ -242,7 +248,8 @@ impl Flow {
     pub fn service(&self, now: Time) -> Service {
         let Counts { offered, good, mut bad, .. } = self.last_second(now);
         let waiting = self.waiting().saturating_sub(offered);
-        let impatient = if good == 0 { self.before(now, GRACE_BUCKETS).offered } else { 0 };
+        let impatient =
+            if good == 0 { self.last_second_excluding(now, GRACE_BUCKETS).offered } else { 0 };
         let nobody = good == 0 && waiting + impatient > 0;
         let failed = bad * 10 > good + bad || nobody || waiting > 10 * (good + 1);
         if failed {
@@ -332,7 +339,7 @@ pub fn active_node<M: Mechanism>(world: &World<PathNode<M>>) -> Option<(NodeId, 
 /// Returns the first node that is down, paused or faulty, if any.
 pub fn unhealthy_node<M: Mechanism>(world: &World<PathNode<M>>) -> Option<NodeId> {
     let ill = |(id, condition, node): (NodeId, Condition, &PathNode<M>)| {
-        (condition != Condition::Up || !node.health.is_well()).then_some(id)
+        (condition != Condition::Up || !node.health.is_healthy()).then_some(id)
     };
     world.nodes().find_map(ill)
 }

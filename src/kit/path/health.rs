@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_sim::{Ppm, Span};
 
 /// The result of [`Health::word`] for a healthy server.
-pub const WELL: &str = "well";
+pub const HEALTHY: &str = "well";
 
 /// The faults that currently affect a server. The default is a healthy server.
 #[derive(Clone, Debug, Default)]
@@ -18,16 +18,22 @@ pub struct Health {
     pub lost: Ppm,
     /// A repeating pattern of which requests fail. Empty if there is no pattern.
     pattern: Rc<Vec<bool>>,
-    index: usize,
+    pattern_index: usize,
 }
 
 impl Health {
     /// Returns whether the server has none of these faults.
-    pub fn is_well(&self) -> bool {
+    pub fn is_healthy(&self) -> bool {
         self.slow == Span::ZERO
             && self.failing == Ppm::NEVER
             && self.lost == Ppm::NEVER
             && self.pattern.is_empty()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `is_healthy`")]
+    pub fn is_well(&self) -> bool {
+        self.is_healthy()
     }
 
     /// Reduces the server to this fraction of its threads.
@@ -46,15 +52,15 @@ impl Health {
     /// Makes requests fail in a repeating pattern, in which `true` is a failure.
     pub fn set_pattern(&mut self, pattern: Vec<bool>) {
         self.pattern = Rc::new(pattern);
-        self.index = 0;
+        self.pattern_index = 0;
     }
 
     /// Decides whether the next request fails. `pick` draws a number below one million, and is called only for random
     /// failures.
     pub fn fails(&mut self, pick: &mut dyn FnMut() -> u64) -> bool {
-        let by_pattern = self.pattern.get(self.index).copied();
+        let by_pattern = self.pattern.get(self.pattern_index).copied();
         if let Some(fails) = by_pattern {
-            self.index = (self.index + 1) % self.pattern.len();
+            self.pattern_index = (self.pattern_index + 1) % self.pattern.len();
             return fails;
         }
         self.failing != Ppm::NEVER && pick() < u64::from(self.failing.0)
@@ -64,7 +70,7 @@ impl Health {
     pub fn word(&self) -> &'static str {
         match (self.slow > Span::ZERO, self.failing != Ppm::NEVER || !self.pattern.is_empty()) {
             (false, false) if self.lost != Ppm::NEVER => "short of threads",
-            (false, false) => WELL,
+            (false, false) => HEALTHY,
             (true, false) => "slow",
             (false, true) => "failing",
             (true, true) => "slow and failing",

@@ -10,10 +10,10 @@ use faultline_sim::panel::{Line, Scale};
 use faultline_sim::{Metric, Panel, Span, Time, Value};
 
 /// The percentiles that are shown, with their labels.
-pub const SHOWN: [(&str, u64); 3] = [("p50", 50), ("p95", 95), ("p99", 99)];
+pub const PERCENTILES: [(&str, u64); 3] = [("p50", 50), ("p95", 95), ("p99", 99)];
 
 /// The heading of the latency chart.
-const TITLE: &str = "Latency of served requests";
+const CHART_TITLE: &str = "Latency of served requests";
 
 /// Maximum number of intervals. Beyond that, their width doubles.
 const INTERVALS_MAX: usize = 120;
@@ -23,7 +23,7 @@ const INTERVALS_MAX: usize = 120;
 pub struct Latencies {
     all: Rc<Distribution>,
     /// The length of each interval.
-    width: Span,
+    interval_width: Span,
     intervals: Vec<Rc<Distribution>>,
 }
 
@@ -37,7 +37,7 @@ struct Distribution {
 
 impl Default for Latencies {
     fn default() -> Latencies {
-        Latencies { all: Rc::default(), width: Span::from_secs(1), intervals: Vec::new() }
+        Latencies { all: Rc::default(), interval_width: Span::from_secs(1), intervals: Vec::new() }
     }
 }
 
@@ -46,10 +46,10 @@ impl Latencies {
     pub fn add(&mut self, now: Time, latency: Span) {
         let ms = (latency.us() + 500) / 1_000;
         Rc::make_mut(&mut self.all).add(ms, 1);
-        while (now.0 / self.width.us()) as usize >= INTERVALS_MAX {
+        while (now.0 / self.interval_width.us()) as usize >= INTERVALS_MAX {
             self.widen();
         }
-        let index = (now.0 / self.width.us()) as usize;
+        let index = (now.0 / self.interval_width.us()) as usize;
         if self.intervals.len() <= index {
             self.intervals.resize(index + 1, Rc::default());
         }
@@ -58,7 +58,7 @@ impl Latencies {
 
     /// Merges each pair of adjacent intervals.
     fn widen(&mut self) {
-        self.width = self.width + self.width;
+        self.interval_width = self.interval_width + self.interval_width;
         let pairs = self.intervals.chunks(2).map(|pair| {
             let mut sum = pair[0].clone();
             if let Some(second) = pair.get(1) {
@@ -77,16 +77,16 @@ impl Latencies {
 
     /// Returns one percentile over time, with a point for each completed interval in which a request was served.
     pub fn line(&self, name: &'static str, percent: u64, now: Time) -> Line {
-        let over = self.intervals.iter().zip(1..).take((now.0 / self.width.us()) as usize);
+        let over = self.intervals.iter().zip(1..).take((now.0 / self.interval_width.us()) as usize);
         let point = |(interval, end): (&Rc<Distribution>, u64)| {
-            Some((Time(end * self.width.us()), interval.percentile(percent)?))
+            Some((Time(end * self.interval_width.us()), interval.percentile(percent)?))
         };
-        Line { name, points: over.filter_map(point).collect(), every: Some(self.width) }
+        Line { name, points: over.filter_map(point).collect(), every: Some(self.interval_width) }
     }
 
     /// Returns a chart of the percentiles over time, and a table of those of the whole run.
     pub fn panels(&self, now: Time) -> [Panel; 2] {
-        let lines = SHOWN.map(|(name, percent)| self.line(name, percent, now));
+        let lines = PERCENTILES.map(|(name, percent)| self.line(name, percent, now));
         [over_time(lines.into()), of_run(&[("all", self)])]
     }
 
@@ -102,18 +102,18 @@ impl Latencies {
 
 /// Returns a chart of latencies over time. The values must be in milliseconds.
 pub fn over_time(lines: Vec<Line>) -> Panel {
-    Panel::Series { title: TITLE, scale: Scale::whole("ms"), lines, marks: Vec::new() }
+    Panel::Series { title: CHART_TITLE, scale: Scale::whole("ms"), lines, marks: Vec::new() }
 }
 
 /// Returns a table of the percentiles of the whole run, with one row for each kind of request.
 pub fn of_run(kinds: &[(&'static str, &Latencies)]) -> Panel {
     let row = |&(kind, latencies): &(&'static str, &Latencies)| {
-        let percentiles = SHOWN.map(|(_, percent)| {
+        let percentiles = PERCENTILES.map(|(_, percent)| {
             latencies.percentile(percent).map_or(Value::None, |latency| latency.to_string().into())
         });
         [Value::Word(kind)].into_iter().chain(percentiles).collect()
     };
-    let [p50, p95, p99] = SHOWN.map(|(name, _)| name);
+    let [p50, p95, p99] = PERCENTILES.map(|(name, _)| name);
     Panel::Table {
         title: "Latency in the whole run",
         columns: vec!["requests", p50, p95, p99],
@@ -149,7 +149,7 @@ mod tests {
         assert_eq!(latencies.percentile(50), None);
         // 1 ms to 100 ms, the slowest first.
         (1..=100).rev().for_each(|ms| latencies.add(Time::ZERO, Span::from_ms(ms)));
-        let shown = SHOWN.map(|(_, percent)| latencies.percentile(percent).unwrap());
+        let shown = PERCENTILES.map(|(_, percent)| latencies.percentile(percent).unwrap());
         assert_eq!(shown, [50, 95, 99].map(Span::from_ms));
         latencies.add(Time::ZERO, Span::from_secs(9));
         latencies.add(Time::ZERO, Span::from_secs(9));

@@ -34,7 +34,7 @@ pub const ARRIVALS: &[&str] =
 const RAMP_DURATION: Span = Span::from_secs(60);
 
 /// The delay between a client's start and its batch.
-const BATCH_AFTER: Span = Span::from_secs(1);
+const BATCH_DELAY: Span = Span::from_secs(1);
 
 const SECOND: Span = Span::from_secs(1);
 
@@ -86,7 +86,7 @@ pub fn first(plan: Plan, unit: &mut dyn FnMut() -> f64) -> Option<Span> {
         Arrivals::Poisson => Some(exponential(interval(plan.rate), unit())),
         Arrivals::Burst => Some(SECOND),
         Arrivals::Ramp => Some(Span::from_ms(100)),
-        Arrivals::Batch => Some(BATCH_AFTER),
+        Arrivals::Batch => Some(BATCH_DELAY),
     }
 }
 
@@ -162,23 +162,23 @@ impl Work {
 
 /// A sorted list of deadlines that share one timer. Each deadline has an id.
 #[derive(Clone, Debug, Default)]
-pub struct Agenda {
+pub struct DeadlineQueue {
     due: VecDeque<(Time, u64)>,
     /// The deadline that the timer is currently set to.
     pub armed: Option<Time>,
 }
 
-impl Agenda {
-    /// Adds a deadline with the id `what`.
-    pub fn add(&mut self, due: Time, what: u64) {
-        let place = self.due.partition_point(|other| *other < (due, what));
-        self.due.insert(place, (due, what));
+impl DeadlineQueue {
+    /// Adds a deadline with this id.
+    pub fn add(&mut self, due: Time, id: u64) {
+        let index = self.due.partition_point(|other| *other < (due, id));
+        self.due.insert(index, (due, id));
     }
 
     /// Removes a deadline, if it is present.
-    pub fn remove(&mut self, due: Time, what: u64) {
-        if let Ok(place) = self.due.binary_search(&(due, what)) {
-            self.due.remove(place);
+    pub fn remove(&mut self, due: Time, id: u64) {
+        if let Ok(index) = self.due.binary_search(&(due, id)) {
+            self.due.remove(index);
         }
     }
 
@@ -190,12 +190,12 @@ impl Agenda {
     /// Removes the earliest deadline and returns its id, if it is due at `now`. With `force` it need not be due,
     /// as when the timer is fired manually.
     pub fn take(&mut self, now: Time, force: bool) -> Option<u64> {
-        let (due, what) = *self.due.front()?;
+        let (due, id) = *self.due.front()?;
         if due > now && !force {
             return None;
         }
         self.due.pop_front();
-        Some(what)
+        Some(id)
     }
 }
 
@@ -212,7 +212,7 @@ mod tests {
         }
     }
 
-    fn count(plan: Plan, from: u64, to: u64) -> usize {
+    fn count_arrivals(plan: Plan, from: u64, to: u64) -> usize {
         let mut unit = golden_ratio_sequence();
         let mut now = first(plan, &mut unit).unwrap();
         let mut count = 0;
@@ -227,16 +227,24 @@ mod tests {
     fn every_open_generator_matches_its_rate() {
         for arrivals in [Arrivals::Constant, Arrivals::Poisson, Arrivals::Burst] {
             let plan = Plan { arrivals, rate: 200, think: Span::ZERO };
-            let made = count(plan, 1, 11);
+            let made = count_arrivals(plan, 1, 11);
             assert!((1_950..=2_050).contains(&made), "{arrivals:?}: {made}");
         }
         for rate in [1, 3, 60, 67, 4_999] {
             let burst = Plan { arrivals: Arrivals::Burst, rate, think: Span::ZERO };
-            assert_eq!(count(burst, 1, 2) as u64, rate, "a burst has exactly `rate` requests");
+            assert_eq!(
+                count_arrivals(burst, 1, 2) as u64,
+                rate,
+                "a burst has exactly `rate` requests"
+            );
         }
         let ramp = Plan { arrivals: Arrivals::Ramp, rate: 200, think: Span::ZERO };
-        assert!((1_900..=2_100).contains(&count(ramp, 60, 70)));
-        assert!((450..=550).contains(&count(ramp, 10, 20)), "{}", count(ramp, 10, 20));
+        assert!((1_900..=2_100).contains(&count_arrivals(ramp, 60, 70)));
+        assert!(
+            (450..=550).contains(&count_arrivals(ramp, 10, 20)),
+            "{}",
+            count_arrivals(ramp, 10, 20)
+        );
     }
 
     #[test]
@@ -246,8 +254,8 @@ mod tests {
             let mut place = 0;
             let mut unit = || {
                 place += 1;
-                let luck = faultline_sim::rng::Purpose::Outside(3);
-                faultline_sim::rng::Rng::new(1, luck, place).unit()
+                let purpose = faultline_sim::rng::Purpose::Outside(3);
+                faultline_sim::rng::Rng::new(1, purpose, place).unit()
             };
             let mut all: Vec<u64> = (0..20_000).map(|_| work.draw(mean, &mut unit).us()).collect();
             all.sort_unstable();

@@ -8,9 +8,9 @@ use std::str::FromStr;
 use faultline_sim::{Cx, Field, NodeId, Panel, Span, Time};
 
 use super::load::{Plan, Work};
-use super::message::{CallId, Class, Key, Nature, Outcome, Request};
+use super::message::{CallId, Class, Key, Outcome, Request, Validity};
 use super::node::PathNode;
-use super::numbered::Numbered;
+use super::sequence_map::SequenceMap;
 
 /// A mechanism's access to the world.
 pub type PathCx<'a, 'b, M> = &'a mut Cx<'b, PathNode<M>>;
@@ -71,7 +71,7 @@ pub trait Mechanism: Clone + Debug + 'static {
     fn next(
         &mut self,
         queue: &mut VecDeque<u64>,
-        _jobs: &Numbered<u64, Job<Self::Note>>,
+        _jobs: &SequenceMap<u64, Job<Self::Note>>,
         _cx: PathCx<Self>,
     ) -> Dequeue {
         queue.pop_front().map_or(Dequeue::Nobody, Dequeue::Take)
@@ -95,8 +95,8 @@ pub trait Mechanism: Clone + Debug + 'static {
         self.left(job, outcome, cx);
     }
 
-    /// Handles the mechanism's timer, `own`. `open` lists the calls in progress, oldest first. Returns those that time
-    /// out now.
+    /// Handles the mechanism's timer, which scripts call `own`. `open` lists the calls in progress, oldest first.
+    /// Returns the calls that time out now.
     fn wake(&mut self, _open: Vec<CallId>, _cx: PathCx<Self>) -> Vec<CallId> {
         Vec::new()
     }
@@ -105,14 +105,14 @@ pub trait Mechanism: Clone + Debug + 'static {
     /// time out instead, if any.
     fn sleeper_to_time_out(
         &mut self,
-        jobs: &Numbered<u64, Job<Self::Note>>,
+        jobs: &SequenceMap<u64, Job<Self::Note>>,
         cx: PathCx<Self>,
     ) -> Option<u64> {
         #[allow(deprecated)]
         self.startle(jobs, cx)
     }
 
-    /// Executes a lab-specific command. `open` lists the calls in progress. Returns those that should be cancelled.
+    /// Executes a lab-specific command. `open` lists the calls in progress. Returns the calls to cancel.
     fn command(
         &mut self,
         command: Self::Command,
@@ -185,7 +185,7 @@ pub trait Mechanism: Clone + Debug + 'static {
     #[deprecated(note = "renamed to `sleeper_to_time_out`")]
     fn startle(
         &mut self,
-        _jobs: &Numbered<u64, Job<Self::Note>>,
+        _jobs: &SequenceMap<u64, Job<Self::Note>>,
         _cx: PathCx<Self>,
     ) -> Option<u64> {
         None
@@ -283,7 +283,7 @@ pub struct Job<N> {
     /// The request's lab-specific class.
     pub class: Class,
     /// Whether the request is valid.
-    pub nature: Nature,
+    pub nature: Validity,
     /// The node and the call to answer, or `None` at the client where the request originated.
     pub caller: Option<(NodeId, CallId)>,
     /// The user who sent the request, with closed arrivals.
@@ -303,12 +303,12 @@ pub struct Job<N> {
     /// The index of the pool that serves the request.
     pub pool: usize,
     /// Extra work time, added by a `delay` fault.
-    pub(super) slowed: Span,
+    pub(super) extra_work: Span,
     /// Whether the caller has already been sent a timeout error, so that only the thread is still waiting.
     pub given_up: bool,
     /// The mechanism's data for this request.
     pub note: N,
-    pub(super) stage: JobState,
+    pub(super) state: JobState,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -344,7 +344,7 @@ impl<N> Job<N> {
 
     /// Returns whether the request is sleeping without any call in progress.
     pub fn sleeps(&self) -> bool {
-        self.open == 0 && matches!(self.stage, JobState::Sleeping(_))
+        self.open == 0 && matches!(self.state, JobState::Sleeping(_))
     }
 
     /// Returns whether the caller's deadline has passed.

@@ -23,7 +23,7 @@ pub struct Class(pub u8);
 
 /// Whether a request is valid.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Nature {
+pub enum Validity {
     /// A valid request, which a healthy server can serve.
     #[default]
     Sound,
@@ -31,12 +31,12 @@ pub enum Nature {
     Invalid,
 }
 
-impl Nature {
+impl Validity {
     /// Returns the outcome of such a request at a healthy server.
     pub fn outcome(self) -> Outcome {
         match self {
-            Nature::Sound => Outcome::Ok,
-            Nature::Invalid => Outcome::Invalid,
+            Validity::Sound => Outcome::Ok,
+            Validity::Invalid => Outcome::Invalid,
         }
     }
 }
@@ -65,7 +65,7 @@ pub struct Request {
     /// The request's lab-specific class.
     pub class: Class,
     /// Whether the request is valid.
-    pub nature: Nature,
+    pub nature: Validity,
 }
 
 /// The answer to a [`Request`].
@@ -218,7 +218,7 @@ impl fmt::Display for Timer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command<C> {
     /// Makes a client send one request. Its class is drawn at random unless one is given.
-    Request(Nature, Option<Class>),
+    Request(Validity, Option<Class>),
     /// Makes a client send this many requests at once.
     Batch(u32),
     /// Repairs a server by clearing its [`Health`](super::health::Health) faults.
@@ -236,10 +236,10 @@ impl<C: FromStr<Err = String>> FromStr for Command<C> {
     fn from_str(text: &str) -> Result<Command<C>, String> {
         let words: Vec<&str> = text.split(' ').collect();
         match words[..] {
-            ["request"] => Ok(Command::Request(Nature::Sound, None)),
-            ["request", "invalid"] => Ok(Command::Request(Nature::Invalid, None)),
+            ["request"] => Ok(Command::Request(Validity::Sound, None)),
+            ["request", "invalid"] => Ok(Command::Request(Validity::Invalid, None)),
             ["request", class] => match class.parse() {
-                Ok(class) => Ok(Command::Request(Nature::Sound, Some(Class(class)))),
+                Ok(class) => Ok(Command::Request(Validity::Sound, Some(Class(class)))),
                 Err(_) => Err(format!("`{class}` is not the number of a class")),
             },
             ["batch", count] => match count.parse() {
@@ -273,7 +273,7 @@ pub enum Fault<F> {
 }
 
 /// Maximum length of a failure pattern.
-const PATTERN_MAX: usize = 64;
+const PATTERN_LENGTH_MAX: usize = 64;
 
 impl<F: FromStr<Err = String>> FromStr for Fault<F> {
     type Err = String;
@@ -282,27 +282,27 @@ impl<F: FromStr<Err = String>> FromStr for Fault<F> {
         match text.split_once(' ') {
             Some(("slow", span)) => Ok(Fault::Slow(span.parse()?)),
             Some(("failing", share)) => Ok(Fault::Failing(share.parse()?)),
-            Some(("pattern", letters)) => pattern(letters).map(Fault::Pattern),
+            Some(("pattern", letters)) => parse_pattern(letters).map(Fault::Pattern),
             Some(("capacity", share)) => Ok(Fault::Capacity(share.parse()?)),
-            Some(("drop", request)) => request_number(request).map(Fault::Drop),
+            Some(("drop", request)) => parse_request_id(request).map(Fault::Drop),
             Some(("delay", words)) => {
                 let (request, span) = words.split_once(' ').ok_or_else(|| {
                     format!("`{words}` is not a request and a time, as in `12 500ms`")
                 })?;
-                Ok(Fault::Delay(request_number(request)?, span.parse()?))
+                Ok(Fault::Delay(parse_request_id(request)?, span.parse()?))
             }
             Some(_) | None => text.parse().map(Fault::Own),
         }
     }
 }
 
-fn request_number(text: &str) -> Result<u64, String> {
+fn parse_request_id(text: &str) -> Result<u64, String> {
     text.parse().map_err(|_| format!("`{text}` is not the number of a request"))
 }
 
-fn pattern(letters: &str) -> Result<Vec<bool>, String> {
+fn parse_pattern(letters: &str) -> Result<Vec<bool>, String> {
     let wrong = || format!("`{letters}` is not a pattern of F (fails) and S (succeeds)");
-    if letters.is_empty() || letters.len() > PATTERN_MAX {
+    if letters.is_empty() || letters.len() > PATTERN_LENGTH_MAX {
         return Err(wrong());
     }
     let fails = |letter| match letter {

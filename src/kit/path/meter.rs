@@ -37,10 +37,10 @@ pub struct Tally {
 
 /// The latencies that a client's users have experienced.
 #[derive(Clone, Debug, Default)]
-pub struct Waits {
-    /// A histogram of the served requests' latencies, in buckets of [`WAITS_WIDTH`]. The last bucket also counts all
+pub struct ClientLatencies {
+    /// A histogram of the served requests' latencies, in buckets of [`LATENCY_BUCKET_WIDTH`]. The last bucket also counts all
     /// longer ones.
-    pub served: [u32; WAITS],
+    pub served: [u32; LATENCY_BUCKETS],
     /// The latency of the most recent request, whether or not it was served.
     pub last: Span,
     /// The class and the latency of each request that was served in the client's last step.
@@ -50,18 +50,18 @@ pub struct Waits {
 }
 
 /// Number of buckets in the latency histogram.
-pub const WAITS: usize = 20;
+pub const LATENCY_BUCKETS: usize = 20;
 
 /// The width of each bucket in the latency histogram.
-pub const WAITS_WIDTH: Span = Span::from_ms(100);
+pub const LATENCY_BUCKET_WIDTH: Span = Span::from_ms(100);
 
-impl Waits {
+impl ClientLatencies {
     /// Records a request that ended after `span`. `good` is true if it was served.
     pub fn add(&mut self, class: Class, span: Span, good: bool) {
         self.last = span;
         if good {
-            let bucket = (span.us() / WAITS_WIDTH.us()) as usize;
-            self.served[bucket.min(WAITS - 1)] += 1;
+            let bucket = (span.us() / LATENCY_BUCKET_WIDTH.us()) as usize;
+            self.served[bucket.min(LATENCY_BUCKETS - 1)] += 1;
             self.just_served.push((class, span));
         }
     }

@@ -31,13 +31,13 @@ pub mod mechanism;
 pub mod message;
 pub mod meter;
 mod node;
-mod numbered;
 pub mod params;
 mod requests;
 pub mod rule;
+mod sequence_map;
 pub mod shares;
-mod silence;
 pub mod stage;
+mod timeout_history;
 mod traffic;
 mod users;
 pub mod validate;
@@ -51,11 +51,11 @@ pub use mechanism::{
     AfterCall, CallResult, Capacity, Config, Dequeue, Job, Load, Mechanism, PathCx, Rejection,
     Step, is_too_late,
 };
-pub use message::{CallId, Class, Key, Msg, Nature, Outcome, Request, Timer};
+pub use message::{CallId, Class, Key, Msg, Outcome, Request, Timer, Validity};
 pub use node::{CLIENT, PathNode, Pool, unit};
-pub use numbered::Numbered;
 pub use requests::{USERS, record_requests};
 pub use rule::{PathRule, Rule};
+pub use sequence_map::SequenceMap;
 pub use view::{littles_law, panels, pools, queue};
 
 use crate::{Definition, Recipients};

@@ -9,14 +9,14 @@ use faultline_sim::{Cx, NodeId, NodeView, Panel, Protocol, Span, Time, exactly};
 
 use super::caller::Attempt;
 use super::health::Health;
-use super::load::Agenda;
+use super::load::DeadlineQueue;
 use super::mechanism::{Capacity, Config, Dequeue, Job, JobState, Load, Mechanism, Rejection};
 use super::message::{CallId, Class, Command, Fault, Msg, Outcome, Reply, Request, Timer};
-use super::meter::{Tally, Waits};
-use super::numbered::Numbered;
+use super::meter::{ClientLatencies, Tally};
 use super::rule::{PathRule, Rule};
-use super::silence::TimeoutHistory;
-use super::traffic::{Place, Traffic};
+use super::sequence_map::SequenceMap;
+use super::timeout_history::TimeoutHistory;
+use super::traffic::{Location, Traffic};
 use super::users::Users;
 use super::view;
 
@@ -38,31 +38,31 @@ pub struct PathNode<M: Mechanism> {
     /// The thread pools. A client has none.
     pub pools: Vec<Pool>,
     /// The requests in progress, whether queued or on a thread.
-    pub jobs: Numbered<u64, Job<M::Note>>,
+    pub jobs: SequenceMap<u64, Job<M::Note>>,
     /// The outgoing calls in progress.
-    pub calls: Numbered<CallId, Attempt<M::Ticket>>,
+    pub calls: SequenceMap<CallId, Attempt<M::Ticket>>,
     /// The faults that currently affect the node.
     pub health: Health,
     /// The node's counters since it started.
     pub tally: Tally,
     /// The latencies of this node's users, if it is a client.
-    pub waits: Waits,
+    pub waits: ClientLatencies,
     /// Whether the last timer was fired manually, before it was due.
     pub by_hand: bool,
-    /// The class of the latest incoming request, which tells a spec what was rejected in this step.
+    /// The class of the latest incoming request. If the request was rejected, a spec reads its class here.
     pub turned: Class,
     pub(super) users: Users,
     /// Answers that take longer than this are too late for the callers.
     late_after: Span,
     /// One bit for each of the last 16 answers, set if the answer was late or a rejection.
-    late: u16,
+    late_answer_bits: u16,
     /// The timeout history of each node that this one calls.
-    pub(super) silences: TimeoutHistory,
+    pub(super) timeout_history: TimeoutHistory,
     /// When the node started.
-    pub(super) began: Time,
+    pub(super) started_at: Time,
     pub(super) next_job: u64,
     pub(super) next_call: u64,
-    pub(super) agendas: [Agenda; 4],
+    pub(super) agendas: [DeadlineQueue; 4],
 }
 
 /// A thread pool with its queue.
@@ -85,14 +85,14 @@ impl Pool {
     /// Returns the pool's traffic statistics, with the occupancy counted up to `now`.
     pub(super) fn traffic_until(&self, now: Time) -> Traffic {
         let mut traffic = self.traffic;
-        traffic.pass(now, self.queue.len() as u32, self.busy);
+        traffic.accumulate_occupancy(now, self.queue.len() as u32, self.busy);
         traffic
     }
 }
 
 /// The timer of each entry in `agendas`.
-const TIMERS: [Timer; 4] = [Timer::Arrival, Timer::Work, Timer::Timeout, Timer::Again];
-pub(super) const ARRIVAL: usize = 0;
+const AGENDA_TIMERS: [Timer; 4] = [Timer::Arrival, Timer::Work, Timer::Timeout, Timer::Again];
+pub(super) const ARRIVAL_AGENDA: usize = 0;
 const WORK_AGENDA: usize = 1;
 pub(super) const TIMEOUT_AGENDA: usize = 2;
 pub(super) const RETRY_AGENDA: usize = 3;
@@ -127,20 +127,21 @@ impl<M: Mechanism> Protocol for PathNode<M> {
             clock: now,
             pools: (0..pools).map(pool).collect(),
             mech: M::new(me, cx.config(), now),
-            jobs: Numbered::default(),
-            calls: Numbered::default(),
+            jobs: SequenceMap::default(),
+            calls: SequenceMap::default(),
             health: Health::default(),
             tally: Tally::default(),
-            waits: Waits::default(),
+            waits: ClientLatencies::default(),
             by_hand: false,
             turned: Class::default(),
             users: Users::new(now),
-            silences: TimeoutHistory::default(),
+            timeout_history: TimeoutHistory::default(),
             late_after: cx.config().late_after(),
-            late: 0,
-            began: now,
+            late_answer_bits: 0,
+            started_at: now,
             next_job: 1,
-            // This keeps call ids unique across restarts, since no node makes 1,000 calls per microsecond.
+            // Starting from the clock keeps call ids unique across restarts, since no node makes 1,000 calls per
+            // microsecond.
             next_call: now.0 * 1_000 + 1,
             agendas: Default::default(),
         };
@@ -152,7 +153,7 @@ impl<M: Mechanism> Protocol for PathNode<M> {
     }
 
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
-        self.refresh(cx);
+        self.prepare_for_event(cx);
         match msg {
             Msg::Request(request) => self.on_request(from, &request, cx),
             Msg::Reply(reply) => self.on_reply(from, reply, cx),
@@ -161,9 +162,9 @@ impl<M: Mechanism> Protocol for PathNode<M> {
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Self>) {
-        self.refresh(cx);
+        self.prepare_for_event(cx);
         let agenda = match timer {
-            Timer::Arrival => ARRIVAL,
+            Timer::Arrival => ARRIVAL_AGENDA,
             Timer::Work => WORK_AGENDA,
             Timer::Timeout => TIMEOUT_AGENDA,
             Timer::Again => RETRY_AGENDA,
@@ -176,7 +177,7 @@ impl<M: Mechanism> Protocol for PathNode<M> {
                     self.finish(id, super::forwarded_outcome(self.me, Outcome::TimedOut), cx);
                 }
                 for call in late {
-                    self.timed_out(call, cx);
+                    self.on_call_timeout(call, cx);
                 }
                 return self.set_timers(cx);
             }
@@ -185,13 +186,13 @@ impl<M: Mechanism> Protocol for PathNode<M> {
         // A manually fired timer triggers the first entry of its agenda, even if that is not due yet.
         let mut force = true;
         self.by_hand = self.agendas[agenda].earliest().is_some_and(|due| due > self.clock);
-        while let Some(what) = self.agendas[agenda].take(self.clock, force) {
+        while let Some(entry_id) = self.agendas[agenda].take(self.clock, force) {
             force = false;
             match timer {
-                Timer::Arrival => self.arrival(what, cx),
-                Timer::Work => self.finish_work(what, cx),
-                Timer::Timeout => self.timed_out(CallId(what), cx),
-                Timer::Again => self.finish_waiting(what, cx),
+                Timer::Arrival => self.on_arrival(entry_id, cx),
+                Timer::Work => self.finish_work(entry_id, cx),
+                Timer::Timeout => self.on_call_timeout(CallId(entry_id), cx),
+                Timer::Again => self.finish_waiting(entry_id, cx),
                 Timer::Own => {}
             }
         }
@@ -199,13 +200,13 @@ impl<M: Mechanism> Protocol for PathNode<M> {
     }
 
     fn on_command(&mut self, command: Command<M::Command>, cx: &mut Cx<'_, Self>) {
-        self.refresh(cx);
+        self.prepare_for_event(cx);
         match command {
             Command::Request(nature, class) => {
                 let class = class.unwrap_or_else(|| self.draw_class(cx));
-                self.issue(nature, class, None, cx);
+                self.issue_request(nature, class, None, cx);
             }
-            Command::Batch(count) => self.batch(count, cx),
+            Command::Batch(count) => self.issue_batch(count, cx),
             Command::Mend => {
                 self.health = Health::default();
                 self.dequeue_all(cx);
@@ -221,7 +222,7 @@ impl<M: Mechanism> Protocol for PathNode<M> {
     }
 
     fn on_fault(&mut self, fault: Fault<M::Fault>, cx: &mut Cx<'_, Self>) {
-        self.refresh(cx);
+        self.prepare_for_event(cx);
         match fault {
             Fault::Slow(span) => self.health.slow = span,
             Fault::Failing(share) => self.health.failing = share,
@@ -230,8 +231,8 @@ impl<M: Mechanism> Protocol for PathNode<M> {
                 self.health.set_capacity(left);
                 self.dequeue_all(cx);
             }
-            Fault::Drop(id) => self.lose(id, cx),
-            Fault::Delay(id, span) => self.slow_down(id, span),
+            Fault::Drop(id) => self.drop_request(id, cx),
+            Fault::Delay(id, span) => self.delay_request(id, span),
             Fault::Own(own) => self.mech.fault(own, cx),
         }
         self.set_timers(cx);
@@ -263,7 +264,7 @@ impl<M: Mechanism> Protocol for PathNode<M> {
     fn accepts_fault_now(&self, fault: &Fault<M::Fault>) -> Result<(), String> {
         let (Fault::Drop(id) | Fault::Delay(id, _)) = fault else { return Ok(()) };
         let me = self.me;
-        match (self.jobs.get(*id).map(|job| job.stage), fault) {
+        match (self.jobs.get(*id).map(|job| job.state), fault) {
             (None, _) => Err(format!("request {id} is not at {me}")),
             (Some(JobState::Calling | JobState::Sleeping(_)), Fault::Delay(..)) => {
                 Err(format!("{me} has done its work on request {id} and waits for another server"))
@@ -273,7 +274,7 @@ impl<M: Mechanism> Protocol for PathNode<M> {
     }
 
     fn has_active_fault(&self) -> bool {
-        !self.health.is_well()
+        !self.health.is_healthy()
     }
 
     fn is_latent(fault: &Fault<M::Fault>) -> bool {
@@ -289,7 +290,7 @@ impl<M: Mechanism> Protocol for PathNode<M> {
     }
 
     fn view(&self) -> NodeView {
-        view::node(self)
+        view::node_view(self)
     }
 
     fn calls(&self) -> Option<Vec<NodeId>> {
@@ -346,7 +347,7 @@ impl<M: Mechanism> PathNode<M> {
     }
 
     /// Runs before every event: updates the clock and applies changed parameters.
-    fn refresh(&mut self, cx: &mut Cx<'_, Self>) {
+    fn prepare_for_event(&mut self, cx: &mut Cx<'_, Self>) {
         self.clock = cx.now();
         self.late_after = cx.config().late_after();
         self.mech.apply_config(cx.config());
@@ -357,7 +358,7 @@ impl<M: Mechanism> PathNode<M> {
         }
         let mut more = false;
         for (pool_index, pool) in self.pools.iter_mut().enumerate() {
-            pool.traffic.pass(self.clock, pool.queue.len() as u32, pool.busy);
+            pool.traffic.accumulate_occupancy(self.clock, pool.queue.len() as u32, pool.busy);
             let room = cx.config().pool(self.me, pool_index);
             more |= room.threads > pool.room.threads;
             pool.room = room;
@@ -377,17 +378,17 @@ impl<M: Mechanism> PathNode<M> {
         let full = |pool: &Pool| {
             pool.busy >= self.health.threads(pool.room.threads) && !pool.queue.is_empty()
         };
-        let slow = |job: &Job<M::Note>| match job.stage {
+        let slow = |job: &Job<M::Note>| match job.state {
             JobState::Working(until) => until.since(job.came) > self.late_after,
             JobState::Calling | JobState::Sleeping(_) => true,
             JobState::Waiting(_) => false,
         };
-        self.late != 0 || self.pools.iter().any(full) || self.jobs.values().any(slow)
+        self.late_answer_bits != 0 || self.pools.iter().any(full) || self.jobs.values().any(slow)
     }
 
     /// Records whether an answer was late or a rejection.
-    fn answered(&mut self, late: bool) {
-        self.late = self.late << 1 | u16::from(late);
+    fn record_answer(&mut self, late: bool) {
+        self.late_answer_bits = self.late_answer_bits << 1 | u16::from(late);
     }
 
     pub(super) fn insert_job(&mut self, job: Job<M::Note>) -> u64 {
@@ -439,13 +440,13 @@ impl<M: Mechanism> PathNode<M> {
             calls: 0,
             open: 0,
             pool: pool_index,
-            slowed: Span::ZERO,
+            extra_work: Span::ZERO,
             given_up: false,
             note: M::Note::default(),
-            stage: JobState::Waiting(None),
+            state: JobState::Waiting(None),
         };
         let id = self.insert_job(job);
-        self.pools[pool_index].traffic.record_entry(Place::Queue, now);
+        self.pools[pool_index].traffic.record_entry(Location::Queue, now);
         if free {
             self.begin_on_arrival(id, cx);
         } else {
@@ -460,7 +461,7 @@ impl<M: Mechanism> PathNode<M> {
     /// Counts a request that is rejected on arrival.
     fn reject(&mut self, outcome: Outcome, cx: &mut Cx<'_, Self>) {
         self.tally.turned += 1;
-        self.answered(true);
+        self.record_answer(true);
         report_if_overloaded(outcome, cx);
     }
 
@@ -469,7 +470,7 @@ impl<M: Mechanism> PathNode<M> {
         let longest = cx.config().longest_wait(self.me);
         if let (Some(longest), Some(job)) = (longest, self.jobs.get_mut(id)) {
             let due = self.clock + longest + Span(1);
-            job.stage = JobState::Waiting(Some(due));
+            job.state = JobState::Waiting(Some(due));
             self.agendas[RETRY_AGENDA].add(due, id);
         }
     }
@@ -477,7 +478,7 @@ impl<M: Mechanism> PathNode<M> {
     /// Handles a request whose sleep has ended, or that has been queued for too long.
     fn finish_waiting(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
         match self.jobs.get(id) {
-            Some(job) if matches!(job.stage, JobState::Waiting(_)) => {
+            Some(job) if matches!(job.state, JobState::Waiting(_)) => {
                 let outcome = self.mech.on_queue_timeout(job, cx);
                 self.pools[job.pool].queue.retain(|waiting| *waiting != id);
                 self.finish(id, outcome, cx);
@@ -491,15 +492,15 @@ impl<M: Mechanism> PathNode<M> {
         let (work, mean) = cx.config().work(self.me);
         let drawn = if mean == Span::ZERO { mean } else { work.draw(mean, &mut || unit(cx)) };
         let job = self.jobs.get_mut(id).expect("the request is in progress");
-        let until = self.clock + drawn + self.health.slow + job.slowed;
-        if let JobState::Waiting(Some(due)) = job.stage {
+        let until = self.clock + drawn + self.health.slow + job.extra_work;
+        if let JobState::Waiting(Some(due)) = job.state {
             self.agendas[RETRY_AGENDA].remove(due, id);
         }
-        job.stage = JobState::Working(until);
+        job.state = JobState::Working(until);
         job.began = Some(self.clock);
         let (key, pool) = (job.key, &mut self.pools[job.pool]);
-        pool.traffic.leaves(Place::Queue, job.came, self.clock);
-        pool.traffic.record_entry(Place::Threads, self.clock);
+        pool.traffic.record_departure(Location::Queue, job.came, self.clock);
+        pool.traffic.record_entry(Location::Threads, self.clock);
         pool.busy += 1;
         let (busy, threads) = (pool.busy, pool.room.threads);
         if self.health.slow > Span::ZERO {
@@ -519,7 +520,7 @@ impl<M: Mechanism> PathNode<M> {
     fn begin_on_arrival(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
         self.begin_work(id, cx);
         let now = self.clock;
-        if let Some(Job { stage: JobState::Working(due), .. }) = self.jobs.get(id)
+        if let Some(Job { state: JobState::Working(due), .. }) = self.jobs.get(id)
             && *due == now
         {
             self.agendas[WORK_AGENDA].remove(now, id);
@@ -530,7 +531,7 @@ impl<M: Mechanism> PathNode<M> {
     /// Handles the end of the node's own work on a request.
     fn finish_work(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
         let Some(job) = self.jobs.get_mut(id) else { return };
-        job.stage = JobState::Calling;
+        job.state = JobState::Calling;
         let key = job.key;
         if self.health.fails(&mut || cx.pick(1_000_000)) {
             cx.activate_fault("failing");
@@ -542,10 +543,10 @@ impl<M: Mechanism> PathNode<M> {
     }
 
     /// Extends the work on a request, whether or not it has started.
-    fn slow_down(&mut self, id: u64, span: Span) {
+    fn delay_request(&mut self, id: u64, span: Span) {
         let Some(job) = self.jobs.get_mut(id) else { return };
-        job.slowed += span;
-        if let JobState::Working(due) = &mut job.stage {
+        job.extra_work += span;
+        if let JobState::Working(due) = &mut job.state {
             self.agendas[WORK_AGENDA].remove(*due, id);
             *due = *due + span;
             self.agendas[WORK_AGENDA].add(*due, id);
@@ -553,7 +554,7 @@ impl<M: Mechanism> PathNode<M> {
     }
 
     /// Discards a request without answering it, and frees its thread.
-    fn lose(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
+    fn drop_request(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
         let Some(job) = self.jobs.get_mut(id) else { return };
         // Suppress the reply, as if the caller had already been answered.
         job.given_up = true;
@@ -566,7 +567,7 @@ impl<M: Mechanism> PathNode<M> {
     /// Answers a request, frees its thread, and starts the next queued request.
     pub(super) fn finish(&mut self, id: u64, outcome: Outcome, cx: &mut Cx<'_, Self>) {
         let Some(job) = self.jobs.remove(id) else { return };
-        match job.stage {
+        match job.state {
             JobState::Working(due) => self.agendas[WORK_AGENDA].remove(due, id),
             JobState::Sleeping(due) | JobState::Waiting(Some(due)) => {
                 self.agendas[RETRY_AGENDA].remove(due, id);
@@ -577,17 +578,17 @@ impl<M: Mechanism> PathNode<M> {
             let of_job = self.calls.iter().filter(|(_, attempt)| attempt.job == id);
             let open: Vec<CallId> = of_job.map(|(call, _)| call).collect();
             for call in open {
-                self.forget_call(call);
+                self.remove_call(call);
             }
         }
         // A caller that was already sent a timeout error gets no second reply.
         self.tally.late += u64::from(job.given_up && outcome.is_good());
         let outcome = if job.given_up { Outcome::Failed } else { outcome };
-        self.answered(self.clock.since(job.came) > self.late_after);
+        self.record_answer(self.clock.since(job.came) > self.late_after);
         self.mech.on_finish(&job, outcome, cx);
-        self.count(&job, outcome);
+        self.record_outcome(&job, outcome);
         if let Some(user) = job.user {
-            self.think(user, cx);
+            self.schedule_next_request(user, cx);
         }
         if job.caller.is_none() {
             return;
@@ -602,14 +603,14 @@ impl<M: Mechanism> PathNode<M> {
         let pool = &mut self.pools[job.pool];
         let Some(began) = job.began else {
             report_if_overloaded(outcome, cx);
-            return pool.traffic.leaves(Place::Queue, job.came, self.clock);
+            return pool.traffic.record_departure(Location::Queue, job.came, self.clock);
         };
-        pool.traffic.leaves(Place::Threads, began, self.clock);
+        pool.traffic.record_departure(Location::Threads, began, self.clock);
         pool.busy -= 1;
         self.dequeue_next(job.pool, cx);
     }
 
-    fn count(&mut self, job: &Job<M::Note>, outcome: Outcome) {
+    fn record_outcome(&mut self, job: &Job<M::Note>, outcome: Outcome) {
         let tally = &mut self.tally;
         match outcome {
             Outcome::Ok => tally.ok += 1,
@@ -663,7 +664,7 @@ impl<M: Mechanism> PathNode<M> {
 
     /// Sets each timer to the earliest deadline in its agenda.
     fn set_timers(&mut self, cx: &mut Cx<'_, Self>) {
-        for (agenda, timer) in self.agendas.iter_mut().zip(TIMERS) {
+        for (agenda, timer) in self.agendas.iter_mut().zip(AGENDA_TIMERS) {
             let earliest = agenda.earliest();
             if earliest == agenda.armed {
                 continue;

@@ -22,16 +22,16 @@ pub fn record_requests<M: Mechanism>(world: &World<PathNode<M>>, log: &mut Reque
     if world.node(node).is_none() || world.last().happening == StepKind::Start {
         log.withdraw_all(client);
     }
-    let Some((_, part)) = active_node(world) else { return };
-    for &(key, outcome) in &part.waits.just_changed {
+    let Some((_, path_node)) = active_node(world) else { return };
+    for &(key, outcome) in &path_node.waits.just_changed {
         match outcome {
             None => log.send(Request::new(key.0, DEADLINE).client(client)),
-            Some(outcome) => log.answer(key.0, verdict(outcome)),
+            Some(outcome) => log.answer(key.0, to_log_outcome(outcome)),
         }
     }
 }
 
-fn verdict(outcome: Outcome) -> Verdict {
+fn to_log_outcome(outcome: Outcome) -> Verdict {
     match outcome {
         // Rejecting an invalid request is the right answer to it.
         Outcome::Ok | Outcome::Invalid => Verdict::Correct,

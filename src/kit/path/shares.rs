@@ -2,7 +2,7 @@
 
 use faultline_sim::Time;
 
-use super::flow::RECENT;
+use super::flow::RECENT_BUCKETS;
 
 /// Maximum number of classes that are counted separately. Higher classes are counted with the last one.
 pub const CLASSES: usize = 10;
@@ -31,21 +31,21 @@ impl ClassCounts {
 /// The counts per class for the whole run, and for the last second in buckets of 100 ms.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Shares {
-    seen: ClassCounts,
+    last_counts: ClassCounts,
     /// The counts of the whole run, across restarts of the client.
     pub total: ClassCounts,
-    tenths: [(u64, ClassCounts); RECENT],
+    buckets: [(u64, ClassCounts); RECENT_BUCKETS],
 }
 
 impl Shares {
     /// Updates the statistics from the client's current counts.
     pub fn observe(&mut self, now: Time, ended: &ClassCounts) {
-        let before = std::mem::replace(&mut self.seen, *ended);
+        let before = std::mem::replace(&mut self.last_counts, *ended);
         if before == *ended {
             return;
         }
         let number = now.0 / 100_000;
-        let tenth = &mut self.tenths[(number % RECENT as u64) as usize];
+        let tenth = &mut self.buckets[(number % RECENT_BUCKETS as u64) as usize];
         if tenth.0 != number {
             *tenth = (number, ClassCounts::default());
         }
@@ -63,7 +63,7 @@ impl Shares {
     /// Returns how many requests of these classes were served in the last second, and how many were not.
     pub fn last_second(&self, now: Time, classes: std::ops::Range<usize>) -> (u64, u64) {
         let number = now.0 / 100_000;
-        let recent = self.tenths.iter().filter(|(of, _)| of + RECENT as u64 > number);
+        let recent = self.buckets.iter().filter(|(of, _)| of + RECENT_BUCKETS as u64 > number);
         recent.fold((0, 0), |(good, bad), (_, ended)| {
             let sum = |counts: &[u64; CLASSES]| counts[classes.clone()].iter().sum::<u64>();
             (good + sum(&ended.good), bad + sum(&ended.bad))

@@ -7,7 +7,7 @@ use faultline_sim::stage::{
 use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
 
 use super::flow::{Counts, Flow};
-use super::health::WELL;
+use super::health::HEALTHY;
 use super::load::Arrivals;
 use super::mechanism::{Config as _, Job, Mechanism};
 use super::node::PathNode;
@@ -55,12 +55,16 @@ pub struct PoolUsage {
     pub abandoned: u64,
 }
 
-/// Returns the occupancy of the server's pool with the index `place`.
-pub fn room<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId, place: usize) -> PoolUsage {
-    let (threads, lost) = slots(world, id, place);
+/// Returns the occupancy of one of a server's pools.
+pub fn pool_usage<M: Mechanism>(
+    world: &World<PathNode<M>>,
+    id: NodeId,
+    pool_index: usize,
+) -> PoolUsage {
+    let (threads, lost) = thread_counts(world, id, pool_index);
     let mut room = PoolUsage { threads, lost, ..PoolUsage::default() };
-    let jobs = world.node(id).into_iter().flat_map(|part| part.jobs.values());
-    for job in jobs.filter(|job| job.pool == place) {
+    let jobs = world.node(id).into_iter().flat_map(|node| node.jobs.values());
+    for job in jobs.filter(|job| job.pool == pool_index) {
         let (all, abandoned) = match job.began {
             Some(_) => (&mut room.busy, &mut room.busy_for_nobody),
             None => (&mut room.waiting, &mut room.abandoned),
@@ -72,15 +76,20 @@ pub fn room<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId, place: usize) 
 }
 
 /// Returns a pool's numbers of available and lost threads. A crashed server has lost all of them.
-fn slots<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId, place: usize) -> (u64, u64) {
-    let all = u64::from(world.config().pool(id, place).threads);
-    let left =
-        |part: &PathNode<M>| u64::from(part.health.threads(world.config().pool(id, place).threads));
+fn thread_counts<M: Mechanism>(
+    world: &World<PathNode<M>>,
+    id: NodeId,
+    pool_index: usize,
+) -> (u64, u64) {
+    let all = u64::from(world.config().pool(id, pool_index).threads);
+    let left = |node: &PathNode<M>| {
+        u64::from(node.health.threads(world.config().pool(id, pool_index).threads))
+    };
     let left = world.node(id).map_or(0, left);
     (left, all.saturating_sub(left))
 }
 
-fn dot<M: Mechanism>(
+fn request_dot<M: Mechanism>(
     world: &World<PathNode<M>>,
     id: NodeId,
     number: u64,
@@ -99,7 +108,7 @@ fn dot<M: Mechanism>(
 }
 
 /// A `letter` function that labels no request.
-pub fn plain(_: u8) -> Option<char> {
+pub fn no_letter(_: u8) -> Option<char> {
     None
 }
 
@@ -107,15 +116,15 @@ pub fn plain(_: u8) -> Option<char> {
 pub fn threads<M: Mechanism>(
     world: &World<PathNode<M>>,
     id: NodeId,
-    place: usize,
+    pool_index: usize,
     letter: fn(u8) -> Option<char>,
 ) -> Part {
-    let (threads, lost) = slots(world, id, place);
-    let part = world.node(id);
+    let (threads, lost) = thread_counts(world, id, pool_index);
+    let node = world.node(id);
     let mut working = Vec::new();
-    for (number, job) in part.into_iter().flat_map(|part| part.jobs.iter()) {
-        if job.pool == place && job.began.is_some() {
-            working.push(dot(world, id, number, job, letter));
+    for (number, job) in node.into_iter().flat_map(|node| node.jobs.iter()) {
+        if job.pool == pool_index && job.began.is_some() {
+            working.push(request_dot(world, id, number, job, letter));
         }
     }
     let busy = working.len() as u64;
@@ -134,7 +143,7 @@ pub fn threads<M: Mechanism>(
     }
     let all = counted(threads, "thread", "threads");
     let mut text = match (busy, nobody) {
-        _ if part.is_none() => "No threads".into(),
+        _ if node.is_none() => "No threads".into(),
         (0, _) => format!("{all} free"),
         (1, 0) if threads == 1 => format!("{all} busy"),
         (busy, 0) if busy >= threads => format!("All {all} busy"),
@@ -147,7 +156,8 @@ pub fn threads<M: Mechanism>(
         text.push_str(&format!(" (1 place = {each})"));
     }
     let now = world.clock(id).unwrap_or_default();
-    let jobs = part.into_iter().flat_map(|part| part.jobs.values()).filter(|job| job.pool == place);
+    let jobs =
+        node.into_iter().flat_map(|node| node.jobs.values()).filter(|job| job.pool == pool_index);
     let is_stuck = jobs.filter_map(|job| job.began).any(|began| now.since(began) >= STUCK_AFTER);
     let tone = match busy >= threads {
         true if is_stuck || threads == 0 => Tone::Bad,
@@ -165,31 +175,34 @@ pub fn threads<M: Mechanism>(
         text,
         tone,
     };
-    Part::new(Key("threads", Key::node(id).1 << 8 | place as u64), PartKind::Places(places))
+    Part::new(Key("threads", Key::node(id).1 << 8 | pool_index as u64), PartKind::Places(places))
 }
 
 /// Returns a pool's queue, oldest request first.
 pub fn waiting<M: Mechanism>(
     world: &World<PathNode<M>>,
     id: NodeId,
-    place: usize,
+    pool_index: usize,
     letter: fn(u8) -> Option<char>,
 ) -> Part {
-    let bound = world.config().most_waiting(id, place).map(u64::from);
-    let part = world.node(id);
-    let queue = part.and_then(|part| part.pools.get(place)).map(|pool| &pool.queue);
+    let bound = world.config().most_waiting(id, pool_index).map(u64::from);
+    let node = world.node(id);
+    let queue = node.and_then(|node| node.pools.get(pool_index)).map(|pool| &pool.queue);
     let total = queue.map_or(0, |queue| queue.len() as u64);
     // Do not draw a large limit until the queue approaches it.
     let wall = bound.filter(|bound| *bound <= DOTS_MAX || total * 4 >= *bound);
     let each = super::view::items_per_square(total.max(wall.unwrap_or(0)).max(1));
     let (mut dots, mut abandoned, mut rank) = (Vec::new(), 0, 0);
-    for (number, job) in part.into_iter().flat_map(|part| part.jobs.iter()) {
-        if job.pool != place || job.began.is_some() {
+    for (number, job) in node.into_iter().flat_map(|node| node.jobs.iter()) {
+        if job.pool != pool_index || job.began.is_some() {
             continue;
         }
         abandoned += u64::from(!is_awaited(world, job));
         if rank % each == 0 {
-            dots.push(Dot { place: dots.len() as u32, ..dot(world, id, number, job, letter) });
+            dots.push(Dot {
+                place: dots.len() as u32,
+                ..request_dot(world, id, number, job, letter)
+            });
         }
         rank += 1;
     }
@@ -227,7 +240,7 @@ pub fn waiting<M: Mechanism>(
         text,
         tone,
     };
-    Part::new(Key("queue", Key::node(id).1 << 8 | place as u64), PartKind::Places(places))
+    Part::new(Key("queue", Key::node(id).1 << 8 | pool_index as u64), PartKind::Places(places))
 }
 
 /// Returns a server's card with these parts in it.
@@ -255,11 +268,11 @@ pub fn as_node_part<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId, unit: 
 /// Returns a server's state in a word or two, with its tone.
 pub fn state<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId) -> (String, Tone) {
     match (world.condition(id), world.node(id)) {
-        (Some(Condition::Up), Some(part)) if part.health.slow >= HANGS => {
+        (Some(Condition::Up), Some(node)) if node.health.slow >= HANGS => {
             ("hangs".into(), Tone::Bad)
         }
-        (Some(Condition::Up), Some(part)) => match part.health.word() {
-            WELL => ("works".into(), Tone::Plain),
+        (Some(Condition::Up), Some(node)) => match node.health.word() {
+            HEALTHY => ("works".into(), Tone::Plain),
             word => (word.into(), Tone::Bad),
         },
         (Some(Condition::Paused), _) => ("paused".into(), Tone::Bad),
@@ -298,13 +311,18 @@ pub fn users<M: Mechanism>(world: &World<PathNode<M>>, last: Counts, to: NodeId)
     let a_second = if last.bad > 0 { last.bad } else { last.good };
     [
         crowd(world, last),
-        way(world, client, to, vec![arriving, Stream { look, a_second, back: true, text }]),
+        lane_between(
+            world,
+            client,
+            to,
+            vec![arriving, Stream { look, a_second, back: true, text }],
+        ),
     ]
 }
 
 /// Returns the users' calls per second. A steady load is the configured rate, so that the picture agrees with the
 /// setting; any other load is the number of calls in `last`, which covers up to 1.1 s.
-pub fn load<M: Mechanism>(world: &World<PathNode<M>>, last: Counts) -> u64 {
+pub fn offered_rate<M: Mechanism>(world: &World<PathNode<M>>, last: Counts) -> u64 {
     let plan = world.config().plan();
     let is_steady = matches!(plan.arrivals, Arrivals::Constant | Arrivals::Poisson)
         && world.condition(NodeId::client(1)) == Some(Condition::Up);
@@ -313,7 +331,7 @@ pub fn load<M: Mechanism>(world: &World<PathNode<M>>, last: Counts) -> u64 {
 
 /// Returns the users of client c1, with their rate.
 pub fn crowd<M: Mechanism>(world: &World<PathNode<M>>, last: Counts) -> Part {
-    let rate = format!("{}/s", counted(load(world, last), "call", "calls"));
+    let rate = format!("{}/s", counted(offered_rate(world, last), "call", "calls"));
     Figure::new(Shape::Crowd)
         .title("Users", Tone::Plain)
         .note(rate, Tone::Quiet)
@@ -337,8 +355,8 @@ pub fn outcomes(key: Key, (good, bad): (u64, u64), most: u64) -> Part {
     part
 }
 
-/// Returns a plot of a part and its whole over the run, as given by `of`. Each point is averaged over the preceding
-/// `window`.
+/// Returns a plot over the run of a subtotal and its total, which `of` extracts from the counts. Each point is averaged
+/// over the preceding `window`.
 pub fn history(
     flow: &Flow,
     now: Time,
@@ -370,7 +388,7 @@ pub fn history(
 }
 
 /// Returns a lane between two nodes, which is drawn as cut if either direction is.
-pub fn way<M: Mechanism>(
+pub fn lane_between<M: Mechanism>(
     world: &World<PathNode<M>>,
     from: NodeId,
     to: NodeId,
@@ -399,7 +417,7 @@ pub fn repair_action<M: Mechanism>(
         Condition::Paused => {
             Some(SuggestedAction::new(format!("Resume {name}"), vec![Input::Resume(id)]))
         }
-        Condition::Up if !world.node(id)?.health.is_well() => {
+        Condition::Up if !world.node(id)?.health.is_healthy() => {
             let inputs = vec![Input::Crash(id), Input::Restart(id)];
             Some(SuggestedAction::new(format!("Restart {name}"), inputs))
         }

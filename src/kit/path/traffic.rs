@@ -11,23 +11,23 @@ use faultline_sim::{Span, Time};
 pub struct Traffic {
     seconds: [SecondBucket; LONG_WINDOW_SECS + 1],
     /// The time up to which the occupancy has been counted.
-    until: Time,
+    counted_until: Time,
 }
 
 /// The location of an admitted request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum Location {
     Queue,
     Threads,
 }
 
 /// The measured quantities of Little's law for the queue or the threads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Little {
+pub struct LittlesLawSample {
     /// λ and W: the arrival rate, and the average stay of the requests that have left. `None` until one has left.
-    pub passing: Option<Demand>,
+    pub demand: Option<Demand>,
     /// L: the average number of requests inside, in tenths.
-    pub inside: u64,
+    pub occupancy_tenths: u64,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -35,18 +35,18 @@ struct SecondBucket {
     number: u64,
     /// Number of arrivals, including rejected requests.
     arrivals: u64,
-    /// Indexed by `Place`.
-    passing: [Transits; 2],
+    /// The statistics of the queue and of the threads, indexed by `Location`.
+    transits: [Transits; 2],
 }
 
 #[derive(Clone, Copy, Debug, Default)]
 struct Transits {
     entered: u64,
     /// The number of requests that left, and the sum of their stays.
-    left: u64,
+    departed: u64,
     total_stay: Span,
     /// The total time that all requests spent inside during this second.
-    inside: Span,
+    time_inside: Span,
 }
 
 /// The window lengths in seconds: `SHORT_WINDOW_SECS` for the thread demand, and `LONG_WINDOW_SECS` for Little's law, which holds only on
@@ -54,43 +54,43 @@ struct Transits {
 const SHORT_WINDOW_SECS: usize = 3;
 const LONG_WINDOW_SECS: usize = 10;
 
-const SECOND: u64 = 1_000_000;
+const SECOND_US: u64 = 1_000_000;
 
 impl Traffic {
     /// Counts a request for a thread, whether or not it is admitted.
     pub fn record_arrival(&mut self, now: Time) {
-        self.second(now).arrivals += 1;
+        self.bucket_mut(now).arrivals += 1;
     }
 
     /// Accounts for the time up to `now`, during which `waiting` requests were queued and `busy` were on threads.
-    pub fn pass(&mut self, now: Time, waiting: u32, busy: u32) {
+    pub fn accumulate_occupancy(&mut self, now: Time, waiting: u32, busy: u32) {
         // Skip any time before the longest window.
-        let oldest = Time((now.0 / SECOND).saturating_sub(LONG_WINDOW_SECS as u64) * SECOND);
-        let mut from = self.until.max(oldest);
+        let oldest = Time((now.0 / SECOND_US).saturating_sub(LONG_WINDOW_SECS as u64) * SECOND_US);
+        let mut from = self.counted_until.max(oldest);
         while from < now {
-            let end = Time((from.0 / SECOND + 1) * SECOND).min(now);
-            let (span, second) = (end.since(from).us(), self.second(from));
-            for (passing, inside) in second.passing.iter_mut().zip([waiting, busy]) {
-                passing.inside += Span(span * u64::from(inside));
+            let end = Time((from.0 / SECOND_US + 1) * SECOND_US).min(now);
+            let (span, second) = (end.since(from).us(), self.bucket_mut(from));
+            for (passing, inside) in second.transits.iter_mut().zip([waiting, busy]) {
+                passing.time_inside += Span(span * u64::from(inside));
             }
             from = end;
         }
-        self.until = self.until.max(now);
+        self.counted_until = self.counted_until.max(now);
     }
 
-    pub fn record_entry(&mut self, place: Place, now: Time) {
-        self.second(now).passing[place as usize].entered += 1;
+    pub fn record_entry(&mut self, location: Location, now: Time) {
+        self.bucket_mut(now).transits[location as usize].entered += 1;
     }
 
-    /// Counts the departure of a request that entered `place` at `since`.
-    pub fn leaves(&mut self, place: Place, since: Time, now: Time) {
-        let passing = &mut self.second(now).passing[place as usize];
-        passing.left += 1;
+    /// Counts the departure of a request that entered `location` at `since`.
+    pub fn record_departure(&mut self, location: Location, since: Time, now: Time) {
+        let passing = &mut self.bucket_mut(now).transits[location as usize];
+        passing.departed += 1;
         passing.total_stay += now.since(since);
     }
 
-    fn second(&mut self, now: Time) -> &mut SecondBucket {
-        let number = now.0 / SECOND;
+    fn bucket_mut(&mut self, now: Time) -> &mut SecondBucket {
+        let number = now.0 / SECOND_US;
         let second = &mut self.seconds[(number % self.seconds.len() as u64) as usize];
         if second.number != number {
             *second = SecondBucket { number, ..SecondBucket::default() };
@@ -98,55 +98,61 @@ impl Traffic {
         second
     }
 
-    /// Returns up to `most` of the latest complete seconds since the server started at `began`, and their number.
-    fn recent(
+    /// Returns the buckets of up to `most` of the latest complete seconds since the server started, and the number of
+    /// those seconds.
+    fn recent_buckets(
         &self,
-        began: Time,
+        started_at: Time,
         now: Time,
         most: usize,
     ) -> (impl Iterator<Item = &SecondBucket>, u64) {
-        let (first, this) = (began.0 / SECOND, now.0 / SECOND);
+        let (first, this) = (started_at.0 / SECOND_US, now.0 / SECOND_US);
         let whole = (this - first.min(this)).min(most as u64);
         let recent = move |it: &&SecondBucket| it.number < this && it.number + whole >= this;
         (self.seconds.iter().filter(recent), whole)
     }
 
-    /// Estimates the demand for threads. If no request has released its thread yet, the start of the `oldest` one gives
-    /// a lower bound on the holding time.
-    pub fn demand(&self, began: Time, now: Time, oldest: Option<Time>) -> Option<Demand> {
-        let (recent, whole) = self.recent(began, now, SHORT_WINDOW_SECS);
+    /// Estimates the demand for threads. If no request has released its thread yet, `oldest`, the time at which the
+    /// oldest request got its thread, gives a lower bound on the holding time.
+    pub fn demand(&self, started_at: Time, now: Time, oldest: Option<Time>) -> Option<Demand> {
+        let (recent, whole) = self.recent_buckets(started_at, now, SHORT_WINDOW_SECS);
         let (mut arrivals, mut passing) = (0, Transits::default());
         for second in recent {
             arrivals += second.arrivals;
-            passing.add(&second.passing[Place::Threads as usize]);
+            passing.add(&second.transits[Location::Threads as usize]);
         }
         let held = passing.mean_stay().or(oldest.map(|taken| round_to_ms(now.since(taken))))?;
         Some(Demand { in_ten_seconds: div_rounded(arrivals * 10, whole)?, held })
     }
 
     /// Returns the recent measurements for the queue or the threads, or `None` during the first second.
-    pub fn little(&self, place: Place, began: Time, now: Time) -> Option<Little> {
-        let (recent, whole) = self.recent(began, now, LONG_WINDOW_SECS);
+    pub fn littles_law_sample(
+        &self,
+        location: Location,
+        started_at: Time,
+        now: Time,
+    ) -> Option<LittlesLawSample> {
+        let (recent, whole) = self.recent_buckets(started_at, now, LONG_WINDOW_SECS);
         let mut sum = Transits::default();
-        recent.for_each(|second| sum.add(&second.passing[place as usize]));
-        let inside = div_rounded(sum.inside.us() * 10, whole * SECOND)?;
+        recent.for_each(|second| sum.add(&second.transits[location as usize]));
+        let inside = div_rounded(sum.time_inside.us() * 10, whole * SECOND_US)?;
         let in_ten_seconds = div_rounded(sum.entered * 10, whole)?;
         let passing = sum.mean_stay().map(|held| Demand { in_ten_seconds, held });
-        Some(Little { passing, inside })
+        Some(LittlesLawSample { demand: passing, occupancy_tenths: inside })
     }
 }
 
 impl Transits {
     fn add(&mut self, other: &Transits) {
         self.entered += other.entered;
-        self.left += other.left;
+        self.departed += other.departed;
         self.total_stay += other.total_stay;
-        self.inside += other.inside;
+        self.time_inside += other.time_inside;
     }
 
     /// Returns the average stay of the requests that have left.
     fn mean_stay(&self) -> Option<Span> {
-        div_rounded(self.total_stay.us(), self.left).map(|us| round_to_ms(Span(us)))
+        div_rounded(self.total_stay.us(), self.departed).map(|us| round_to_ms(Span(us)))
     }
 }
 
@@ -170,17 +176,17 @@ mod tests {
         for tick in 0..secs * 1_000 {
             let now = Time(tick * 1_000);
             if tick % (1_000 / rate) == 0 {
-                traffic.pass(now, 0, busy);
+                traffic.accumulate_occupancy(now, 0, busy);
                 traffic.record_arrival(now);
-                traffic.record_entry(Place::Threads, now);
+                traffic.record_entry(Location::Threads, now);
                 busy += 1;
                 if now.0 >= held.us() {
-                    traffic.leaves(Place::Threads, Time(now.0 - held.us()), now);
+                    traffic.record_departure(Location::Threads, Time(now.0 - held.us()), now);
                     busy -= 1;
                 }
             }
         }
-        traffic.pass(Time(secs * SECOND), 0, busy);
+        traffic.accumulate_occupancy(Time(secs * SECOND_US), 0, busy);
         traffic
     }
 
@@ -199,23 +205,30 @@ mod tests {
     #[test]
     fn occupancy_is_measured_rather_than_derived() {
         let little = |traffic: Traffic, secs| {
-            traffic.little(Place::Threads, Time::ZERO, Time(secs * SECOND)).unwrap()
+            traffic
+                .littles_law_sample(Location::Threads, Time::ZERO, Time(secs * SECOND_US))
+                .unwrap()
         };
         // In the steady state, 10 per second × 2 s = 20.
         let steady_state = little(simulate_steady_load(10, Span::from_secs(2), 20), 20);
-        assert_eq!(steady_state.passing.unwrap().tenths(), 200);
-        assert!(steady_state.inside.abs_diff(200) <= 1, "{steady_state:?}");
+        assert_eq!(steady_state.demand.unwrap().tenths(), 200);
+        assert!(steady_state.occupancy_tenths.abs_diff(200) <= 1, "{steady_state:?}");
         // In the first four seconds the pool is still filling. The law holds only in the long run.
         let filling = little(simulate_steady_load(10, Span::from_secs(2), 4), 4);
-        assert!(filling.inside < filling.passing.unwrap().tenths(), "{filling:?}");
+        assert!(filling.occupancy_tenths < filling.demand.unwrap().tenths(), "{filling:?}");
     }
 
     #[test]
     fn occupancy_is_counted_in_seconds_without_events() {
         let mut traffic = Traffic::default();
-        traffic.pass(Time(500_000), 0, 0);
-        traffic.pass(Time(60_000_000), 3, 2);
-        let inside = |place| traffic.little(place, Time::ZERO, Time(60_000_000)).unwrap().inside;
-        assert_eq!((inside(Place::Queue), inside(Place::Threads)), (30, 20));
+        traffic.accumulate_occupancy(Time(500_000), 0, 0);
+        traffic.accumulate_occupancy(Time(60_000_000), 3, 2);
+        let inside = |location| {
+            traffic
+                .littles_law_sample(location, Time::ZERO, Time(60_000_000))
+                .unwrap()
+                .occupancy_tenths
+        };
+        assert_eq!((inside(Location::Queue), inside(Location::Threads)), (30, 20));
     }
 }

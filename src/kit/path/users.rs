@@ -4,8 +4,8 @@ use faultline_sim::{Cx, Span, Time};
 
 use super::load::{self, Arrivals};
 use super::mechanism::{CLASS_DRAWS, Config, Job, JobState, Mechanism};
-use super::message::{BATCH_MAX, Class, Key, Nature, Outcome};
-use super::node::{ARRIVAL, JOBS_MAX, PathNode, UNIT_DRAWS, to_unit_interval};
+use super::message::{BATCH_MAX, Class, Key, Outcome, Validity};
+use super::node::{ARRIVAL_AGENDA, JOBS_MAX, PathNode, UNIT_DRAWS, to_unit_interval};
 use super::rule::{PathRule, Rule};
 
 /// The state of a client's users. With closed arrivals, each user sends a request, waits for the answer, thinks, and
@@ -15,21 +15,21 @@ pub struct Users {
     /// Number of users with closed arrivals, whether waiting or thinking.
     count: u64,
     /// The id of the newest user. Ids are never reused.
-    last: u64,
+    last_id: u64,
     /// The position in the users' random stream, which the open-loop generator also uses.
-    drawn: u64,
+    draw_position: u64,
 }
 
 impl Users {
     /// Creates an empty set of users. The random stream starts at `now`, so that a restarted client does not repeat its
     /// earlier draws: no client draws a million numbers per second.
     pub fn new(now: Time) -> Users {
-        Users { count: 0, last: 0, drawn: now.0 }
+        Users { count: 0, last_id: 0, draw_position: now.0 }
     }
 
     /// Draws uniformly from the open interval (0, 1).
-    fn unit<M: Mechanism>(&mut self, cx: &mut Cx<'_, PathNode<M>>) -> f64 {
-        to_unit_interval(cx.pick_for_users(&mut self.drawn, UNIT_DRAWS))
+    fn draw_unit<M: Mechanism>(&mut self, cx: &mut Cx<'_, PathNode<M>>) -> f64 {
+        to_unit_interval(cx.pick_for_users(&mut self.draw_position, UNIT_DRAWS))
     }
 }
 
@@ -42,8 +42,8 @@ const GENERATOR_ID: u64 = 0;
 impl<M: Mechanism> PathNode<M> {
     pub(super) fn begin_arrivals(&mut self, cx: &mut Cx<'_, Self>) {
         let plan = cx.config().plan();
-        if let Some(wait) = load::first(plan, &mut || self.users.unit(cx)) {
-            self.agendas[ARRIVAL].add(self.clock + wait, GENERATOR_ID);
+        if let Some(wait) = load::first(plan, &mut || self.users.draw_unit(cx)) {
+            self.agendas[ARRIVAL_AGENDA].add(self.clock + wait, GENERATOR_ID);
         }
         self.add_users(cx);
     }
@@ -54,30 +54,30 @@ impl<M: Mechanism> PathNode<M> {
         let plan = cx.config().plan();
         while plan.arrivals == Arrivals::Closed && self.users.count < plan.rate {
             self.users.count += 1;
-            self.users.last += 1;
-            self.think(self.users.last, cx);
+            self.users.last_id += 1;
+            self.schedule_next_request(self.users.last_id, cx);
         }
     }
 
     /// Schedules the next request of a user who is new or has just got an answer.
-    pub(super) fn think(&mut self, user: u64, cx: &mut Cx<'_, Self>) {
-        let pause = load::exponential(cx.config().plan().think, self.users.unit(cx));
-        self.agendas[ARRIVAL].add(self.clock + pause + THINK_TIME_MIN, user);
+    pub(super) fn schedule_next_request(&mut self, user: u64, cx: &mut Cx<'_, Self>) {
+        let pause = load::exponential(cx.config().plan().think, self.users.draw_unit(cx));
+        self.agendas[ARRIVAL_AGENDA].add(self.clock + pause + THINK_TIME_MIN, user);
     }
 
     /// Handles a due arrival of a user or of the generator.
-    pub(super) fn arrival(&mut self, user: u64, cx: &mut Cx<'_, Self>) {
+    pub(super) fn on_arrival(&mut self, user: u64, cx: &mut Cx<'_, Self>) {
         let plan = cx.config().plan();
-        let since = self.clock.since(self.began);
-        if let Some(wait) = load::next(plan, since, &mut || self.users.unit(cx)) {
-            self.agendas[ARRIVAL].add(self.clock + wait, GENERATOR_ID);
+        let since = self.clock.since(self.started_at);
+        if let Some(wait) = load::next(plan, since, &mut || self.users.draw_unit(cx)) {
+            self.agendas[ARRIVAL_AGENDA].add(self.clock + wait, GENERATOR_ID);
         }
         match plan.arrivals {
-            Arrivals::Batch => self.batch(plan.rate as u32, cx),
+            Arrivals::Batch => self.issue_batch(plan.rate as u32, cx),
             Arrivals::Closed if self.users.count > plan.rate => self.users.count -= 1,
             Arrivals::Closed => {
                 let class = self.draw_class(cx);
-                self.issue(Nature::Sound, class, Some(user), cx);
+                self.issue_request(Validity::Sound, class, Some(user), cx);
             }
             Arrivals::ByHand
             | Arrivals::Constant
@@ -85,27 +85,27 @@ impl<M: Mechanism> PathNode<M> {
             | Arrivals::Burst
             | Arrivals::Ramp => {
                 let class = self.draw_class(cx);
-                self.issue(Nature::Sound, class, None, cx);
+                self.issue_request(Validity::Sound, class, None, cx);
             }
         }
     }
 
-    pub(super) fn batch(&mut self, count: u32, cx: &mut Cx<'_, Self>) {
+    pub(super) fn issue_batch(&mut self, count: u32, cx: &mut Cx<'_, Self>) {
         for _ in 0..count.min(BATCH_MAX) {
             let class = self.draw_class(cx);
-            self.issue(Nature::Sound, class, None, cx);
+            self.issue_request(Validity::Sound, class, None, cx);
         }
     }
 
     pub(super) fn draw_class(&mut self, cx: &mut Cx<'_, Self>) -> Class {
-        let drawn = cx.pick_for_users(&mut self.users.drawn, CLASS_DRAWS);
+        let drawn = cx.pick_for_users(&mut self.users.draw_position, CLASS_DRAWS);
         cx.config().class(drawn)
     }
 
     /// Starts a new request. `user` identifies the sender with closed arrivals.
-    pub(super) fn issue(
+    pub(super) fn issue_request(
         &mut self,
-        nature: Nature,
+        nature: Validity,
         class: Class,
         user: Option<u64>,
         cx: &mut Cx<'_, Self>,
@@ -115,7 +115,7 @@ impl<M: Mechanism> PathNode<M> {
             self.tally.bad += 1;
             self.waits.just_changed.extend([(Key(0), None), (Key(0), Some(Outcome::Refused))]);
             if let Some(user) = user {
-                self.think(user, cx);
+                self.schedule_next_request(user, cx);
             }
             return;
         }
@@ -133,10 +133,10 @@ impl<M: Mechanism> PathNode<M> {
             calls: 0,
             open: 0,
             pool: 0,
-            slowed: Span::ZERO,
+            extra_work: Span::ZERO,
             given_up: false,
             note: M::Note::default(),
-            stage: JobState::Calling,
+            state: JobState::Calling,
         };
         cx.fire(Rule::Path(PathRule::SendRequest), || format!("a user sent {key}"));
         self.waits.just_changed.push((key, None));

@@ -7,13 +7,13 @@ use super::load::{Arrivals, Plan};
 /// Returns a warning if the load needs more than `threads` threads, when each request holds one for `work`.
 pub fn overload(plan: Plan, work: Span, threads: u32) -> Option<String> {
     let Plan { arrivals, rate, .. } = plan;
-    let comes_by_itself = match arrivals {
+    let is_open_loop = match arrivals {
         Arrivals::Constant | Arrivals::Poisson | Arrivals::Burst | Arrivals::Ramp => true,
         // These patterns cannot sustain an overload: the users either wait for their answers or send only once.
         Arrivals::ByHand | Arrivals::Batch | Arrivals::Closed => false,
     };
     let needed = (rate * work.us()).div_ceil(1_000_000);
-    (comes_by_itself && needed > threads.into())
+    (is_open_loop && needed > threads.into())
         .then(|| format!("rate is {rate}, which needs {needed} threads, and there are {threads}"))
 }
 

@@ -4,15 +4,15 @@ use faultline_sim::panel::{self, Mark, Scale, Waiting};
 use faultline_sim::{Field, Look, NodeId, NodeView, Panel, Time, Value, World};
 
 use super::mechanism::{Config as _, Mechanism};
-use super::meter::WAITS_WIDTH;
+use super::meter::LATENCY_BUCKET_WIDTH;
 use super::node::{PathNode, Pool};
 use super::params::REQUEST_KB;
-use super::traffic::{Little, Place};
+use super::traffic::{LittlesLawSample, Location};
 
 /// Maximum number of squares in the picture of a queue.
-const QUEUE_SHOWN: u64 = 100;
+const QUEUE_SQUARES_MAX: u64 = 100;
 
-pub fn node<M: Mechanism>(node: &PathNode<M>) -> NodeView {
+pub fn node_view<M: Mechanism>(node: &PathNode<M>) -> NodeView {
     let (role, look, badge) = match node.me.letter() {
         'c' => ("client", Look::Client, "waiting"),
         'g' => ("gateway", Look::Relay, "threads"),
@@ -43,17 +43,17 @@ pub fn node<M: Mechanism>(node: &PathNode<M>) -> NodeView {
 pub fn panels<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId) -> Vec<Panel> {
     let Some(node) = world.node(id) else { return Vec::new() };
     if node.is_client() {
-        return vec![waits(node)];
+        return vec![latency_histogram(node)];
     }
-    let queue = |place| queue(world, id, place, node.mech.pool_words(place).1);
+    let queue = |pool_index| queue(world, id, pool_index, node.mech.pool_words(pool_index).1);
     let mut panels = vec![pools(world, id, "Threads")];
     panels.extend((0..node.pools.len()).filter_map(queue));
-    panels.extend([memory(node), littles_law(world, id)]);
+    panels.extend([memory_gauge(node), littles_law(world, id)]);
     panels
 }
 
-/// The scale of the average occupancy in [`Little`].
-const TENTHS: Scale = Scale { unit: "", decimals: 1 };
+/// The scale of the average occupancy in [`LittlesLawSample`].
+const TENTHS_SCALE: Scale = Scale { unit: "", decimals: 1 };
 
 /// Returns a table that checks Little's law for a server's threads and queues: the arrival rate times the average stay,
 /// next to the independently measured occupancy. It is empty if the server is down or does not exist.
@@ -63,14 +63,15 @@ pub fn littles_law<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId) -> Pane
         node.pools.iter().enumerate().flat_map(move |(place, pool)| {
             let (threads, queue) = node.mech.pool_words(place);
             let traffic = pool.traffic_until(now);
-            [(threads, Place::Threads), (queue, Place::Queue)]
-                .map(|(name, place)| (name, traffic.little(place, node.began, now)))
+            [(threads, Location::Threads), (queue, Location::Queue)].map(|(name, place)| {
+                (name, traffic.littles_law_sample(place, node.started_at, now))
+            })
         })
     });
-    let row = |(name, little): (&'static str, Option<Little>)| {
+    let row = |(name, little): (&'static str, Option<LittlesLawSample>)| {
         let unknown = || Value::Word("not known yet");
-        let passing = little.and_then(|little| little.passing);
-        let inside = little.map(|little| TENTHS.digits(little.inside));
+        let passing = little.and_then(|little| little.demand);
+        let inside = little.map(|little| TENTHS_SCALE.digits(little.occupancy_tenths));
         vec![
             name.into(),
             passing.map_or_else(unknown, |passing| passing.words().into()),
@@ -85,14 +86,14 @@ pub fn littles_law<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId) -> Pane
 }
 
 /// Returns a histogram of the latencies of a client's served requests.
-fn waits<M: Mechanism>(node: &PathNode<M>) -> Panel {
+fn latency_histogram<M: Mechanism>(node: &PathNode<M>) -> Panel {
     Panel::Histogram {
         title: "Latency of served requests",
         scale: Scale::whole("ms"),
         across: "latency",
         up: "requests",
         first: 0,
-        width: WAITS_WIDTH.us() / 1_000,
+        width: LATENCY_BUCKET_WIDTH.us() / 1_000,
         counts: node.waits.served.iter().map(|count| u64::from(*count)).collect(),
         open: true,
         marks: Vec::new(),
@@ -104,20 +105,23 @@ fn waits<M: Mechanism>(node: &PathNode<M>) -> Panel {
 pub fn pools<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId, title: &'static str) -> Panel {
     let (node, now) = (world.node(id), world.clock(id).unwrap_or(Time::ZERO));
     let pools = node.into_iter().flat_map(|node| {
-        node.pools.iter().enumerate().map(move |(place, pool)| panel_pool(node, place, pool, now))
+        node.pools
+            .iter()
+            .enumerate()
+            .map(move |(pool_index, pool)| panel_pool(node, pool_index, pool, now))
     });
     Panel::Pools { title, pools: pools.collect() }
 }
 
 fn panel_pool<M: Mechanism>(
     node: &PathNode<M>,
-    place: usize,
+    pool_index: usize,
     pool: &Pool,
     now: Time,
 ) -> panel::Pool {
     let mut taken: Vec<(&'static str, u64)> = Vec::new();
     let mut oldest: Option<Time> = None;
-    for job in node.jobs.values().filter(|job| job.pool == place) {
+    for job in node.jobs.values().filter(|job| job.pool == pool_index) {
         let Some(began) = job.began else { continue };
         oldest = Some(oldest.map_or(began, |oldest| oldest.min(began)));
         let class = M::class_word(job.class);
@@ -129,11 +133,11 @@ fn panel_pool<M: Mechanism>(
     // Sort the classes, or their order would flicker between frames.
     taken.sort();
     panel::Pool {
-        name: node.mech.pool_words(place).0,
+        name: node.mech.pool_words(pool_index).0,
         places: node.health.threads(pool.room.threads).into(),
         taken,
         waiting: pool.queue.len() as u64,
-        demand: pool.traffic_until(now).demand(node.began, now, oldest),
+        demand: pool.traffic_until(now).demand(node.started_at, now, oldest),
     }
 }
 
@@ -142,12 +146,12 @@ fn panel_pool<M: Mechanism>(
 pub fn queue<M: Mechanism>(
     world: &World<PathNode<M>>,
     id: NodeId,
-    place: usize,
+    pool_index: usize,
     title: &'static str,
 ) -> Option<Panel> {
     let (node, now) = (world.node(id)?, world.clock(id)?);
-    let queue = &node.pools.get(place)?.queue;
-    let (total, most) = (queue.len() as u64, world.config().most_waiting(id, place));
+    let queue = &node.pools.get(pool_index)?.queue;
+    let (total, most) = (queue.len() as u64, world.config().most_waiting(id, pool_index));
     let capacity = most.map(u64::from);
     let each = items_per_square(total.max(capacity.unwrap_or(0)));
     let waiting = queue.iter().step_by(each as usize).filter_map(|id| node.jobs.get(*id));
@@ -162,10 +166,10 @@ pub fn queue<M: Mechanism>(
 pub(super) fn items_per_square(total: u64) -> u64 {
     let decades = std::iter::successors(Some(1_u64), |decade| Some(decade * 10));
     let mut steps = decades.flat_map(|decade| [1, 2, 5].map(|step| decade * step));
-    steps.find(|step| total.div_ceil(*step) <= QUEUE_SHOWN).unwrap_or(total)
+    steps.find(|step| total.div_ceil(*step) <= QUEUE_SQUARES_MAX).unwrap_or(total)
 }
 
-fn memory<M: Mechanism>(node: &PathNode<M>) -> Panel {
+fn memory_gauge<M: Mechanism>(node: &PathNode<M>) -> Panel {
     let most: u64 =
         node.pools.iter().map(|p| u64::from(p.room.threads) + u64::from(p.room.queue)).sum();
     Panel::Gauge {

@@ -9,15 +9,20 @@ use super::message::{Answer, Number, Request};
 
 /// A protocol whose clients are [`Client`]s.
 pub trait RecordProtocol:
-    Protocol<Msg: From<Request>, Timer: From<Wait>, Rule: From<RecordRule>, Durable: From<Memory>>
+    Protocol<
+        Msg: From<Request>,
+        Timer: From<ClientTimer>,
+        Rule: From<RecordRule>,
+        Durable: From<Memory>,
+    >
 {
     /// Returns the client's settings from the lab's configuration.
-    fn pace(config: &Self::Config) -> Pace;
+    fn pace(config: &Self::Config) -> ClientSettings;
 }
 
 /// The settings of a [`Client`].
 #[derive(Clone, Copy, Debug)]
-pub struct Pace {
+pub struct ClientSettings {
     /// The server that stores the records.
     pub keeper: NodeId,
     /// Number of records. They are numbered from 1.
@@ -34,7 +39,7 @@ pub struct Pace {
 
 /// The timers of a [`Client`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Wait {
+pub enum ClientTimer {
     /// The next read is due.
     Read,
     /// The next write is due.
@@ -43,19 +48,19 @@ pub enum Wait {
     Answer,
 }
 
-impl fmt::Display for Wait {
+impl fmt::Display for ClientTimer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Wait::Read => "read",
-            Wait::Write => "write",
-            Wait::Answer => "answer",
+            ClientTimer::Read => "read",
+            ClientTimer::Write => "write",
+            ClientTimer::Answer => "answer",
         })
     }
 }
 
 /// A write that has not been confirmed yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Writing {
+pub struct PendingWrite {
     pub record: u8,
     pub number: Number,
     pub value: u64,
@@ -64,38 +69,45 @@ pub struct Writing {
 /// The client's durable state, which survives a crash.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Memory {
-    number: Number,
+    last_number: Number,
     /// The unconfirmed write. It may already have taken effect, so it must be retried rather than forgotten.
-    writing: Option<Writing>,
+    pending_write: Option<PendingWrite>,
 }
 
 /// A client that periodically reads and writes records.
 #[derive(Clone, Debug)]
 pub struct Client {
-    memory: Memory,
+    durable: Memory,
     /// The number of the read that is waiting for its answer, if any.
     pending_read: Option<Number>,
     /// Number of the record that was read most recently.
-    reading: u8,
+    last_read_record: u8,
     /// The record of the latest write.
-    written: u8,
+    last_written_record: u8,
     /// The result of the last answered read: the record, and its value unless it was lost.
-    got: Option<(u8, Option<u64>)>,
+    last_read_result: Option<(u8, Option<u64>)>,
     /// The position in the client's random stream.
-    draws: u64,
+    draw_position: u64,
 }
 
 impl Client {
     /// Starts the client from its saved state, and schedules the retry of any unconfirmed write.
     pub fn start<P: RecordProtocol>(memory: Memory, cx: &mut Cx<'_, P>) -> Client {
-        let pace = P::pace(cx.config());
-        cx.set_timer(Wait::Read.into(), exactly(pace.read));
-        cx.set_timer(Wait::Write.into(), exactly(pace.write));
-        if memory.writing.is_some() {
-            cx.set_timer(Wait::Answer.into(), exactly(pace.patience));
+        let settings = P::pace(cx.config());
+        cx.set_timer(ClientTimer::Read.into(), exactly(settings.read));
+        cx.set_timer(ClientTimer::Write.into(), exactly(settings.write));
+        if memory.pending_write.is_some() {
+            cx.set_timer(ClientTimer::Answer.into(), exactly(settings.patience));
         }
-        let written = memory.writing.map_or(0, |writing| writing.record);
-        Client { memory, pending_read: None, reading: 0, written, got: None, draws: memory.number }
+        let written = memory.pending_write.map_or(0, |writing| writing.record);
+        Client {
+            durable: memory,
+            pending_read: None,
+            last_read_record: 0,
+            last_written_record: written,
+            last_read_result: None,
+            draw_position: memory.last_number,
+        }
     }
 
     /// Returns whether the client is waiting for the answer to a read.
@@ -104,43 +116,50 @@ impl Client {
     }
 
     /// Returns the record of the latest read.
-    pub(super) fn reading(&self) -> u8 {
-        self.reading
+    pub(super) fn last_read_record(&self) -> u8 {
+        self.last_read_record
     }
 
     /// Returns the record of the latest write.
-    pub(super) fn writing(&self) -> u8 {
-        self.written
+    pub(super) fn last_written_record(&self) -> u8 {
+        self.last_written_record
     }
 
     /// Returns the result of the last answered read: the record, and its value unless it was lost.
+    pub fn last_read_result(&self) -> Option<(u8, Option<u64>)> {
+        self.last_read_result
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `last_read_result`")]
     pub fn got(&self) -> Option<(u8, Option<u64>)> {
-        self.got
+        self.last_read_result()
     }
 
     /// Handles a timer by sending a read, a new write or a retry.
-    pub fn on_timer<P: RecordProtocol>(&mut self, wait: Wait, cx: &mut Cx<'_, P>) {
-        let pace = P::pace(cx.config());
-        match wait {
-            Wait::Read => {
-                cx.set_timer(Wait::Read.into(), exactly(pace.read));
-                let record = 1 + cx.pick_for_users(&mut self.draws, pace.records.into()) as u8;
+    pub fn on_timer<P: RecordProtocol>(&mut self, timer: ClientTimer, cx: &mut Cx<'_, P>) {
+        let settings = P::pace(cx.config());
+        match timer {
+            ClientTimer::Read => {
+                cx.set_timer(ClientTimer::Read.into(), exactly(settings.read));
+                let record =
+                    1 + cx.pick_for_users(&mut self.draw_position, settings.records.into()) as u8;
                 self.read(record, cx);
             }
-            Wait::Write => {
-                cx.set_timer(Wait::Write.into(), exactly(pace.write));
-                if self.memory.writing.is_some() {
+            ClientTimer::Write => {
+                cx.set_timer(ClientTimer::Write.into(), exactly(settings.write));
+                if self.durable.pending_write.is_some() {
                     let because = || "the last write has not been answered yet".into();
                     return cx.fire(RecordRule::OneWriteAtATime.into(), because);
                 }
-                let value = match pace.greatest {
-                    u64::MAX => cx.pick_for_users(&mut self.draws, u64::MAX),
-                    greatest => cx.pick_for_users(&mut self.draws, greatest + 1),
+                let value = match settings.greatest {
+                    u64::MAX => cx.pick_for_users(&mut self.draw_position, u64::MAX),
+                    greatest => cx.pick_for_users(&mut self.draw_position, greatest + 1),
                 };
-                self.write(self.written % pace.records + 1, value, cx);
+                self.write(self.last_written_record % settings.records + 1, value, cx);
             }
-            Wait::Answer => {
-                let waited = pace.patience;
+            ClientTimer::Answer => {
+                let waited = settings.patience;
                 cx.fire(RecordRule::WriteAgain.into(), || format!("no answer came for {waited}"));
                 self.send_write(cx);
             }
@@ -149,7 +168,7 @@ impl Client {
 
     /// Sends a request that the learner has entered, if its record and value are in range.
     pub fn on_command<P: RecordProtocol>(&mut self, request: Request, cx: &mut Cx<'_, P>) {
-        let Pace { records, greatest, .. } = P::pace(cx.config());
+        let ClientSettings { records, greatest, .. } = P::pace(cx.config());
         match request {
             Request::Read { record, .. } if (1..=records).contains(&record) => {
                 self.read(record, cx)
@@ -168,23 +187,23 @@ impl Client {
     }
 
     fn next_number(&mut self) -> Number {
-        self.memory.number += 1;
-        self.memory.number
+        self.durable.last_number += 1;
+        self.durable.last_number
     }
 
     fn read<P: RecordProtocol>(&mut self, record: u8, cx: &mut Cx<'_, P>) {
         let number = self.next_number();
-        (self.pending_read, self.reading) = (Some(number), record);
-        cx.save(self.memory.into());
+        (self.pending_read, self.last_read_record) = (Some(number), record);
+        cx.save(self.durable.into());
         cx.fire(RecordRule::ReadRecord.into(), || format!("it needs the value of record {record}"));
         cx.send(P::pace(cx.config()).keeper, Request::Read { record, number }.into());
     }
 
     fn write<P: RecordProtocol>(&mut self, record: u8, value: u64, cx: &mut Cx<'_, P>) {
         let number = self.next_number();
-        self.memory.writing = Some(Writing { record, number, value });
-        self.written = record;
-        cx.save(self.memory.into());
+        self.durable.pending_write = Some(PendingWrite { record, number, value });
+        self.last_written_record = record;
+        cx.save(self.durable.into());
         cx.fire(RecordRule::WriteRecord.into(), || {
             format!("record {record} gets the new value {value}")
         });
@@ -192,38 +211,40 @@ impl Client {
     }
 
     fn send_write<P: RecordProtocol>(&self, cx: &mut Cx<'_, P>) {
-        let Some(Writing { record, number, value }) = self.memory.writing else { return };
-        let pace = P::pace(cx.config());
-        cx.send(pace.keeper, Request::Write { record, number, value }.into());
-        cx.set_timer(Wait::Answer.into(), exactly(pace.patience));
+        let Some(PendingWrite { record, number, value }) = self.durable.pending_write else {
+            return;
+        };
+        let settings = P::pace(cx.config());
+        cx.send(settings.keeper, Request::Write { record, number, value }.into());
+        cx.set_timer(ClientTimer::Answer.into(), exactly(settings.patience));
     }
 
     /// Handles an answer from the server. Answers to earlier requests are ignored.
     pub fn on_answer<P: RecordProtocol>(&mut self, answer: Answer, cx: &mut Cx<'_, P>) {
-        let keeper = P::pace(cx.config()).keeper;
-        let writes = self.memory.writing.map(|writing| writing.number);
+        let server = P::pace(cx.config()).keeper;
+        let writes = self.durable.pending_write.map(|writing| writing.number);
         match answer {
             Answer::Written { record, number } if writes == Some(number) => {
-                self.memory.writing = None;
-                cx.save(self.memory.into());
-                cx.cancel_timer(Wait::Answer.into());
+                self.durable.pending_write = None;
+                cx.save(self.durable.into());
+                cx.cancel_timer(ClientTimer::Answer.into());
                 cx.fire(RecordRule::HearWritten.into(), || {
                     format!("the write of record {record} is confirmed")
                 });
             }
             Answer::Value { record, number, value } if self.pending_read == Some(number) => {
-                (self.pending_read, self.got) = (None, Some((record, Some(value))));
+                (self.pending_read, self.last_read_result) = (None, Some((record, Some(value))));
                 cx.fire(RecordRule::HearValue.into(), || {
                     format!("record {record} is {value} according to the answer")
                 });
-                cx.trust(keeper);
+                cx.trust(server);
             }
             Answer::Lost { record, number } if self.pending_read == Some(number) => {
-                (self.pending_read, self.got) = (None, Some((record, None)));
+                (self.pending_read, self.last_read_result) = (None, Some((record, None)));
                 cx.fire(RecordRule::HearLost.into(), || {
                     format!("the value of record {record} is lost")
                 });
-                cx.suspect(keeper);
+                cx.suspect(server);
             }
             Answer::Written { number, .. }
             | Answer::Value { number, .. }

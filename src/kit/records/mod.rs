@@ -9,7 +9,7 @@ mod message;
 mod requests;
 mod truth;
 
-pub use client::{Client, Memory, Pace, RecordProtocol, Wait};
+pub use client::{Client, ClientSettings, ClientTimer, Memory, RecordProtocol};
 pub use message::{Answer, Number, Request, parse_request};
 pub use truth::Truth;
 

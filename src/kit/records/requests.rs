@@ -32,16 +32,17 @@ impl Truth {
         for rule in world.fired() {
             let is = |other: RecordRule| rule == other.into();
             if is(RecordRule::ReadRecord) {
-                log.send(request(READ_ID, client.reading()));
+                log.send(request(READ_ID, client.last_read_record()));
             } else if is(RecordRule::WriteRecord) {
-                log.send(request(WRITE_ID, client.writing()));
+                log.send(request(WRITE_ID, client.last_written_record()));
             } else if is(RecordRule::HearWritten) {
                 log.answer(WRITE_ID, Outcome::Correct);
             } else if is(RecordRule::HearLost) {
                 log.answer(READ_ID, Outcome::Refused);
             } else if is(RecordRule::HearValue) {
-                let is_wrong =
-                    client.got().is_some_and(|(record, value)| self.was_wrong(record, value));
+                let is_wrong = client
+                    .last_read_result()
+                    .is_some_and(|(record, value)| self.was_wrong(record, value));
                 log.answer(READ_ID, if is_wrong { Outcome::Wrong } else { Outcome::Correct });
             }
         }

@@ -7,9 +7,9 @@ use faultline_sim::{Service, Span, Time};
 pub struct Truth {
     records: Vec<KnownRecord>,
     /// Number of wrong values that were returned as correct.
-    misled: u64,
+    wrong_answers: u64,
     /// Since when the client has been waiting for the answer to a read.
-    silent_since: Option<Time>,
+    waiting_since: Option<Time>,
 }
 
 #[derive(Clone, Debug)]
@@ -17,7 +17,7 @@ struct KnownRecord {
     /// The acceptable values: one, or two while a write is in progress.
     values: Vec<u64>,
     /// Whether the last read of the record returned the correct value.
-    served: bool,
+    last_read_correct: bool,
     /// The value that the last read returned, if it was wrong.
     wrong_value: Option<u64>,
 }
@@ -25,22 +25,22 @@ struct KnownRecord {
 impl Truth {
     /// Creates this many records, each with the value 0.
     pub fn new(records: usize) -> Truth {
-        let record = KnownRecord { values: vec![0], served: true, wrong_value: None };
-        Truth { records: vec![record; records], misled: 0, silent_since: None }
+        let record = KnownRecord { values: vec![0], last_read_correct: true, wrong_value: None };
+        Truth { records: vec![record; records], wrong_answers: 0, waiting_since: None }
     }
 
-    fn known(&mut self, record: u8) -> &mut KnownRecord {
+    fn record_mut(&mut self, record: u8) -> &mut KnownRecord {
         &mut self.records[usize::from(record) - 1]
     }
 
     /// Records the start of a write. Until it completes, both the old and the new value are correct.
     pub fn writes(&mut self, record: u8, value: u64) {
-        self.known(record).values.push(value);
+        self.record_mut(record).values.push(value);
     }
 
     /// Records the completion of a write.
     pub fn wrote(&mut self, record: u8, value: u64) {
-        self.known(record).values = vec![value];
+        self.record_mut(record).values = vec![value];
     }
 
     /// Returns a record's correct value, or `None` while a write is in progress.
@@ -53,11 +53,11 @@ impl Truth {
 
     /// Records the answer to a read, where `None` means that the record is lost. Returns false if the value is wrong.
     pub fn answered(&mut self, record: u8, value: Option<u64>) -> bool {
-        let known = self.known(record);
+        let known = self.record_mut(record);
         let right = value.is_none_or(|value| known.values.contains(&value));
-        known.served = right && value.is_some();
+        known.last_read_correct = right && value.is_some();
         known.wrong_value = value.filter(|_| !right);
-        self.misled += u64::from(!right);
+        self.wrong_answers += u64::from(!right);
         right
     }
 
@@ -72,20 +72,27 @@ impl Truth {
     }
 
     /// Returns the number of wrong values that were returned as correct.
+    pub fn wrong_answers(&self) -> u64 {
+        self.wrong_answers
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `wrong_answers`")]
     pub fn misled(&self) -> u64 {
-        self.misled
+        self.wrong_answers()
     }
 
     /// Records, after a step of the client, whether it is waiting for the answer to a read.
     pub fn client_waits(&mut self, waits: bool, now: Time) {
-        self.silent_since = waits.then(|| self.silent_since.unwrap_or(now));
+        self.waiting_since = waits.then(|| self.waiting_since.unwrap_or(now));
     }
 
     /// Returns how many records were not read correctly the last time. Verdicts use [`Truth::record`] instead.
     pub fn service(&self, now: Time, patience: Span) -> Service {
         let total = self.records.len() as u32;
-        let silent = self.silent_since.is_some_and(|since| now.since(since) > patience);
-        let unserved = self.records.iter().filter(|record| !record.served).count() as u32;
+        let silent = self.waiting_since.is_some_and(|since| now.since(since) > patience);
+        let unserved =
+            self.records.iter().filter(|record| !record.last_read_correct).count() as u32;
         let failing = if silent { total } else { unserved };
         Service { users: "records", failing, total, failed: failing > 0 }
     }

@@ -11,7 +11,7 @@ use faultline_sim::*;
 /// Every node periodically pings all others, and answers each ping. A node that does not answer in time is suspected.
 #[derive(Clone, Debug)]
 struct Ping {
-    heard: u64,
+    received: u64,
     restarts: u64,
 }
 
@@ -103,11 +103,11 @@ impl Protocol for Ping {
         cx.save(durable + 1);
         cx.set_timer(Timer::Ping, INTERVAL..Span(INTERVAL.0 + 10_000));
         cx.set_timer(Timer::Silence, exactly(SUSPECT_AFTER));
-        Ping { heard: 0, restarts: durable }
+        Ping { received: 0, restarts: durable }
     }
 
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Ping>) {
-        self.heard += 1;
+        self.received += 1;
         cx.trust(from);
         cx.set_timer(Timer::Silence, exactly(SUSPECT_AFTER));
         if let Msg::Ping(n) = msg {
@@ -137,7 +137,7 @@ impl Protocol for Ping {
     }
 
     fn on_fault(&mut self, _: Forget, _: &mut Cx<'_, Ping>) {
-        self.heard = 0;
+        self.received = 0;
     }
 
     fn view(&self) -> NodeView {
@@ -145,7 +145,7 @@ impl Protocol for Ping {
             role: "node",
             look: Look::Follower,
             badge: "heard",
-            fields: vec![Field::new("heard", self.heard), Field::new("restarts", self.restarts)],
+            fields: vec![Field::new("heard", self.received), Field::new("restarts", self.restarts)],
         }
     }
 
@@ -196,10 +196,10 @@ impl Spec<Ping> for PingSpec {
 
 const N1: NodeId = NodeId::server(1);
 const N2: NodeId = NodeId::server(2);
-const TEN_MS: LinkSettings = LinkSettings::reliable(Latency::Constant(Span::from_ms(10)));
+const TEN_MS_LINK: LinkSettings = LinkSettings::reliable(Latency::Constant(Span::from_ms(10)));
 
 fn two_nodes(seed: u64) -> Running<Ping, PingSpec> {
-    Running::new(World::new(seed, Roster::new(&[('n', 2)]), 0, TEN_MS))
+    Running::new(World::new(seed, Roster::new(&[('n', 2)]), 0, TEN_MS_LINK))
 }
 
 /// Runs until `ms` milliseconds and returns the steps.
@@ -218,11 +218,11 @@ fn stages(run: &Running<Ping, PingSpec>) -> Vec<Vec<FaultStage>> {
     run.faults().iter().map(history).collect()
 }
 
-/// Asserts that the input is refused with a reason that contains `says`, and that nothing changes.
-fn assert_refused(run: &mut Running<Ping, PingSpec>, input: Input, says: &str) {
+/// Asserts that the input is refused with a reason that contains `reason`, and that nothing changes.
+fn assert_refused(run: &mut Running<Ping, PingSpec>, input: Input, reason: &str) {
     let before = (run.scene(), run.digest(), run.next_at());
-    let error = run.apply(&input).expect_err(says);
-    assert!(error.0.contains(says), "{error}");
+    let error = run.apply(&input).expect_err(reason);
+    assert!(error.0.contains(reason), "{error}");
     assert_eq!((run.scene(), run.digest(), run.next_at()), before);
 }
 
@@ -315,7 +315,7 @@ fn events_for_a_paused_node_wait_in_order_and_none_is_lost() {
     let held = steps.iter().filter(|step| matches!(step.cause, Cause::Held(_))).count();
     assert!(held >= 4, "{held}");
     assert_eq!(run.scene().nodes[0].waiting, held as u64);
-    let heard = run.world().node(N1).unwrap().heard;
+    let heard = run.world().node(N1).unwrap().received;
     run.apply(&Input::Resume(N1)).unwrap();
     let at_once = run_to(&mut run, 450);
     // The silence timer was waiting too, but an earlier waiting message has reset it.
@@ -324,7 +324,7 @@ fn events_for_a_paused_node_wait_in_order_and_none_is_lost() {
     let messages = steps.iter().filter(message).count();
     assert_eq!(at_once.iter().filter(delivery).count(), messages);
     assert!(at_once.iter().all(|step| step.node == Some(N1)));
-    assert!(run.world().node(N1).unwrap().heard > heard);
+    assert!(run.world().node(N1).unwrap().received > heard);
     assert_eq!(run.scene().nodes[0].waiting, 0);
 }
 
@@ -347,17 +347,17 @@ fn a_cut_is_one_way() {
     run_to(&mut run, 50);
     run.apply(&Input::Cut(N1, N2)).unwrap();
     run_to(&mut run, 1_000);
-    assert_eq!(run.world().node(N2).unwrap().heard, 0);
-    assert!(run.world().node(N1).unwrap().heard > 5);
+    assert_eq!(run.world().node(N2).unwrap().received, 0);
+    assert!(run.world().node(N1).unwrap().received > 5);
     run.apply(&Input::Heal(N1, N2)).unwrap();
     run_to(&mut run, 1_200);
-    assert!(run.world().node(N2).unwrap().heard > 0);
+    assert!(run.world().node(N2).unwrap().received > 0);
 }
 
 #[test]
 fn a_partition_cuts_between_groups_and_heals_within_them() {
     let mut run: Running<Ping, PingSpec> =
-        Running::new(World::new(1, Roster::new(&[('n', 4)]), 0, TEN_MS));
+        Running::new(World::new(1, Roster::new(&[('n', 4)]), 0, TEN_MS_LINK));
     let nodes: Vec<NodeId> = (1..=4).map(NodeId::server).collect();
     let cuts = |run: &Running<Ping, PingSpec>| {
         run.scene().links.iter().filter(|link| link.cut).map(|l| (l.from, l.to)).collect::<Vec<_>>()
@@ -407,7 +407,7 @@ fn messages_can_be_dropped_copied_delayed_hurried_and_damaged() {
 
 #[test]
 fn a_lossy_link_loses_the_configured_fraction() {
-    let mut lossy = TEN_MS;
+    let mut lossy = TEN_MS_LINK;
     lossy.set("loss=50%").unwrap();
     lossy.set("latency=5ms..15ms").unwrap();
     let play = |settings: Option<LinkSettings>| {
@@ -426,7 +426,7 @@ fn a_lossy_link_loses_the_configured_fraction() {
 }
 
 #[test]
-fn a_skewed_clock_makes_timers_come_early() {
+fn a_fast_clock_makes_timers_fire_early() {
     let mut run = two_nodes(1);
     run.apply(&Input::Skew(N1, 500_000)).unwrap();
     let pings = |steps: &[Step], node| {
@@ -440,7 +440,7 @@ fn a_skewed_clock_makes_timers_come_early() {
 }
 
 #[test]
-fn a_slow_node_takes_its_time_and_events_wait_for_it() {
+fn a_slow_node_delays_its_replies_and_queues_its_events() {
     let mut run = two_nodes(1);
     run.apply(&Input::Slow(N1, Span::from_ms(40))).unwrap();
     let steps = run_to(&mut run, 5_000);
@@ -531,7 +531,7 @@ fn invalid_inputs_are_refused_and_change_nothing() {
     assert_refused(&mut run, Input::Slow(N1, Span::ZERO), "already");
     assert_refused(&mut run, Input::Slow(N1, long), "too long");
     assert_refused(&mut run, Input::Skew(N1, 600_000), "at most");
-    assert_refused(&mut run, Input::Link(N1, N2, TEN_MS), "already has these settings");
+    assert_refused(&mut run, Input::Link(N1, N2, TEN_MS_LINK), "already has these settings");
     assert_refused(&mut run, Input::Set("m".into(), 1), "no `m`");
     run.apply(&Input::Crash(N1)).unwrap();
     assert_refused(&mut run, Input::Crash(N1), "down already");
@@ -558,7 +558,7 @@ fn a_crash_goes_through_all_stages_in_order() {
 #[test]
 fn an_unnoticed_cut_is_latent_and_a_tolerated_cut_is_masked() {
     let mut run: Running<Ping, PingSpec> =
-        Running::new(World::new(1, Roster::new(&[('n', 2), ('c', 1)]), 0, TEN_MS));
+        Running::new(World::new(1, Roster::new(&[('n', 2), ('c', 1)]), 0, TEN_MS_LINK));
     run_to(&mut run, 50);
     run.apply(&Input::Cut(NodeId::client(1), N1)).unwrap();
     run_to(&mut run, 2_000);
@@ -589,7 +589,7 @@ fn an_error_is_not_blamed_on_a_fault_that_was_tolerated() {
 fn suspecting_a_node_that_is_up_and_reachable_is_a_false_alarm() {
     let mut run = two_nodes(1);
     run_to(&mut run, 50);
-    let mut slow = TEN_MS;
+    let mut slow = TEN_MS_LINK;
     slow.set("latency=600ms").unwrap();
     run.apply(&Input::Link(N1, N2, slow)).unwrap();
     run.apply(&Input::Link(N2, N1, slow)).unwrap();
@@ -639,7 +639,7 @@ fn a_lost_or_held_message_blames_the_responsible_fault() {
     blamed(Input::Cut(N1, N2));
     blamed(Input::Crash(N2));
     blamed(Input::Pause(N2));
-    let mut lossy = TEN_MS;
+    let mut lossy = TEN_MS_LINK;
     lossy.set("loss=100%").unwrap();
     blamed(Input::Link(N1, N2, lossy));
 }
@@ -649,7 +649,7 @@ fn a_lost_or_held_message_blames_the_responsible_fault() {
 fn both_copies_of_a_message_that_is_lost_at_a_cut_blame_the_cut() {
     let mut run = two_nodes(1);
     run_to(&mut run, 300);
-    let mut doubling = TEN_MS;
+    let mut doubling = TEN_MS_LINK;
     doubling.set("duplication=100%").unwrap();
     run.apply(&Input::Cut(N1, N2)).unwrap();
     let cut = run.apply(&Input::Link(N1, N2, doubling)).unwrap().index - 1;
@@ -739,10 +739,10 @@ fn skewing_a_paused_node_does_not_duplicate_its_waiting_timers() {
 fn restoring_the_default_link_settings_is_not_a_fault() {
     let mut run = two_nodes(1);
     run_to(&mut run, 300);
-    let mut lossy = TEN_MS;
+    let mut lossy = TEN_MS_LINK;
     lossy.set("loss=100%").unwrap();
     run.apply(&Input::Link(N1, N2, lossy)).unwrap();
-    run.apply(&Input::Link(N1, N2, TEN_MS)).unwrap();
+    run.apply(&Input::Link(N1, N2, TEN_MS_LINK)).unwrap();
     assert_eq!(run.faults().len(), 1);
     assert!(!run.faults()[0].present);
 }
@@ -774,7 +774,7 @@ fn a_long_flapping_fault_keeps_its_first_and_latest_stages() {
     let mut run = two_nodes(1);
     run_to(&mut run, 300);
     // A link that loses almost everything causes one false alarm after another.
-    let mut deaf = TEN_MS;
+    let mut deaf = TEN_MS_LINK;
     deaf.set("loss=90%").unwrap();
     run.apply(&Input::Link(N1, N2, deaf)).unwrap();
     run_to(&mut run, 250_000);

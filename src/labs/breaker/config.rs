@@ -112,8 +112,8 @@ impl Config {
     pub fn retries(&self) -> Retries {
         Retries {
             attempts: self.attempts,
-            wait: self.retry_after,
-            rejected: self.retry_rejected,
+            delay: self.retry_after,
+            retry_rejected: self.retry_rejected,
             outermost: self.outermost,
         }
     }

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use faultline_kit::breaker::{Admission, Breaker, Decision, Result, State, Ticket};
+use faultline_kit::breaker::{Admission, Breaker, CallOutcome, Decision, State, Ticket};
 use faultline_kit::path::{
     self, AfterCall, CallId, CallResult, Job, Key, Mechanism, Outcome, PathCx, Rule as PathRule,
     Step, Timer,
@@ -12,7 +12,7 @@ use faultline_sim::{Field, NodeId, Span, Time, exactly};
 
 use super::config::Config;
 use super::message::{Command, Fault};
-use super::printed::{Printed, StateKind, WallTime};
+use super::printed::{PrintedBreaker, StateKind, WallTime};
 use super::retries::RetryState;
 use super::rules::Rule;
 use super::variants::Flaw;
@@ -25,32 +25,32 @@ const OUTCOMES_SHOWN: usize = 20;
 #[derive(Clone, Debug)]
 pub struct Guard {
     pub me: NodeId,
-    pub gate: Gate,
+    pub breaker: BreakerImpl,
     /// When the breaker last changed its state, and why.
     pub last_change: (Time, ChangeReason),
     /// Number of calls that the breaker has rejected.
-    pub refused: u64,
+    pub rejected_calls: u64,
     /// Duration of the last failed or slow call. Each rejected call is assumed to save this much time.
     last_bad_duration: Span,
     /// Estimated total time that callers would have waited for the rejected calls.
-    pub saved: Span,
+    pub time_saved: Span,
     /// Total time that callers have waited for failed or slow calls.
-    pub waited: Span,
+    pub time_waited: Span,
     /// Outcomes of the most recent calls, oldest first.
-    pub recent: VecDeque<Passage>,
+    pub recent_outcomes: VecDeque<Passage>,
     /// Number of services in the chain.
     layers: u8,
 }
 
 #[derive(Clone, Debug)]
-pub enum Gate {
+pub enum BreakerImpl {
     /// No breaker: the node is the client or a service, or the breaker is switched off.
     None,
     Corrected(Breaker),
     Printed {
-        breaker: Printed,
+        breaker: PrintedBreaker,
         /// How far the wall clock has been set back.
-        back: Span,
+        clock_set_back: Span,
         /// Time of the last failure, on the monotonic clock. The printed code tracks neither this nor `probes`, the
         /// number of half-open calls in flight; narration and invariants need them.
         failed_at: Time,
@@ -71,11 +71,11 @@ pub enum ChangeReason {
 #[derive(Clone, Copy, Debug)]
 pub struct CallTicket {
     ticket: Ticket,
-    probe: bool,
+    is_probe: bool,
 }
 
 pub(super) const UNGUARDED: CallTicket =
-    CallTicket { ticket: Ticket { generation: 0 }, probe: false };
+    CallTicket { ticket: Ticket { generation: 0 }, is_probe: false };
 
 /// The only gateway.
 pub const GATEWAY: NodeId = NodeId::new('g', 1);
@@ -91,24 +91,24 @@ impl Mechanism for Guard {
 
     fn new(me: NodeId, config: &Config, now: Time) -> Guard {
         let gate = match (me == GATEWAY && config.on, config.is_printed()) {
-            (false, _) => Gate::None,
-            (true, false) => Gate::Corrected(Breaker::new(&config.settings())),
-            (true, true) => Gate::Printed {
-                breaker: Printed::new(),
-                back: Span::ZERO,
+            (false, _) => BreakerImpl::None,
+            (true, false) => BreakerImpl::Corrected(Breaker::new(&config.settings())),
+            (true, true) => BreakerImpl::Printed {
+                breaker: PrintedBreaker::new(),
+                clock_set_back: Span::ZERO,
                 failed_at: now,
                 probes: 0,
             },
         };
         Guard {
             me,
-            gate,
+            breaker: gate,
             last_change: (now, ChangeReason::Start),
-            refused: 0,
+            rejected_calls: 0,
             last_bad_duration: Span::ZERO,
-            saved: Span::ZERO,
-            waited: Span::ZERO,
-            recent: VecDeque::new(),
+            time_saved: Span::ZERO,
+            time_waited: Span::ZERO,
+            recent_outcomes: VecDeque::new(),
             layers: config.layers,
         }
     }
@@ -125,30 +125,30 @@ impl Mechanism for Guard {
     fn after(
         &mut self,
         job: &mut Job<RetryState>,
-        over: CallResult<CallTicket>,
+        call_result: CallResult<CallTicket>,
         cx: PathCx<Self>,
     ) -> AfterCall {
-        if !over.outcome.is_good() || over.took > cx.config().settings().slow_after {
-            self.last_bad_duration = over.took;
-            self.waited += over.took;
+        if !call_result.outcome.is_good() || call_result.took > cx.config().settings().slow_after {
+            self.last_bad_duration = call_result.took;
+            self.time_waited += call_result.took;
         }
         if self.me == GATEWAY {
-            let good = over.outcome.is_good();
+            let good = call_result.outcome.is_good();
             self.record_outcome(if good { Passage::Succeeded } else { Passage::Failed });
         }
-        if let Gate::Printed { .. } = &self.gate {
-            self.record_printed(job, &over, cx);
+        if let BreakerImpl::Printed { .. } = &self.breaker {
+            self.record_printed(job, &call_result, cx);
         } else if self.me == GATEWAY {
-            return self.after_attempt(job, over, cx);
+            return self.after_attempt(job, call_result, cx);
         }
-        AfterCall::Answer(path::forwarded_outcome(self.me, over.outcome))
+        AfterCall::Answer(path::forwarded_outcome(self.me, call_result.outcome))
     }
 
     fn wake(&mut self, _: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
         let (now, settings) = (cx.now(), cx.config().settings());
-        let Gate::Corrected(breaker) = &mut self.gate else { return Vec::new() };
+        let BreakerImpl::Corrected(breaker) = &mut self.breaker else { return Vec::new() };
         if breaker.try_half_open(now, &settings) {
-            self.half_open(now, "by a timer", cx);
+            self.report_half_open(now, "by a timer", cx);
         } else if let State::Open { since, wait } = breaker.state {
             // The user fired the timer early, so set it again for the rest of the wait.
             cx.set_timer(Timer::Own, exactly((since + wait).since(now) + Span(1)));
@@ -169,17 +169,17 @@ impl Mechanism for Guard {
     fn fault(&mut self, fault: Fault, cx: PathCx<Self>) {
         let Fault::ClockBack(by) = fault;
         fire(cx, Rule::SetClockBack, || format!("it is set back by {by}"));
-        if let Gate::Printed { back, .. } = &mut self.gate {
+        if let BreakerImpl::Printed { clock_set_back: back, .. } = &mut self.breaker {
             *back += by;
         }
     }
 
     fn accepts_command(me: NodeId, Command::Cancel: &Command) -> std::result::Result<(), String> {
-        has_breaker(me)
+        require_breaker(me)
     }
 
     fn accepts_fault(me: NodeId, Fault::ClockBack(_): &Fault) -> std::result::Result<(), String> {
-        has_breaker(me)
+        require_breaker(me)
     }
 
     fn calls(&self) -> Option<Vec<NodeId>> {
@@ -191,7 +191,7 @@ impl Mechanism for Guard {
     }
 }
 
-fn has_breaker(me: NodeId) -> std::result::Result<(), String> {
+fn require_breaker(me: NodeId) -> std::result::Result<(), String> {
     match me == GATEWAY {
         true => Ok(()),
         false => Err(format!("{me} has no breaker; only {GATEWAY} has one")),
@@ -209,14 +209,14 @@ pub(super) fn fire(cx: PathCx<Guard>, rule: Rule, because: impl FnOnce() -> Stri
 impl Guard {
     /// Returns the breaker's state, or `None` if this node has no breaker.
     pub fn state_kind(&self) -> Option<StateKind> {
-        match &self.gate {
-            Gate::None => None,
-            Gate::Corrected(breaker) => Some(match breaker.state {
+        match &self.breaker {
+            BreakerImpl::None => None,
+            BreakerImpl::Corrected(breaker) => Some(match breaker.state {
                 State::Closed => StateKind::Closed,
                 State::Open { .. } => StateKind::Open,
                 State::HalfOpen(_) => StateKind::HalfOpen,
             }),
-            Gate::Printed { breaker, .. } => Some(breaker.state),
+            BreakerImpl::Printed { breaker, .. } => Some(breaker.state),
         }
     }
 
@@ -232,17 +232,17 @@ impl Guard {
 
     /// Decides whether the gateway may call the service now.
     fn check_breaker(&mut self, job: &mut Job<RetryState>, cx: PathCx<Self>) -> Step<CallTicket> {
-        if let Some(step) = self.attempt(job, cx) {
+        if let Some(step) = self.start_attempt(job, cx) {
             return step;
         }
         let timeout = cx.config().call_timeout;
-        match &self.gate {
-            Gate::None => {
+        match &self.breaker {
+            BreakerImpl::None => {
                 fire(cx, Rule::NoBreaker, || format!("there is no breaker in front of {SERVICE}"));
                 call(SERVICE, Some(timeout), UNGUARDED)
             }
-            Gate::Corrected(_) => self.admit(job, cx),
-            Gate::Printed { .. } => self.admit_printed(cx),
+            BreakerImpl::Corrected(_) => self.admit(job, cx),
+            BreakerImpl::Printed { .. } => self.admit_printed(cx),
         }
     }
 
@@ -250,7 +250,9 @@ impl Guard {
 
     fn admit(&mut self, job: &mut Job<RetryState>, cx: PathCx<Self>) -> Step<CallTicket> {
         let (now, settings, key) = (cx.now(), cx.config().settings(), job.key);
-        let Gate::Corrected(breaker) = &mut self.gate else { return Step::Answer(Outcome::Failed) };
+        let BreakerImpl::Corrected(breaker) = &mut self.breaker else {
+            return Step::Answer(Outcome::Failed);
+        };
         let was_open = matches!(breaker.state, State::Open { .. });
         let admission = breaker.admit(now, &settings);
         let admission = mutations::mutate_admission(cx.config().flaw, breaker, admission);
@@ -259,80 +261,84 @@ impl Guard {
             State::Closed | State::Open { .. } => None,
         };
         if was_open && probes.is_some() {
-            self.half_open(now, "by the next call", cx);
+            self.report_half_open(now, "by the next call", cx);
         }
         match (admission, probes) {
             (Admission::Admitted(ticket), None) => {
                 fire(cx, Rule::AdmitClosed, || "the breaker is closed".to_string());
-                self.admitted(job, CallTicket { ticket, probe: false }, cx)
+                self.on_admitted(job, CallTicket { ticket, is_probe: false }, cx)
             }
             (Admission::Admitted(ticket), Some(probes)) => {
-                let beyond = probes.in_flight + probes.judged > probes.all;
+                let beyond = probes.in_flight + probes.completed > probes.permits;
                 let rule = if beyond { Rule::ProbesUnbounded } else { Rule::AdmitProbe };
                 fire(cx, rule, || {
-                    format!("{key} took a permit, and {} of {} are left", probes.free, probes.all)
+                    format!(
+                        "{key} took a permit, and {} of {} are left",
+                        probes.free, probes.permits
+                    )
                 });
-                self.admitted(job, CallTicket { ticket, probe: true }, cx)
+                self.on_admitted(job, CallTicket { ticket, is_probe: true }, cx)
             }
             (Admission::Open(left), _) => {
                 fire(cx, Rule::RefuseOpen, || format!("it stays open for another {left}"));
-                self.rejected(job, cx)
+                self.on_rejected(job, cx)
             }
             (Admission::NoPermit, _) => {
-                let permits = probes.map_or(0, |probes| probes.all);
+                let permits = probes.map_or(0, |probes| probes.permits);
                 fire(cx, Rule::RefuseNoPermit, || format!("0 of {permits} permits are free"));
-                self.rejected(job, cx)
+                self.on_rejected(job, cx)
             }
         }
     }
 
     pub(super) fn record_outcome(&mut self, passage: Passage) {
-        if self.recent.len() == OUTCOMES_SHOWN {
-            self.recent.pop_front();
+        if self.recent_outcomes.len() == OUTCOMES_SHOWN {
+            self.recent_outcomes.pop_front();
         }
-        self.recent.push_back(passage);
+        self.recent_outcomes.push_back(passage);
     }
 
     pub(super) fn refuse(&mut self) -> Step<CallTicket> {
         self.record_outcome(Passage::Refused);
-        self.refused += 1;
-        self.saved += self.last_bad_duration;
+        self.rejected_calls += 1;
+        self.time_saved += self.last_bad_duration;
         Step::Answer(Outcome::Refused)
     }
 
-    fn half_open(&mut self, now: Time, how: &'static str, cx: PathCx<Self>) {
+    fn report_half_open(&mut self, now: Time, trigger: &'static str, cx: PathCx<Self>) {
         self.last_change = (now, ChangeReason::WaitOver);
         let permits = cx.config().settings().permits;
         fire(cx, Rule::HalfOpen, || {
-            format!("the wait is over, noticed {how}, and {permits} calls may test the service")
+            format!("the wait is over, noticed {trigger}, and {permits} calls may test the service")
         });
     }
 
-    pub(super) fn record(
+    pub(super) fn record_result(
         &mut self,
         job: &Job<RetryState>,
-        over: &CallResult<CallTicket>,
+        call_result: &CallResult<CallTicket>,
         cx: PathCx<Self>,
     ) {
         let (now, settings) = (cx.now(), cx.config().settings());
-        let Gate::Corrected(breaker) = &mut self.gate else { return };
-        let result = match over.outcome {
-            Outcome::Ok | Outcome::Degraded => Result::Success,
+        let BreakerImpl::Corrected(breaker) = &mut self.breaker else { return };
+        let result = match call_result.outcome {
+            Outcome::Ok | Outcome::Degraded => CallOutcome::Success,
             Outcome::Invalid if cx.config().has(Flaw::CallersErrorsCount) => {
                 fire(cx, Rule::CallersErrorsCount, || {
                     format!("{} was invalid, and still counts", job.key)
                 });
-                Result::Failure
+                CallOutcome::Failure
             }
-            Outcome::Invalid | Outcome::Cancelled => Result::Ignored,
+            Outcome::Invalid | Outcome::Cancelled => CallOutcome::Ignored,
             Outcome::Failed
             | Outcome::Refused
             | Outcome::Expired
             | Outcome::Conflict
-            | Outcome::TimedOut => Result::Failure,
+            | Outcome::TimedOut => CallOutcome::Failure,
         };
         let before = breaker.state;
-        let decision = breaker.record(now, over.ticket.ticket, result, over.took, &settings);
+        let decision =
+            breaker.record(now, call_result.ticket.ticket, result, call_result.took, &settings);
         let decision = mutations::mutate_decision(
             cx.config().flaw,
             breaker,
@@ -341,28 +347,29 @@ impl Guard {
             &settings,
         );
         let after = breaker.state;
-        let (took, ended, key) = (over.took, over.outcome.ended(), job.key);
+        let (took, ended, key) = (call_result.took, call_result.outcome.ended(), job.key);
         let slow = took > settings.slow_after;
         let counted = match result {
-            Result::Failure => Rule::RecordFailure,
-            Result::Success if slow => Rule::RecordSlow,
-            Result::Success | Result::Ignored => Rule::RecordSuccess,
+            CallOutcome::Failure => Rule::RecordFailure,
+            CallOutcome::Success if slow => Rule::RecordSlow,
+            CallOutcome::Success | CallOutcome::Ignored => Rule::RecordSuccess,
         };
         match decision {
             Decision::Stale => self.on_stale_result(before, after, (key, ended), cx),
             Decision::Ignored => {
-                let leaks = cx.config().has(Flaw::PermitLeaks) && over.ticket.probe;
+                let leaks = cx.config().has(Flaw::PermitLeaks) && call_result.ticket.is_probe;
                 let rule = if leaks { Rule::PermitLeaks } else { Rule::IgnoreOutcome };
                 fire(cx, rule, || format!("{key} {ended}, which says nothing about {SERVICE}"));
             }
             Decision::Counted => {
-                fire(cx, counted, || view::why_unchanged(breaker, &settings, slow));
+                fire(cx, counted, || view::explain_unchanged_state(breaker, &settings, slow));
             }
             decision => {
-                let stale = over.ticket.ticket.generation + 1 < breaker_generation(&self.gate);
+                let stale =
+                    call_result.ticket.ticket.generation + 1 < breaker_generation(&self.breaker);
                 let rule = if stale { Rule::StaleCounts } else { counted };
                 fire(cx, rule, || format!("{key} {ended} after {took}"));
-                self.transition(now, decision, over.outcome, cx);
+                self.report_transition(now, decision, call_result.outcome, cx);
             }
         }
     }
@@ -381,17 +388,23 @@ impl Guard {
     }
 
     /// Reports a state change, and sets the half-open timer if needed. `last` is the outcome that caused the change.
-    fn transition(&mut self, now: Time, decision: Decision, last: Outcome, cx: PathCx<Self>) {
+    fn report_transition(
+        &mut self,
+        now: Time,
+        decision: Decision,
+        last: Outcome,
+        cx: PathCx<Self>,
+    ) {
         self.last_change = (now, ChangeReason::Decided(decision));
         let settings = cx.config().settings();
         match decision {
             Decision::TooManyFailed(rates) => {
-                fire(cx, Rule::TripFailures, || view::failure_rate_gauge(&rates, &settings))
+                fire(cx, Rule::TripFailures, || view::describe_failure_rate(&rates, &settings))
             }
             Decision::TooManySlow(rates) => {
-                fire(cx, Rule::TripSlow, || view::slow_rate_gauge(&rates, &settings))
+                fire(cx, Rule::TripSlow, || view::describe_slow_rate(&rates, &settings))
             }
-            Decision::InARow(count) => {
+            Decision::ConsecutiveFailures(count) => {
                 fire(cx, Rule::TripInARow, || format!("the last {count} calls failed"));
             }
             Decision::ProbesSucceeded => {
@@ -405,7 +418,7 @@ impl Guard {
         if last != Outcome::TimedOut {
             cx.suspect(SERVICE);
         }
-        if let (Gate::Corrected(breaker), true) = (&self.gate, cx.config().automatic)
+        if let (BreakerImpl::Corrected(breaker), true) = (&self.breaker, cx.config().automatic)
             && let State::Open { wait, .. } = breaker.state
         {
             cx.set_timer(Timer::Own, exactly(wait + Span(1)));
@@ -416,11 +429,13 @@ impl Guard {
 
     fn admit_printed(&mut self, cx: PathCx<Self>) -> Step<CallTicket> {
         let (now, timeout) = (cx.now(), cx.config().settings().open_for);
-        let Gate::Printed { breaker, back, failed_at, probes } = &mut self.gate else {
+        let BreakerImpl::Printed { breaker, clock_set_back: back, failed_at, probes } =
+            &mut self.breaker
+        else {
             return Step::Answer(Outcome::Failed);
         };
         let before = breaker.state;
-        if !breaker.admits(WallTime::at(now, *back), timeout) {
+        if !breaker.try_admit(WallTime::at(now, *back), timeout) {
             let since = now.since(*failed_at);
             if since > timeout {
                 fire(cx, Rule::PrintedWallClock, || {
@@ -450,24 +465,28 @@ impl Guard {
             }),
             _ => fire(cx, Rule::PrintedCall, || "the state is CLOSED".to_string()),
         }
-        call(SERVICE, None, CallTicket { ticket, probe })
+        call(SERVICE, None, CallTicket { ticket, is_probe: probe })
     }
 
     fn record_printed(
         &mut self,
         job: &Job<RetryState>,
-        over: &CallResult<CallTicket>,
+        call_result: &CallResult<CallTicket>,
         cx: PathCx<Self>,
     ) {
         let (now, settings, key) = (cx.now(), cx.config().settings(), job.key);
-        let (took, ended) = (over.took, over.outcome.ended());
-        let Gate::Printed { breaker, back, failed_at, probes } = &mut self.gate else { return };
+        let (took, ended) = (call_result.took, call_result.outcome.ended());
+        let BreakerImpl::Printed { breaker, clock_set_back: back, failed_at, probes } =
+            &mut self.breaker
+        else {
+            return;
+        };
         let before = (breaker.state, breaker.failure_count);
-        if over.ticket.probe {
+        if call_result.ticket.is_probe {
             *probes = probes.saturating_sub(1);
         }
-        let stale = over.ticket.ticket.generation != breaker.transitions;
-        match over.outcome {
+        let stale = call_result.ticket.ticket.generation != breaker.transitions;
+        match call_result.outcome {
             Outcome::Cancelled => fire(cx, Rule::PrintedCancelUnseen, || {
                 format!(
                     "the exception that ended {key} is not an Exception, so the state stays {:?}",
@@ -477,7 +496,7 @@ impl Guard {
             Outcome::Ok | Outcome::Degraded => {
                 breaker.on_success();
                 let rule = match before {
-                    (StateKind::Open, _) if over.ticket.probe => Rule::PrintedOtherProbe,
+                    (StateKind::Open, _) if call_result.ticket.is_probe => Rule::PrintedOtherProbe,
                     (StateKind::Open, _) => Rule::PrintedLateSuccess,
                     (StateKind::Closed, 1..) => Rule::PrintedForgive,
                     _ if took > settings.slow_after => Rule::PrintedSlowUnseen,
@@ -500,7 +519,7 @@ impl Guard {
                 breaker.on_failure(WallTime::at(now, *back), settings.size);
                 let count = breaker.failure_count;
                 let rule = match before.0 {
-                    _ if over.outcome == Outcome::Invalid => Rule::PrintedCallersError,
+                    _ if call_result.outcome == Outcome::Invalid => Rule::PrintedCallersError,
                     StateKind::Open if stale => Rule::PrintedLateFailure,
                     StateKind::Closed if !first && since > settings.open_for => {
                         Rule::PrintedNeverExpires
@@ -522,9 +541,9 @@ impl Guard {
     }
 }
 
-fn breaker_generation(gate: &Gate) -> u64 {
+fn breaker_generation(gate: &BreakerImpl) -> u64 {
     match gate {
-        Gate::Corrected(breaker) => breaker.generation,
-        Gate::None | Gate::Printed { .. } => 0,
+        BreakerImpl::Corrected(breaker) => breaker.generation,
+        BreakerImpl::None | BreakerImpl::Printed { .. } => 0,
     }
 }

@@ -1,6 +1,6 @@
 //! The deliberate bugs in the breaker's state machine, applied on top of the kit's correct one.
 
-use faultline_kit::breaker::{Admission, Breaker, Decision, Result, Settings, State, Ticket};
+use faultline_kit::breaker::{Admission, Breaker, CallOutcome, Decision, Settings, State, Ticket};
 use faultline_sim::Time;
 
 use super::variants::Flaw;
@@ -24,7 +24,7 @@ pub fn mutate_admission(
 pub fn mutate_decision(
     flaw: Option<Flaw>,
     breaker: &mut Breaker,
-    (result, correct): (Result, Decision),
+    (result, correct): (CallOutcome, Decision),
     now: Time,
     settings: &Settings,
 ) -> Decision {
@@ -36,7 +36,7 @@ pub fn mutate_decision(
             Some(Flaw::StaleCounts),
             State::Open { .. } | State::HalfOpen(_),
             Decision::Stale,
-            Result::Success,
+            CallOutcome::Success,
         ) => {
             breaker.close(settings);
             return Decision::ProbesSucceeded;
@@ -45,7 +45,7 @@ pub fn mutate_decision(
             Some(Flaw::LateFailureRestarts),
             State::Open { since, .. },
             Decision::Stale,
-            Result::Failure,
+            CallOutcome::Failure,
         ) => *since = now,
         _ => {}
     }

@@ -7,7 +7,7 @@ use faultline_sim::{Span, Time};
 
 /// The course's `CircuitBreaker(failure_threshold, timeout)` class.
 #[derive(Clone, Debug)]
-pub struct Printed {
+pub struct PrintedBreaker {
     pub failure_count: u32,
     pub last_failure_time: Option<WallTime>,
     pub state: StateKind,
@@ -35,9 +35,9 @@ impl WallTime {
     }
 }
 
-impl Printed {
-    pub fn new() -> Printed {
-        Printed {
+impl PrintedBreaker {
+    pub fn new() -> PrintedBreaker {
+        PrintedBreaker {
             failure_count: 0,
             last_failure_time: None,
             state: StateKind::Closed,
@@ -46,7 +46,7 @@ impl Printed {
     }
 
     /// The check at the start of `call`. Returns false where the original raises `CircuitBreakerOpenError`.
-    pub fn admits(&mut self, now: WallTime, timeout: Span) -> bool {
+    pub fn try_admit(&mut self, now: WallTime, timeout: Span) -> bool {
         if self.state == StateKind::Open {
             let last = self.last_failure_time.expect("an open breaker has recorded a failure");
             if now.0 - last.0 > timeout.us() as i64 {

@@ -8,7 +8,7 @@ use faultline_kit::path::{self, AfterCall, CallResult, Job, Outcome, PathCx, Ste
 use faultline_sim::panel::Passage;
 use faultline_sim::{Span, Time};
 
-use super::guard::{CallTicket, GATEWAY, Gate, Guard, SERVICE, UNGUARDED, call, fire};
+use super::guard::{BreakerImpl, CallTicket, GATEWAY, Guard, SERVICE, UNGUARDED, call, fire};
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -18,9 +18,9 @@ pub struct Retries {
     /// Maximum number of calls per request, including the first.
     pub attempts: u32,
     /// Delay before each retry.
-    pub wait: Span,
+    pub delay: Span,
     /// Whether calls rejected by the breaker are also retried.
-    pub rejected: bool,
+    pub retry_rejected: bool,
     pub outermost: Outermost,
 }
 
@@ -36,64 +36,68 @@ choices! {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RetryState {
     /// Number of attempts, including those that the breaker rejected.
-    count: u32,
+    attempts: u32,
     /// The request's ticket and admission time, if the breaker is outermost.
-    admitted: Option<(CallTicket, Time)>,
+    admission: Option<(CallTicket, Time)>,
 }
 
 impl Guard {
     /// Starts the next attempt. Returns the call if it bypasses the breaker, or `None` if the breaker must admit it.
-    pub(super) fn attempt(
+    pub(super) fn start_attempt(
         &self,
         job: &mut Job<RetryState>,
         cx: PathCx<Self>,
     ) -> Option<Step<CallTicket>> {
-        job.note.count += 1;
-        if cx.config().has(Flaw::RetryUnasked) && job.note.count > 1 {
+        job.note.attempts += 1;
+        if cx.config().has(Flaw::RetryUnasked) && job.note.attempts > 1 {
             fire(cx, Rule::RetryUnasked, || {
-                format!("it is attempt {1} for {0}", job.key, job.note.count)
+                format!("it is attempt {1} for {0}", job.key, job.note.attempts)
             });
             return Some(call(SERVICE, Some(cx.config().call_timeout), UNGUARDED));
         }
-        let (pass, _) = job.note.admitted?;
+        let (ticket, _) = job.note.admission?;
         if cx.config().flaw == Some(Flaw::RetryTakesPermit) {
             fire(cx, Rule::RetryTakesPermit, || format!("{} needs another attempt", job.key));
             return None;
         }
-        let count = job.note.count;
+        let count = job.note.attempts;
         fire(cx, Rule::RetryInside, || {
             format!("{}: attempt {count}, unseen by the breaker", job.key)
         });
-        Some(call(SERVICE, Some(cx.config().call_timeout), pass))
+        Some(call(SERVICE, Some(cx.config().call_timeout), ticket))
     }
 
     /// Calls the service for a request that the breaker has admitted.
-    pub(super) fn admitted(
+    pub(super) fn on_admitted(
         &self,
         job: &mut Job<RetryState>,
-        pass: CallTicket,
+        ticket: CallTicket,
         cx: PathCx<Self>,
     ) -> Step<CallTicket> {
         if cx.config().retries().outermost == Outermost::Breaker {
-            let since = job.note.admitted.map_or(cx.now(), |(_, since)| since);
-            job.note.admitted = Some((pass, since));
+            let since = job.note.admission.map_or(cx.now(), |(_, since)| since);
+            job.note.admission = Some((ticket, since));
         }
-        call(SERVICE, Some(cx.config().call_timeout), pass)
+        call(SERVICE, Some(cx.config().call_timeout), ticket)
     }
 
     /// Handles a rejection by the breaker: schedules a retry if that is enabled, or fails the request.
-    pub(super) fn rejected(&mut self, job: &Job<RetryState>, cx: PathCx<Self>) -> Step<CallTicket> {
+    pub(super) fn on_rejected(
+        &mut self,
+        job: &Job<RetryState>,
+        cx: PathCx<Self>,
+    ) -> Step<CallTicket> {
         let retries = cx.config().retries();
-        let around = retries.rejected && retries.outermost == Outermost::Retries;
+        let around = retries.retry_rejected && retries.outermost == Outermost::Retries;
         if !around || !can_retry(job, cx) {
             return self.refuse();
         }
-        self.refused += 1;
+        self.rejected_calls += 1;
         self.record_outcome(Passage::Refused);
         fire(cx, Rule::RetryRejected, || {
-            format!("the next attempt for {} is in {}", job.key, retries.wait)
+            format!("the next attempt for {} is in {}", job.key, retries.delay)
         });
-        Step::Wait(retries.wait)
+        Step::Wait(retries.delay)
     }
 
     /// Handles the result of an attempt, and retries if possible. If the breaker is outermost, it records only the last
@@ -101,38 +105,38 @@ impl Guard {
     pub(super) fn after_attempt(
         &mut self,
         job: &Job<RetryState>,
-        over: CallResult<CallTicket>,
+        call_result: CallResult<CallTicket>,
         cx: PathCx<Self>,
     ) -> AfterCall {
         let retries = cx.config().retries();
-        let again = is_retryable(over.outcome) && can_retry(job, cx);
-        let since = job.note.admitted.map(|(_, since)| since);
-        if let Gate::Corrected(_) = self.gate
+        let again = is_retryable(call_result.outcome) && can_retry(job, cx);
+        let since = job.note.admission.map(|(_, since)| since);
+        if let BreakerImpl::Corrected(_) = self.breaker
             && !(again && since.is_some())
         {
             // An outermost breaker measures all attempts together.
-            let took = since.map_or(over.took, |since| cx.now().since(since));
-            self.record(job, &CallResult { took, ..over }, cx);
+            let took = since.map_or(call_result.took, |since| cx.now().since(since));
+            self.record_result(job, &CallResult { took, ..call_result }, cx);
         }
         if !again {
-            return AfterCall::Answer(path::forwarded_outcome(GATEWAY, over.outcome));
+            return AfterCall::Answer(path::forwarded_outcome(GATEWAY, call_result.outcome));
         }
-        let (next, ended) = (job.note.count + 1, over.outcome.ended());
+        let (next, ended) = (job.note.attempts + 1, call_result.outcome.ended());
         fire(cx, Rule::Retry, || {
             format!(
                 "{} {ended}, and attempt {next} of {} is in {}",
-                job.key, retries.attempts, retries.wait
+                job.key, retries.attempts, retries.delay
             )
         });
-        AfterCall::Again(retries.wait)
+        AfterCall::Again(retries.delay)
     }
 }
 
 /// Returns whether an attempt is left and can start before the request's deadline.
 fn can_retry(job: &Job<RetryState>, cx: PathCx<Guard>) -> bool {
     let retries = cx.config().retries();
-    let waits = job.left(cx.now()).is_none_or(|left| left > retries.wait);
-    job.note.count < retries.attempts && waits
+    let has_time = job.left(cx.now()).is_none_or(|left| left > retries.delay);
+    job.note.attempts < retries.attempts && has_time
 }
 
 /// Returns whether a retry could succeed after this outcome.

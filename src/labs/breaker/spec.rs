@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use faultline_kit::breaker::{Breaker, State};
 use faultline_kit::path::flow::{Flow, LifetimeCount};
-use faultline_kit::path::health::WELL;
+use faultline_kit::path::health::HEALTHY;
 use faultline_kit::path::{self, PathNode, Rule as PathRule};
 use faultline_kit::{Definition, goals};
-use faultline_sim::panel::moment;
+use faultline_sim::panel::format_time;
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -16,7 +16,7 @@ use faultline_sim::{
     Value, World,
 };
 
-use super::guard::{ChangeReason, GATEWAY, Gate, Guard, SERVICE};
+use super::guard::{BreakerImpl, ChangeReason, GATEWAY, Guard, SERVICE};
 use super::printed::StateKind;
 use super::retries::Outermost;
 use super::rules::Rule;
@@ -75,10 +75,10 @@ pub struct BreakerSpec {
     /// The breaker's state when it was last observed.
     last_state: Option<StateKind>,
     /// Time at which the breaker opened, on the gateway's clock, and the length of its wait.
-    opened: (Time, Span),
+    open_period: (Time, Span),
     /// Number of permits when the breaker last became half-open. `needed` is the number of results it must wait for.
     permits: u32,
-    needed: u32,
+    probes_needed: u32,
     /// Number of results counted since the breaker last became half-open.
     results_counted: u32,
     /// The gateway's recent calls, oldest first. True means that a call failed or was slow.
@@ -86,62 +86,63 @@ pub struct BreakerSpec {
     transitions: Rc<Vec<(Time, StateKind, ChangeReason)>>,
     openings: u64,
     /// Total time spent open, excluding the current open period.
-    open_for: Span,
+    total_open_time: Span,
     open_since: Option<Time>,
     /// Waiting time saved by rejecting calls, in microseconds.
-    saved: LifetimeCount,
+    time_saved_us: LifetimeCount,
 }
 
-type Path = World<PathNode<Guard>>;
+type PathWorld = World<PathNode<Guard>>;
 
 impl Spec<PathNode<Guard>> for BreakerSpec {
-    fn new(world: &Path) -> BreakerSpec {
+    fn new(world: &PathWorld) -> BreakerSpec {
         BreakerSpec {
             flow: Flow::new(world),
             last_state: None,
-            opened: (Time::ZERO, Span::ZERO),
+            open_period: (Time::ZERO, Span::ZERO),
             permits: 0,
-            needed: 0,
+            probes_needed: 0,
             results_counted: 0,
             outcomes: Rc::default(),
             transitions: Rc::default(),
             openings: 0,
-            open_for: Span::ZERO,
+            total_open_time: Span::ZERO,
             open_since: None,
-            saved: LifetimeCount::default(),
+            time_saved_us: LifetimeCount::default(),
         }
     }
 
-    fn observe(&mut self, world: &Path) -> Result<(), Broken> {
+    fn observe(&mut self, world: &PathWorld) -> Result<(), Broken> {
         self.flow.observe(world);
         let is_gateway = world.last().node == Some(GATEWAY);
         let breaker = if is_gateway { self.check_breaker(world) } else { Ok(()) };
         breaker.and(self.flow.within_capacity(world))
     }
 
-    fn error(&self, world: &Path) -> Option<Cow<'static, str>> {
+    fn error(&self, world: &PathWorld) -> Option<Cow<'static, str>> {
         let gateway = world.node(GATEWAY)?;
         match gateway.mech.state_kind() {
             Some(StateKind::Open) => return Some("the breaker is open".into()),
             Some(StateKind::HalfOpen) => return Some("the breaker is half-open".into()),
             Some(StateKind::Closed) | None => {}
         }
-        (!callers_free(gateway)).then(|| "more than half of the gateway's threads are busy".into())
+        (!has_half_of_threads_free(gateway))
+            .then(|| "more than half of the gateway's threads are busy".into())
     }
 
-    fn audience(&self, _: &Path) -> Audience {
+    fn audience(&self, _: &PathWorld) -> Audience {
         faultline_kit::path::USERS
     }
 
-    fn record(&mut self, world: &Path, log: &mut RequestLog) {
+    fn record(&mut self, world: &PathWorld, log: &mut RequestLog) {
         faultline_kit::path::record_requests(world, log);
     }
 
-    fn settle(&self, world: &Path) -> Span {
+    fn settle(&self, world: &PathWorld) -> Span {
         world.config().settings().open_for + Span::from_secs(2)
     }
 
-    fn holds(&self, goal: &str, world: &Path) -> Option<bool> {
+    fn holds(&self, goal: &str, world: &PathWorld) -> Option<bool> {
         let state = world.node(GATEWAY).and_then(|gateway| gateway.mech.state_kind());
         Some(match Goal::named(goal)? {
             Goal::Serving => self.flow.serves(world.now()),
@@ -149,14 +150,14 @@ impl Spec<PathNode<Guard>> for BreakerSpec {
             Goal::Open => state == Some(StateKind::Open),
             Goal::HalfOpen => state == Some(StateKind::HalfOpen),
             Goal::Guarded => state != Some(StateKind::Closed) || !self.should_open(world),
-            Goal::CallersFree => world.node(GATEWAY).is_some_and(callers_free),
+            Goal::CallersFree => world.node(GATEWAY).is_some_and(has_half_of_threads_free),
             Goal::NoThreadLeft => world.node(GATEWAY).is_some_and(|gateway| {
                 gateway.pools.iter().all(|pool| pool.busy >= pool.room.threads)
             }),
         })
     }
 
-    fn find(&self, selector: &str, world: &Path) -> Option<NodeId> {
+    fn find(&self, selector: &str, world: &PathWorld) -> Option<NodeId> {
         match selector {
             "service" => Some(SERVICE),
             "gateway" => Some(GATEWAY),
@@ -168,15 +169,15 @@ impl Spec<PathNode<Guard>> for BreakerSpec {
         }
     }
 
-    fn beliefs(&self, world: &Path, node: NodeId) -> Vec<Belief> {
+    fn beliefs(&self, world: &PathWorld, node: NodeId) -> Vec<Belief> {
         let Some(state) = world.node(node).and_then(|node_state| node_state.mech.state_kind())
         else {
             return Vec::new();
         };
-        let well = |is_well: bool| Value::Word(if is_well { WELL } else { "unwell" });
+        let well = |is_well: bool| Value::Word(if is_well { HEALTHY } else { "unwell" });
         let problem = describe_problem(world);
         let (believes, truth) = (state == StateKind::Closed, problem.is_none());
-        let note = problem.unwrap_or_else(|| format!("{SERVICE} is {WELL}"));
+        let note = problem.unwrap_or_else(|| format!("{SERVICE} is {HEALTHY}"));
         vec![Belief {
             about: "service",
             believes: well(believes),
@@ -186,116 +187,127 @@ impl Spec<PathNode<Guard>> for BreakerSpec {
         }]
     }
 
-    fn metrics(&self, world: &Path) -> Vec<Metric> {
+    fn metrics(&self, world: &PathWorld) -> Vec<Metric> {
         let total = &self.flow.total;
         let now = self.open_since.map_or(Span::ZERO, |since| world.now().since(since));
         let mut metrics = vec![
             Metric { name: "not served", unit: "requests", value: total.bad },
-            Metric { name: "time saved by failing fast", unit: "µs", value: self.saved.total() },
+            Metric {
+                name: "time saved by failing fast",
+                unit: "µs",
+                value: self.time_saved_us.total(),
+            },
             Metric { name: "times opened", unit: "", value: self.openings },
-            Metric { name: "time open", unit: "µs", value: (self.open_for + now).us() },
+            Metric { name: "time open", unit: "µs", value: (self.total_open_time + now).us() },
         ];
         metrics.extend(self.flow.latencies.metrics());
         metrics
     }
 
-    fn node_panels(&self, world: &Path, node: NodeId) -> Vec<Panel> {
+    fn node_panels(&self, world: &PathWorld, node: NodeId) -> Vec<Panel> {
         let Some(node_state) = world.node(node) else { return Vec::new() };
         let mut panels = view::panels(&node_state.mech, &world.config().settings());
         panels.extend(path::panels(world, node));
         panels
     }
 
-    fn stage(&self, world: &Path) -> Stage {
+    fn stage(&self, world: &PathWorld) -> Stage {
         stage::stage(world, self.flow.last_second(world.now()))
     }
 
-    fn panels(&self, world: &Path) -> Vec<Panel> {
+    fn panels(&self, world: &PathWorld) -> Vec<Panel> {
         let mut panels = Vec::new();
         if let Some(gateway) = world.node(GATEWAY) {
-            panels.extend(view::switch(&gateway.mech));
-            panels.push(view::waiting(&gateway.mech));
+            panels.extend(view::switch_panel(&gateway.mech));
+            panels.push(view::time_saved_gauge(&gateway.mech));
             panels.push(path::pools(world, GATEWAY, "Threads of the gateway"));
         }
         panels.push(self.flow.panel(world.now()));
         panels.extend(self.flow.latencies.panels(world.now()));
-        panels.push(self.history());
+        panels.push(self.history_panel());
         panels
     }
 }
 
 impl BreakerSpec {
     /// Checks the breaker's invariants after a step of the gateway.
-    fn check_breaker(&mut self, world: &Path) -> Result<(), Broken> {
+    fn check_breaker(&mut self, world: &PathWorld) -> Result<(), Broken> {
         if world.last().happening == StepKind::Start {
             self.last_state = None;
         }
         let Some(gateway) = world.node(GATEWAY) else { return Ok(()) };
-        self.saved.see(gateway.mech.saved.us());
+        self.time_saved_us.observe(gateway.mech.time_saved.us());
         let Some(state) = gateway.mech.state_kind() else { return Ok(()) };
         let before = self.last_state.replace(state);
         self.record_outcome(world);
-        let (results_counted, needed) = (self.results_counted, self.needed);
-        let (clock, (since, wait)) = (gateway.clock, self.opened);
+        let (results_counted, needed) = (self.results_counted, self.probes_needed);
+        let (clock, (since, wait)) = (gateway.clock, self.open_period);
         let over = clock > since + wait;
         if before != Some(state) {
-            self.transition(world, before, state);
+            self.record_transition(world, before, state);
         }
         if before == Some(StateKind::Open) && state == StateKind::Open {
             if world
                 .last_sent()
                 .any(|(flight, msg)| flight.to == SERVICE && !is_admitted_retry(world, msg))
             {
-                return check_invariants(
+                return violation(
                     "open-calls-nothing",
                     "a call was sent while the breaker was open".into(),
                 );
             }
-            if over && world.fired().any(refuses) {
+            if over && world.fired().any(is_open_rejection) {
                 let why =
                     format!("it opened at {since} for {wait}, and still rejects calls at {clock}");
-                return check_invariants("open-for-the-wait", why);
+                return violation("open-for-the-wait", why);
             }
-            if let Gate::Corrected(Breaker { state: State::Open { since: now, .. }, .. }) =
-                &gateway.mech.gate
+            if let BreakerImpl::Corrected(Breaker { state: State::Open { since: now, .. }, .. }) =
+                &gateway.mech.breaker
                 && *now != since
             {
                 let why = format!("it opened at {since}, and started its wait again at {now}");
-                return check_invariants("open-for-the-wait", why);
+                return violation("open-for-the-wait", why);
             }
         }
         let closes = before == Some(StateKind::HalfOpen) && state == StateKind::Closed;
         // The printed code closes on any success, so it is exempt.
         if closes && results_counted < needed && !world.config().is_printed() {
             let why = format!("it closed after {results_counted} of {needed} probes");
-            return check_invariants("closed-by-its-probes", why);
+            return violation("closed-by-its-probes", why);
         }
         if before == Some(StateKind::Open) && state != StateKind::Open && !over {
             let why = format!(
                 "it opened at {since} for {wait}, and is already {} at {clock}",
-                state.text()
+                state.label()
             );
-            return check_invariants("open-for-the-wait", why);
+            return violation("open-for-the-wait", why);
         }
         check_permits(gateway, self.permits)
     }
 
-    fn transition(&mut self, world: &Path, before: Option<StateKind>, state: StateKind) {
+    fn record_transition(
+        &mut self,
+        world: &PathWorld,
+        before: Option<StateKind>,
+        state: StateKind,
+    ) {
         let (Some(gateway), now) = (world.node(GATEWAY), world.now()) else { return };
         if state == StateKind::Open {
-            let wait = match &gateway.mech.gate {
-                Gate::Corrected(breaker) => match breaker.state {
+            let wait = match &gateway.mech.breaker {
+                BreakerImpl::Corrected(breaker) => match breaker.state {
                     State::Open { wait, .. } => wait,
                     State::Closed | State::HalfOpen(_) => Span::ZERO,
                 },
-                Gate::None | Gate::Printed { .. } => world.config().settings().open_for,
+                BreakerImpl::None | BreakerImpl::Printed { .. } => {
+                    world.config().settings().open_for
+                }
             };
-            self.opened = (gateway.clock, wait);
+            self.open_period = (gateway.clock, wait);
             self.openings += 1;
         }
         if state == StateKind::HalfOpen {
             let settings = world.config().settings();
-            (self.permits, self.needed) = (settings.permits, settings.probes_needed());
+            (self.permits, self.probes_needed) = (settings.permits, settings.probes_needed());
             self.results_counted = 0;
         }
         if state == StateKind::Closed {
@@ -303,7 +315,7 @@ impl BreakerSpec {
         }
         // Half-open time does not count as open time, because some calls get through.
         let since = self.open_since.take();
-        self.open_for += since.map_or(Span::ZERO, |since| now.since(since));
+        self.total_open_time += since.map_or(Span::ZERO, |since| now.since(since));
         self.open_since = (state == StateKind::Open).then_some(now);
         if before.is_some() {
             let transitions = Rc::make_mut(&mut self.transitions);
@@ -315,7 +327,7 @@ impl BreakerSpec {
     }
 
     /// Records the call outcomes indicated by the rules that just fired.
-    fn record_outcome(&mut self, world: &Path) {
+    fn record_outcome(&mut self, world: &PathWorld) {
         for rule in world.fired() {
             let PathRule::Own(rule) = rule else { continue };
             let bad = match rule {
@@ -336,7 +348,7 @@ impl BreakerSpec {
         }
     }
 
-    fn should_open(&self, world: &Path) -> bool {
+    fn should_open(&self, world: &PathWorld) -> bool {
         let settings = &world.config().settings();
         let bad = self.outcomes.iter().filter(|bad| **bad).count() as u32;
         let calls = self.outcomes.len() as u32;
@@ -344,9 +356,13 @@ impl BreakerSpec {
             && bad * 100 >= settings.failure_percent * calls
     }
 
-    fn history(&self) -> Panel {
+    fn history_panel(&self) -> Panel {
         let rows = self.transitions.iter().rev().map(|(time, state, why)| {
-            vec![moment(*time).into(), Value::Word(state.text()), view::why(*why).into()]
+            vec![
+                format_time(*time).into(),
+                Value::Word(state.label()),
+                view::describe_change(*why).into(),
+            ]
         });
         Panel::Table {
             title: "State changes of the breaker",
@@ -356,57 +372,57 @@ impl BreakerSpec {
     }
 }
 
-fn check_invariants(invariant: &'static str, why: String) -> Result<(), Broken> {
+fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {
     Err(Broken { invariant, why })
 }
 
 /// Returns whether `msg` is a retry of a request that an outermost breaker has already admitted.
-fn is_admitted_retry(world: &Path, msg: &path::Msg) -> bool {
+fn is_admitted_retry(world: &PathWorld, msg: &path::Msg) -> bool {
     let outermost = world.config().retries().outermost == Outermost::Breaker;
     outermost && matches!(msg, path::Msg::Request(request) if request.attempt > 1)
 }
 
-fn refuses(rule: PathRule<Rule>) -> bool {
+fn is_open_rejection(rule: PathRule<Rule>) -> bool {
     matches!(rule, PathRule::Own(Rule::RefuseOpen | Rule::PrintedRefuse))
 }
 
 /// Checks that a half-open breaker has no more probes in flight than permits, and has lost no permit.
 fn check_permits(gateway: &PathNode<Guard>, permits: u32) -> Result<(), Broken> {
-    match &gateway.mech.gate {
-        Gate::None => Ok(()),
+    match &gateway.mech.breaker {
+        BreakerImpl::None => Ok(()),
         // The printed code has no permits, but the course's text says that a single call tests the service.
-        Gate::Printed { breaker, probes, .. } => {
+        BreakerImpl::Printed { breaker, probes, .. } => {
             if breaker.state == StateKind::HalfOpen && *probes > 1 {
-                return check_invariants(
+                return violation(
                     "probes-within-permits",
                     format!("{probes} probes are in progress, and the limit is 1"),
                 );
             }
             Ok(())
         }
-        Gate::Corrected(breaker) => {
+        BreakerImpl::Corrected(breaker) => {
             let State::HalfOpen(probes) = breaker.state else { return Ok(()) };
             if probes.in_flight > permits {
                 let why =
                     format!("{} probes are in progress, with {permits} permits", probes.in_flight);
-                return check_invariants("probes-within-permits", why);
+                return violation("probes-within-permits", why);
             }
-            let sum = probes.free + probes.in_flight + probes.judged;
+            let sum = probes.free + probes.in_flight + probes.completed;
             if sum != permits {
                 let why = format!("only {sum} of {permits} permits are left");
-                return check_invariants("permits-conserved", why);
+                return violation("permits-conserved", why);
             }
             Ok(())
         }
     }
 }
 
-fn callers_free(gateway: &PathNode<Guard>) -> bool {
+fn has_half_of_threads_free(gateway: &PathNode<Guard>) -> bool {
     gateway.pools.iter().all(|pool| pool.busy * 2 <= pool.room.threads)
 }
 
 /// Describes the first unhealthy or unreachable service behind the gateway, if any.
-fn describe_problem(world: &Path) -> Option<String> {
+fn describe_problem(world: &PathWorld) -> Option<String> {
     let (mut caller, mut next) = (GATEWAY, Some(SERVICE));
     while let Some(service) = next {
         let condition = world.condition(service)?;
@@ -417,7 +433,7 @@ fn describe_problem(world: &Path) -> Option<String> {
             }
             Some(_) | None => condition.word(),
         };
-        if state != WELL {
+        if state != HEALTHY {
             return Some(format!("{service} is {state}"));
         }
         (caller, next) = (service, world.config().next_in_chain(service));

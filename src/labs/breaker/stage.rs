@@ -3,14 +3,14 @@
 use faultline_kit::breaker::{Breaker, Kind, Settings, State};
 use faultline_kit::path::flow::Counts;
 use faultline_kit::path::{PathNode, stage};
-use faultline_sim::panel::Lever;
+use faultline_sim::panel::BreakerState;
 use faultline_sim::stage::{
     Dot, Headline, Key, Look, Part, PartKind, Phases, Places, Priority, Size, Stage, Stream,
     SuggestedAction, Tank, Tone, When,
 };
 use faultline_sim::{Input, NodeId, Span, World};
 
-use super::guard::{GATEWAY, Gate, Guard, SERVICE};
+use super::guard::{BreakerImpl, GATEWAY, Guard, SERVICE};
 use super::printed::StateKind;
 
 /// Builds the stage. `last` holds the request counts of the last second.
@@ -18,7 +18,7 @@ pub fn stage(world: &World<PathNode<Guard>>, last: Counts) -> Stage {
     let gateway = world.node(GATEWAY);
     let settings = &world.config().settings();
     let [people, way] = stage::users(world, last, GATEWAY);
-    let threads = stage::threads(world, GATEWAY, 0, stage::plain);
+    let threads = stage::threads(world, GATEWAY, 0, stage::no_letter);
     let mut row = vec![people, way, stage::server(world, GATEWAY, "Gateway", vec![threads])];
     row.extend(gateway.and_then(lever).map(|lever| Part::new(Key("breaker", 0), lever)));
     let has_breaker = row.len() > 3;
@@ -27,8 +27,8 @@ pub fn stage(world: &World<PathNode<Guard>>, last: Counts) -> Stage {
     );
     let (mut next, mut last_service) = (Some(SERVICE), SERVICE);
     while let Some(service) = next {
-        let threads = stage::threads(world, service, 0, stage::plain);
-        let queue = stage::waiting(world, service, 0, stage::plain);
+        let threads = stage::threads(world, service, 0, stage::no_letter);
+        let queue = stage::waiting(world, service, 0, stage::no_letter);
         next = world.config().next_in_chain(service);
         row.push(match next {
             None => stage::server(
@@ -58,29 +58,31 @@ pub fn stage(world: &World<PathNode<Guard>>, last: Counts) -> Stage {
 
 /// Returns a service's queue alone, for the portrait layout, which has no space for its threads.
 fn queue_only(world: &World<PathNode<Guard>>, service: NodeId) -> Part {
-    stage::waiting(world, service, 0, stage::plain).only(When::Upright)
+    stage::waiting(world, service, 0, stage::no_letter).only(When::Upright)
 }
 
 fn service_lane(
     world: &World<PathNode<Guard>>,
     from: NodeId,
     to: NodeId,
-    a_second: u64,
+    per_second: u64,
     text: &str,
 ) -> Part {
-    stage::way(
+    stage::lane_between(
         world,
         from,
         to,
-        vec![Stream { look: Look::Waits, a_second, back: false, text: text.into() }],
+        vec![Stream { look: Look::Waits, a_second: per_second, back: false, text: text.into() }],
     )
 }
 
 fn lever(gateway: &PathNode<Guard>) -> Option<PartKind> {
     let (position, text) = match gateway.mech.state_kind()? {
-        StateKind::Closed => (Lever::Closed, "Breaker is closed: Calls go through"),
-        StateKind::HalfOpen => (Lever::HalfOpen, "Breaker is half-open: Trial calls go through"),
-        StateKind::Open => (Lever::Open, "Breaker is open: No call gets through"),
+        StateKind::Closed => (BreakerState::Closed, "Breaker is closed: Calls go through"),
+        StateKind::HalfOpen => {
+            (BreakerState::HalfOpen, "Breaker is half-open: Trial calls go through")
+        }
+        StateKind::Open => (BreakerState::Open, "Breaker is open: No call gets through"),
     };
     Some(PartKind::Lever(position, text.into()))
 }
@@ -93,24 +95,28 @@ fn window_calls(gateway: &PathNode<Guard>, calls: Part) -> Part {
     Part::column(Key("evidence", 0), vec![heading, calls])
 }
 
-/// Returns the breaker's three states, with a description of the next transition.
+/// Returns the diagram of the breaker's three states, with a description of the next transition.
 fn state_diagram(
     gateway: &PathNode<Guard>,
     settings: &Settings,
     world: &World<PathNode<Guard>>,
 ) -> Option<Part> {
     let clock = world.clock(GATEWAY).unwrap_or(gateway.clock);
-    let open = match &gateway.mech.gate {
-        Gate::Corrected(Breaker { state: State::Open { since, wait }, .. }) => {
+    let open = match &gateway.mech.breaker {
+        BreakerImpl::Corrected(Breaker { state: State::Open { since, wait }, .. }) => {
             // Round up to tenths of a second, so that the countdown is readable.
             let left = Span((*since + *wait).since(clock).us().div_ceil(100_000) * 100_000);
             format!("Open for {left} more")
         }
-        Gate::Corrected(_) | Gate::Printed { .. } | Gate::None => "Open".into(),
+        BreakerImpl::Corrected(_) | BreakerImpl::Printed { .. } | BreakerImpl::None => {
+            "Open".into()
+        }
     };
-    let trials = match gateway.mech.gate {
-        Gate::Corrected(_) => stage::counted(settings.permits.into(), "trial call", "trial calls"),
-        Gate::Printed { .. } | Gate::None => "all calls".into(),
+    let trials = match gateway.mech.breaker {
+        BreakerImpl::Corrected(_) => {
+            stage::counted(settings.permits.into(), "trial call", "trial calls")
+        }
+        BreakerImpl::Printed { .. } | BreakerImpl::None => "all calls".into(),
     };
     let (current, next) = match gateway.mech.state_kind()? {
         StateKind::Closed => (0, "It opens when too many calls fail".to_string()),
@@ -132,9 +138,9 @@ fn state_diagram(
 /// Returns the failures that the breaker has counted, with the threshold at which it opens.
 fn counted_failures(gateway: &PathNode<Guard>, settings: &Settings) -> Option<Part> {
     const INDIVIDUAL_CALLS_MAX: u32 = 30;
-    let (failed, calls, limit, text) = match &gateway.mech.gate {
-        Gate::None => return None,
-        Gate::Printed { breaker, .. } => {
+    let (failed, calls, limit, text) = match &gateway.mech.breaker {
+        BreakerImpl::None => return None,
+        BreakerImpl::Printed { breaker, .. } => {
             let count = breaker.failure_count;
             (
                 count,
@@ -143,12 +149,12 @@ fn counted_failures(gateway: &PathNode<Guard>, settings: &Settings) -> Option<Pa
                 "Failures that the breaker has counted".to_string(),
             )
         }
-        Gate::Corrected(breaker) => {
+        BreakerImpl::Corrected(breaker) => {
             let rates = breaker.window.last_rates();
             let limit = |calls: u32| (calls * settings.failure_percent).div_ceil(100).max(1);
             match settings.window {
                 Kind::InARow => {
-                    let count = breaker.window.in_a_row();
+                    let count = breaker.window.consecutive_failures();
                     (
                         count,
                         count.max(settings.size),
@@ -173,8 +179,8 @@ fn counted_failures(gateway: &PathNode<Guard>, settings: &Settings) -> Option<Pa
         }
     };
     let key = Key("judged", 0);
-    let in_a_row =
-        matches!(gateway.mech.gate, Gate::Printed { .. }) || settings.window == Kind::InARow;
+    let in_a_row = matches!(gateway.mech.breaker, BreakerImpl::Printed { .. })
+        || settings.window == Kind::InARow;
     let by_time = !in_a_row && settings.window == Kind::Time;
     let opens = match settings.min_calls() {
         least if !in_a_row && calls < least => {
@@ -213,8 +219,8 @@ fn counted_failures(gateway: &PathNode<Guard>, settings: &Settings) -> Option<Pa
 }
 
 fn actions(world: &World<PathNode<Guard>>, service: NodeId) -> Vec<SuggestedAction> {
-    let cures = [(GATEWAY, "the gateway"), (service, "the service")];
-    let mut acts: Vec<SuggestedAction> = cures
+    let repairable = [(GATEWAY, "the gateway"), (service, "the service")];
+    let mut acts: Vec<SuggestedAction> = repairable
         .into_iter()
         .filter_map(|(node, name)| stage::repair_action(world, node, name))
         .collect();
@@ -231,7 +237,7 @@ fn actions(world: &World<PathNode<Guard>>, service: NodeId) -> Vec<SuggestedActi
 
 fn headlines(world: &World<PathNode<Guard>>, last: Counts, service: NodeId) -> Vec<Headline> {
     let Some(gateway) = world.node(GATEWAY) else { return Vec::new() };
-    let room = stage::room(world, GATEWAY, 0);
+    let room = stage::pool_usage(world, GATEWAY, 0);
     let (state, tone) = stage::state(world, service);
     let is_faulty = tone != Tone::Plain;
     let threads = match room.busy {

@@ -1,12 +1,14 @@
 //! Tests for conformance with resilience4j, Hystrix and gobreaker, and for the flaws of the course's code.
 
-use faultline_kit::breaker::{Admission, Breaker, Decision, Kind, Result, Settings, State, Ticket};
+use faultline_kit::breaker::{
+    Admission, Breaker, CallOutcome, Decision, Kind, Settings, State, Ticket,
+};
 use faultline_kit::{Run, Setup};
 use faultline_sim::{Input, NodeId, Panel, Span, Time};
 
 use super::guard::{GATEWAY, SERVICE};
-use super::printed::{Printed, StateKind, WallTime};
-use super::view::why_unchanged;
+use super::printed::{PrintedBreaker, StateKind, WallTime};
+use super::view::explain_unchanged_state;
 use super::{LAB, running};
 
 const SETTINGS: Settings = Settings {
@@ -33,14 +35,14 @@ fn admit(breaker: &mut Breaker, ms: u64, settings: &Settings) -> Option<Ticket> 
 }
 
 /// Admits a call and records its result.
-fn call(breaker: &mut Breaker, ms: u64, result: Result, settings: &Settings) -> Decision {
+fn call(breaker: &mut Breaker, ms: u64, result: CallOutcome, settings: &Settings) -> Decision {
     let ticket = admit(breaker, ms, settings).expect("the call is admitted");
     breaker.record(at(ms), ticket, result, Span::ZERO, settings)
 }
 
 fn fail(breaker: &mut Breaker, ms: u64, times: u32, settings: &Settings) {
     for _ in 0..times {
-        call(breaker, ms, Result::Failure, settings);
+        call(breaker, ms, CallOutcome::Failure, settings);
     }
 }
 
@@ -63,11 +65,11 @@ fn a_failure_below_the_threshold_is_explained_with_rate_and_threshold() {
         let settings = Settings { window, size: 10, ..SETTINGS };
         let mut breaker = Breaker::new(&settings);
         for _ in 0..successes {
-            call(&mut breaker, 0, Result::Success, &settings);
+            call(&mut breaker, 0, CallOutcome::Success, &settings);
         }
         fail(&mut breaker, 0, failures, &settings);
         assert!(!is_open(&breaker));
-        why_unchanged(&breaker, &settings, false)
+        explain_unchanged_state(&breaker, &settings, false)
     };
     let last = "4 of the last 10 calls failed (40 %), and 50 % would open it";
     assert_eq!(explain(Kind::Count, 4, 6), last);
@@ -94,11 +96,11 @@ fn resilience4j_stays_closed_until_the_minimum_number_of_calls() {
 fn resilience4j_a_rate_equal_to_the_threshold_opens() {
     let mut breaker = Breaker::new(&SETTINGS);
     for _ in 0..5 {
-        call(&mut breaker, 0, Result::Success, &SETTINGS);
+        call(&mut breaker, 0, CallOutcome::Success, &SETTINGS);
     }
     fail(&mut breaker, 0, 4, &SETTINGS);
     assert_eq!(breaker.state, State::Closed);
-    let decision = call(&mut breaker, 0, Result::Failure, &SETTINGS);
+    let decision = call(&mut breaker, 0, CallOutcome::Failure, &SETTINGS);
     assert!(
         matches!(decision, Decision::TooManyFailed(rates) if (rates.failed, rates.calls) == (5, 10))
     );
@@ -109,7 +111,7 @@ fn resilience4j_a_count_window_forgets_the_oldest_call_with_each_new_one() {
     let mut breaker = Breaker::new(&SETTINGS);
     fail(&mut breaker, 0, 4, &SETTINGS);
     for _ in 0..10 {
-        call(&mut breaker, 0, Result::Success, &SETTINGS);
+        call(&mut breaker, 0, CallOutcome::Success, &SETTINGS);
     }
     assert_eq!(breaker.window.last_rates().failed, 0);
     fail(&mut breaker, 0, 4, &SETTINGS);
@@ -117,7 +119,7 @@ fn resilience4j_a_count_window_forgets_the_oldest_call_with_each_new_one() {
 }
 
 #[test]
-fn resilience4j_a_count_window_smaller_than_the_minimum_is_judged_when_it_is_full() {
+fn resilience4j_a_count_window_smaller_than_the_minimum_is_evaluated_when_full() {
     let settings = Settings { size: 4, minimum: 100, ..SETTINGS };
     let mut breaker = Breaker::new(&settings);
     fail(&mut breaker, 0, 3, &settings);
@@ -147,7 +149,7 @@ fn resilience4j_a_call_is_slow_only_beyond_the_limit() {
         let mut breaker = Breaker::new(&settings);
         for _ in 0..10 {
             let ticket = admit(&mut breaker, 0, &settings).unwrap();
-            breaker.record(at(0), ticket, Result::Success, took, &settings);
+            breaker.record(at(0), ticket, CallOutcome::Success, took, &settings);
         }
         is_open(&breaker)
     };
@@ -163,7 +165,7 @@ fn resilience4j_and_hystrix_still_reject_at_the_exact_end_of_the_wait() {
 }
 
 #[test]
-fn resilience4j_half_open_all_permits_are_judged_together() {
+fn resilience4j_half_open_evaluates_all_probes_together() {
     for (failures, opens) in [(4, false), (5, true), (10, true)] {
         let mut breaker = open_breaker(&SETTINGS);
         let tickets: Vec<Ticket> =
@@ -171,7 +173,7 @@ fn resilience4j_half_open_all_permits_are_judged_together() {
         assert_eq!(breaker.admit(at(60_001), &SETTINGS), Admission::NoPermit);
         for (n, ticket) in tickets.into_iter().enumerate() {
             assert!(matches!(breaker.state, State::HalfOpen(_)));
-            let result = if n < failures { Result::Failure } else { Result::Success };
+            let result = if n < failures { CallOutcome::Failure } else { CallOutcome::Success };
             breaker.record(at(60_002), ticket, result, Span::ZERO, &SETTINGS);
         }
         assert_eq!(is_open(&breaker), opens, "{failures} failures");
@@ -184,7 +186,7 @@ fn resilience4j_half_open_all_permits_are_judged_together() {
 #[test]
 fn resilience4j_half_open_decides_after_the_minimum_or_all_permits() {
     for (minimum, permits, needed) in [(2, 5, 2), (5, 5, 5), (10, 3, 3)] {
-        for result in [Result::Success, Result::Failure] {
+        for result in [CallOutcome::Success, CallOutcome::Failure] {
             let settings = Settings { minimum, permits, ..SETTINGS };
             let mut breaker = open_breaker(&settings);
             let tickets: Vec<Ticket> =
@@ -194,7 +196,7 @@ fn resilience4j_half_open_decides_after_the_minimum_or_all_permits() {
                 let decided = !matches!(breaker.state, State::HalfOpen(_));
                 assert_eq!(decided, back >= needed, "{back} of {permits}, at least {minimum}");
             }
-            assert_eq!(breaker.state == State::Closed, result == Result::Success);
+            assert_eq!(breaker.state == State::Closed, result == CallOutcome::Success);
         }
     }
 }
@@ -204,11 +206,14 @@ fn resilience4j_an_ignored_error_releases_its_permit_and_is_not_counted() {
     let settings = Settings { permits: 1, ..SETTINGS };
     let mut breaker = open_breaker(&settings);
     for _ in 0..3 {
-        assert_eq!(call(&mut breaker, 60_001, Result::Ignored, &settings), Decision::Ignored);
+        assert_eq!(call(&mut breaker, 60_001, CallOutcome::Ignored, &settings), Decision::Ignored);
     }
-    assert_eq!(call(&mut breaker, 60_001, Result::Success, &settings), Decision::ProbesSucceeded);
+    assert_eq!(
+        call(&mut breaker, 60_001, CallOutcome::Success, &settings),
+        Decision::ProbesSucceeded
+    );
     for _ in 0..100 {
-        assert_eq!(call(&mut breaker, 60_002, Result::Ignored, &settings), Decision::Ignored);
+        assert_eq!(call(&mut breaker, 60_002, CallOutcome::Ignored, &settings), Decision::Ignored);
     }
     assert_eq!(breaker.window.last_rates().calls, 0);
 }
@@ -222,10 +227,10 @@ fn resilience4j_the_wait_doubles_with_each_opening_and_resets_on_closing() {
         let State::Open { wait, .. } = breaker.state else { panic!("the breaker should be open") };
         assert_eq!(wait, Span::from_secs(expected));
         now += expected * 1_000 + 1;
-        call(&mut breaker, now, Result::Failure, &settings);
+        call(&mut breaker, now, CallOutcome::Failure, &settings);
     }
     now += 16_001;
-    call(&mut breaker, now, Result::Success, &settings);
+    call(&mut breaker, now, CallOutcome::Success, &settings);
     assert_eq!(breaker.state, State::Closed);
     fail(&mut breaker, now, 10, &settings);
     let State::Open { wait, .. } = breaker.state else { panic!("the breaker should be open") };
@@ -235,7 +240,7 @@ fn resilience4j_the_wait_doubles_with_each_opening_and_resets_on_closing() {
 // ---- Hystrix, https://github.com/Netflix/Hystrix/wiki/Configuration ----
 
 #[test]
-fn hystrix_nineteen_failures_of_a_volume_threshold_of_twenty_do_not_trip() {
+fn hystrix_stays_closed_below_the_volume_threshold() {
     let settings = Settings { window: Kind::Time, size: 10, minimum: 20, ..SETTINGS };
     let mut breaker = Breaker::new(&settings);
     fail(&mut breaker, 0, 19, &settings);
@@ -245,14 +250,14 @@ fn hystrix_nineteen_failures_of_a_volume_threshold_of_twenty_do_not_trip() {
 }
 
 #[test]
-fn hystrix_one_single_test_goes_through_after_the_sleep_window() {
+fn hystrix_admits_one_trial_call_after_the_sleep_window() {
     let settings = Settings { permits: 1, open_for: Span::from_secs(5), ..SETTINGS };
     let mut breaker = open_breaker(&settings);
     assert!(admit(&mut breaker, 4_999, &settings).is_none());
     let test = admit(&mut breaker, 5_001, &settings).expect("the single test");
     assert!(admit(&mut breaker, 5_001, &settings).is_none());
     // The test call fails, so the sleep window restarts.
-    breaker.record(at(5_100), test, Result::Failure, Span::ZERO, &settings);
+    breaker.record(at(5_100), test, CallOutcome::Failure, Span::ZERO, &settings);
     assert!(admit(&mut breaker, 10_100, &settings).is_none());
     assert!(admit(&mut breaker, 10_101, &settings).is_some());
 }
@@ -262,7 +267,7 @@ fn hystrix_one_single_test_goes_through_after_the_sleep_window() {
 #[test]
 fn gobreaker_an_outcome_of_another_generation_changes_nothing() {
     let settings = Settings { permits: 1, ..SETTINGS };
-    for result in [Result::Success, Result::Failure, Result::Ignored] {
+    for result in [CallOutcome::Success, CallOutcome::Failure, CallOutcome::Ignored] {
         let mut breaker = Breaker::new(&settings);
         let early = admit(&mut breaker, 0, &settings).unwrap();
         fail(&mut breaker, 0, 10, &settings);
@@ -274,7 +279,7 @@ fn gobreaker_an_outcome_of_another_generation_changes_nothing() {
         let before = breaker.state;
         breaker.record(at(60_002), early, result, Span::ZERO, &settings);
         assert_eq!(breaker.state, before);
-        breaker.record(at(60_003), probe, Result::Success, Span::ZERO, &settings);
+        breaker.record(at(60_003), probe, CallOutcome::Success, Span::ZERO, &settings);
         assert_eq!(breaker.state, State::Closed);
     }
 }
@@ -287,15 +292,18 @@ fn gobreaker_opens_after_six_consecutive_failures_and_a_success_resets_the_count
     let mut breaker = Breaker::new(&GOBREAKER);
     for _ in 0..200 {
         fail(&mut breaker, 0, 5, &GOBREAKER);
-        call(&mut breaker, 0, Result::Success, &GOBREAKER);
+        call(&mut breaker, 0, CallOutcome::Success, &GOBREAKER);
     }
     fail(&mut breaker, 0, 5, &GOBREAKER);
     assert_eq!(breaker.state, State::Closed);
-    assert_eq!(call(&mut breaker, 0, Result::Failure, &GOBREAKER), Decision::InARow(6));
+    assert_eq!(
+        call(&mut breaker, 0, CallOutcome::Failure, &GOBREAKER),
+        Decision::ConsecutiveFailures(6)
+    );
 }
 
 #[test]
-fn gobreaker_the_first_probe_that_fails_opens_again_and_all_must_succeed_to_close() {
+fn gobreaker_reopens_on_the_first_failed_probe_and_closes_only_if_all_succeed() {
     let half_open = || {
         let mut breaker = open_breaker(&GOBREAKER);
         let probes = [(); 3].map(|()| admit(&mut breaker, 60_001, &GOBREAKER).unwrap());
@@ -305,15 +313,15 @@ fn gobreaker_the_first_probe_that_fails_opens_again_and_all_must_succeed_to_clos
         breaker.record(at(60_002), probe, result, Span::ZERO, &GOBREAKER)
     };
     let (mut breaker, [first, second, third]) = half_open();
-    assert_eq!(end(&mut breaker, first, Result::Failure), Decision::ProbesFailed);
+    assert_eq!(end(&mut breaker, first, CallOutcome::Failure), Decision::ProbesFailed);
     assert!(is_open(&breaker));
-    assert_eq!(end(&mut breaker, second, Result::Success), Decision::Stale);
-    assert_eq!(end(&mut breaker, third, Result::Success), Decision::Stale);
+    assert_eq!(end(&mut breaker, second, CallOutcome::Success), Decision::Stale);
+    assert_eq!(end(&mut breaker, third, CallOutcome::Success), Decision::Stale);
     assert!(is_open(&breaker));
     let (mut breaker, [first, second, third]) = half_open();
-    assert_eq!(end(&mut breaker, first, Result::Success), Decision::Counted);
-    assert_eq!(end(&mut breaker, second, Result::Success), Decision::Counted);
-    assert_eq!(end(&mut breaker, third, Result::Success), Decision::ProbesSucceeded);
+    assert_eq!(end(&mut breaker, first, CallOutcome::Success), Decision::Counted);
+    assert_eq!(end(&mut breaker, second, CallOutcome::Success), Decision::Counted);
+    assert_eq!(end(&mut breaker, third, CallOutcome::Success), Decision::ProbesSucceeded);
 }
 
 // ---- settings changed during a run ----
@@ -322,7 +330,7 @@ fn gobreaker_the_first_probe_that_fails_opens_again_and_all_must_succeed_to_clos
 fn shrinking_a_window_evicts_the_oldest_calls_and_changing_its_kind_clears_it() {
     let mut breaker = Breaker::new(&SETTINGS);
     fail(&mut breaker, 0, 4, &SETTINGS);
-    (0..4).for_each(|_| _ = call(&mut breaker, 0, Result::Success, &SETTINGS));
+    (0..4).for_each(|_| _ = call(&mut breaker, 0, CallOutcome::Success, &SETTINGS));
     let smaller = Settings { size: 5, ..SETTINGS };
     assert_eq!(breaker.window.rates(at(0), &smaller).failed, 1);
     let other = Settings { window: Kind::Time, ..SETTINGS };
@@ -334,7 +342,7 @@ fn changing_permits_does_not_affect_the_current_half_open_period() {
     let (three, one) = (Settings { permits: 3, ..SETTINGS }, Settings { permits: 1, ..SETTINGS });
     let mut breaker = open_breaker(&three);
     let probe = admit(&mut breaker, 60_001, &three).unwrap();
-    let decision = breaker.record(at(60_002), probe, Result::Success, Span::ZERO, &one);
+    let decision = breaker.record(at(60_002), probe, CallOutcome::Success, Span::ZERO, &one);
     assert_eq!(decision, Decision::Counted);
     assert!(admit(&mut breaker, 60_003, &one).is_some());
     assert!(admit(&mut breaker, 60_003, &one).is_some());
@@ -361,21 +369,21 @@ fn setup(params: &[(&str, &str)]) -> Setup {
 }
 
 /// Returns whether an open breaker becomes half-open after its wait when no further calls arrive.
-fn half_opens_alone(how: &str) -> bool {
-    let mut run = running(&setup(&[("arrivals", "by-hand"), ("half_opens", how)]));
+fn half_opens_without_calls(mode: &str) -> bool {
+    let mut run = running(&setup(&[("arrivals", "by-hand"), ("half_opens", mode)]));
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Fault(SERVICE, "failing 100%".into())).unwrap();
     run.apply(&Input::Command(NodeId::client(1), "batch 10".into())).unwrap();
     run_for(&mut run, Span::from_ms(900));
-    assert_eq!(run.holds("open"), Some(true), "{how}");
+    assert_eq!(run.holds("open"), Some(true), "{mode}");
     run_for(&mut run, Span::from_secs(1));
     run.holds("half-open") == Some(true)
 }
 
 #[test]
 fn the_breaker_half_opens_by_timer_only_if_configured() {
-    assert!(half_opens_alone("by-itself"));
-    assert!(!half_opens_alone("lazily"));
+    assert!(half_opens_without_calls("by-itself"));
+    assert!(!half_opens_without_calls("lazily"));
 }
 
 #[test]
@@ -440,7 +448,7 @@ fn each_rejected_call_saves_the_duration_of_the_last_bad_call() {
     run_for(&mut run, Span::from_secs(3));
     run.apply(&Input::Fault(SERVICE, "slow 30s".into())).unwrap();
     run_for(&mut run, Span::from_secs(20));
-    let refused = run.world().node(GATEWAY).unwrap().mech.refused;
+    let refused = run.world().node(GATEWAY).unwrap().mech.rejected_calls;
     let saved = run
         .scene()
         .metrics
@@ -461,10 +469,10 @@ fn wall_time(ms: i64) -> WallTime {
     WallTime(ms * 1_000)
 }
 
-fn printed_open() -> Printed {
-    let mut printed = Printed::new();
+fn open_printed_breaker() -> PrintedBreaker {
+    let mut printed = PrintedBreaker::new();
     for _ in 0..5 {
-        assert!(printed.admits(wall_time(0), TIMEOUT));
+        assert!(printed.try_admit(wall_time(0), TIMEOUT));
         printed.on_failure(wall_time(0), 5);
     }
     assert_eq!(printed.state, StateKind::Open);
@@ -473,27 +481,27 @@ fn printed_open() -> Printed {
 
 #[test]
 fn cb_1_and_4_any_success_closes_the_printed_breaker() {
-    let mut printed = printed_open();
+    let mut printed = open_printed_breaker();
     printed.on_success();
     assert_eq!((printed.state, printed.failure_count), (StateKind::Closed, 0));
 }
 
 #[test]
 fn cb_2_late_failures_delay_the_printed_breakers_first_probe() {
-    let mut printed = printed_open();
+    let mut printed = open_printed_breaker();
     for late in [10_000, 25_000, 50_000] {
         printed.on_failure(wall_time(late), 5);
     }
     for refused in [61_000, 70_000, 110_000] {
-        assert!(!printed.admits(wall_time(refused), TIMEOUT), "{refused}");
+        assert!(!printed.try_admit(wall_time(refused), TIMEOUT), "{refused}");
     }
-    assert!(printed.admits(wall_time(110_500), TIMEOUT));
+    assert!(printed.try_admit(wall_time(110_500), TIMEOUT));
 }
 
 #[test]
 fn cb_3_the_printed_breaker_admits_a_hundred_probes() {
-    let mut printed = printed_open();
-    let admitted = (0..100).filter(|_| printed.admits(wall_time(61_000), TIMEOUT)).count();
+    let mut printed = open_printed_breaker();
+    let admitted = (0..100).filter(|_| printed.try_admit(wall_time(61_000), TIMEOUT)).count();
     (0..admitted).for_each(|_| printed.on_failure(wall_time(62_000), 5));
     assert_eq!((admitted, printed.failure_count), (100, 105));
     // The corrected breaker admits only one of the hundred.
@@ -507,17 +515,17 @@ fn cb_4_the_corrected_breaker_stays_open_when_the_second_of_two_probes_succeeds(
     let settings = Settings { permits: 2, ..SETTINGS };
     let mut breaker = open_breaker(&settings);
     let [first, second] = [(); 2].map(|()| admit(&mut breaker, 61_000, &settings).unwrap());
-    breaker.record(at(62_000), first, Result::Failure, Span::ZERO, &settings);
-    breaker.record(at(62_000), second, Result::Success, Span::ZERO, &settings);
+    breaker.record(at(62_000), first, CallOutcome::Failure, Span::ZERO, &settings);
+    breaker.record(at(62_000), second, CallOutcome::Success, Span::ZERO, &settings);
     let State::Open { since, .. } = breaker.state else { panic!("{:?}", breaker.state) };
     assert_eq!(since, at(62_000));
 }
 
 #[test]
 fn cb_5_four_failures_in_five_never_open_the_printed_breaker() {
-    let mut printed = Printed::new();
+    let mut printed = PrintedBreaker::new();
     for call in 0..1_000 {
-        assert!(printed.admits(wall_time(call), TIMEOUT));
+        assert!(printed.try_admit(wall_time(call), TIMEOUT));
         if call % 5 == 4 { printed.on_success() } else { printed.on_failure(wall_time(call), 5) }
     }
     assert_eq!(printed.state, StateKind::Closed);
@@ -525,7 +533,7 @@ fn cb_5_four_failures_in_five_never_open_the_printed_breaker() {
 
 #[test]
 fn cb_6_one_failure_a_day_for_five_days_opens_the_printed_breaker() {
-    let mut printed = Printed::new();
+    let mut printed = PrintedBreaker::new();
     for day in 0..5 {
         assert_eq!(printed.state, StateKind::Closed, "day {day}");
         printed.on_failure(wall_time(day * 24 * 3_600_000), 5);
@@ -535,18 +543,18 @@ fn cb_6_one_failure_a_day_for_five_days_opens_the_printed_breaker() {
 
 #[test]
 fn cb_8_a_clock_set_back_an_hour_keeps_the_printed_breaker_open() {
-    let mut printed = printed_open();
+    let mut printed = open_printed_breaker();
     let back = Span::from_secs(3_600);
-    assert!(!printed.admits(WallTime::at(at(61_000), back), TIMEOUT));
-    assert!(!printed.admits(WallTime::at(at(3_660_000), back), TIMEOUT));
-    assert!(printed.admits(WallTime::at(at(3_660_001), back), TIMEOUT));
+    assert!(!printed.try_admit(WallTime::at(at(61_000), back), TIMEOUT));
+    assert!(!printed.try_admit(WallTime::at(at(3_660_000), back), TIMEOUT));
+    assert!(printed.try_admit(WallTime::at(at(3_660_001), back), TIMEOUT));
 }
 
 #[test]
 fn the_printed_breaker_still_rejects_at_the_exact_end_of_the_wait() {
-    let mut printed = printed_open();
-    assert!(!printed.admits(wall_time(60_000), TIMEOUT));
-    assert!(printed.admits(WallTime(60_000_100), TIMEOUT));
+    let mut printed = open_printed_breaker();
+    assert!(!printed.try_admit(wall_time(60_000), TIMEOUT));
+    assert!(printed.try_admit(WallTime(60_000_100), TIMEOUT));
 }
 
 // ---- rule and witness tables ----

@@ -8,7 +8,7 @@ variants! {
     corrected: "A breaker like resilience4j's, with generations as in gobreaker.",
     as_printed: "The course's class, line by line, with the settings chosen here. The course itself uses size=5 and \
                open_ms=60000.",
-    witnesses: PRINTED,
+    witnesses: PRINTED_WITNESSES,
     mutations: {
         StaleCounts {
             what: "A late success of an earlier call closes the breaker.",
@@ -70,7 +70,7 @@ variants! {
 }
 
 /// One witness for each flaw in the course's code.
-const PRINTED: &[Witness] = &[
+const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "CB-1",
         shows: "Five failures open it. One second later an earlier call succeeds, and the breaker closes.",

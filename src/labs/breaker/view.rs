@@ -2,52 +2,60 @@
 
 use faultline_kit::breaker::Rates;
 use faultline_kit::breaker::{Breaker, Decision, Kind, Probes, Settings, State};
-use faultline_sim::panel::{Lever, Mark, Pool, Scale};
+use faultline_sim::panel::{BreakerState, Mark, Pool, Scale};
 use faultline_sim::{Field, Panel, Value};
 
-use super::guard::{ChangeReason, Gate, Guard};
+use super::guard::{BreakerImpl, ChangeReason, Guard};
 use super::printed::StateKind;
 
 impl StateKind {
-    pub fn text(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         self.lever().word()
     }
 
-    fn lever(self) -> Lever {
+    fn lever(self) -> BreakerState {
         match self {
-            StateKind::Closed => Lever::Closed,
-            StateKind::Open => Lever::Open,
-            StateKind::HalfOpen => Lever::HalfOpen,
+            StateKind::Closed => BreakerState::Closed,
+            StateKind::Open => BreakerState::Open,
+            StateKind::HalfOpen => BreakerState::HalfOpen,
         }
     }
 }
 
 pub fn fields(guard: &Guard) -> Vec<Field> {
     let Some(state) = guard.state_kind() else { return Vec::new() };
-    let failed = match &guard.gate {
-        Gate::None => 0,
-        Gate::Corrected(breaker) => breaker.window.last_rates().failed.into(),
-        Gate::Printed { breaker, .. } => breaker.failure_count.into(),
+    let failed = match &guard.breaker {
+        BreakerImpl::None => 0,
+        BreakerImpl::Corrected(breaker) => breaker.window.last_rates().failed.into(),
+        BreakerImpl::Printed { breaker, .. } => breaker.failure_count.into(),
     };
     vec![
-        Field::notable("breaker", Value::Word(state.text())),
+        Field::notable("breaker", Value::Word(state.label())),
         Field::new("failures counted", failed),
-        Field::new("rejected", guard.refused),
+        Field::new("rejected", guard.rejected_calls),
     ]
 }
 
 /// Returns the panels for the breaker's state and its window.
 pub fn panels(guard: &Guard, settings: &Settings) -> Vec<Panel> {
-    let mut panels: Vec<Panel> = switch(guard).into_iter().collect();
-    match &guard.gate {
-        Gate::None => {}
-        Gate::Printed { breaker, .. } => {
-            panels.push(in_a_row("failure_count", breaker.failure_count, settings));
+    let mut panels: Vec<Panel> = switch_panel(guard).into_iter().collect();
+    match &guard.breaker {
+        BreakerImpl::None => {}
+        BreakerImpl::Printed { breaker, .. } => {
+            panels.push(consecutive_failures_gauge(
+                "failure_count",
+                breaker.failure_count,
+                settings,
+            ));
         }
-        Gate::Corrected(breaker) if settings.window == Kind::InARow => {
-            panels.push(in_a_row("Failures in a row", breaker.window.in_a_row(), settings));
+        BreakerImpl::Corrected(breaker) if settings.window == Kind::InARow => {
+            panels.push(consecutive_failures_gauge(
+                "Failures in a row",
+                breaker.window.consecutive_failures(),
+                settings,
+            ));
         }
-        Gate::Corrected(breaker) => {
+        BreakerImpl::Corrected(breaker) => {
             let rates = breaker.window.last_rates();
             let share = |title, percent, at: u32| Panel::Gauge {
                 title,
@@ -62,35 +70,35 @@ pub fn panels(guard: &Guard, settings: &Settings) -> Vec<Panel> {
             panels.push(share("Slow-call rate", rates.slow_percent(), slow));
         }
     }
-    if let Gate::Corrected(Breaker { state: State::HalfOpen(probes), .. }) = &guard.gate {
-        panels.push(permits(probes));
+    if let BreakerImpl::Corrected(Breaker { state: State::HalfOpen(probes), .. }) = &guard.breaker {
+        panels.push(permits_panel(probes));
     }
     panels
 }
 
 /// Returns the breaker drawn as a switch, with recent call outcomes, or `None` if there is no breaker.
-pub fn switch(guard: &Guard) -> Option<Panel> {
+pub fn switch_panel(guard: &Guard) -> Option<Panel> {
     Some(Panel::Switch {
         title: "Circuit breaker",
         lever: guard.state_kind()?.lever(),
         since: guard.last_change.0,
-        note: why(guard.last_change.1),
-        recent: guard.recent.iter().copied().collect(),
+        note: describe_change(guard.last_change.1),
+        recent: guard.recent_outcomes.iter().copied().collect(),
     })
 }
 
 /// Returns a gauge that compares the time saved by rejecting calls with the time spent on failed or slow ones.
-pub fn waiting(guard: &Guard) -> Panel {
+pub fn time_saved_gauge(guard: &Guard) -> Panel {
     Panel::Gauge {
         title: "Time saved by failing fast",
         scale: Scale { unit: "s", decimals: 1 },
-        value: guard.saved.us() / 100_000,
-        max: (guard.saved + guard.waited).us() / 100_000,
+        value: guard.time_saved.us() / 100_000,
+        max: (guard.time_saved + guard.time_waited).us() / 100_000,
         marks: Vec::new(),
     }
 }
 
-fn in_a_row(title: &'static str, count: u32, settings: &Settings) -> Panel {
+fn consecutive_failures_gauge(title: &'static str, count: u32, settings: &Settings) -> Panel {
     let at = settings.size.into();
     let marks = vec![Mark { name: "opens", at }];
     Panel::Gauge { title, scale: Scale::whole("failures"), value: count.into(), max: at, marks }
@@ -109,11 +117,11 @@ fn volume_gauge(calls: u32, settings: &Settings) -> Panel {
 }
 
 /// Returns a panel of the half-open breaker's permits.
-fn permits(probes: &Probes) -> Panel {
-    let taken = [("finished", probes.judged), ("in progress", probes.in_flight)];
+fn permits_panel(probes: &Probes) -> Panel {
+    let taken = [("finished", probes.completed), ("in progress", probes.in_flight)];
     let pool = Pool {
         name: "Permits",
-        places: probes.all.into(),
+        places: probes.permits.into(),
         taken: taken.into_iter().map(|(what, count)| (what, count.into())).collect(),
         waiting: 0,
         demand: None,
@@ -122,14 +130,14 @@ fn permits(probes: &Probes) -> Panel {
 }
 
 /// Describes the failure rate: `6 of 10 calls failed (60 %), and the threshold is 50 %`.
-pub fn failure_rate_gauge(rates: &Rates, settings: &Settings) -> String {
+pub fn describe_failure_rate(rates: &Rates, settings: &Settings) -> String {
     let Rates { calls, failed, .. } = rates;
     let (percent, threshold) = (rates.failed_percent(), settings.failure_percent);
     format!("{failed} of {calls} calls failed ({percent} %), and the threshold is {threshold} %")
 }
 
-/// Describes the slow-call rate, in the same form as `failure_rate_gauge`.
-pub fn slow_rate_gauge(rates: &Rates, settings: &Settings) -> String {
+/// Describes the slow-call rate, in the same form as `describe_failure_rate`.
+pub fn describe_slow_rate(rates: &Rates, settings: &Settings) -> String {
     let Rates { calls, slow, .. } = rates;
     let (percent, threshold) = (rates.slow_percent(), settings.slow_percent);
     format!("{slow} of {calls} calls were slow ({percent} %), and the threshold is {threshold} %")
@@ -138,15 +146,15 @@ pub fn slow_rate_gauge(rates: &Rates, settings: &Settings) -> String {
 /// Explains why a counted call did not change the state:
 /// `3 of 12 calls in the last 5 s failed (25 %), and 50 % would open it`. For a `slow` call, it reports the slow-call
 /// rate instead.
-pub fn why_unchanged(breaker: &Breaker, settings: &Settings, slow: bool) -> String {
-    if let State::HalfOpen(Probes { judged, needed, .. }) = breaker.state {
+pub fn explain_unchanged_state(breaker: &Breaker, settings: &Settings, slow: bool) -> String {
+    if let State::HalfOpen(Probes { completed: judged, needed, .. }) = breaker.state {
         return format!("{judged} of the {needed} probes that decide are back");
     }
     let (rates, least) = (breaker.window.last_rates(), settings.min_calls());
     let calls = rates.calls;
     let window = match settings.window {
         Kind::InARow => {
-            let (count, size) = (breaker.window.in_a_row(), settings.size);
+            let (count, size) = (breaker.window.consecutive_failures(), settings.size);
             return format!("it has counted {count} failures in a row, and {size} would open it");
         }
         Kind::Count | Kind::Time if calls < least => {
@@ -163,11 +171,11 @@ pub fn why_unchanged(breaker: &Breaker, settings: &Settings, slow: bool) -> Stri
 }
 
 /// Returns a short clause that explains the breaker's last state change.
-pub fn why(why: ChangeReason) -> String {
-    match why {
+pub fn describe_change(reason: ChangeReason) -> String {
+    match reason {
         ChangeReason::Start => "initial state".into(),
         ChangeReason::WaitOver => "the wait is over".into(),
-        ChangeReason::Printed(why) => why.into(),
+        ChangeReason::Printed(reason) => reason.into(),
         ChangeReason::Decided(decision) => match decision {
             Decision::TooManyFailed(rates) => {
                 format!("{} of {} calls failed", rates.failed, rates.calls)
@@ -175,7 +183,7 @@ pub fn why(why: ChangeReason) -> String {
             Decision::TooManySlow(rates) => {
                 format!("{} of {} calls were slow", rates.slow, rates.calls)
             }
-            Decision::InARow(count) => format!("{count} calls in a row failed"),
+            Decision::ConsecutiveFailures(count) => format!("{count} calls in a row failed"),
             Decision::ProbesSucceeded => "the probes succeeded".into(),
             Decision::ProbesFailed => "the probes failed".into(),
             Decision::Counted | Decision::Ignored | Decision::Stale => String::new(),

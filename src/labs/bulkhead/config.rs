@@ -75,17 +75,17 @@ const DEPENDENCY_CAPACITY: Capacity = Capacity { threads: 2_000, queue: 0 };
 
 impl Config {
     /// Returns the number of threads, or permits, for each dependency.
-    pub fn sizes(&self) -> [u32; DEPENDENCIES] {
+    pub fn pool_sizes(&self) -> [u32; DEPENDENCIES] {
         [self.threads_a, self.threads_b, self.threads_c]
     }
 
     /// Returns a warning if the settings overload the gateway or make every call time out.
     pub fn warning(&self) -> Option<String> {
         let threads = match self.walls {
-            Isolation::Shared => self.threads(),
+            Isolation::Shared => self.total_threads(),
             // Each dependency gets a third of the requests, so the smallest pool fills first.
             Isolation::Pools | Isolation::Semaphores => {
-                self.sizes().into_iter().min().unwrap_or(0) * DEPENDENCIES as u32
+                self.pool_sizes().into_iter().min().unwrap_or(0) * DEPENDENCIES as u32
             }
         };
         validate::overload(path::Config::plan(self), self.work_time, threads).or_else(|| {
@@ -98,8 +98,8 @@ impl Config {
     }
 
     /// Returns the gateway's total number of threads.
-    pub fn threads(&self) -> u32 {
-        self.sizes().iter().sum()
+    pub fn total_threads(&self) -> u32 {
+        self.pool_sizes().iter().sum()
     }
 }
 
@@ -124,13 +124,14 @@ impl path::Config for Config {
 
     fn pool(&self, server: NodeId, pool: usize) -> Capacity {
         match (server.letter(), self.walls) {
-            ('g', Isolation::Shared) => {
-                Capacity { threads: self.threads(), queue: self.waiting * DEPENDENCIES as u32 }
-            }
+            ('g', Isolation::Shared) => Capacity {
+                threads: self.total_threads(),
+                queue: self.waiting * DEPENDENCIES as u32,
+            },
             ('g', Isolation::Pools) => {
-                Capacity { threads: self.sizes()[pool], queue: self.waiting }
+                Capacity { threads: self.pool_sizes()[pool], queue: self.waiting }
             }
-            ('g', Isolation::Semaphores) => Capacity { threads: self.threads(), queue: 0 },
+            ('g', Isolation::Semaphores) => Capacity { threads: self.total_threads(), queue: 0 },
             _ => DEPENDENCY_CAPACITY,
         }
     }

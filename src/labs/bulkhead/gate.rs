@@ -4,8 +4,8 @@ use std::collections::VecDeque;
 
 use faultline_kit::path::shares::ClassCounts;
 use faultline_kit::path::{
-    self, AfterCall, CallId, CallResult, Class, Dequeue, Job, Load, Mechanism, Nothing, Numbered,
-    Outcome, PathCx, Rejection, Request, Rule as PathRule, Step,
+    self, AfterCall, CallId, CallResult, Class, Dequeue, Job, Load, Mechanism, Nothing, Outcome,
+    PathCx, Rejection, Request, Rule as PathRule, SequenceMap, Step,
 };
 use faultline_sim::panel::Pool;
 use faultline_sim::{Field, NodeId, Panel, Span, Time};
@@ -16,15 +16,15 @@ use super::rules::Rule;
 use super::variants::Flaw;
 
 #[derive(Clone, Debug)]
-pub struct Gate {
+pub struct Bulkheads {
     me: NodeId,
-    walls: Isolation,
-    borrows: bool,
+    isolation: Isolation,
+    borrows_threads: bool,
     pub permits: Permits,
     /// Whether each pool had a free thread when last checked. Only mutations use this.
-    free: [bool; DEPENDENCIES],
+    has_free_thread: [bool; DEPENDENCIES],
     /// Request outcomes per dependency, counted at the client.
-    pub ended: ClassCounts,
+    pub outcomes: ClassCounts,
     /// Number of services in each dependency's chain.
     layers: u8,
 }
@@ -38,18 +38,18 @@ pub const READ_TIMEOUT: Span = Span::from_secs(10);
 const FOREVER: Span = Span::from_secs(1_000_000);
 
 /// Returns the index of the dependency that serves this class of requests.
-pub fn dependency(class: Class) -> usize {
+pub fn dependency_index(class: Class) -> usize {
     usize::from(class.0).min(DEPENDENCIES - 1)
 }
 
 /// Display names of the dependencies.
-pub const NAMES: [&str; DEPENDENCIES] = ["A", "B", "C"];
+pub const DEPENDENCY_NAMES: [&str; DEPENDENCIES] = ["A", "B", "C"];
 
-fn fire(cx: PathCx<Gate>, rule: Rule, because: impl FnOnce() -> String) {
+fn fire(cx: PathCx<Bulkheads>, rule: Rule, because: impl FnOnce() -> String) {
     cx.fire(PathRule::Own(rule), because);
 }
 
-impl Mechanism for Gate {
+impl Mechanism for Bulkheads {
     type Config = Config;
     type Rule = Rule;
     type Command = Nothing;
@@ -57,20 +57,20 @@ impl Mechanism for Gate {
     type Ticket = ();
     type Note = ();
 
-    fn new(me: NodeId, config: &Config, _: Time) -> Gate {
-        Gate {
+    fn new(me: NodeId, config: &Config, _: Time) -> Bulkheads {
+        Bulkheads {
             me,
-            walls: config.walls,
-            borrows: config.has(Flaw::Borrows),
-            permits: Permits::new(config.sizes()),
-            free: [true; DEPENDENCIES],
-            ended: ClassCounts::default(),
+            isolation: config.walls,
+            borrows_threads: config.has(Flaw::Borrows),
+            permits: Permits::new(config.pool_sizes()),
+            has_free_thread: [true; DEPENDENCIES],
+            outcomes: ClassCounts::default(),
             layers: config.layers,
         }
     }
 
     fn apply_config(&mut self, config: &Config) {
-        self.permits.resize(config.sizes());
+        self.permits.resize(config.pool_sizes());
     }
 
     fn before(&mut self, job: &mut Job<()>, cx: PathCx<Self>) -> Step<()> {
@@ -78,9 +78,11 @@ impl Mechanism for Gate {
         match self.me.letter() {
             'c' => call(GATEWAY, user_timeout),
             'g' => {
-                let which = dependency(job.class);
-                fire(cx, Rule::CallDependency, || format!("{} needs {}", job.key, NAMES[which]));
-                call(NodeId::new('s', which as u8 + 1), timeout)
+                let index = dependency_index(job.class);
+                fire(cx, Rule::CallDependency, || {
+                    format!("{} needs {}", job.key, DEPENDENCY_NAMES[index])
+                });
+                call(NodeId::new('s', index as u8 + 1), timeout)
             }
             _ => match next_in_chain(self.me, self.layers) {
                 Some(next) => call(next, timeout),
@@ -89,48 +91,57 @@ impl Mechanism for Gate {
         }
     }
 
-    fn after(&mut self, _: &mut Job<()>, over: CallResult<()>, _: PathCx<Self>) -> AfterCall {
-        AfterCall::Answer(path::forwarded_outcome(self.me, over.outcome))
+    fn after(
+        &mut self,
+        _: &mut Job<()>,
+        call_result: CallResult<()>,
+        _: PathCx<Self>,
+    ) -> AfterCall {
+        AfterCall::Answer(path::forwarded_outcome(self.me, call_result.outcome))
     }
 
     fn arrive(&mut self, request: &Request, load: Load, cx: PathCx<Self>) -> Result<(), Rejection> {
         if self.me != GATEWAY {
             return Ok(());
         }
-        let which = dependency(request.class);
+        let index = dependency_index(request.class);
         let pool = self.pool(request);
-        self.free[pool] = load.busy + 1 < load.room.threads;
-        if self.walls == Isolation::Pools && pool != which {
-            fire(cx, Rule::Borrow, || format!("all threads for {} are busy", NAMES[which]));
+        self.has_free_thread[pool] = load.busy + 1 < load.room.threads;
+        if self.isolation == Isolation::Pools && pool != index {
+            fire(cx, Rule::Borrow, || {
+                format!("all threads for {} are busy", DEPENDENCY_NAMES[index])
+            });
         }
-        match self.walls {
-            Isolation::Pools if cx.config().has(Flaw::CountsAll) && self.free.contains(&false) => {
+        match self.isolation {
+            Isolation::Pools
+                if cx.config().has(Flaw::CountsAll) && self.has_free_thread.contains(&false) =>
+            {
                 fire(cx, Rule::CountAll, || "the pool of another dependency is full".into());
                 REFUSED
             }
             Isolation::Shared | Isolation::Pools => Ok(()),
             // The request will be rejected for lack of a thread, so it must not take a permit.
             Isolation::Semaphores if load.busy >= load.room.threads => Ok(()),
-            Isolation::Semaphores => self.take_permit(which, request, cx),
+            Isolation::Semaphores => self.take_permit(index, request, cx),
         }
     }
 
     fn pool(&self, request: &Request) -> usize {
-        let which = dependency(request.class);
-        match self.walls {
+        let index = dependency_index(request.class);
+        match self.isolation {
             _ if self.me != GATEWAY => 0,
             Isolation::Shared | Isolation::Semaphores => 0,
-            Isolation::Pools if self.borrows && !self.free[which] => {
-                self.free.iter().position(|free| *free).unwrap_or(which)
+            Isolation::Pools if self.borrows_threads && !self.has_free_thread[index] => {
+                self.has_free_thread.iter().position(|free| *free).unwrap_or(index)
             }
-            Isolation::Pools => which,
+            Isolation::Pools => index,
         }
     }
 
     fn next(
         &mut self,
         queue: &mut VecDeque<u64>,
-        jobs: &Numbered<u64, Job<()>>,
+        jobs: &SequenceMap<u64, Job<()>>,
         cx: PathCx<Self>,
     ) -> Dequeue {
         let Some(id) = queue.pop_front() else { return Dequeue::Nobody };
@@ -158,7 +169,7 @@ impl Mechanism for Gate {
         if self.me != GATEWAY || !cx.config().threads_stay {
             return None;
         }
-        let (key, name) = (job.key, NAMES[dependency(job.class)]);
+        let (key, name) = (job.key, DEPENDENCY_NAMES[dependency_index(job.class)]);
         if cx.config().has(Flaw::NoReadTimeout) {
             fire(cx, Rule::WaitWithoutEnd, || {
                 format!("{key} timed out, and nothing ends the wait for {name}")
@@ -172,27 +183,30 @@ impl Mechanism for Gate {
     }
 
     fn on_finish(&mut self, job: &Job<()>, outcome: Outcome, cx: PathCx<Self>) {
-        let which = dependency(job.class);
+        let index = dependency_index(job.class);
         if job.given_up {
             let since = cx.now().since(job.came);
             fire(cx, Rule::ThreadIsFreeAtLast, || format!("{} held it for {since}", job.key));
         }
         if job.caller.is_none() {
-            self.ended.count(job.class.0, outcome.is_good());
+            self.outcomes.count(job.class.0, outcome.is_good());
         }
         if self.me != GATEWAY {
             return;
         }
-        self.free[job.pool.min(DEPENDENCIES - 1)] = true;
-        if self.walls != Isolation::Semaphores {
+        self.has_free_thread[job.pool.min(DEPENDENCIES - 1)] = true;
+        if self.isolation != Isolation::Semaphores {
             return;
         }
-        if !self.permits.release(which, outcome == Outcome::Failed, cx.config().flaw) {
+        if !self.permits.release(index, outcome == Outcome::Failed, cx.config().flaw) {
             return fire(cx, Rule::PermitLeaks, || format!("{} ended with an error", job.key));
         }
-        let (all, free) = self.permits.counts[which];
+        let (all, free) = self.permits.counts[index];
         fire(cx, Rule::GivePermitBack, || {
-            format!("the call to {} is over, and {free} of {all} permits are free", NAMES[which])
+            format!(
+                "the call to {} is over, and {free} of {all} permits are free",
+                DEPENDENCY_NAMES[index]
+            )
         });
     }
 
@@ -209,7 +223,7 @@ impl Mechanism for Gate {
     }
 
     fn panels(&self) -> Vec<Panel> {
-        if self.me != GATEWAY || self.walls != Isolation::Semaphores {
+        if self.me != GATEWAY || self.isolation != Isolation::Semaphores {
             return Vec::new();
         }
         let pool = |(name, (all, free)): (&'static str, (i64, i64))| Pool {
@@ -219,15 +233,15 @@ impl Mechanism for Gate {
             waiting: 0,
             demand: None,
         };
-        let pools = NAMES.into_iter().zip(self.permits.counts).map(pool).collect();
+        let pools = DEPENDENCY_NAMES.into_iter().zip(self.permits.counts).map(pool).collect();
         vec![Panel::Pools { title: "Permits", pools }]
     }
 
     fn role(&self) -> Option<&'static str> {
-        let place = usize::from(self.me.number()) - 1;
+        let index = usize::from(self.me.number()) - 1;
         let first = ["service A", "service B", "service C"];
-        let names = if place < DEPENDENCIES { first } else { ["behind A", "behind B", "behind C"] };
-        (self.me.letter() == 's').then(|| names[place % DEPENDENCIES])
+        let names = if index < DEPENDENCIES { first } else { ["behind A", "behind B", "behind C"] };
+        (self.me.letter() == 's').then(|| names[index % DEPENDENCIES])
     }
 
     /// With chains of services, the gateway calls only the first service of each chain.
@@ -243,7 +257,7 @@ impl Mechanism for Gate {
     fn pool_words(&self, pool: usize) -> (&'static str, &'static str) {
         match pool {
             _ if self.me != GATEWAY => ("Threads", "Queue"),
-            _ if self.walls != Isolation::Pools => ("Shared", "Queue"),
+            _ if self.isolation != Isolation::Pools => ("Shared", "Queue"),
             0 => ("A", "Queue for A"),
             1 => ("B", "Queue for B"),
             2.. => ("C", "Queue for C"),
@@ -251,19 +265,19 @@ impl Mechanism for Gate {
     }
 
     fn class_word(class: Class) -> &'static str {
-        NAMES[dependency(class)]
+        DEPENDENCY_NAMES[dependency_index(class)]
     }
 }
 
-impl Gate {
+impl Bulkheads {
     fn take_permit(
         &mut self,
-        which: usize,
+        index: usize,
         request: &Request,
         cx: PathCx<Self>,
     ) -> Result<(), Rejection> {
-        let admission = self.permits.take(which, cx.config().flaw);
-        let ((all, free), key) = (self.permits.counts[which], request.key);
+        let admission = self.permits.try_acquire(index, cx.config().flaw);
+        let ((all, free), key) = (self.permits.counts[index], request.key);
         match admission {
             Admission::Admitted => {
                 fire(cx, Rule::TakePermit, || {
@@ -272,7 +286,7 @@ impl Gate {
                 return Ok(());
             }
             Admission::NoPermit => fire(cx, Rule::RefuseNoPermit, || {
-                format!("0 of {all} permits for {} are free", NAMES[which])
+                format!("0 of {all} permits for {} are free", DEPENDENCY_NAMES[index])
             }),
             Admission::SharedLimitReached(in_use) => fire(cx, Rule::CountAll, || {
                 format!("{in_use} calls are in progress, to all dependencies together")

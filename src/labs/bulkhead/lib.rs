@@ -84,7 +84,7 @@ use faultline_kit::{Assumption, Lab, LabTopic, Promise, Run, Running, Scenario, 
 use faultline_sim::{Roster, Span, World};
 
 use config::{Config, DEPENDENCIES};
-use gate::Gate;
+use gate::Bulkheads;
 use spec::BulkheadSpec;
 
 /// The bulkhead lab.
@@ -107,7 +107,7 @@ pub static LAB: Lab = Lab {
     promises: &[Promise::new("Make a slow A take down B", "b-served")
         .lasting(Span::from_secs(2))
         .with_actions(&["slow s1"])
-        .so_that("requests for B fail too, although only A is slow")
+        .with_outcome("requests for B fail too, although only A is slow")
         .relying_on(Assumption::Without("walls=shared"))],
     selectors: spec::SELECTORS,
     commands: &[path::REQUEST, path::REQUEST_INVALID, path::BATCH, path::MEND],
@@ -178,7 +178,7 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     Ok(Box::new(running(setup)))
 }
 
-fn running(setup: &Setup) -> Running<PathNode<Gate>, BulkheadSpec> {
+fn running(setup: &Setup) -> Running<PathNode<Bulkheads>, BulkheadSpec> {
     let config = Config::new(setup);
     let services = config.layers * DEPENDENCIES as u8;
     let roster = Roster::new(&[('c', 1), ('g', 1), ('s', services)]);

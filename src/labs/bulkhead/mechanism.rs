@@ -38,10 +38,10 @@ impl Permits {
         }
     }
 
-    /// Tries to acquire a permit for the dependency at index `which`.
-    pub fn take(&mut self, which: usize, flaw: Option<Flaw>) -> Admission {
+    /// Tries to acquire a permit for the dependency at index `dependency`.
+    pub fn try_acquire(&mut self, dependency: usize, flaw: Option<Flaw>) -> Admission {
         let in_use: i64 = self.counts.iter().map(|(all, free)| all - free).sum();
-        let (all, free) = &mut self.counts[which];
+        let (all, free) = &mut self.counts[dependency];
         if flaw == Some(Flaw::CountsAll) && in_use >= *all {
             return Admission::SharedLimitReached(in_use);
         }
@@ -53,16 +53,16 @@ impl Permits {
     }
 
     /// Releases a permit. Returns false if the `permit-leaks` mutation loses it because the call `failed`.
-    pub fn release(&mut self, which: usize, failed: bool, flaw: Option<Flaw>) -> bool {
+    pub fn release(&mut self, dependency: usize, failed: bool, flaw: Option<Flaw>) -> bool {
         let leaks = failed && flaw == Some(Flaw::PermitLeaks);
-        self.counts[which].1 += i64::from(!leaks);
+        self.counts[dependency].1 += i64::from(!leaks);
         !leaks
     }
 }
 
 /// Returns whether a request has waited for a thread for more than `longest`.
-pub fn has_waited_too_long(now: Time, came: Time, longest: Span) -> bool {
-    now.since(came) > longest
+pub fn has_waited_too_long(now: Time, arrived_at: Time, max_wait: Span) -> bool {
+    now.since(arrived_at) > max_wait
 }
 
 #[cfg(test)]
@@ -73,15 +73,17 @@ mod tests {
     const B: usize = 1;
 
     /// Acquires permits until one is refused, and returns the number acquired.
-    fn acquire_all(permits: &mut Permits, which: usize, flaw: Option<Flaw>) -> usize {
-        (0..100).take_while(|_| permits.take(which, flaw) == Admission::Admitted).count()
+    fn acquire_all(permits: &mut Permits, dependency: usize, flaw: Option<Flaw>) -> usize {
+        (0..100)
+            .take_while(|_| permits.try_acquire(dependency, flaw) == Admission::Admitted)
+            .count()
     }
 
     #[test]
     fn one_dependency_cannot_take_the_permits_of_another() {
         let mut permits = Permits::new([3, 2, 1]);
         assert_eq!(acquire_all(&mut permits, A, None), 3);
-        assert_eq!(permits.take(A, None), Admission::NoPermit);
+        assert_eq!(permits.try_acquire(A, None), Admission::NoPermit);
         assert_eq!(acquire_all(&mut permits, B, None), 2);
     }
 
@@ -103,7 +105,11 @@ mod tests {
         assert_eq!(permits.counts[A], (3, -2));
         for back in 1..=3 {
             permits.release(A, false, None);
-            assert_eq!(permits.take(A, None) == Admission::Admitted, back == 3, "{back} are back");
+            assert_eq!(
+                permits.try_acquire(A, None) == Admission::Admitted,
+                back == 3,
+                "{back} are back"
+            );
         }
     }
 
@@ -112,7 +118,7 @@ mod tests {
         let flaw = Some(Flaw::CountsAll);
         let mut permits = Permits::new([2; 3]);
         assert_eq!(acquire_all(&mut permits, A, flaw), 2);
-        assert_eq!(permits.take(B, flaw), Admission::SharedLimitReached(2));
+        assert_eq!(permits.try_acquire(B, flaw), Admission::SharedLimitReached(2));
     }
 
     #[test]
@@ -120,13 +126,13 @@ mod tests {
         let mut permits = Permits::new([2; 3]);
         acquire_all(&mut permits, A, None);
         assert!(!permits.release(A, true, Some(Flaw::PermitLeaks)));
-        assert_eq!(permits.take(A, None), Admission::NoPermit);
+        assert_eq!(permits.try_acquire(A, None), Admission::NoPermit);
     }
 
     #[test]
     fn waiting_exactly_the_limit_is_allowed() {
-        let (came, longest) = (Time(1_000), Span(500));
-        assert!(!has_waited_too_long(Time(1_500), came, longest));
-        assert!(has_waited_too_long(Time(1_501), came, longest));
+        let (arrived_at, longest) = (Time(1_000), Span(500));
+        assert!(!has_waited_too_long(Time(1_500), arrived_at, longest));
+        assert!(has_waited_too_long(Time(1_501), arrived_at, longest));
     }
 }

@@ -13,7 +13,7 @@ use faultline_sim::{
 };
 
 use super::config::{DEPENDENCIES, Isolation};
-use super::gate::{GATEWAY, Gate, NAMES, dependency};
+use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
 use super::rules::Rule;
 use super::stage;
 
@@ -59,68 +59,69 @@ pub struct BulkheadSpec {
     /// Latencies of served requests, per dependency.
     latencies: [Latencies; DEPENDENCIES],
     /// Peak number of busy gateway threads.
-    peak: u32,
+    peak_busy_threads: u32,
     /// Number of calls in flight to each dependency after the gateway's last step.
     in_flight: [u32; DEPENDENCIES],
 }
 
-type Path = World<PathNode<Gate>>;
+type PathWorld = World<PathNode<Bulkheads>>;
 
-impl Spec<PathNode<Gate>> for BulkheadSpec {
-    fn new(world: &Path) -> BulkheadSpec {
+impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
+    fn new(world: &PathWorld) -> BulkheadSpec {
         let flow = Flow::new(world);
         BulkheadSpec {
             flow,
             shares: Shares::default(),
             latencies: Default::default(),
-            peak: 0,
+            peak_busy_threads: 0,
             in_flight: [0; DEPENDENCIES],
         }
     }
 
-    fn observe(&mut self, world: &Path) -> Result<(), Broken> {
+    fn observe(&mut self, world: &PathWorld) -> Result<(), Broken> {
         self.flow.observe(world);
         let Some((id, part)) = flow::active_node(world) else { return Ok(()) };
         if part.is_client() {
-            self.shares.observe(world.now(), &part.mech.ended);
+            self.shares.observe(world.now(), &part.mech.outcomes);
             for &(class, latency) in &part.waits.just_served {
                 self.latencies[usize::from(class.0).min(DEPENDENCIES - 1)]
                     .add(world.now(), latency);
             }
         }
-        let rooms = self.flow.within_capacity(world);
+        let capacity_check = self.flow.within_capacity(world);
         if id != GATEWAY {
-            return rooms;
+            return capacity_check;
         }
-        self.peak = self.peak.max(part.pools.iter().map(|pool| pool.busy).sum());
+        self.peak_busy_threads =
+            self.peak_busy_threads.max(part.pools.iter().map(|pool| pool.busy).sum());
         self.check_limits(world, part)
-            .and_then(|()| check_refusal(world, part))
+            .and_then(|()| check_rejection(world, part))
             .and_then(|()| check_waits(world, part))
-            .and(rooms)
+            .and(capacity_check)
     }
 
-    fn error(&self, world: &Path) -> Option<Cow<'static, str>> {
+    fn error(&self, world: &PathWorld) -> Option<Cow<'static, str>> {
         let gateway = world.node(GATEWAY)?;
         let full = gateway.pools.iter().any(|pool| pool.busy >= pool.room.threads);
         let spent = gateway.mech.permits.counts.iter().any(|(_, free)| *free <= 0);
         (full || spent).then(|| "a pool of the gateway has no thread left".into())
     }
 
-    fn audience(&self, _: &Path) -> Audience {
+    fn audience(&self, _: &PathWorld) -> Audience {
         faultline_kit::path::USERS
     }
 
-    fn record(&mut self, world: &Path, log: &mut RequestLog) {
+    fn record(&mut self, world: &PathWorld, log: &mut RequestLog) {
         faultline_kit::path::record_requests(world, log);
     }
 
-    fn settle(&self, _: &Path) -> Span {
+    fn settle(&self, _: &PathWorld) -> Span {
         Span::from_secs(3)
     }
 
-    fn holds(&self, goal: &str, world: &Path) -> Option<bool> {
-        let served = |which: usize| {
-            let (good, bad) = self.shares.last_second(world.now(), which..which + 1);
+    fn holds(&self, goal: &str, world: &PathWorld) -> Option<bool> {
+        let served = |index: usize| {
+            let (good, bad) = self.shares.last_second(world.now(), index..index + 1);
             bad * 10 <= good + bad && good > 0
         };
         Some(match Goal::named(goal)? {
@@ -135,7 +136,7 @@ impl Spec<PathNode<Gate>> for BulkheadSpec {
         })
     }
 
-    fn find(&self, selector: &str, world: &Path) -> Option<NodeId> {
+    fn find(&self, selector: &str, world: &PathWorld) -> Option<NodeId> {
         match selector {
             "gateway" => Some(GATEWAY),
             "ailing" => flow::unhealthy_node(world),
@@ -143,39 +144,39 @@ impl Spec<PathNode<Gate>> for BulkheadSpec {
         }
     }
 
-    fn beliefs(&self, _: &Path, _: NodeId) -> Vec<Belief> {
+    fn beliefs(&self, _: &PathWorld, _: NodeId) -> Vec<Belief> {
         Vec::new()
     }
 
-    fn metrics(&self, _: &Path) -> Vec<Metric> {
+    fn metrics(&self, _: &PathWorld) -> Vec<Metric> {
         let bad = self.shares.total.bad;
-        let p99 = |name, which: usize| {
-            let value = self.latencies[which].percentile(99).unwrap_or_default().us();
+        let p99 = |name, index: usize| {
+            let value = self.latencies[index].percentile(99).unwrap_or_default().us();
             Metric { name, unit: "µs", value }
         };
         vec![
             Metric { name: "A not served", unit: "requests", value: bad[0] },
             Metric { name: "B not served", unit: "requests", value: bad[1] },
             Metric { name: "C not served", unit: "requests", value: bad[2] },
-            Metric { name: "most threads taken", unit: "", value: self.peak.into() },
+            Metric { name: "most threads taken", unit: "", value: self.peak_busy_threads.into() },
             p99("A latency p99", 0),
             p99("B latency p99", 1),
             p99("C latency p99", 2),
         ]
     }
 
-    fn node_panels(&self, world: &Path, node: NodeId) -> Vec<Panel> {
+    fn node_panels(&self, world: &PathWorld, node: NodeId) -> Vec<Panel> {
         path::panels(world, node)
     }
 
-    fn stage(&self, world: &Path) -> Stage {
+    fn stage(&self, world: &PathWorld) -> Stage {
         stage::stage(world, &self.shares, self.flow.last_second(world.now()))
     }
 
-    fn panels(&self, world: &Path) -> Vec<Panel> {
-        let row = |which: usize| {
-            let (good, bad) = self.shares.last_second(world.now(), which..which + 1);
-            vec![Value::Word(NAMES[which]), good.into(), bad.into()]
+    fn panels(&self, world: &PathWorld) -> Vec<Panel> {
+        let row = |index: usize| {
+            let (good, bad) = self.shares.last_second(world.now(), index..index + 1);
+            vec![Value::Word(DEPENDENCY_NAMES[index]), good.into(), bad.into()]
         };
         let dependencies = Panel::Table {
             title: "Dependencies, last second",
@@ -191,7 +192,7 @@ impl Spec<PathNode<Gate>> for BulkheadSpec {
         let tails =
             self.latencies.iter().zip(names).map(|(of, name)| of.line(name, 99, world.now()));
         let kinds: Vec<(&'static str, &Latencies)> =
-            NAMES.into_iter().zip(&self.latencies).collect();
+            DEPENDENCY_NAMES.into_iter().zip(&self.latencies).collect();
         panels.extend([
             self.flow.panel(world.now()),
             latency::over_time(tails.collect()),
@@ -205,41 +206,45 @@ impl Spec<PathNode<Gate>> for BulkheadSpec {
 
 impl BulkheadSpec {
     /// Checks that each dependency stays within its limit and that no permit is lost.
-    fn check_limits(&mut self, world: &Path, gateway: &PathNode<Gate>) -> Result<(), Broken> {
+    fn check_limits(
+        &mut self,
+        world: &PathWorld,
+        gateway: &PathNode<Bulkheads>,
+    ) -> Result<(), Broken> {
         let config = world.config();
         let mut in_flight = [0; DEPENDENCIES];
         for job in gateway.jobs.values().filter(|job| job.began.is_some()) {
-            in_flight[dependency(job.class)] += 1;
+            in_flight[dependency_index(job.class)] += 1;
         }
         let before = std::mem::replace(&mut self.in_flight, in_flight);
         if config.walls == Isolation::Shared {
             return Ok(());
         }
-        for (which, count) in in_flight.into_iter().enumerate() {
+        for (index, count) in in_flight.into_iter().enumerate() {
             // Calls that started before the limit was lowered may still be in flight.
-            if count > config.sizes()[which].max(before[which]) {
-                let why = format!("{count} calls to {} are in progress", NAMES[which]);
-                return check_invariants("in-flight-within-wall", why);
+            if count > config.pool_sizes()[index].max(before[index]) {
+                let why = format!("{count} calls to {} are in progress", DEPENDENCY_NAMES[index]);
+                return violation("in-flight-within-wall", why);
             }
-            let (all, free) = gateway.mech.permits.counts[which];
+            let (all, free) = gateway.mech.permits.counts[index];
             if config.walls == Isolation::Semaphores && free + i64::from(count) != all {
                 let why = format!(
                     "{free} permits for {} are free and {} are in use",
-                    NAMES[which], count
+                    DEPENDENCY_NAMES[index], count
                 );
-                return check_invariants("permits-conserved", why);
+                return violation("permits-conserved", why);
             }
         }
         Ok(())
     }
 }
 
-fn check_invariants(invariant: &'static str, why: String) -> Result<(), Broken> {
+fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {
     Err(Broken { invariant, why })
 }
 
 /// Checks that the gateway rejected a request only if no thread or permit was free for it.
-fn check_refusal(world: &Path, gateway: &PathNode<Gate>) -> Result<(), Broken> {
+fn check_rejection(world: &PathWorld, gateway: &PathNode<Bulkheads>) -> Result<(), Broken> {
     let refuses = |rule| {
         matches!(
             rule,
@@ -250,24 +255,26 @@ fn check_refusal(world: &Path, gateway: &PathNode<Gate>) -> Result<(), Broken> {
     if !world.fired().any(refuses) {
         return Ok(());
     }
-    let which = dependency(gateway.turned);
-    let (place, permit) = match world.config().walls {
+    let index = dependency_index(gateway.turned);
+    let (pool_index, permit) = match world.config().walls {
         Isolation::Shared => (0, true),
-        Isolation::Pools => (which, true),
-        Isolation::Semaphores => (0, gateway.mech.permits.counts[which].1 > 0),
+        Isolation::Pools => (index, true),
+        Isolation::Semaphores => (0, gateway.mech.permits.counts[index].1 > 0),
     };
-    let pool = &gateway.pools[place];
+    let pool = &gateway.pools[pool_index];
     // After a capacity fault, the gateway may have a free permit but no free thread.
     if permit && pool.busy < gateway.health.threads(pool.room.threads) {
-        let why =
-            format!("a request for {} was rejected while a thread was free for it", NAMES[which]);
-        return check_invariants("refused-only-when-full", why);
+        let why = format!(
+            "a request for {} was rejected while a thread was free for it",
+            DEPENDENCY_NAMES[index]
+        );
+        return violation("refused-only-when-full", why);
     }
     Ok(())
 }
 
 /// Checks that work did not just start on a request that had waited too long.
-fn check_waits(world: &Path, gateway: &PathNode<Gate>) -> Result<(), Broken> {
+fn check_waits(world: &PathWorld, gateway: &PathNode<Bulkheads>) -> Result<(), Broken> {
     let now: Time = gateway.clock;
     if !world.fired().any(|rule| rule == PathRule::Path(path::PathRule::StartWork)) {
         return Ok(());
@@ -275,7 +282,7 @@ fn check_waits(world: &Path, gateway: &PathNode<Gate>) -> Result<(), Broken> {
     let wait = world.config().wait;
     let late = |job: &&path::Job<()>| job.began == Some(now) && now.since(job.came) > wait;
     match gateway.jobs.values().find(late) {
-        Some(job) => check_invariants(
+        Some(job) => violation(
             "begun-in-time",
             format!("work on {} started after a wait of {}", job.key, now.since(job.came)),
         ),

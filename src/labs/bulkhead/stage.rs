@@ -9,19 +9,20 @@ use faultline_sim::stage::{
 use faultline_sim::{Input, NodeId, World};
 
 use super::config::{DEPENDENCIES, Isolation, next_in_chain};
-use super::gate::{GATEWAY, Gate, NAMES};
+use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY};
 
-type Path = World<PathNode<Gate>>;
+type PathWorld = World<PathNode<Bulkheads>>;
 
 /// Requests served and not served in the last second, per dependency.
 type OutcomeCounts = [(u64, u64); DEPENDENCIES];
 
-pub fn stage(world: &Path, shares: &Shares, last: Counts) -> Stage {
-    let outcome_counts: OutcomeCounts =
-        std::array::from_fn(|which| shares.last_second(world.now(), which..which + 1));
+pub fn stage(world: &PathWorld, shares: &Shares, last: Counts) -> Stage {
+    let outcome_counts: OutcomeCounts = std::array::from_fn(|dependency| {
+        shares.last_second(world.now(), dependency..dependency + 1)
+    });
     let pools = if world.config().walls == Isolation::Pools { DEPENDENCIES } else { 1 };
     let wall = |index: usize| Part::new(Key("wall", index as u64), PartKind::Wall);
-    let inside = (0..pools).flat_map(|index| [wall(index), pool(world, index, pools)]).skip(1);
+    let inside = (0..pools).flat_map(|index| [wall(index), pool_part(world, index, pools)]).skip(1);
     let note = match world.config().walls {
         Isolation::Shared => "All services share its threads",
         Isolation::Pools => "One pool of threads for each service",
@@ -33,7 +34,9 @@ pub fn stage(world: &Path, shares: &Shares, last: Counts) -> Stage {
         Unit::card("Gateway").note(note, Tone::Quiet).inside(inside.collect()),
     );
     let services = Part::across(
-        (0..DEPENDENCIES).map(|which| service(world, which, outcome_counts[which])).collect(),
+        (0..DEPENDENCIES)
+            .map(|dependency| service_card(world, dependency, outcome_counts[dependency]))
+            .collect(),
     );
     let mut parts = vec![Part::along(vec![
         stage::crowd(world, last),
@@ -45,13 +48,16 @@ pub fn stage(world: &Path, shares: &Shares, last: Counts) -> Stage {
     parts.push(
         Wire::track(client, GATEWAY, last.offered).link(client, GATEWAY).part().only(When::Upright),
     );
-    for (which, (good, _)) in outcome_counts.into_iter().enumerate() {
-        let (pool, service) = (Key("pool", which.min(pools - 1) as u64), worker(world, which));
+    for (dependency, (good, _)) in outcome_counts.into_iter().enumerate() {
+        let (pool, service) =
+            (Key("pool", dependency.min(pools - 1) as u64), last_in_chain(world, dependency));
         let out = |from: Key| {
-            Wire::track(from, service, good).link(GATEWAY, NodeId::new('s', which as u8 + 1)).part()
+            Wire::track(from, service, good)
+                .link(GATEWAY, NodeId::new('s', dependency as u8 + 1))
+                .part()
         };
         parts.extend([out(pool).only(When::Wide), out(Key::node(GATEWAY)).only(When::Upright)]);
-        if which < pools {
+        if dependency < pools {
             parts.push(
                 Wire::track(client, pool, last.offered / pools as u64)
                     .link(client, GATEWAY)
@@ -67,19 +73,19 @@ pub fn stage(world: &Path, shares: &Shares, last: Counts) -> Stage {
     }
 }
 
-/// Returns a pool's queue and threads. It is tinted while all threads are stuck.
-fn pool(world: &Path, index: usize, pools: usize) -> Part {
-    let mut threads = stage::threads(world, GATEWAY, index, letter);
+/// Returns a pool's queue and threads, on a background that is tinted while all its threads are stuck.
+fn pool_part(world: &PathWorld, index: usize, pools: usize) -> Part {
+    let mut threads = stage::threads(world, GATEWAY, index, class_letter);
     let mut tone = Tone::Plain;
     if let PartKind::Places(places) = &mut threads.what {
         tone = places.tone;
         places.text = if pools > 1 {
-            format!("{}: {}", NAMES[index], places.text)
+            format!("{}: {}", DEPENDENCY_NAMES[index], places.text)
         } else {
             places.text.clone()
         };
     }
-    let queue = stage::waiting(world, GATEWAY, index, letter).only(When::Wide);
+    let queue = stage::waiting(world, GATEWAY, index, class_letter).only(When::Wide);
     let unit = Unit::band(
         if tone == Tone::Bad { Tone::Bad } else { Tone::Plain },
         vec![Part::beside(vec![queue, threads])],
@@ -87,21 +93,21 @@ fn pool(world: &Path, index: usize, pools: usize) -> Part {
     unit.part(Key("pool", index as u64))
 }
 
-fn letter(class: u8) -> Option<char> {
-    NAMES.get(usize::from(class))?.chars().next()
+fn class_letter(class: u8) -> Option<char> {
+    DEPENDENCY_NAMES.get(usize::from(class))?.chars().next()
 }
 
 /// Returns the service that does a dependency's work, which is the last in its chain.
-fn worker(world: &Path, which: usize) -> NodeId {
-    let mut service = NodeId::new('s', which as u8 + 1);
+fn last_in_chain(world: &PathWorld, dependency: usize) -> NodeId {
+    let mut service = NodeId::new('s', dependency as u8 + 1);
     while let Some(next) = next_in_chain(service, world.config().layers) {
         service = next;
     }
     service
 }
 
-fn service(world: &Path, which: usize, counts: (u64, u64)) -> Part {
-    let key = Key("outcomes", which as u64);
+fn service_card(world: &PathWorld, dependency: usize, counts: (u64, u64)) -> Part {
+    let key = Key("outcomes", dependency as u64);
     let inside = vec![
         stage::outcomes(key, counts, 8).only(When::Wide),
         stage::outcomes(key, counts, 4).only(When::Upright),
@@ -109,13 +115,13 @@ fn service(world: &Path, which: usize, counts: (u64, u64)) -> Part {
     let sign = if counts.1 > 0 { Sign::Wrong } else { Sign::Right };
     stage::as_node_part(
         world,
-        worker(world, which),
-        Unit::card(format!("Service {}", NAMES[which])).sign(sign).inside(inside),
+        last_in_chain(world, dependency),
+        Unit::card(format!("Service {}", DEPENDENCY_NAMES[dependency])).sign(sign).inside(inside),
     )
 }
 
-fn actions(world: &Path) -> Vec<SuggestedAction> {
-    let service = worker(world, 0);
+fn actions(world: &PathWorld) -> Vec<SuggestedAction> {
+    let service = last_in_chain(world, 0);
     if let Some(cure) = stage::repair_action(world, service, "service A") {
         return vec![cure, stage::set("Give up calls after 0.5 s", "call_timeout_ms", 500)];
     }
@@ -128,8 +134,8 @@ fn actions(world: &Path) -> Vec<SuggestedAction> {
     vec![stage::hang(service, "service A"), SuggestedAction::new("Cut the link to service A", cut)]
 }
 
-fn headline(world: &Path, outcome_counts: &OutcomeCounts) -> Option<Headline> {
-    let (state, tone) = stage::state(world, worker(world, 0));
+fn headline(world: &PathWorld, outcome_counts: &OutcomeCounts) -> Option<Headline> {
+    let (state, tone) = stage::state(world, last_in_chain(world, 0));
     let [(_, a_bad), b, c] = *outcome_counts;
     if tone == Tone::Plain || a_bad == 0 {
         return None;
@@ -137,7 +143,7 @@ fn headline(world: &Path, outcome_counts: &OutcomeCounts) -> Option<Headline> {
     let problem = format!("Service A {}", stage::describe_state(&state));
     let (lost, all_served) =
         (|(good, bad): (u64, u64)| good == 0 && bad > 0, |(good, bad)| good > 0 && bad == 0);
-    let room = stage::room(world, GATEWAY, 0);
+    let room = stage::pool_usage(world, GATEWAY, 0);
     let (text, more) = match world.config().walls {
         Isolation::Shared if lost(b) && lost(c) => (
             format!("{problem}, and nobody can use B and C, either"),

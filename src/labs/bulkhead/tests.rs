@@ -5,7 +5,7 @@ use faultline_kit::{Run, Running, Setup};
 use faultline_sim::panel::Pool;
 use faultline_sim::{Input, NodeId, Panel, Span, Time, Value};
 
-use super::gate::Gate;
+use super::gate::Bulkheads;
 use super::spec::BulkheadSpec;
 use super::{LAB, running};
 
@@ -31,7 +31,7 @@ fn run_for(run: &mut dyn Run, span: Span) {
 
 /// Runs for a minute. Returns the latency of each served request for B, and the number not served. If `slow`, A takes
 /// ten seconds longer.
-fn run_for_a_minute(walls: &str, slow: bool) -> (Vec<Span>, u64) {
+fn measure_b_for_a_minute(walls: &str, slow: bool) -> (Vec<Span>, u64) {
     let patient = [("call_timeout_ms", "60000"), ("rate", "15"), ("arrivals", "constant")];
     let mut run = running(&setup(7, &[&[("walls", walls)], &patient[..]].concat()));
     if slow {
@@ -42,23 +42,23 @@ fn run_for_a_minute(walls: &str, slow: bool) -> (Vec<Span>, u64) {
     while run.now() < Time(60_000_000) {
         run.skip();
         let client = run.world().node(CLIENT).unwrap();
-        if client.mech.ended.good[1] > waits.len() as u64 {
+        if client.mech.outcomes.good[1] > waits.len() as u64 {
             waits.push(client.waits.last);
         }
     }
-    (waits, run.world().node(CLIENT).unwrap().mech.ended.bad[1])
+    (waits, run.world().node(CLIENT).unwrap().mech.outcomes.bad[1])
 }
 
 #[test]
 fn with_bulkheads_a_slow_a_does_not_change_the_latencies_of_b() {
     for walls in ["pools", "semaphores"] {
-        let (waits, bad) = run_for_a_minute(walls, true);
+        let (waits, bad) = measure_b_for_a_minute(walls, true);
         assert!(waits.len() > 200 && bad == 0, "{walls}: {} served, {bad} not", waits.len());
-        assert_eq!(run_for_a_minute(walls, false), (waits, 0), "{walls}");
+        assert_eq!(measure_b_for_a_minute(walls, false), (waits, 0), "{walls}");
     }
-    let (waits, bad) = run_for_a_minute("shared", true);
+    let (waits, bad) = measure_b_for_a_minute("shared", true);
     assert!(bad * 2 > waits.len() as u64, "shared: {} served, {bad} not", waits.len());
-    let (waits, bad) = run_for_a_minute("shared", false);
+    let (waits, bad) = measure_b_for_a_minute("shared", false);
     assert!(waits.len() > 200 && bad == 0, "shared, and A is healthy: {bad} not served");
 }
 
@@ -82,9 +82,9 @@ fn queued_requests_are_rejected_after_the_longest_wait() {
     run.apply(&Input::Fault(A, "slow 10s".into())).unwrap();
     // Ten requests get a thread, and five wait for 500 ms. Calls time out only after two seconds.
     (0..15).for_each(|_| _ = run.apply(&Input::Command(CLIENT, "request 0".into())).unwrap());
-    let refused = |run: &mut Running<PathNode<Gate>, BulkheadSpec>, ms: u64| {
+    let refused = |run: &mut Running<PathNode<Bulkheads>, BulkheadSpec>, ms: u64| {
         run_for(run, Span::from_ms(ms));
-        run.world().node(CLIENT).unwrap().mech.ended.bad[0]
+        run.world().node(CLIENT).unwrap().mech.outcomes.bad[0]
     };
     assert_eq!(refused(&mut run, 500), 0);
     assert_eq!(refused(&mut run, 10), 5);
@@ -131,7 +131,7 @@ fn littles_law_holds_for_every_pool_and_queue() {
 }
 
 /// Returns the gateway's pools, as shown when no node is selected.
-fn pools_of_gateway(run: &Running<PathNode<Gate>, BulkheadSpec>) -> Vec<Pool> {
+fn pools_of_gateway(run: &Running<PathNode<Bulkheads>, BulkheadSpec>) -> Vec<Pool> {
     match run.scene().panels.swap_remove(0) {
         Panel::Pools { pools, .. } => pools,
         other => panic!("{other:?}"),

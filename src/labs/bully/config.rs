@@ -75,25 +75,25 @@ params! {
 impl Config {
     /// Returns the range from which a follower's heartbeat timeout is drawn. The bounds are set one at a time, so the
     /// minimum may temporarily exceed the maximum.
-    pub fn timeout(&self) -> Range<Span> {
+    pub fn timeout_range(&self) -> Range<Span> {
         self.timeout_min..Span(self.timeout_max.max(self.timeout_min).us() + 1)
     }
 
     /// Returns the range from which a follower's timeout is drawn, given the heartbeats that it has received. An
     /// adaptive detector sets the lower bound; the jitter is the same as for the fixed timeout.
-    pub fn follower_timeout(&self, heard: &Watch) -> Range<Span> {
+    pub fn follower_timeout(&self, heartbeats: &Watch) -> Range<Span> {
         if self.detector == Detector::Timeout {
-            return self.timeout();
+            return self.timeout_range();
         }
-        self.with_jitter(heard.patience(self.detector, &self.thresholds()))
+        self.with_jitter(heartbeats.timeout(self.detector, &self.thresholds()))
     }
 
     /// Returns the upper bound of a follower's timeout with the selected detector.
     fn follower_timeout_max(&self) -> Span {
         if self.detector == Detector::Timeout {
-            return self.timeout().end;
+            return self.timeout_range().end;
         }
-        self.with_jitter(Watch::patience_max(self.detector, &self.thresholds())).end
+        self.with_jitter(Watch::max_timeout(self.detector, &self.thresholds())).end
     }
 
     /// Returns a range that starts at `timeout` and is as wide as the configured timeout range.
@@ -121,7 +121,7 @@ impl Config {
     }
 
     /// Returns the range from which the COORDINATOR timeout is drawn.
-    pub fn coordinator_wait(&self) -> Range<Span> {
+    pub fn coordinator_timeout_range(&self) -> Range<Span> {
         self.coordinator_timeout..Span((self.coordinator_timeout + self.retry_jitter).us() + 1)
     }
 
@@ -159,7 +159,8 @@ impl Config {
     /// Returns an upper bound on the time until the next state change, if one is pending: the sum of all timeouts, two
     /// heartbeat intervals and a round trip.
     pub fn settle_time(&self) -> Span {
-        let waits = self.follower_timeout_max() + self.ok_timeout + self.coordinator_wait().end;
+        let waits =
+            self.follower_timeout_max() + self.ok_timeout + self.coordinator_timeout_range().end;
         let latency = self.latency_max();
         self.heartbeat + self.heartbeat + waits + latency + latency
     }

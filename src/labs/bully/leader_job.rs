@@ -29,9 +29,9 @@ impl Member {
 
     fn on_request(&mut self, from: NodeId, request: Request, cx: &mut Cx<'_, Node>) {
         let (me, now) = (self.me, cx.now());
-        let leads = matches!(self.role, Role::Leader { leads: true, .. });
+        let leads = matches!(self.role, Role::Leader { may_lead: true, .. });
         if !leads && request != Request::Read {
-            let leader = self.followed().filter(|leader| *leader != me);
+            let leader = self.known_leader().filter(|leader| *leader != me);
             cx.fire(Rule::Job(JobRule::Refuse), || match leader {
                 Some(leader) => format!("{me} follows {leader}"),
                 None => format!("{me} knows no leader"),
@@ -47,13 +47,13 @@ impl Member {
                 });
                 self.answer(from, answer, cx);
             }
-            Decision::Record { record, again } => self.decide(record, again, cx),
+            Decision::Record { record, again } => self.record_decision(record, again, cx),
         }
     }
 
     /// Stores a decision in memory, replies to the client, and sends a copy to each peer.
-    fn decide(&mut self, record: Record, again: bool, cx: &mut Cx<'_, Node>) {
-        if again {
+    fn record_decision(&mut self, record: Record, is_reassignment: bool, cx: &mut Cx<'_, Node>) {
+        if is_reassignment {
             cx.fire(Rule::Job(JobRule::HandOutAgain), || {
                 format!("the first worker took too long: {record}")
             });
@@ -76,7 +76,7 @@ impl Member {
 
     fn on_copy(&mut self, from: NodeId, record: Record, cx: &mut Cx<'_, Node>) {
         let (me, now) = (self.me, cx.now());
-        if self.followed() != Some(from) {
+        if self.known_leader() != Some(from) {
             return cx.fire(Rule::RefuseCopy, || format!("{me} does not follow {from}"));
         }
         cx.fire(Rule::AdoptCopy, || format!("{from} is the leader: {record}"));

@@ -127,7 +127,7 @@ use faultline_sim::{Protocol, Roster, Span, World};
 
 use config::Config;
 use node::Node;
-use printed::Printed;
+use printed::PrintedNode;
 use spec::BullySpec;
 
 /// The Bully lab.
@@ -325,7 +325,7 @@ fn corrected(setup: &Setup) -> Running<Node, BullySpec> {
 }
 
 /// A cluster of nodes as the course prints them.
-fn printed(setup: &Setup) -> Running<Printed, BullySpec> {
+fn printed(setup: &Setup) -> Running<PrintedNode, BullySpec> {
     Running::new(world(setup))
 }
 

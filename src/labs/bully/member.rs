@@ -20,14 +20,14 @@ pub struct Member {
     /// Highest epoch that this node has seen. It never decreases, even across a crash.
     pub epoch: Epoch,
     /// Latest epoch in which this node held an election.
-    pub held: Epoch,
+    pub last_election_epoch: Epoch,
     pub role: Role,
     /// State of the leader's job. Not persisted.
     pub job_state: LeaderState,
     /// Whether this node treats all peers as higher (the fault `ask-all`).
-    asks_all: bool,
+    treats_all_as_higher: bool,
     /// Whether the next send will fail (the fault `send-error`).
-    send_fails: bool,
+    next_send_fails: bool,
 }
 
 /// A node's current role, with the state specific to that role.
@@ -37,7 +37,7 @@ pub enum Role {
     Follower {
         leader: NodeId,
         /// Arrival times of the leader's heartbeats, by the local clock.
-        heard: Watch,
+        heartbeats: Watch,
     },
     /// Holds an election, and follows no leader.
     Candidate {
@@ -51,9 +51,9 @@ pub enum Role {
         /// Time of each follower's latest ACK. Only used with `quorum`.
         acks: Vec<(NodeId, Time)>,
         /// Whether the node may act as leader. Always true without `quorum`.
-        leads: bool,
+        may_lead: bool,
         /// Time of the latest COORDINATOR broadcast, by the local clock.
-        announced: Time,
+        announced_at: Time,
     },
 }
 
@@ -69,11 +69,11 @@ impl Member {
         let mut node = Member {
             me: cx.me(),
             epoch: durable.epoch,
-            held: durable.epoch,
+            last_election_epoch: durable.epoch,
             role: Role::Candidate { asked: Vec::new(), answered: Vec::new() },
             job_state: LeaderState::default(),
-            asks_all: false,
-            send_fails: false,
+            treats_all_as_higher: false,
+            next_send_fails: false,
         };
         cx.fire(Rule::StartWithElection, || format!("{} starts and knows no leader", node.me));
         node.hold_election_in_new_epoch(cx);
@@ -94,10 +94,10 @@ impl Member {
 
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match timer {
-            Timer::Heartbeat => self.heartbeat_due(cx),
-            Timer::Silence => self.leader_silent(cx),
-            Timer::Ok => self.ok_overdue(cx),
-            Timer::Coordinator => self.coordinator_overdue(cx),
+            Timer::Heartbeat => self.on_heartbeat_timer(cx),
+            Timer::Silence => self.on_leader_timeout(cx),
+            Timer::Ok => self.on_ok_timeout(cx),
+            Timer::Coordinator => self.on_coordinator_timeout(cx),
             Timer::Job(timer) => panic!("{} has the timer {timer} of a job client", self.me),
         }
     }
@@ -105,7 +105,7 @@ impl Member {
     /// Returns whether a lab-specific fault is still present. `ask-all` lasts until the node restarts, and `send-error`
     /// until the next send.
     pub fn has_active_fault(&self) -> bool {
-        self.asks_all || self.send_fails
+        self.treats_all_as_higher || self.next_send_fails
     }
 
     pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
@@ -116,10 +116,10 @@ impl Member {
 
     pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         match fault {
-            Fault::SendError => self.send_fails = true,
-            Fault::Claim => self.claim(cx),
+            Fault::SendError => self.next_send_fails = true,
+            Fault::Claim => self.claim_leadership(cx),
             Fault::AskAll => {
-                self.asks_all = true;
+                self.treats_all_as_higher = true;
                 let me = self.me;
                 cx.fire(Rule::AskEverybody, || format!("the list of members on {me} is wrong"));
             }
@@ -136,11 +136,11 @@ impl Member {
 
     /// Sends ELECTION to all higher nodes. If there are none, becomes leader immediately.
     fn hold_election(&mut self, cx: &mut Cx<'_, Node>) {
-        self.held = self.epoch;
+        self.last_election_epoch = self.epoch;
         for timer in [Timer::Heartbeat, Timer::Silence, Timer::Ok, Timer::Coordinator] {
             cx.cancel_timer(timer);
         }
-        let (me, epoch, all) = (self.me, self.epoch, self.asks_all);
+        let (me, epoch, all) = (self.me, self.epoch, self.treats_all_as_higher);
         cx.activate_fault("ask-all");
         let asked: Vec<NodeId> =
             cx.peers().iter().copied().filter(|&peer| all || peer > me).collect();
@@ -150,7 +150,7 @@ impl Member {
         });
         self.role = Role::Candidate { asked: asked.clone(), answered: Vec::new() };
         if asked.is_empty() {
-            return self.lead(cx);
+            return self.become_leader(cx);
         }
         for &higher in &asked {
             self.send(higher, Kind::Election, cx);
@@ -159,7 +159,7 @@ impl Member {
     }
 
     fn on_election_command(&mut self, cx: &mut Cx<'_, Node>) {
-        let (me, held) = (self.me, self.held);
+        let (me, held) = (self.me, self.last_election_epoch);
         if let Role::Candidate { .. } = self.role {
             return cx.fire(Rule::RefuseSecondElection, || {
                 format!("{me} is already holding one, in {held}")
@@ -170,7 +170,7 @@ impl Member {
     }
 
     /// Handles ELECTION: the sender asks whether this node is up.
-    fn on_election(&mut self, from: NodeId, theirs: Epoch, cx: &mut Cx<'_, Node>) {
+    fn on_election(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
         let me = self.me;
         if from > me {
             if !cx.config().has(Flaw::OkToAnyone) {
@@ -182,25 +182,37 @@ impl Member {
         } else {
             cx.fire(Rule::AnswerOk, || format!("{me} has a higher id than {from}"));
         }
-        let mine = self.epoch;
-        self.adopt_epoch(theirs, cx);
+        let own_epoch = self.epoch;
+        self.adopt_epoch(their_epoch, cx);
         self.send(from, Kind::Ok, cx);
         match self.role {
-            Role::Leader { .. } => self.on_election_as_leader(from, theirs, mine, cx),
-            Role::Follower { .. } | Role::Candidate { .. } => self.join(from, theirs, mine, cx),
+            Role::Leader { .. } => self.on_election_as_leader(from, their_epoch, own_epoch, cx),
+            Role::Follower { .. } | Role::Candidate { .. } => {
+                self.join_election(from, their_epoch, own_epoch, cx)
+            }
         }
     }
 
     /// Holds this node's own election after it has answered OK, at most once per epoch.
-    fn join(&mut self, from: NodeId, theirs: Epoch, mine: Epoch, cx: &mut Cx<'_, Node>) {
-        let (me, held) = (self.me, self.held);
+    fn join_election(
+        &mut self,
+        from: NodeId,
+        their_epoch: Epoch,
+        own_epoch: Epoch,
+        cx: &mut Cx<'_, Node>,
+    ) {
+        let (me, held) = (self.me, self.last_election_epoch);
         let follows = match self.role {
             Role::Follower { leader, .. } => Some(leader),
             Role::Candidate { .. } | Role::Leader { .. } => None,
         };
-        if theirs > mine || (theirs == mine && held < mine && follows.is_none()) {
+        if their_epoch > own_epoch
+            || (their_epoch == own_epoch && held < own_epoch && follows.is_none())
+        {
             cx.fire(Rule::JoinElection, || {
-                format!("{from} holds an election in {theirs}, and {me} has not held one there yet")
+                format!(
+                    "{from} holds an election in {their_epoch}, and {me} has not held one there yet"
+                )
             });
             self.hold_election(cx);
         } else if cx.config().has(Flaw::ElectionForEach) {
@@ -210,11 +222,11 @@ impl Member {
             self.hold_election(cx);
         } else if let Some(leader) = follows {
             cx.fire(Rule::EpochDecided, || {
-                format!("{leader} is the leader, and {theirs} is not new")
+                format!("{leader} is the leader, and {their_epoch} is not new")
             });
         } else {
             cx.fire(Rule::OneElectionAnEpoch, || {
-                format!("{me} is already holding one in {held}, and {theirs} is not new")
+                format!("{me} is already holding one in {held}, and {their_epoch} is not new")
             });
         }
     }
@@ -224,17 +236,17 @@ impl Member {
     fn on_election_as_leader(
         &mut self,
         from: NodeId,
-        theirs: Epoch,
-        mine: Epoch,
+        their_epoch: Epoch,
+        own_epoch: Epoch,
         cx: &mut Cx<'_, Node>,
     ) {
         let me = self.me;
-        if theirs > mine {
-            cx.fire(Rule::RemindOfLeader, || format!("{me} still leads, now in {theirs}"));
+        if their_epoch > own_epoch {
+            cx.fire(Rule::RemindOfLeader, || format!("{me} still leads, now in {their_epoch}"));
             self.announce(cx);
-        } else if theirs < mine {
+        } else if their_epoch < own_epoch {
             cx.fire(Rule::RemindOfLeader, || {
-                format!("{from} is still in {theirs}, and {me} leads in {mine}")
+                format!("{from} is still in {their_epoch}, and {me} leads in {own_epoch}")
             });
             self.send(from, Kind::Coordinator, cx);
         } else if cx.config().has(Flaw::ElectionForEach) {
@@ -244,26 +256,26 @@ impl Member {
             self.hold_election(cx);
         } else {
             cx.fire(Rule::OneElectionAnEpoch, || {
-                format!("{me} has already announced itself in {mine}")
+                format!("{me} has already announced itself in {own_epoch}")
             });
         }
     }
 
     /// Handles OK: a higher node is up and takes over the election.
-    fn on_ok(&mut self, from: NodeId, theirs: Epoch, cx: &mut Cx<'_, Node>) {
-        let (me, held) = (self.me, self.held);
+    fn on_ok(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
+        let (me, held) = (self.me, self.last_election_epoch);
         let Role::Candidate { asked, answered } = &mut self.role else {
             return cx.fire(Rule::IgnoreOk, || format!("{me} is no longer holding an election"));
         };
-        if theirs < held || !asked.contains(&from) || answered.contains(&from) {
+        if their_epoch < held || !asked.contains(&from) || answered.contains(&from) {
             return cx.fire(Rule::IgnoreOk, || {
-                format!("it is from {theirs} or a copy, and {me} is in {held}")
+                format!("it is from {their_epoch} or a copy, and {me} is in {held}")
             });
         }
         answered.push(from);
         let first = answered.len() == 1;
         cx.fire(Rule::HearOk, || format!("{from} is up and takes over"));
-        self.adopt_epoch(theirs, cx);
+        self.adopt_epoch(their_epoch, cx);
         if !first {
             return;
         }
@@ -272,11 +284,11 @@ impl Member {
                 format!("{me} sets no limit to its wait for a COORDINATOR")
             });
         }
-        cx.set_timer(Timer::Coordinator, cx.config().coordinator_wait());
+        cx.set_timer(Timer::Coordinator, cx.config().coordinator_timeout_range());
     }
 
     /// Suspects every node that has not answered in time. If none has answered, this node becomes leader.
-    fn ok_overdue(&mut self, cx: &mut Cx<'_, Node>) {
+    fn on_ok_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let Role::Candidate { asked, answered } = &self.role else {
             panic!("only a candidate waits for an OK");
         };
@@ -293,13 +305,13 @@ impl Member {
             });
         }
         if nobody {
-            self.lead(cx);
+            self.become_leader(cx);
         }
     }
 
     /// Retries the election when no COORDINATOR follows an OK: the higher node failed, or its message was lost.
-    fn coordinator_overdue(&mut self, cx: &mut Cx<'_, Node>) {
-        let (me, held) = (self.me, self.held);
+    fn on_coordinator_timeout(&mut self, cx: &mut Cx<'_, Node>) {
+        let (me, held) = (self.me, self.last_election_epoch);
         cx.fire(Rule::RetryInNewEpoch, || {
             format!("{me} got an OK in {held}, but no COORDINATOR followed")
         });
@@ -309,7 +321,7 @@ impl Member {
     // ---- leading ----
 
     /// Becomes leader and announces it, because no higher node has answered.
-    fn lead(&mut self, cx: &mut Cx<'_, Node>) {
+    fn become_leader(&mut self, cx: &mut Cx<'_, Node>) {
         let (me, epoch) = (self.me, self.epoch);
         cx.fire(Rule::BecomeLeader, || format!("no node above {me} has answered in {epoch}"));
         self.assume_leadership(cx);
@@ -319,7 +331,7 @@ impl Member {
     /// Switches to the leader role and starts the heartbeat timer.
     fn assume_leadership(&mut self, cx: &mut Cx<'_, Node>) {
         let leads = !cx.config().quorum;
-        self.role = Role::Leader { acks: Vec::new(), leads, announced: cx.now() };
+        self.role = Role::Leader { acks: Vec::new(), may_lead: leads, announced_at: cx.now() };
         for timer in [Timer::Silence, Timer::Ok, Timer::Coordinator] {
             cx.cancel_timer(timer);
         }
@@ -329,7 +341,7 @@ impl Member {
     /// Sends COORDINATOR to all lower nodes.
     fn announce(&mut self, cx: &mut Cx<'_, Node>) {
         let me = self.me;
-        if let Role::Leader { announced, .. } = &mut self.role {
+        if let Role::Leader { announced_at: announced, .. } = &mut self.role {
             *announced = cx.now();
         }
         let lower: Vec<NodeId> = cx.peers().iter().copied().filter(|&peer| peer < me).collect();
@@ -338,7 +350,7 @@ impl Member {
         }
     }
 
-    fn heartbeat_due(&mut self, cx: &mut Cx<'_, Node>) {
+    fn on_heartbeat_timer(&mut self, cx: &mut Cx<'_, Node>) {
         let (me, epoch, every) = (self.me, self.epoch, cx.config().heartbeat);
         self.recount_acks(cx);
         cx.fire(Rule::SendHeartbeat, || {
@@ -352,7 +364,7 @@ impl Member {
     }
 
     /// Applies the fault `claim`: announces this node as leader to all peers, without an election.
-    fn claim(&mut self, cx: &mut Cx<'_, Node>) {
+    fn claim_leadership(&mut self, cx: &mut Cx<'_, Node>) {
         let me = self.me;
         cx.fire(Rule::ClaimLeadership, || format!("an operator made {me} leader by hand"));
         self.assume_leadership(cx);
@@ -365,16 +377,16 @@ impl Member {
     // ---- following ----
 
     /// Handles COORDINATOR: the sender announces that it is the leader.
-    fn on_coordinator(&mut self, from: NodeId, theirs: Epoch, cx: &mut Cx<'_, Node>) {
-        let (me, mine) = (self.me, self.epoch);
-        self.adopt_epoch(theirs, cx);
+    fn on_coordinator(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
+        let (me, own_epoch) = (self.me, self.epoch);
+        self.adopt_epoch(their_epoch, cx);
         if from < me {
-            return self.coordinator_from_below(from, cx);
+            return self.on_lower_coordinator(from, cx);
         }
         match self.role {
-            Role::Follower { leader, .. } if from < leader && theirs <= mine => {
+            Role::Follower { leader, .. } if from < leader && their_epoch <= own_epoch => {
                 cx.fire(Rule::RefuseOutrankedCoordinator, || {
-                    format!("{me} follows {leader}, which has a higher id than {from}, and {theirs} is not new")
+                    format!("{me} follows {leader}, which has a higher id than {from}, and {their_epoch} is not new")
                 });
             }
             Role::Follower { .. } | Role::Candidate { .. } | Role::Leader { .. } => {
@@ -386,7 +398,7 @@ impl Member {
 
     /// Handles a COORDINATOR from a lower node. Either the sender did not know that this node is up, or the message is
     /// stale.
-    fn coordinator_from_below(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
+    fn on_lower_coordinator(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
         let me = self.me;
         if cx.config().has(Flaw::AdoptsLower) {
             cx.fire(Rule::AdoptLower, || {
@@ -406,7 +418,7 @@ impl Member {
         let mut heard = Watch::default();
         heard.beat(cx.now(), false, &cx.config().thresholds());
         let silence = cx.config().follower_timeout(&heard);
-        self.role = Role::Follower { leader, heard };
+        self.role = Role::Follower { leader, heartbeats: heard };
         for timer in [Timer::Heartbeat, Timer::Ok, Timer::Coordinator] {
             cx.cancel_timer(timer);
         }
@@ -415,18 +427,18 @@ impl Member {
     }
 
     /// Handles HEARTBEAT: the sender still considers itself the leader.
-    fn on_heartbeat(&mut self, from: NodeId, theirs: Epoch, cx: &mut Cx<'_, Node>) {
+    fn on_heartbeat(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
         let me = self.me;
         match &mut self.role {
             Role::Candidate { .. } => cx.fire(Rule::IgnoreHeartbeat, || {
                 format!("{me} is holding an election, which only a COORDINATOR ends")
             }),
-            Role::Follower { leader, heard } if *leader == from => {
+            Role::Follower { leader, heartbeats: heard } if *leader == from => {
                 heard.beat(cx.now(), false, &cx.config().thresholds());
                 let silence = cx.config().follower_timeout(heard);
                 cx.fire(Rule::HearHeartbeat, || format!("{from}, the leader of {me}, is up"));
                 cx.set_timer(Timer::Silence, silence);
-                self.adopt_epoch(theirs, cx);
+                self.adopt_epoch(their_epoch, cx);
                 self.acknowledge(from, cx);
             }
             Role::Follower { leader, .. } if from < *leader => {
@@ -435,23 +447,25 @@ impl Member {
                     format!("{me} follows {leader}, which has a higher id and hears {from}, too")
                 });
             }
-            Role::Follower { .. } | Role::Leader { .. } => self.second_leader(from, theirs, cx),
+            Role::Follower { .. } | Role::Leader { .. } => {
+                self.on_rival_leader(from, their_epoch, cx)
+            }
         }
     }
 
     /// Resolves a conflict between two leaders, for example after a partition heals. The higher id wins.
-    fn second_leader(&mut self, from: NodeId, theirs: Epoch, cx: &mut Cx<'_, Node>) {
+    fn on_rival_leader(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
         let me = self.me;
         if cx.config().has(Flaw::DeafToRivals) {
             return cx.fire(Rule::DeafToRivals, || format!("{me} ignores that {from} leads, too"));
         }
-        self.adopt_epoch(theirs, cx);
-        if let Role::Leader { announced, .. } = self.role
+        self.adopt_epoch(their_epoch, cx);
+        if let Role::Leader { announced_at: announced, .. } = self.role
             && from < me
         {
             return self.overrule_lower_leader(from, announced, cx);
         }
-        let taken = self.followed().unwrap_or(me);
+        let taken = self.known_leader().unwrap_or(me);
         cx.fire(Rule::MeetRival, || {
             format!(
                 "{from} leads and has a higher id than {taken}, which {me} considered the leader"
@@ -474,8 +488,8 @@ impl Member {
         self.announce(cx);
     }
 
-    fn leader_silent(&mut self, cx: &mut Cx<'_, Node>) {
-        let Role::Follower { leader, heard } = &self.role else {
+    fn on_leader_timeout(&mut self, cx: &mut Cx<'_, Node>) {
+        let Role::Follower { leader, heartbeats: heard } = &self.role else {
             panic!("only a follower waits for heartbeats");
         };
         let leader = *leader;
@@ -488,7 +502,7 @@ impl Member {
     // ---- helpers ----
 
     /// Returns the node that this node considers the leader, which may be itself.
-    pub fn followed(&self) -> Option<NodeId> {
+    pub fn known_leader(&self) -> Option<NodeId> {
         match self.role {
             Role::Follower { leader, .. } => Some(leader),
             Role::Candidate { .. } => None,
@@ -508,7 +522,7 @@ impl Member {
     /// like a lost message and needs no cleanup.
     pub(super) fn send(&mut self, to: NodeId, kind: Kind, cx: &mut Cx<'_, Node>) {
         let me = self.me;
-        if std::mem::take(&mut self.send_fails) {
+        if std::mem::take(&mut self.next_send_fails) {
             cx.activate_fault("send-error");
             return cx.fire(Rule::SendFailed, || {
                 format!("the operating system of {me} refused to send to {to}")

@@ -87,7 +87,7 @@ impl Protocol for Node {
 
     fn view(&self) -> NodeView {
         match self {
-            Node::Member(node) => view::node(node),
+            Node::Member(node) => view::member_view(node),
             Node::JobClient(job_client) => job_client.view(),
             Node::Storage(storage) => storage.view(),
         }
@@ -105,9 +105,9 @@ impl JobView for Node {
 
     fn in_charge(&self) -> Option<(u64, &LeaderState)> {
         match self {
-            Node::Member(Member { role: Role::Leader { leads: true, .. }, job_state, .. }) => {
-                Some((0, job_state))
-            }
+            Node::Member(Member {
+                role: Role::Leader { may_lead: true, .. }, job_state, ..
+            }) => Some((0, job_state)),
             Node::Member(_) | Node::JobClient(_) | Node::Storage(_) => None,
         }
     }

@@ -25,7 +25,7 @@ use super::config::Config;
 use super::message::{Command, Fault};
 use super::rules::Rule;
 use super::view;
-pub use message::{Call, Msg, Round, Timer};
+pub use message::{CallId, Msg, Round, Timer};
 
 /// Maximum number of concurrent threads per node. Calls beyond this limit get no reply.
 const THREADS_MAX: usize = 64;
@@ -35,7 +35,7 @@ const POLL_INTERVAL: Span = Span::from_ms(100);
 
 /// A `BullyElection` object and the threads that run in it.
 #[derive(Clone, Debug)]
-pub struct Printed {
+pub struct PrintedNode {
     pub me: NodeId,
     pub leader_id: Option<NodeId>,
     pub election_in_progress: bool,
@@ -45,16 +45,16 @@ pub struct Printed {
     next_call: u32,
     next_round: u32,
     /// Whether this node treats all peers as higher (the fault `ask-all`).
-    asks_all: bool,
+    treats_all_as_higher: bool,
     /// Whether the next send raises an `OSError` (the fault `send-error`).
-    send_fails: bool,
+    next_send_fails: bool,
 }
 
 /// A running `start_election`, including its final call to `become_leader`.
 #[derive(Clone, Debug)]
 pub struct Thread {
     info: ThreadInfo,
-    at: BlockedAt,
+    blocked_at: BlockedAt,
 }
 
 /// A thread's identity and origin, set when it starts.
@@ -63,7 +63,7 @@ struct ThreadInfo {
     /// Unique among the node's running threads. Identifies the thread's timers.
     id: u8,
     /// The call to answer when the thread ends, if it was started by a remote call.
-    caller: Option<(NodeId, Call)>,
+    caller: Option<(NodeId, CallId)>,
     round: Round,
 }
 
@@ -71,17 +71,17 @@ struct ThreadInfo {
 #[derive(Clone, Debug)]
 enum BlockedAt {
     /// `response = self.send_election_message(node)`
-    Calling { to: NodeId, call: Call, left: Vec<NodeId>, oks: u32 },
+    Calling { to: NodeId, call: CallId, remaining: Vec<NodeId>, ok_count: u32 },
     /// `time.sleep(0.1)` in `wait_for_coordinator`
     Waiting { since: Time },
     /// `self.send_coordinator_message(node)` in `become_leader`
-    Announcing { to: NodeId, call: Call, left: Vec<NodeId> },
+    Announcing { to: NodeId, call: CallId, remaining: Vec<NodeId> },
 }
 
 /// `OSError`: the operating system refused to send.
 struct OsError;
 
-impl Protocol for Printed {
+impl Protocol for PrintedNode {
     type Config = Config;
     type Msg = Msg;
     type Timer = Timer;
@@ -91,12 +91,12 @@ impl Protocol for Printed {
     type Rule = Rule;
 
     /// `__init__`: sets four fields, but starts no election.
-    fn start((): (), cx: &mut Cx<'_, Printed>) -> Printed {
+    fn start((): (), cx: &mut Cx<'_, PrintedNode>) -> PrintedNode {
         let me = cx.me();
         cx.fire(Rule::PrintedIdleStart, || {
             format!("the constructor of {me} starts no election and watches no leader")
         });
-        Printed {
+        PrintedNode {
             me,
             leader_id: None,
             election_in_progress: false,
@@ -104,12 +104,12 @@ impl Protocol for Printed {
             round: Round::default(),
             next_call: 1,
             next_round: 1,
-            asks_all: false,
-            send_fails: false,
+            treats_all_as_higher: false,
+            next_send_fails: false,
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Printed>) {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, PrintedNode>) {
         cx.trust(from);
         match msg {
             Msg::Election { call, round } => self.handle_election(from, call, round, cx),
@@ -121,45 +121,45 @@ impl Protocol for Printed {
         }
     }
 
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Printed>) {
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, PrintedNode>) {
         let (Timer::Deadline(id) | Timer::Sleep(id)) = timer;
         let index = self.threads.iter().position(|thread| thread.info.id == id);
         let thread = self.threads.remove(index.expect("a timer belongs to a thread"));
-        match thread.at {
-            BlockedAt::Calling { to, left, oks, .. } => {
+        match thread.blocked_at {
+            BlockedAt::Calling { to, remaining, ok_count: oks, .. } => {
                 self.on_unavailable(to, cx);
-                self.call_next_higher(thread.info, left, oks, cx);
+                self.call_next_higher(thread.info, remaining, oks, cx);
             }
-            BlockedAt::Announcing { to, left, .. } => {
+            BlockedAt::Announcing { to, remaining, .. } => {
                 self.on_unavailable(to, cx);
-                self.notify_next_lower(thread.info, left, cx);
+                self.notify_next_lower(thread.info, remaining, cx);
             }
             BlockedAt::Waiting { since } => self.resume_wait(thread.info, since, cx),
         }
     }
 
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Printed>) {
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, PrintedNode>) {
         match command {
             Command::Election => {
-                let Some(id) = self.free_thread() else { return };
+                let Some(id) = self.unused_thread_id() else { return };
                 let round = self.new_round();
                 self.start_election(ThreadInfo { id, caller: None, round }, cx);
             }
         }
     }
 
-    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Printed>) {
+    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, PrintedNode>) {
         let me = self.me;
         match fault {
-            Fault::SendError => self.send_fails = true,
+            Fault::SendError => self.next_send_fails = true,
             Fault::AskAll => {
-                self.asks_all = true;
+                self.treats_all_as_higher = true;
                 cx.fire(Rule::AskEverybody, || format!("the list of members on {me} is wrong"));
             }
             Fault::Claim => {
                 cx.fire(Rule::ClaimLeadership, || format!("an operator made {me} leader by hand"));
                 self.leader_id = Some(me);
-                let Some(id) = self.free_thread() else { return };
+                let Some(id) = self.unused_thread_id() else { return };
                 let info = ThreadInfo { id, caller: None, round: self.new_round() };
                 self.notify_next_lower(info, cx.peers().to_vec(), cx);
             }
@@ -167,7 +167,7 @@ impl Protocol for Printed {
     }
 
     fn has_active_fault(&self) -> bool {
-        self.asks_all || self.send_fails
+        self.treats_all_as_higher || self.next_send_fails
     }
 
     fn is_latent(fault: &Fault) -> bool {
@@ -175,7 +175,7 @@ impl Protocol for Printed {
     }
 
     fn view(&self) -> NodeView {
-        view::printed(self)
+        view::printed_view(self)
     }
 
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {
@@ -183,13 +183,13 @@ impl Protocol for Printed {
     }
 }
 
-impl Printed {
+impl PrintedNode {
     /// `start_election`. `wait_for_coordinator` calls it recursively while `election_in_progress` is still set.
-    fn start_election(&mut self, info: ThreadInfo, cx: &mut Cx<'_, Printed>) {
+    fn start_election(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
         let me = self.me;
         if self.election_in_progress {
-            self.return_at_once(cx);
-            return self.finish(info, cx);
+            self.report_election_in_progress(cx);
+            return self.finish_thread(info, cx);
         }
         self.election_in_progress = true;
         self.round = info.round;
@@ -199,7 +199,7 @@ impl Printed {
                 format!("{me} elects a new leader, and leader_id is still {leader}")
             });
         }
-        let all = self.asks_all;
+        let all = self.treats_all_as_higher;
         cx.activate_fault("ask-all");
         let higher: Vec<NodeId> =
             cx.peers().iter().copied().filter(|&peer| all || peer > me).collect();
@@ -207,7 +207,7 @@ impl Printed {
     }
 
     /// `if self.election_in_progress: return`
-    fn return_at_once(&self, cx: &mut Cx<'_, Printed>) {
+    fn report_election_in_progress(&self, cx: &mut Cx<'_, PrintedNode>) {
         let me = self.me;
         if self.threads.iter().any(Thread::is_electing) {
             cx.fire(Rule::PrintedInProgress, || {
@@ -226,19 +226,25 @@ impl Printed {
     fn call_next_higher(
         &mut self,
         info: ThreadInfo,
-        mut left: Vec<NodeId>,
+        mut remaining: Vec<NodeId>,
         oks: u32,
-        cx: &mut Cx<'_, Printed>,
+        cx: &mut Cx<'_, PrintedNode>,
     ) {
-        if left.is_empty() {
-            return if oks == 0 { self.become_leader(info, cx) } else { self.wait(info, cx) };
+        if remaining.is_empty() {
+            return if oks == 0 {
+                self.become_leader(info, cx)
+            } else {
+                self.wait_for_coordinator(info, cx)
+            };
         }
-        let to = left.remove(0);
+        let to = remaining.remove(0);
         let (call, me, round) = (self.new_call(), self.me, info.round);
         cx.fire(Rule::PrintedAsk, || format!("{me} calls {to} and waits for what it returns"));
         match self.send(to, Msg::Election { call, round }, cx) {
-            Ok(()) => self.block(info, BlockedAt::Calling { to, call, left, oks }, cx),
-            Err(OsError) => self.raise(cx),
+            Ok(()) => {
+                self.block(info, BlockedAt::Calling { to, call, remaining, ok_count: oks }, cx)
+            }
+            Err(OsError) => self.raise_os_error(cx),
         }
     }
 
@@ -246,9 +252,9 @@ impl Printed {
     fn handle_election(
         &mut self,
         from: NodeId,
-        call: Call,
+        call: CallId,
         round: Round,
-        cx: &mut Cx<'_, Printed>,
+        cx: &mut Cx<'_, PrintedNode>,
     ) {
         let me = self.me;
         if from > me {
@@ -258,13 +264,13 @@ impl Printed {
             return self.return_ok(from, call, cx);
         }
         if let Err(OsError) = self.send(from, Msg::Ok, cx) {
-            return self.raise(cx);
+            return self.raise_os_error(cx);
         }
         if self.election_in_progress {
             cx.fire(Rule::PrintedOkAtOnce, || format!("{me} is already in an election"));
             return self.return_ok(from, call, cx);
         }
-        let Some(id) = self.free_thread() else { return };
+        let Some(id) = self.unused_thread_id() else { return };
         cx.fire(Rule::PrintedNestedElection, || {
             format!("{me} holds a whole election before the call from {from} returns")
         });
@@ -272,7 +278,7 @@ impl Printed {
     }
 
     /// `become_leader`
-    fn become_leader(&mut self, info: ThreadInfo, cx: &mut Cx<'_, Printed>) {
+    fn become_leader(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
         let me = self.me;
         self.leader_id = Some(me);
         self.election_in_progress = false;
@@ -287,20 +293,20 @@ impl Printed {
     fn notify_next_lower(
         &mut self,
         info: ThreadInfo,
-        mut left: Vec<NodeId>,
-        cx: &mut Cx<'_, Printed>,
+        mut remaining: Vec<NodeId>,
+        cx: &mut Cx<'_, PrintedNode>,
     ) {
-        if left.is_empty() {
-            return self.finish(info, cx);
+        if remaining.is_empty() {
+            return self.finish_thread(info, cx);
         }
-        let to = left.remove(0);
+        let to = remaining.remove(0);
         let (call, leader) = (self.new_call(), self.me);
         cx.fire(Rule::PrintedAnnounce, || {
             format!("{leader} tells {to} and waits until it returns")
         });
         match self.send(to, Msg::Coordinator { call, leader }, cx) {
-            Ok(()) => self.block(info, BlockedAt::Announcing { to, call, left }, cx),
-            Err(OsError) => self.raise(cx),
+            Ok(()) => self.block(info, BlockedAt::Announcing { to, call, remaining }, cx),
+            Err(OsError) => self.raise_os_error(cx),
         }
     }
 
@@ -308,9 +314,9 @@ impl Printed {
     fn handle_coordinator(
         &mut self,
         from: NodeId,
-        call: Call,
+        call: CallId,
         leader: NodeId,
-        cx: &mut Cx<'_, Printed>,
+        cx: &mut Cx<'_, PrintedNode>,
     ) {
         let me = self.me;
         if leader < me {
@@ -323,12 +329,12 @@ impl Printed {
         self.leader_id = Some(leader);
         self.election_in_progress = false;
         if let Err(OsError) = self.send(from, Msg::Return { call, ok: false }, cx) {
-            self.raise(cx);
+            self.raise_os_error(cx);
         }
     }
 
     /// Enters `wait_for_coordinator`.
-    fn wait(&mut self, info: ThreadInfo, cx: &mut Cx<'_, Printed>) {
+    fn wait_for_coordinator(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
         let me = self.me;
         if !self.election_in_progress {
             return self.end_wait(info, cx);
@@ -341,7 +347,7 @@ impl Printed {
     }
 
     /// Resumes `wait_for_coordinator` after a sleep: checks the timeout first, then `election_in_progress`.
-    fn resume_wait(&mut self, mut info: ThreadInfo, since: Time, cx: &mut Cx<'_, Printed>) {
+    fn resume_wait(&mut self, mut info: ThreadInfo, since: Time, cx: &mut Cx<'_, PrintedNode>) {
         if cx.now().since(since) >= cx.config().coordinator_timeout {
             if !self.election_in_progress {
                 info.round = self.new_round();
@@ -354,16 +360,22 @@ impl Printed {
         self.sleep(info, since, cx);
     }
 
-    fn end_wait(&mut self, info: ThreadInfo, cx: &mut Cx<'_, Printed>) {
+    fn end_wait(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
         let me = self.me;
         cx.fire(Rule::PrintedWaitOver, || {
             format!("election_in_progress of {me} is false: a COORDINATOR has come")
         });
-        self.finish(info, cx);
+        self.finish_thread(info, cx);
     }
 
     /// Resumes the thread whose call has returned.
-    fn handle_return(&mut self, from: NodeId, call: Call, ok: bool, cx: &mut Cx<'_, Printed>) {
+    fn handle_return(
+        &mut self,
+        from: NodeId,
+        call: CallId,
+        ok: bool,
+        cx: &mut Cx<'_, PrintedNode>,
+    ) {
         let me = self.me;
         let Some(index) = self.threads.iter().position(|thread| thread.waits_for(from, call))
         else {
@@ -371,20 +383,20 @@ impl Printed {
                 format!("{me} gave up on {from} before its answer came")
             });
         };
-        let Thread { info, at } = self.threads.remove(index);
+        let Thread { info, blocked_at: at } = self.threads.remove(index);
         cx.cancel_timer(Timer::Deadline(info.id));
         match at {
-            BlockedAt::Calling { left, oks, .. } => {
+            BlockedAt::Calling { remaining, ok_count: oks, .. } => {
                 cx.fire(Rule::PrintedCountOk, || format!("the call to {from} returned OK in time"));
-                self.call_next_higher(info, left, oks + u32::from(ok), cx);
+                self.call_next_higher(info, remaining, oks + u32::from(ok), cx);
             }
-            BlockedAt::Announcing { left, .. } => self.notify_next_lower(info, left, cx),
+            BlockedAt::Announcing { remaining, .. } => self.notify_next_lower(info, remaining, cx),
             BlockedAt::Waiting { .. } => panic!("a sleeping thread has no pending call"),
         }
     }
 
     /// Ends a thread. If it handles a remote call, that call returns only now.
-    fn finish(&mut self, info: ThreadInfo, cx: &mut Cx<'_, Printed>) {
+    fn finish_thread(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
         let Some((caller, call)) = info.caller else { return };
         let me = self.me;
         cx.fire(Rule::PrintedAnswerLast, || {
@@ -393,14 +405,14 @@ impl Printed {
         self.return_ok(caller, call, cx);
     }
 
-    fn return_ok(&mut self, to: NodeId, call: Call, cx: &mut Cx<'_, Printed>) {
+    fn return_ok(&mut self, to: NodeId, call: CallId, cx: &mut Cx<'_, PrintedNode>) {
         if let Err(OsError) = self.send(to, Msg::Return { call, ok: true }, cx) {
-            self.raise(cx);
+            self.raise_os_error(cx);
         }
     }
 
     /// `except NodeUnavailableError: continue`
-    fn on_unavailable(&mut self, node: NodeId, cx: &mut Cx<'_, Printed>) {
+    fn on_unavailable(&mut self, node: NodeId, cx: &mut Cx<'_, PrintedNode>) {
         let waited = cx.config().ok_timeout;
         cx.suspect(node);
         cx.fire(Rule::PrintedUnavailable, || {
@@ -409,7 +421,7 @@ impl Printed {
     }
 
     /// Ends the current thread with an uncaught exception, without any cleanup.
-    fn raise(&mut self, cx: &mut Cx<'_, Printed>) {
+    fn raise_os_error(&mut self, cx: &mut Cx<'_, PrintedNode>) {
         let (me, flag) = (self.me, self.election_in_progress);
         cx.fire(Rule::PrintedErrorEscapes, || {
             format!("{me} raises OSError, which nothing catches; election_in_progress stays {flag}")
@@ -418,8 +430,8 @@ impl Printed {
 
     // ---- helpers ----
 
-    fn send(&mut self, to: NodeId, msg: Msg, cx: &mut Cx<'_, Printed>) -> Result<(), OsError> {
-        if std::mem::take(&mut self.send_fails) {
+    fn send(&mut self, to: NodeId, msg: Msg, cx: &mut Cx<'_, PrintedNode>) -> Result<(), OsError> {
+        if std::mem::take(&mut self.next_send_fails) {
             cx.activate_fault("send-error");
             return Err(OsError);
         }
@@ -428,24 +440,24 @@ impl Printed {
     }
 
     /// Blocks a thread until its call returns or times out.
-    fn block(&mut self, info: ThreadInfo, at: BlockedAt, cx: &mut Cx<'_, Printed>) {
+    fn block(&mut self, info: ThreadInfo, at: BlockedAt, cx: &mut Cx<'_, PrintedNode>) {
         cx.set_timer(Timer::Deadline(info.id), exactly(cx.config().ok_timeout));
-        self.threads.push(Thread { info, at });
+        self.threads.push(Thread { info, blocked_at: at });
     }
 
-    fn sleep(&mut self, info: ThreadInfo, since: Time, cx: &mut Cx<'_, Printed>) {
+    fn sleep(&mut self, info: ThreadInfo, since: Time, cx: &mut Cx<'_, PrintedNode>) {
         cx.set_timer(Timer::Sleep(info.id), exactly(POLL_INTERVAL));
-        self.threads.push(Thread { info, at: BlockedAt::Waiting { since } });
+        self.threads.push(Thread { info, blocked_at: BlockedAt::Waiting { since } });
     }
 
     /// Returns the lowest unused thread id, or `None` if the thread limit is reached.
-    fn free_thread(&self) -> Option<u8> {
+    fn unused_thread_id(&self) -> Option<u8> {
         let taken = |id: &u8| self.threads.iter().any(|thread| thread.info.id == *id);
         (1..=THREADS_MAX as u8).find(|id| !taken(id))
     }
 
-    fn new_call(&mut self) -> Call {
-        let call = Call(self.next_call);
+    fn new_call(&mut self) -> CallId {
+        let call = CallId(self.next_call);
         self.next_call = self.next_call.wrapping_add(1);
         call
     }
@@ -460,14 +472,14 @@ impl Printed {
 impl Thread {
     /// Returns whether the thread is still electing, rather than announcing the result.
     fn is_electing(&self) -> bool {
-        match self.at {
+        match self.blocked_at {
             BlockedAt::Calling { .. } | BlockedAt::Waiting { .. } => true,
             BlockedAt::Announcing { .. } => false,
         }
     }
 
-    fn waits_for(&self, from: NodeId, number: Call) -> bool {
-        match self.at {
+    fn waits_for(&self, from: NodeId, number: CallId) -> bool {
+        match self.blocked_at {
             BlockedAt::Calling { to, call, .. } | BlockedAt::Announcing { to, call, .. } => {
                 (to, call) == (from, number)
             }
@@ -477,7 +489,7 @@ impl Thread {
 
     /// Returns the node whose reply the thread waits for, if any.
     pub fn blocked_on(&self) -> Option<NodeId> {
-        match self.at {
+        match self.blocked_at {
             BlockedAt::Calling { to, .. } | BlockedAt::Announcing { to, .. } => Some(to),
             BlockedAt::Waiting { .. } => None,
         }

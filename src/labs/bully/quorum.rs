@@ -33,7 +33,7 @@ impl Member {
 
     /// Counts the recent acknowledgements, including the leader's own, and updates whether it may act as leader.
     pub(super) fn recount_acks(&mut self, cx: &mut Cx<'_, Node>) {
-        let Role::Leader { acks, leads, .. } = &mut self.role else { return };
+        let Role::Leader { acks, may_lead: leads, .. } = &mut self.role else { return };
         if !cx.config().quorum {
             return;
         }

@@ -1,7 +1,7 @@
 //! The external observer of a run: invariants, goals, selectors and metrics.
 
 mod elections;
-mod picture;
+mod stage;
 
 use std::borrow::Cow;
 
@@ -17,7 +17,7 @@ use faultline_sim::{
 use super::config::Config;
 use super::member::{Member, Role};
 use super::node::Node;
-use super::printed::Printed;
+use super::printed::PrintedNode;
 use super::rules::Rule;
 use elections::Elections;
 
@@ -75,34 +75,34 @@ pub static SELECTORS: &[Definition] = &[
 /// The state that the spec reads from a node, in both the corrected and the as-printed variant.
 pub trait Elector: JobView<Config = Config, Rule = Rule> {
     /// Returns the node that this node considers the leader, which may be itself.
-    fn followed(&self) -> Option<NodeId>;
+    fn known_leader(&self) -> Option<NodeId>;
 
     /// Returns whether the node considers itself the leader and acts as one.
-    fn leads(&self) -> bool;
+    fn is_acting_leader(&self) -> bool;
 
     /// Returns whether the node is holding an election.
     fn is_electing(&self) -> bool;
 
     /// Returns whether the node is holding an election or still announcing its result.
-    fn busy(&self) -> bool;
+    fn is_busy(&self) -> bool;
 
     /// Returns whether the node waits for an event that may never happen.
-    fn waits(&self) -> bool;
+    fn is_waiting(&self) -> bool;
 
     /// Returns the epoch of the node's latest election. Only compared for equality.
-    fn epoch_held(&self) -> u64;
+    fn last_election_epoch(&self) -> u64;
 }
 
 impl Elector for Node {
-    fn followed(&self) -> Option<NodeId> {
+    fn known_leader(&self) -> Option<NodeId> {
         match self {
-            Node::Member(node) => node.followed(),
+            Node::Member(node) => node.known_leader(),
             Node::JobClient(job_client) => Some(job_client.leader()),
             Node::Storage(_) => None,
         }
     }
 
-    fn leads(&self) -> bool {
+    fn is_acting_leader(&self) -> bool {
         self.in_charge().is_some()
     }
 
@@ -110,36 +110,36 @@ impl Elector for Node {
         matches!(self, Node::Member(Member { role: Role::Candidate { .. }, .. }))
     }
 
-    fn busy(&self) -> bool {
+    fn is_busy(&self) -> bool {
         Elector::is_electing(self)
     }
 
     /// A corrected node always waits: for a heartbeat, for a reply, or for its next heartbeat interval.
-    fn waits(&self) -> bool {
+    fn is_waiting(&self) -> bool {
         true
     }
 
-    fn epoch_held(&self) -> u64 {
+    fn last_election_epoch(&self) -> u64 {
         match self {
-            Node::Member(node) => node.held.0,
+            Node::Member(node) => node.last_election_epoch.0,
             Node::JobClient(_) | Node::Storage(_) => 0,
         }
     }
 }
 
 /// The as-printed variant has no job for its leader.
-impl JobView for Printed {
+impl JobView for PrintedNode {
     fn jobs(config: &Config) -> &Jobs {
         &config.jobs
     }
 }
 
-impl Elector for Printed {
-    fn followed(&self) -> Option<NodeId> {
+impl Elector for PrintedNode {
+    fn known_leader(&self) -> Option<NodeId> {
         self.leader_id
     }
 
-    fn leads(&self) -> bool {
+    fn is_acting_leader(&self) -> bool {
         self.leader_id == Some(self.me)
     }
 
@@ -148,16 +148,16 @@ impl Elector for Printed {
     }
 
     /// Checks the threads, because `election_in_progress` may be left set after an election.
-    fn busy(&self) -> bool {
+    fn is_busy(&self) -> bool {
         !self.threads.is_empty()
     }
 
     /// An as-printed node waits only during an election; it does not monitor the leader.
-    fn waits(&self) -> bool {
+    fn is_waiting(&self) -> bool {
         self.election_in_progress
     }
 
-    fn epoch_held(&self) -> u64 {
+    fn last_election_epoch(&self) -> u64 {
         self.round.0
     }
 }
@@ -166,23 +166,23 @@ impl Elector for Printed {
 #[derive(Clone)]
 pub struct BullySpec {
     /// Last observed state of each node, by roster index.
-    seen: Vec<SeenNode>,
+    observed: Vec<ObservedNode>,
     /// Epochs of each node's recent elections since it last started.
-    held: Vec<Vec<u64>>,
+    election_epochs: Vec<Vec<u64>>,
     elections: Elections,
     quiescence: Quiescence,
     /// Start of the current period without a live leader. `None` before the first leader, and while there is one.
     leaderless_since: Option<Time>,
     /// Total duration of earlier periods without a leader.
-    leaderless: Span,
+    leaderless_time: Span,
     /// Outcome of the leader's job.
     job_monitor: JobMonitor,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct SeenNode {
-    followed: Option<NodeId>,
-    leads: bool,
+struct ObservedNode {
+    known_leader: Option<NodeId>,
+    is_acting_leader: bool,
     is_electing: bool,
 }
 
@@ -200,24 +200,24 @@ struct Quiescence {
     has_late_messages: bool,
     /// Quiet time required before the nodes must agree. This is the maximum over all settings so far, because a running
     /// timer may outlast a change of settings.
-    needed: Span,
+    required_quiet_time: Span,
 }
 
 impl<P: Elector> Spec<P> for BullySpec {
     fn new(world: &World<P>) -> BullySpec {
         let count = world.roster().ids().len();
         BullySpec {
-            seen: vec![SeenNode::default(); count],
-            held: vec![Vec::new(); count],
+            observed: vec![ObservedNode::default(); count],
+            election_epochs: vec![Vec::new(); count],
             elections: Elections::default(),
             quiescence: Quiescence {
                 since: Time::ZERO,
                 disturbed_at: Time::ZERO,
                 has_late_messages: true,
-                needed: world.config().settle_time(),
+                required_quiet_time: world.config().settle_time(),
             },
             leaderless_since: None,
-            leaderless: Span::ZERO,
+            leaderless_time: Span::ZERO,
             job_monitor: JobMonitor::new(world),
         }
     }
@@ -238,7 +238,7 @@ impl<P: Elector> Spec<P> for BullySpec {
     fn error(&self, world: &World<P>) -> Option<Cow<'static, str>> {
         match leaders(world).count() {
             0 => Some("no leader".into()),
-            1 if up(world).any(|(id, node)| !is_served(world, id, node)) => {
+            1 if live_members(world).any(|(id, node)| !has_reachable_leader(world, id, node)) => {
                 Some("a node cannot reach the leader".into())
             }
             1 => self.job_monitor.error(world),
@@ -263,25 +263,27 @@ impl<P: Elector> Spec<P> for BullySpec {
 
     fn service(&self, world: &World<P>) -> Service {
         let leader = leaders(world).last();
-        let is_ok =
-            |(id, node): &(NodeId, &P)| node.followed() == leader && is_served(world, *id, node);
-        let total = up(world).count() as u32;
-        let failing = total - up(world).filter(is_ok).count() as u32;
+        let is_ok = |(id, node): &(NodeId, &P)| {
+            node.known_leader() == leader && has_reachable_leader(world, *id, node)
+        };
+        let total = live_members(world).count() as u32;
+        let failing = total - live_members(world).filter(is_ok).count() as u32;
         Service { users: "nodes that need the leader", failing, total, failed: failing > 0 }
     }
 
     fn settle(&self, _world: &World<P>) -> Span {
-        self.quiescence.needed
+        self.quiescence.required_quiet_time
     }
 
     fn holds(&self, goal: &str, world: &World<P>) -> Option<bool> {
         match goal {
             "one-leader" => Some(leaders(world).count() <= 1),
-            "agreed" => Some(highest(world).is_some_and(|(top, node)| {
-                node.leads() && up(world).all(|(_, node)| node.followed() == Some(top))
+            "agreed" => Some(highest_live_member(world).is_some_and(|(top, node)| {
+                node.is_acting_leader()
+                    && live_members(world).all(|(_, node)| node.known_leader() == Some(top))
             })),
             "led" => Some(leaders(world).next().is_some()),
-            "quiet" => Some(elections::quiet(world)),
+            "quiet" => Some(elections::is_quiet(world)),
             _ => self.job_monitor.holds(goal, world),
         }
     }
@@ -289,14 +291,14 @@ impl<P: Elector> Spec<P> for BullySpec {
     fn find(&self, selector: &str, world: &World<P>) -> Option<NodeId> {
         match selector {
             "leader" => leaders(world).last(),
-            "highest-live" => highest(world).map(|(id, _)| id),
+            "highest-live" => highest_live_member(world).map(|(id, _)| id),
             "next-in-line" => {
-                let ids: Vec<NodeId> = up(world).map(|(id, _)| id).collect();
+                let ids: Vec<NodeId> = live_members(world).map(|(id, _)| id).collect();
                 ids.len().checked_sub(2).map(|index| ids[index])
             }
-            "lowest-live" => up(world).next().map(|(id, _)| id),
+            "lowest-live" => live_members(world).next().map(|(id, _)| id),
             "candidate" => {
-                up(world).filter(|(_, node)| node.is_electing()).last().map(|(id, _)| id)
+                live_members(world).filter(|(_, node)| node.is_electing()).last().map(|(id, _)| id)
             }
             _ => None,
         }
@@ -305,8 +307,8 @@ impl<P: Elector> Spec<P> for BullySpec {
     fn beliefs(&self, world: &World<P>, node: NodeId) -> Vec<Belief> {
         let Some(state) = world.node(node) else { return Vec::new() };
         let truth = leaders(world).last();
-        let believes = state.followed();
-        let right = believes == truth && is_served(world, node, state);
+        let believes = state.known_leader();
+        let right = believes == truth && has_reachable_leader(world, node, state);
         vec![Belief {
             about: "leader",
             believes: believes.into(),
@@ -319,7 +321,8 @@ impl<P: Elector> Spec<P> for BullySpec {
     fn metrics(&self, world: &World<P>) -> Vec<Metric> {
         let (none, count) = (Span::ZERO, self.elections.count());
         let since = self.leaderless_since;
-        let leaderless = self.leaderless + since.map_or(none, |since| world.now().since(since));
+        let leaderless =
+            self.leaderless_time + since.map_or(none, |since| world.now().since(since));
         let metric = |name, unit, value| Metric { name, unit, value };
         let mut metrics = self.job_monitor.metrics(world);
         let has_job = !metrics.is_empty();
@@ -329,7 +332,7 @@ impl<P: Elector> Spec<P> for BullySpec {
         }
         metrics.push(metric("time without a leader", "µs", leaderless.us()));
         if !has_job {
-            let messages = self.elections.last().map_or(0, |election| election.messages());
+            let messages = self.elections.last().map_or(0, |election| election.message_count());
             metrics.insert(0, metric("last election", "messages", messages));
             metrics.push(metric("leaders now", "", leaders(world).count() as u64));
         }
@@ -342,9 +345,10 @@ impl<P: Elector> Spec<P> for BullySpec {
 
     /// Suggests starting an election when needed, because as-printed nodes never start one by themselves.
     fn stage(&self, world: &World<P>) -> Stage {
-        let parts = picture::parts(world, self.elections.last());
-        let nobody_will = up(world).all(|(_, node)| !node.waits() && node.followed().is_none());
-        let Some((first, _)) = up(world).next().filter(|_| nobody_will) else {
+        let parts = stage::parts(world, self.elections.last());
+        let nobody_will = live_members(world)
+            .all(|(_, node)| !node.is_waiting() && node.known_leader().is_none());
+        let Some((first, _)) = live_members(world).next().filter(|_| nobody_will) else {
             return Stage { parts, ..Stage::default() };
         };
         let start = vec![Input::Command(first, "election".into())];
@@ -375,14 +379,14 @@ impl BullySpec {
         let Some(id) = last.node else { return began };
         let Some(slot) = world.roster().slot(id) else { return began };
         if last.happening == StepKind::Start {
-            self.held[slot].clear();
+            self.election_epochs[slot].clear();
         }
-        let now = world.node(id).map_or(SeenNode::default(), |node| SeenNode {
-            followed: node.followed(),
-            leads: node.leads(),
+        let now = world.node(id).map_or(ObservedNode::default(), |node| ObservedNode {
+            known_leader: node.known_leader(),
+            is_acting_leader: node.is_acting_leader(),
             is_electing: node.is_electing(),
         });
-        began | (std::mem::replace(&mut self.seen[slot], now) != now)
+        began | (std::mem::replace(&mut self.observed[slot], now) != now)
     }
 
     /// Restarts the quiet period after a state change or a disturbance.
@@ -395,7 +399,8 @@ impl BullySpec {
             }
         };
         if disturbed {
-            quiescence.needed = quiescence.needed.max(world.config().settle_time());
+            quiescence.required_quiet_time =
+                quiescence.required_quiet_time.max(world.config().settle_time());
         }
         if disturbed || !world.is_sound() {
             (quiescence.disturbed_at, quiescence.has_late_messages) = (now, true);
@@ -415,7 +420,7 @@ impl BullySpec {
         let (now, led) = (world.now(), leaders(world).next().is_some());
         match self.leaderless_since {
             Some(since) if led => {
-                self.leaderless += now.since(since);
+                self.leaderless_time += now.since(since);
                 self.leaderless_since = None;
             }
             None if !led && self.elections.had_leader() => self.leaderless_since = Some(now),
@@ -432,12 +437,12 @@ impl BullySpec {
         if world.fired().any(Rule::begins_election) {
             self.check_epoch(world, id, node)?;
         }
-        let followed = node.followed();
+        let followed = node.known_leader();
         if let Some(leader) = followed.filter(|leader| *leader < id) {
             let why = format!("{id} follows {leader}");
             return Err(Broken { invariant: "never-follows-lower", why });
         }
-        if node.waits() && world.timers(id).next().is_none() {
+        if node.is_waiting() && world.timers(id).next().is_none() {
             let why = format!("{id} is waiting without a timer");
             return Err(Broken { invariant: "no-wait-without-timer", why });
         }
@@ -456,7 +461,7 @@ impl BullySpec {
         node: &P,
     ) -> Result<(), Broken> {
         let slot = world.roster().slot(id).expect("the node is in the roster");
-        let (held, epoch) = (&mut self.held[slot], node.epoch_held());
+        let (held, epoch) = (&mut self.election_epochs[slot], node.last_election_epoch());
         if held.contains(&epoch) {
             let why = format!("{id} starts a second election in the same epoch");
             return Err(Broken { invariant: "one-election-an-epoch", why });
@@ -470,17 +475,17 @@ impl BullySpec {
 
     fn check_agreement<P: Elector>(&self, world: &World<P>) -> Result<(), Broken> {
         if self.quiescence.has_late_messages
-            || world.now().since(self.quiescence.since) <= self.quiescence.needed
+            || world.now().since(self.quiescence.since) <= self.quiescence.required_quiet_time
         {
             return Ok(());
         }
-        let Some((top, _)) = highest(world) else { return Ok(()) };
-        let other = up(world).find(|(_, node)| node.followed() != Some(top));
+        let Some((top, _)) = highest_live_member(world) else { return Ok(()) };
+        let other = live_members(world).find(|(_, node)| node.known_leader() != Some(top));
         match other {
             None => Ok(()),
             Some((id, node)) => {
                 let follows =
-                    node.followed().map_or("nobody".to_string(), |leader| leader.to_string());
+                    node.known_leader().map_or("nobody".to_string(), |leader| leader.to_string());
                 let why =
                     format!("{top} is the highest live node, but {id} still follows {follows}");
                 Err(Broken { invariant: "agree-when-quiet", why })
@@ -497,26 +502,26 @@ fn active_member<P: Elector>(world: &World<P>) -> Option<(NodeId, &P)> {
 }
 
 /// Returns the members that are up, in ascending order of id.
-fn up<P: Elector>(world: &World<P>) -> impl Iterator<Item = (NodeId, &P)> {
+fn live_members<P: Elector>(world: &World<P>) -> impl Iterator<Item = (NodeId, &P)> {
     let up = |(id, condition, _): &(NodeId, Condition, &P)| {
         *condition == Condition::Up && id.letter() == 'n'
     };
     world.nodes().filter(up).map(|(id, _, node)| (id, node))
 }
 
-fn highest<P: Elector>(world: &World<P>) -> Option<(NodeId, &P)> {
-    up(world).last()
+fn highest_live_member<P: Elector>(world: &World<P>) -> Option<(NodeId, &P)> {
+    live_members(world).last()
 }
 
 /// Returns the live members that consider themselves the leader, in ascending order of id.
 fn leaders<P: Elector>(world: &World<P>) -> impl Iterator<Item = NodeId> {
-    up(world).filter(|(_, node)| node.leads()).map(|(id, _)| id)
+    live_members(world).filter(|(_, node)| node.is_acting_leader()).map(|(id, _)| id)
 }
 
 /// Returns whether the node follows an acting leader that it can reach in both directions.
-fn is_served<P: Elector>(world: &World<P>, id: NodeId, node: &P) -> bool {
-    let Some(leader) = node.followed() else { return false };
-    let leads = world.node(leader).is_some_and(P::leads);
+fn has_reachable_leader<P: Elector>(world: &World<P>, id: NodeId, node: &P) -> bool {
+    let Some(leader) = node.known_leader() else { return false };
+    let leads = world.node(leader).is_some_and(P::is_acting_leader);
     leads && (leader == id || (world.reaches(id, leader) && world.reaches(leader, id)))
 }
 
@@ -533,7 +538,7 @@ fn leader_note<P: Elector>(
     match world.condition(leader) {
         Some(Condition::Down) | None => format!("{leader} is down"),
         Some(Condition::Paused) => format!("{leader} is paused"),
-        Some(Condition::Up) if !world.node(leader).is_some_and(P::leads) => {
+        Some(Condition::Up) if !world.node(leader).is_some_and(P::is_acting_leader) => {
             format!("{leader} does not believe it is leader")
         }
         Some(Condition::Up) if leader != id && world.is_cut(leader, id) => {

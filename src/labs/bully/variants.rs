@@ -6,7 +6,7 @@ use faultline_kit::variants;
 variants! {
     corrected: "Answers first, holds one election per epoch, limits every wait, and never follows a lower id.",
     as_printed: "The course's Python code, with its blocking calls and nine flaws.",
-    witnesses: PRINTED,
+    witnesses: PRINTED_WITNESSES,
     mutations: {
         AdoptsLower {
             what: "Follows every node that sends a COORDINATOR, even one with a lower id.",
@@ -48,7 +48,7 @@ variants! {
 }
 
 /// One witness for each flaw of the course's code.
-const PRINTED: &[Witness] = &[
+const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "BU-1",
         shows: "One COORDINATOR is lost, and n1 never has a leader again, however often it is told to \

@@ -3,16 +3,16 @@
 use faultline_sim::{Field, Look, NodeId, NodeView, Value};
 
 use super::member::{Member, Role};
-use super::printed::{Printed, Thread};
+use super::printed::{PrintedNode, Thread};
 
 /// Returns the view of a corrected node.
-pub fn node(node: &Member) -> NodeView {
+pub fn member_view(node: &Member) -> NodeView {
     let (role, look) = match &node.role {
         Role::Follower { .. } => ("follower", Look::Follower),
         Role::Candidate { answered, .. } if answered.is_empty() => ("candidate", Look::Candidate),
         Role::Candidate { .. } => ("outranked candidate", Look::Candidate),
-        Role::Leader { leads: true, .. } => ("leader", Look::Leader),
-        Role::Leader { leads: false, .. } => ("leader without a quorum", Look::Candidate),
+        Role::Leader { may_lead: true, .. } => ("leader", Look::Leader),
+        Role::Leader { may_lead: false, .. } => ("leader without a quorum", Look::Candidate),
     };
     let (asked, answered) = match &node.role {
         Role::Candidate { asked, answered } => {
@@ -33,7 +33,7 @@ pub fn node(node: &Member) -> NodeView {
         look,
         badge: "leader",
         fields: vec![
-            Field::notable("leader", node.followed()),
+            Field::notable("leader", node.known_leader()),
             Field::notable("epoch", node.epoch.0),
             Field::new("sent ELECTION to", asked),
             Field::new("heard OK from", answered),
@@ -45,7 +45,7 @@ pub fn node(node: &Member) -> NodeView {
 }
 
 /// Returns the view of an as-printed node.
-pub fn printed(node: &Printed) -> NodeView {
+pub fn printed_view(node: &PrintedNode) -> NodeView {
     let (role, look) = match node.leader_id {
         _ if node.election_in_progress => ("candidate", Look::Candidate),
         Some(leader) if leader == node.me => ("leader", Look::Leader),

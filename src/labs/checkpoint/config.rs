@@ -7,7 +7,7 @@ use faultline_kit::params;
 use faultline_sim::Span;
 
 use super::variants::Flaw;
-use super::writer::{PRINTED, SAFE_STEPS, STEPS_WITHOUT_SYNC, Step};
+use super::writer::{PRINTED_STEPS, SAFE_STEPS, STEPS_WITHOUT_SYNC, Step};
 
 choices! {
     /// The system that is checkpointed.
@@ -60,36 +60,36 @@ impl Config {
     }
 
     /// Returns the steps in which this variant writes a checkpoint.
-    pub fn steps(&self) -> &'static [Step] {
+    pub fn write_steps(&self) -> &'static [Step] {
         match () {
-            () if self.is_printed() || self.has(Flaw::InPlace) => PRINTED,
+            () if self.is_printed() || self.has(Flaw::InPlace) => PRINTED_STEPS,
             () if self.has(Flaw::NoSync) => STEPS_WITHOUT_SYNC,
             () => SAFE_STEPS,
         }
     }
 
     /// Returns the duration of each of those steps.
-    pub fn step(&self) -> Span {
-        Span((self.save.0 / self.steps().len() as u64).max(1))
+    pub fn step_duration(&self) -> Span {
+        Span((self.save.0 / self.write_steps().len() as u64).max(1))
     }
 
     /// Returns the interval that minimizes lost time: √(2 · checkpoint duration · time between failures) (Young 1974).
-    pub fn best(&self) -> Span {
+    pub fn optimal_interval(&self) -> Span {
         let product = 2.0 * self.save.0 as f64 * self.failures.0 as f64;
         Span(product.sqrt() as u64)
     }
 
     /// Returns the expected shares of time lost at `interval`, in hundredths of a percent. The first is spent on
     /// saving, and the second on restarts and repeated work.
-    pub fn losses(&self, interval: Span) -> (u64, u64) {
+    pub fn expected_losses(&self, interval: Span) -> (u64, u64) {
         let round = interval.0 + self.save.0;
         let repeated = round / 2 + self.restart.0;
         (10_000 * self.save.0 / round.max(1), 10_000 * repeated / self.failures.0.max(1))
     }
 
-    /// Returns the sum of both [`Config::losses`].
-    pub fn loss(&self, interval: Span) -> u64 {
-        let (saving, repeated) = self.losses(interval);
+    /// Returns the sum of both [`Config::expected_losses`].
+    pub fn expected_total_loss(&self, interval: Span) -> u64 {
+        let (saving, repeated) = self.expected_losses(interval);
         saving + repeated
     }
 }

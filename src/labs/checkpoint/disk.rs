@@ -13,18 +13,18 @@ const UNSYNCED_MAX: usize = 48;
 
 /// The name of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Name {
+pub enum FileName {
     /// A checkpoint that is being written.
     Temporary,
     /// A numbered checkpoint. As printed, the number is the wall-clock time.
     Checkpoint(u64),
 }
 
-impl fmt::Display for Name {
+impl fmt::Display for FileName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Name::Temporary => f.write_str("checkpoint.tmp"),
-            Name::Checkpoint(number) => write!(f, "checkpoint-{number}"),
+            FileName::Temporary => f.write_str("checkpoint.tmp"),
+            FileName::Checkpoint(number) => write!(f, "checkpoint-{number}"),
         }
     }
 }
@@ -34,7 +34,7 @@ impl fmt::Display for Name {
 pub struct Block {
     pub number: u64,
     /// The amount of completed work, in the unit of the program version that wrote the block.
-    pub done: u64,
+    pub work_done: u64,
     pub version: Version,
 }
 
@@ -44,49 +44,49 @@ struct Contents {
     /// `None` where a block was lost.
     blocks: Vec<Option<Block>>,
     /// Number of leading blocks that are guaranteed to be on disk.
-    synced: usize,
+    synced_blocks: usize,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Change {
-    Create(Name, usize),
-    Rename(Name, Name),
-    Remove(Name),
+enum DirectoryChange {
+    Create(FileName, usize),
+    Rename(FileName, FileName),
+    Remove(FileName),
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Disk {
     contents: Vec<Contents>,
     /// The synced directory, which maps each name to an index into `contents`.
-    names: Vec<(Name, usize)>,
+    names: Vec<(FileName, usize)>,
     /// Changes to the directory since it was last synced.
-    changes: Vec<Change>,
+    changes: Vec<DirectoryChange>,
 }
 
 impl Disk {
     /// Creates an empty file, replacing any existing file with this name.
-    pub fn create(&mut self, name: Name) {
-        self.contents.push(Contents { blocks: Vec::new(), synced: 0 });
-        self.changes.push(Change::Create(name, self.contents.len() - 1));
+    pub fn create(&mut self, name: FileName) {
+        self.contents.push(Contents { blocks: Vec::new(), synced_blocks: 0 });
+        self.changes.push(DirectoryChange::Create(name, self.contents.len() - 1));
     }
 
-    pub fn append(&mut self, name: Name, block: Block) {
+    pub fn append(&mut self, name: FileName, block: Block) {
         let index = self.lookup(name).expect("a file is created before it is written");
         self.contents[index].blocks.push(Some(block));
     }
 
-    pub fn rename(&mut self, from: Name, to: Name) {
-        self.changes.push(Change::Rename(from, to));
+    pub fn rename(&mut self, from: FileName, to: FileName) {
+        self.changes.push(DirectoryChange::Rename(from, to));
     }
 
-    pub fn remove(&mut self, name: Name) {
-        self.changes.push(Change::Remove(name));
+    pub fn remove(&mut self, name: FileName) {
+        self.changes.push(DirectoryChange::Remove(name));
     }
 
     /// Waits until a file's contents are on disk.
-    pub fn sync_file(&mut self, name: Name) {
+    pub fn sync_file(&mut self, name: FileName) {
         let index = self.lookup(name).expect("a file is created before it is synced");
-        self.contents[index].synced = self.contents[index].blocks.len();
+        self.contents[index].synced_blocks = self.contents[index].blocks.len();
     }
 
     /// Waits until all names are on disk.
@@ -97,28 +97,28 @@ impl Disk {
     }
 
     /// Returns all files with their blocks, sorted by name.
-    pub fn files(&self) -> Vec<(Name, &[Option<Block>])> {
+    pub fn files(&self) -> Vec<(FileName, &[Option<Block>])> {
         let found = self.directory().into_iter();
         found.map(|(name, index)| (name, &self.contents[index].blocks[..])).collect()
     }
 
     /// Returns the number of a file's synced blocks, and whether its name is synced.
-    pub fn sync_state(&self, name: Name) -> (usize, bool) {
+    pub fn sync_state(&self, name: FileName) -> (usize, bool) {
         let index = self.lookup(name);
-        let synced = index.map_or(0, |index| self.contents[index].synced);
+        let synced = index.map_or(0, |index| self.contents[index].synced_blocks);
         (synced, index.is_some_and(|index| self.names.contains(&(name, index))))
     }
 
     /// Returns the number of possible outcomes of a power failure at this moment.
-    pub fn outcomes(&self) -> u64 {
-        (self.changes.len() as u64 + 1) << self.unsynced().len()
+    pub fn outcome_count(&self) -> u64 {
+        (self.changes.len() as u64 + 1) << self.unsynced_blocks().len()
     }
 
-    /// Returns the disk after a power failure. `outcome` must be less than [`Disk::outcomes`].
+    /// Returns the disk after a power failure. `outcome` must be less than [`Disk::outcome_count`].
     pub fn after_power_failure(&self, outcome: u64) -> Disk {
-        assert!(outcome < self.outcomes(), "the outcome is out of range");
+        assert!(outcome < self.outcome_count(), "the outcome is out of range");
         let mut disk = self.clone();
-        let unsynced = self.unsynced();
+        let unsynced = self.unsynced_blocks();
         for (digit, &(index, block)) in unsynced.iter().enumerate() {
             if outcome >> digit & 1 == 0 {
                 disk.contents[index].blocks[block] = None;
@@ -126,15 +126,17 @@ impl Disk {
         }
         disk.changes.truncate((outcome >> unsynced.len()) as usize);
         disk.sync_names();
-        disk.contents.iter_mut().for_each(|contents| contents.synced = contents.blocks.len());
+        disk.contents
+            .iter_mut()
+            .for_each(|contents| contents.synced_blocks = contents.blocks.len());
         disk
     }
 
     /// Returns the blocks that may not be on disk yet. All but the newest [`UNSYNCED_MAX`] count as flushed by the
     /// operating system.
-    fn unsynced(&self) -> Vec<(usize, usize)> {
+    fn unsynced_blocks(&self) -> Vec<(usize, usize)> {
         let of = |(index, contents): (usize, &Contents)| {
-            (contents.synced..contents.blocks.len()).map(move |block| (index, block))
+            (contents.synced_blocks..contents.blocks.len()).map(move |block| (index, block))
         };
         let mut blocks: Vec<_> = self.contents.iter().enumerate().flat_map(of).collect();
         blocks.drain(..blocks.len().saturating_sub(UNSYNCED_MAX));
@@ -142,26 +144,26 @@ impl Disk {
     }
 
     /// Returns the directory as a program sees it, including unsynced changes.
-    fn directory(&self) -> Vec<(Name, usize)> {
+    fn directory(&self) -> Vec<(FileName, usize)> {
         let mut names = self.names.clone();
         for change in &self.changes {
             match *change {
-                Change::Create(name, index) => {
+                DirectoryChange::Create(name, index) => {
                     names.retain(|(other, _)| *other != name);
                     names.push((name, index));
                 }
-                Change::Rename(from, to) => {
+                DirectoryChange::Rename(from, to) => {
                     names.retain(|(other, _)| *other != to);
                     names.iter_mut().filter(|(name, _)| *name == from).for_each(|it| it.0 = to);
                 }
-                Change::Remove(name) => names.retain(|(other, _)| *other != name),
+                DirectoryChange::Remove(name) => names.retain(|(other, _)| *other != name),
             }
         }
         names.sort_unstable();
         names
     }
 
-    fn lookup(&self, name: Name) -> Option<usize> {
+    fn lookup(&self, name: FileName) -> Option<usize> {
         self.directory().into_iter().find(|(other, _)| *other == name).map(|(_, index)| index)
     }
 
@@ -181,43 +183,46 @@ impl Disk {
 mod tests {
     use super::*;
 
-    const NEW: Name = Name::Checkpoint(2);
-    const BLOCK: Block = Block { number: 2, done: 7, version: Version::Pieces };
+    const NEW_FILE: FileName = FileName::Checkpoint(2);
+    const BLOCK: Block = Block { number: 2, work_done: 7, version: Version::Pieces };
 
-    fn names(disk: &Disk) -> Vec<(Name, Vec<Option<Block>>)> {
+    fn names(disk: &Disk) -> Vec<(FileName, Vec<Option<Block>>)> {
         disk.files().into_iter().map(|(name, blocks)| (name, blocks.to_vec())).collect()
     }
 
     #[test]
     fn unsynced_writes_may_or_may_not_survive() {
         let mut disk = Disk::default();
-        disk.create(NEW);
-        disk.append(NEW, BLOCK);
+        disk.create(NEW_FILE);
+        disk.append(NEW_FILE, BLOCK);
         // The name and the block each survive or not. Without the name, both outcomes look the same.
-        assert_eq!(disk.outcomes(), 4);
+        assert_eq!(disk.outcome_count(), 4);
         let all: Vec<_> = (0..4).map(|outcome| names(&disk.after_power_failure(outcome))).collect();
-        assert_eq!(all, [vec![], vec![], vec![(NEW, vec![None])], vec![(NEW, vec![Some(BLOCK)])]]);
+        assert_eq!(
+            all,
+            [vec![], vec![], vec![(NEW_FILE, vec![None])], vec![(NEW_FILE, vec![Some(BLOCK)])]]
+        );
     }
 
     #[test]
     fn synced_writes_survive() {
         let mut disk = Disk::default();
-        disk.create(Name::Temporary);
-        disk.append(Name::Temporary, BLOCK);
-        disk.sync_file(Name::Temporary);
-        disk.rename(Name::Temporary, NEW);
+        disk.create(FileName::Temporary);
+        disk.append(FileName::Temporary, BLOCK);
+        disk.sync_file(FileName::Temporary);
+        disk.rename(FileName::Temporary, NEW_FILE);
         disk.sync_names();
-        assert_eq!(disk.outcomes(), 1);
-        assert_eq!(names(&disk.after_power_failure(0)), [(NEW, vec![Some(BLOCK)])]);
+        assert_eq!(disk.outcome_count(), 1);
+        assert_eq!(names(&disk.after_power_failure(0)), [(NEW_FILE, vec![Some(BLOCK)])]);
     }
 
     #[test]
     fn a_file_can_have_its_new_name_before_its_contents() {
         let mut disk = Disk::default();
-        disk.create(Name::Temporary);
-        disk.append(Name::Temporary, BLOCK);
-        disk.rename(Name::Temporary, NEW);
-        let renamed = |disk: &Disk| names(disk) == [(NEW, vec![None])];
-        assert!((0..disk.outcomes()).any(|it| renamed(&disk.after_power_failure(it))));
+        disk.create(FileName::Temporary);
+        disk.append(FileName::Temporary, BLOCK);
+        disk.rename(FileName::Temporary, NEW_FILE);
+        let renamed = |disk: &Disk| names(disk) == [(NEW_FILE, vec![None])];
+        assert!((0..disk.outcome_count()).any(|it| renamed(&disk.after_power_failure(it))));
     }
 }

@@ -110,7 +110,7 @@ pub static LAB: Lab = Lab {
     recovers_to: "works",
     promises: &[Promise::new("Make the worker repeat half a minute of work", "ahead")
         .lasting(Span::from_secs(30))
-        .within(Span::from_secs(80))
+        .with_effect_delay(Span::from_secs(80))
         .with_actions(&["die"])],
     selectors: spec::SELECTORS,
     commands: &[
@@ -164,7 +164,7 @@ pub static LAB: Lab = Lab {
         figure: "time lost",
         value: |setup| {
             let config = Config::new(setup);
-            (config.loss(config.interval) / 100).min(100)
+            (config.expected_total_loss(config.interval) / 100).min(100)
         },
     }],
     start,

@@ -23,11 +23,11 @@ pub enum Node {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Customer {
     /// Number of the newest piece used.
-    pub newest: u64,
+    pub newest_piece: u64,
     /// Number of results used.
-    pub used: u64,
+    pub results_used: u64,
     /// Number of duplicate results ignored.
-    pub repeated: u64,
+    pub duplicates: u64,
 }
 
 /// State that survives a power failure.
@@ -42,15 +42,15 @@ pub enum Durable {
 
 impl Customer {
     fn on_result(&mut self, piece: u64, cx: &mut Cx<'_, Node>) {
-        let is_duplicate = piece <= self.newest;
+        let is_duplicate = piece <= self.newest_piece;
         if is_duplicate && !cx.config().has(Flaw::UsesTwice) {
-            self.repeated += 1;
+            self.duplicates += 1;
             cx.fire(Rule::IgnoreRepeated, || {
                 format!("the result of piece {piece} has already arrived")
             });
         } else {
-            self.newest = self.newest.max(piece);
-            self.used += 1;
+            self.newest_piece = self.newest_piece.max(piece);
+            self.results_used += 1;
             cx.fire(Rule::UseResult, || format!("the result of piece {piece} is new"));
         }
         cx.save(Durable::Customer(*self));
@@ -87,10 +87,10 @@ impl Protocol for Node {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match (self, timer) {
-            (Node::Worker(worker), Timer::Work) => worker.work(cx),
+            (Node::Worker(worker), Timer::Work) => worker.complete_piece(cx),
             (Node::Worker(worker), Timer::Save) => worker.begin_checkpoint(cx),
-            (Node::Worker(worker), Timer::Step) => worker.step(cx),
-            (Node::Worker(worker), Timer::Fail) => worker.fail(cx),
+            (Node::Worker(worker), Timer::Step) => worker.write_next_step(cx),
+            (Node::Worker(worker), Timer::Fail) => worker.on_failure_timer(cx),
             (Node::Worker(worker), Timer::Restart) => worker.restart(cx),
             (Node::Branch(branch), Timer::Save) => branch.begin_snapshot(cx),
             (Node::Branch(branch), Timer::Transfer) => branch.transfer(cx),
@@ -143,7 +143,7 @@ impl Protocol for Node {
     fn has_active_fault(&self) -> bool {
         match self {
             Node::Worker(worker) => worker.process.is_none(),
-            Node::Branch(branch) => branch.live.is_none(),
+            Node::Branch(branch) => branch.volatile.is_none(),
             Node::Customer(_) => false,
         }
     }

@@ -56,18 +56,18 @@ pub const WORKER: NodeId = NodeId::new('w', 1);
 #[derive(Clone, Debug, Default)]
 pub struct CheckpointSpec {
     /// The highest number of pieces that the worker has ever reached.
-    pub most: u64,
-    /// Number of pieces in the latest finished checkpoint. `number` is that checkpoint's number.
-    saved: u64,
-    number: u64,
+    pub max_pieces_done: u64,
+    /// Number of pieces in the latest finished checkpoint, which `checkpoint_number` identifies.
+    pieces_saved: u64,
+    checkpoint_number: u64,
     /// Number of pieces that were repeated.
-    repeated: u64,
+    pieces_repeated: u64,
     /// Whether the process is writing a checkpoint, or `None` if it is not running.
     is_saving: Option<bool>,
     /// Whether the process was writing a checkpoint when it last failed.
     pub died_saving: bool,
     /// The newest result that the customer has received. `skipped` counts earlier ones that never arrived.
-    pub delivered: u64,
+    pub newest_delivered: u64,
     skipped: u64,
 }
 
@@ -77,7 +77,7 @@ impl Spec<Node> for CheckpointSpec {
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        let result = self.watch(world);
+        let result = self.check_last_step(world);
         if world.last().node == Some(WORKER) {
             let process = worker(world).and_then(|worker| worker.process);
             if process.is_none() && self.is_saving.is_some() {
@@ -90,15 +90,17 @@ impl Spec<Node> for CheckpointSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         if is_bank(world) {
-            let lost = audit::lost(world);
+            let lost = audit::branches_without_balance(world);
             return match lost.first() {
                 Some(branch) => Some(format!("{branch} does not know its balance").into()),
-                None if audit::works(world) => None,
+                None if audit::is_operational(world) => None,
                 None => Some("some branches have not returned to the snapshot yet".into()),
             };
         }
-        let Some(done) = done(world) else { return Some("the process is not running".into()) };
-        let (most, next) = (self.most, done + 1);
+        let Some(done) = pieces_done(world) else {
+            return Some("the process is not running".into());
+        };
+        let (most, next) = (self.max_pieces_done, done + 1);
         (done < most).then(|| format!("pieces {next} to {most} are being repeated").into())
     }
 
@@ -115,10 +117,10 @@ impl Spec<Node> for CheckpointSpec {
         if world.last().node != Some(CUSTOMER) {
             return;
         }
-        let is_new = customer.newest > self.delivered;
+        let is_new = customer.newest_piece > self.newest_delivered;
         if is_new {
-            self.skipped += customer.newest - self.delivered - 1;
-            self.delivered = customer.newest;
+            self.skipped += customer.newest_piece - self.newest_delivered - 1;
+            self.newest_delivered = customer.newest_piece;
             log.answer(0, Outcome::Correct);
             log.set_damage(self.skipped, || {
                 format!("results that never arrived: {}", self.skipped)
@@ -133,7 +135,8 @@ impl Spec<Node> for CheckpointSpec {
     }
 
     fn service(&self, world: &World<Node>) -> Service {
-        let (failing, total) = (audit::lost(world).len(), world.roster().all('b').len());
+        let (failing, total) =
+            (audit::branches_without_balance(world).len(), world.roster().all('b').len());
         Service {
             users: "branches",
             failing: failing as u32,
@@ -144,8 +147,8 @@ impl Spec<Node> for CheckpointSpec {
 
     fn stage(&self, world: &World<Node>) -> Stage {
         match (is_bank(world), worker(world)) {
-            (true, _) => stage::bank(world),
-            (false, worker) => stage::worker(self, world, worker),
+            (true, _) => stage::bank_stage(world),
+            (false, worker) => stage::worker_stage(self, world, worker),
         }
     }
 
@@ -166,9 +169,11 @@ impl Spec<Node> for CheckpointSpec {
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         Some(match Goal::named(goal)? {
-            Goal::Works | Goal::Ahead | Goal::Ninety if is_bank(world) => audit::works(world),
-            Goal::Works => done(world).is_some(),
-            Goal::Ahead => done(world).is_some_and(|done| done >= self.most),
+            Goal::Works | Goal::Ahead | Goal::Ninety if is_bank(world) => {
+                audit::is_operational(world)
+            }
+            Goal::Works => pieces_done(world).is_some(),
+            Goal::Ahead => pieces_done(world).is_some_and(|done| done >= self.max_pieces_done),
             Goal::Ninety => self.useful_percent(world) >= 90,
             Goal::FewFiles => {
                 let files = worker(world).map_or(0, |worker| worker.machine.disk.files().len());
@@ -178,7 +183,7 @@ impl Spec<Node> for CheckpointSpec {
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        (selector == "worker" && done(world).is_some()).then_some(WORKER)
+        (selector == "worker" && pieces_done(world).is_some()).then_some(WORKER)
     }
 
     fn beliefs(&self, _world: &World<Node>, _node: NodeId) -> Vec<Belief> {
@@ -189,11 +194,11 @@ impl Spec<Node> for CheckpointSpec {
         let metric = |name, unit, value| Metric { name, unit, value };
         if is_bank(world) {
             let first = audit::branch(world, bank::INITIATOR);
-            let cut = first.map_or(0, |branch| branch.durable.complete);
+            let cut = first.map_or(0, |branch| branch.durable.last_complete);
             return vec![metric("cuts that are complete", "", cut)];
         }
         vec![
-            metric("pieces done again", "", self.repeated),
+            metric("pieces done again", "", self.pieces_repeated),
             metric("time lost", "%", 100 - self.useful_percent(world)),
         ]
     }
@@ -201,19 +206,19 @@ impl Spec<Node> for CheckpointSpec {
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
         let config = world.config();
         if is_bank(world) {
-            return last_cut(world).into_iter().collect();
+            return last_snapshot_panel(world).into_iter().collect();
         }
         if config.failures == Span::ZERO {
             return Vec::new();
         }
         let seconds = |span: Span| span.0 / 1_000_000;
-        let best = seconds(config.best()).max(1);
+        let best = seconds(config.optimal_interval()).max(1);
         // Sample from a tenth of the optimal interval to ten times it, in steps of 25 %.
         let intervals =
             std::iter::successors(Some(best.div_ceil(10)), |last| Some(last + last.div_ceil(4)));
         let points = intervals
             .take_while(|interval| *interval <= 10 * best)
-            .map(|interval| (interval, config.loss(Span::from_secs(interval))));
+            .map(|interval| (interval, config.expected_total_loss(Span::from_secs(interval))));
         vec![Panel::Curve {
             title: "Time lost, by checkpoint interval",
             across: ("checkpoint interval", Scale::whole("s")),
@@ -228,33 +233,33 @@ impl Spec<Node> for CheckpointSpec {
 }
 
 impl CheckpointSpec {
-    fn watch(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        if !has_acted(world) {
+    fn check_last_step(&mut self, world: &World<Node>) -> Result<(), Broken> {
+        if !ran_handler(world) {
             return Ok(());
         }
         match world.last().node {
             Some(WORKER) => self.observe_worker(world),
             Some(CUSTOMER) => check_customer(world),
-            Some(branch) if branch.letter() == 'b' => audit::observe(world, branch),
+            Some(branch) if branch.letter() == 'b' => audit::check_snapshot_total(world, branch),
             Some(_) | None => Ok(()),
         }
     }
 
     fn observe_worker(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let Some(worker) = worker(world) else { return Ok(()) };
-        if let Some(done) = worker.process.map(|process| process.done) {
-            self.repeated += u64::from(
-                done <= self.most
+        if let Some(done) = worker.process.map(|process| process.pieces_done) {
+            self.pieces_repeated += u64::from(
+                done <= self.max_pieces_done
                     && worker.last_event == WorkerEvent::Other
                     && completed_piece(world),
             );
-            self.most = self.most.max(done);
+            self.max_pieces_done = self.max_pieces_done.max(done);
         }
         match worker.last_event {
             WorkerEvent::Other => Ok(()),
             WorkerEvent::Saved { number, done } => {
-                let last = std::mem::replace(&mut self.number, number);
-                self.saved = self.saved.max(done);
+                let last = std::mem::replace(&mut self.checkpoint_number, number);
+                self.pieces_saved = self.pieces_saved.max(done);
                 if number > last {
                     return Ok(());
                 }
@@ -265,8 +270,8 @@ impl CheckpointSpec {
                 invariant: "restores-what-was",
                 why: "the checkpoint mixes parts of several states".into(),
             }),
-            WorkerEvent::Restored { done, .. } if done < self.saved => {
-                let saved = std::mem::replace(&mut self.saved, done);
+            WorkerEvent::Restored { done, .. } if done < self.pieces_saved => {
+                let saved = std::mem::replace(&mut self.pieces_saved, done);
                 let why = format!(
                     "{saved} pieces were saved, but the worker continues after piece {done}"
                 );
@@ -278,7 +283,7 @@ impl CheckpointSpec {
 
     /// Returns the percentage of the elapsed time that was spent on work that has not been lost.
     fn useful_percent(&self, world: &World<Node>) -> u64 {
-        let kept = done(world).unwrap_or(self.saved) * world.config().piece.0;
+        let kept = pieces_done(world).unwrap_or(self.pieces_saved) * world.config().piece.0;
         (100 * kept).checked_div(world.now().0).map_or(100, |share| share.min(100))
     }
 }
@@ -289,7 +294,7 @@ fn completed_piece(world: &World<Node>) -> bool {
 }
 
 /// Returns whether the latest step ran one of a node's handlers.
-fn has_acted(world: &World<Node>) -> bool {
+fn ran_handler(world: &World<Node>) -> bool {
     !matches!(world.last().happening, StepKind::Disturbed | StepKind::Undelivered | StepKind::Held)
 }
 
@@ -299,19 +304,21 @@ fn is_bank(world: &World<Node>) -> bool {
 }
 
 /// Returns a table of the latest complete snapshot, with one row per branch.
-fn last_cut(world: &World<Node>) -> Option<Panel> {
-    let cut = audit::branch(world, bank::INITIATOR)?.durable.complete;
+fn last_snapshot_panel(world: &World<Node>) -> Option<Panel> {
+    let cut = audit::branch(world, bank::INITIATOR)?.durable.last_complete;
     let row = |(id, share): (NodeId, bank::LocalSnapshot)| {
-        let in_transit = share.all() - share.money;
-        vec![id.into(), share.money.into(), in_transit.into()]
+        let in_transit = share.total() - share.balance;
+        vec![id.into(), share.balance.into(), in_transit.into()]
     };
-    let rows = audit::shares(world, cut)?.into_iter().map(row).collect();
+    let rows = audit::local_snapshots(world, cut)?.into_iter().map(row).collect();
     let columns = vec!["branch", "balance", "in transit to it"];
     Some(Panel::Table { title: "The last snapshot", columns, rows })
 }
 
 fn check_customer(world: &World<Node>) -> Result<(), Broken> {
-    let Some(Node::Customer(Customer { newest, used, .. })) = world.node(CUSTOMER) else {
+    let Some(Node::Customer(Customer { newest_piece: newest, results_used: used, .. })) =
+        world.node(CUSTOMER)
+    else {
         return Ok(());
     };
     match used <= newest {
@@ -331,6 +338,6 @@ fn worker(world: &World<Node>) -> Option<&Worker> {
 }
 
 /// Returns the number of completed pieces, or `None` if the process is not running.
-fn done(world: &World<Node>) -> Option<u64> {
-    worker(world)?.process.map(|process| process.done)
+fn pieces_done(world: &World<Node>) -> Option<u64> {
+    worker(world)?.process.map(|process| process.pieces_done)
 }

@@ -8,20 +8,20 @@ use faultline_sim::{Condition, Input, NodeId, Span, World};
 
 use super::bank::{self, audit};
 use super::config::Config;
-use super::disk::{Block, Disk, Name};
+use super::disk::{Block, Disk, FileName};
 use super::node::{Durable, Node};
 use super::spec::{CheckpointSpec, WORKER};
 use super::worker::{CUSTOMER, Worker};
-use super::writer::{BLOCKS, newest_file, parse_complete};
+use super::writer::{BLOCKS_PER_CHECKPOINT, newest_file, parse_complete};
 
 /// Maximum number of files that are shown.
-const FILES: usize = 3;
+const FILES_SHOWN: usize = 3;
 
 const DISK: Key = Key("disk", 0);
 
 // ---- The worker ----
 
-pub fn worker(spec: &CheckpointSpec, world: &World<Node>, worker: Option<&Worker>) -> Stage {
+pub fn worker_stage(spec: &CheckpointSpec, world: &World<Node>, worker: Option<&Worker>) -> Stage {
     let config = world.config();
     let process = worker.and_then(|worker| worker.process);
     let machine = match world.durable(WORKER) {
@@ -29,12 +29,18 @@ pub fn worker(spec: &CheckpointSpec, world: &World<Node>, worker: Option<&Worker
         _ => None,
     };
     let disk = worker.map(|worker| &worker.machine).or(machine).map(|machine| &machine.disk);
-    let saved = disk.and_then(newest_file).map_or(0, |(_, found)| found.done);
-    let pieces =
-        Pieces { saved, done: process.map_or(saved, |process| process.done), most: spec.most };
-    let is_repeating = process.is_some_and(|process| process.done < spec.most);
-    let (disk, unit, customer) =
-        (files(disk, config), self::process(worker, is_repeating), customer(world, spec));
+    let saved = disk.and_then(newest_file).map_or(0, |(_, found)| found.pieces_done);
+    let pieces = Pieces {
+        saved,
+        done: process.map_or(saved, |process| process.pieces_done),
+        most: spec.max_pieces_done,
+    };
+    let is_repeating = process.is_some_and(|process| process.pieces_done < spec.max_pieces_done);
+    let (disk, unit, customer) = (
+        disk_part(disk, config),
+        self::worker_card(worker, is_repeating),
+        customer_figure(world, spec),
+    );
     let wide = vec![disk.clone(), Part::space(), unit.clone(), Part::space(), customer.clone()];
     let mut parts = vec![
         Part::new(Key("pieces", 0), PartKind::Pieces(pieces)),
@@ -53,12 +59,12 @@ pub fn worker(spec: &CheckpointSpec, world: &World<Node>, worker: Option<&Worker
     let works = process.is_some_and(|process| process.writing.is_none());
     let results = Wire::track(WORKER, CUSTOMER, if works { 5 } else { 0 }).link(WORKER, CUSTOMER);
     parts.extend([storage, results].map(|wire| wire.route(Route::Level).part().only(When::Wide)));
-    parts.extend(costs(config).map(|costs| costs.only(When::Revealed)));
+    parts.extend(time_lost_plot(config).map(|costs| costs.only(When::Revealed)));
     let sayings = headline(spec, world, worker).into_iter().collect();
     Stage { parts, acts: suggested_actions(world, worker), sayings }
 }
 
-fn process(worker: Option<&Worker>, is_repeating: bool) -> Part {
+fn worker_card(worker: Option<&Worker>, is_repeating: bool) -> Part {
     let unit = Unit::card("Worker");
     let Some(process) = worker.and_then(|worker| worker.process) else {
         let note = if worker.is_some() { "The process has died" } else { "Has no power" };
@@ -69,41 +75,43 @@ fn process(worker: Option<&Worker>, is_repeating: bool) -> Part {
         () if is_repeating => unit.note("Restarted, and repeating work", Tone::Doubt),
         () => unit.note("Works", Tone::Quiet),
     };
-    let piece = Part::text(Key::NONE, format!("Piece {}", process.done), Size::Large, Tone::Plain);
+    let piece =
+        Part::text(Key::NONE, format!("Piece {}", process.pieces_done), Size::Large, Tone::Plain);
     unit.corner(piece.clone().only(When::Upright)).inside(vec![piece.only(When::Wide)]).node(WORKER)
 }
 
-fn customer(world: &World<Node>, spec: &CheckpointSpec) -> Part {
+fn customer_figure(world: &World<Node>, spec: &CheckpointSpec) -> Part {
     let figure = Figure::person().title("Customer", Tone::Plain);
     match world.node(CUSTOMER) {
         _ if world.ledger().service().is_some_and(|service| service.failed) => {
             figure.note("gets no new results", Tone::Bad).sign(Sign::Wrong)
         }
-        Some(Node::Customer(customer)) if customer.repeated > 0 => {
-            figure.note(format!("ignored {} duplicates", customer.repeated), Tone::Quiet)
+        Some(Node::Customer(customer)) if customer.duplicates > 0 => {
+            figure.note(format!("ignored {} duplicates", customer.duplicates), Tone::Quiet)
         }
-        _ => figure.note(format!("has result {}", spec.delivered), Tone::Quiet),
+        _ => figure.note(format!("has result {}", spec.newest_delivered), Tone::Quiet),
     }
     .node(CUSTOMER)
 }
 
 /// Returns the disk with its newest files. The one that a restart would load is blue.
-fn files(disk: Option<&Disk>, config: &Config) -> Part {
+fn disk_part(disk: Option<&Disk>, config: &Config) -> Part {
     let found = disk.map(Disk::files).unwrap_or_default();
-    let found = &found[found.len().saturating_sub(FILES)..];
+    let found = &found[found.len().saturating_sub(FILES_SHOWN)..];
     // As printed, the newest file is loaded even if it is incomplete.
     let next = match config.is_printed() {
         true => found.last().map(|(name, _)| *name),
         false => disk.and_then(newest_file).map(|(name, _)| name),
     };
-    let cell = |(index, (name, blocks)): (usize, &(Name, &[Option<Block>]))| {
-        let is_synced = disk.is_some_and(|disk| matches!(disk.sync_state(*name), (BLOCKS.., true)));
+    let cell = |(index, (name, blocks)): (usize, &(FileName, &[Option<Block>]))| {
+        let is_synced = disk
+            .is_some_and(|disk| matches!(disk.sync_state(*name), (BLOCKS_PER_CHECKPOINT.., true)));
         let (value, tone, sign) = match parse_complete(blocks) {
-            None if *name == Name::Temporary => (String::new(), Tone::Pending, None),
+            None if *name == FileName::Temporary => (String::new(), Tone::Pending, None),
             None => (String::new(), Tone::Gone, Some(Sign::Wrong)),
-            Some(file) if !is_synced => (file.done.to_string(), Tone::Pending, None),
+            Some(file) if !is_synced => (file.pieces_done.to_string(), Tone::Pending, None),
             Some(file) => (
-                file.done.to_string(),
+                file.pieces_done.to_string(),
                 if next == Some(*name) { Tone::Special } else { Tone::Plain },
                 None,
             ),
@@ -119,29 +127,30 @@ fn files(disk: Option<&Disk>, config: &Config) -> Part {
         Some(_) => ("Holds the checkpoints", Tone::Quiet),
     };
     cells.extend(
-        (cells.len()..FILES).map(|index| Cell::new(Key("file", index as u64), "", Tone::Pending)),
+        (cells.len()..FILES_SHOWN)
+            .map(|index| Cell::new(Key("file", index as u64), "", Tone::Pending)),
     );
     Unit::drum("Disk").note(note, tone).inside(vec![Cells::part(Key("files", 0), cells)]).part(DISK)
 }
 
 /// Returns a plot of the time lost at each checkpoint interval, or `None` if random failures are off.
-fn costs(config: &Config) -> Option<Part> {
+fn time_lost_plot(config: &Config) -> Option<Part> {
     if config.failures == Span::ZERO {
         return None;
     }
     const BARS: u64 = 24;
     // The bars range from a tenth of the optimal interval to ten times it, on a logarithmic scale.
-    let best = config.best().us() as f64;
+    let best = config.optimal_interval().us() as f64;
     let interval = |bar: u64| best * libm::pow(10.0, 2.0 * bar as f64 / (BARS - 1) as f64 - 1.0);
     let bars = (0..BARS).map(|bar| {
-        let (saving, repeated) = config.losses(Span(interval(bar) as u64));
+        let (saving, repeated) = config.expected_losses(Span(interval(bar) as u64));
         // Cap the total loss at 100 %.
         [saving, repeated.min(10_000_u64.saturating_sub(saving))]
     });
     let along = (libm::log10(config.interval.us().max(1) as f64 / best) + 1.0) / 2.0;
     let at = (along.clamp(0.0, 1.0) * (BARS - 1) as f64 * 100.0) as u64 + 50;
     let seconds = |span: Span| span.us() / 1_000_000;
-    let (now, best) = (seconds(config.interval), seconds(config.best()));
+    let (now, best) = (seconds(config.interval), seconds(config.optimal_interval()));
     let plot = Plot {
         bars: bars.collect(),
         tones: [Tone::Plain, Tone::Bad],
@@ -193,7 +202,7 @@ fn headline(
         };
         return Some(Headline::new(Priority::Point, text, ""));
     };
-    if process.done < spec.most {
+    if process.pieces_done < spec.max_pieces_done {
         let text = match newest_file(&worker.machine.disk) {
             None => "There was no checkpoint, so the worker starts from scratch",
             Some(_) if spec.died_saving => {
@@ -201,7 +210,7 @@ fn headline(
             }
             Some(_) => "It continues from its last checkpoint and repeats the work since then",
         };
-        let pieces = match spec.most - process.done {
+        let pieces = match spec.max_pieces_done - process.pieces_done {
             1 => "1 piece of work has".to_string(),
             lost => format!("{lost} pieces of work have"),
         };
@@ -214,7 +223,7 @@ fn headline(
 
 // ---- The bank ----
 
-pub fn bank(world: &World<Node>) -> Stage {
+pub fn bank_stage(world: &World<Node>) -> Stage {
     let condition = |id: &NodeId| world.condition(*id);
     let branches = world.roster().all('b');
     let down = branches.iter().find(|id| condition(id) == Some(Condition::Down));
@@ -227,8 +236,9 @@ pub fn bank(world: &World<Node>) -> Stage {
         Some(id) => vec![SuggestedAction::new(format!("Restart {id}"), vec![Input::Restart(*id)])],
         None => vec![save, SuggestedAction::new(format!("Crash {last}"), vec![Input::Crash(last)])],
     };
-    let mut parts =
-        vec![Part::of(PartKind::Ranks(branches.iter().map(|id| branch(world, *id)).collect()))];
+    let mut parts = vec![Part::of(PartKind::Ranks(
+        branches.iter().map(|id| branch_card(world, *id)).collect(),
+    ))];
     for (index, &one) in branches.iter().enumerate() {
         let routes = [Route::Level, Route::Over, Route::Under, Route::Over];
         parts.extend(
@@ -238,28 +248,28 @@ pub fn bank(world: &World<Node>) -> Stage {
                 .map(|(other, route)| Wire::between(one, *other).route(route).part()),
         );
     }
-    parts.push(snapshot(world));
+    parts.push(snapshot_label(world));
     Stage { parts, acts, sayings: bank_headline(world).into_iter().collect() }
 }
 
-fn branch(world: &World<Node>, id: NodeId) -> Part {
+fn branch_card(world: &World<Node>, id: NodeId) -> Part {
     let unit = Unit::card(format!("Branch {id}"));
     let Some(branch) = audit::branch(world, id) else {
         return unit.note("Is down", Tone::Bad).node(id);
     };
-    let Some(live) = &branch.live else {
+    let Some(live) = &branch.volatile else {
         return unit.note("Lost its memory", Tone::Bad).sign(Sign::Alert).node(id);
     };
-    let unit = match (&live.recording, branch.durable.shares.last()) {
+    let unit = match (&live.recording, branch.durable.snapshots.last()) {
         (Some(recording), _) => unit
-            .note(format!("Saved ${}; waits for markers", recording.share.money), Tone::Doubt)
+            .note(format!("Saved ${}; waits for markers", recording.snapshot.balance), Tone::Doubt)
             .tone(Tone::Doubt),
-        (None, Some(share)) => unit.note(format!("Last saved ${}", share.money), Tone::Quiet),
+        (None, Some(share)) => unit.note(format!("Last saved ${}", share.balance), Tone::Quiet),
         (None, None) => unit,
     };
-    let money = Part::text(Key::NONE, format!("${}", live.money), Size::Large, Tone::Plain);
+    let money = Part::text(Key::NONE, format!("${}", live.balance), Size::Large, Tone::Plain);
     let coins = Coins {
-        ids: (0..live.money / 10).map(|coin| u64::from(id.number()) << 16 | coin).collect(),
+        ids: (0..live.balance / 10).map(|coin| u64::from(id.number()) << 16 | coin).collect(),
         absent: 0,
         value: 10,
         tone: Tone::Special,
@@ -276,15 +286,16 @@ fn branch(world: &World<Node>, id: NodeId) -> Part {
 }
 
 /// Returns a label with the total of the latest complete snapshot.
-fn snapshot(world: &World<Node>) -> Part {
-    let cut = audit::branch(world, bank::INITIATOR).map_or(0, |branch| branch.durable.complete);
+fn snapshot_label(world: &World<Node>) -> Part {
+    let cut =
+        audit::branch(world, bank::INITIATOR).map_or(0, |branch| branch.durable.last_complete);
     let flag =
         Figure::new(Shape::Emblem).emblem(Emblem::Flag).scale(Scale::Small).side(Side::Right);
-    let Some(shares) = audit::shares(world, cut).filter(|_| cut > 0) else {
+    let Some(shares) = audit::local_snapshots(world, cut).filter(|_| cut > 0) else {
         return flag.tone(Tone::Quiet).title("No snapshot yet", Tone::Quiet).into();
     };
-    let (all, total) = (audit::money(&shares), audit::total(world));
-    let saved: u64 = shares.iter().map(|(_, share)| share.money).sum();
+    let (all, total) = (audit::snapshot_total(&shares), audit::bank_total(world));
+    let saved: u64 = shares.iter().map(|(_, share)| share.balance).sum();
     let title = format!("Snapshot {cut}: ${all} of ${total}");
     let note = format!("${saved} saved, ${} in transit", all - saved);
     Part::from(
@@ -296,15 +307,15 @@ fn snapshot(world: &World<Node>) -> Part {
 
 /// Returns the bank's headline, which announces a rollback or compares the latest snapshot with the bank's total.
 fn bank_headline(world: &World<Node>) -> Option<Headline> {
-    let lost = audit::lost(world);
+    let lost = audit::branches_without_balance(world);
     if let Some(id) = lost.iter().find(|id| world.condition(**id) == Some(Condition::Up)) {
         let text = format!("{id} has lost its memory. All branches return to their last snapshot");
         return Some(Headline::new(Priority::Point, text, ""));
     }
-    let cut = audit::branch(world, bank::INITIATOR)?.durable.complete;
-    let shares = audit::shares(world, cut).filter(|_| cut > 0 && lost.is_empty())?;
-    let (money, total) = (audit::money(&shares), audit::total(world));
-    let in_transit: u64 = shares.iter().map(|(_, share)| share.all() - share.money).sum();
+    let cut = audit::branch(world, bank::INITIATOR)?.durable.last_complete;
+    let shares = audit::local_snapshots(world, cut).filter(|_| cut > 0 && lost.is_empty())?;
+    let (money, total) = (audit::snapshot_total(&shares), audit::bank_total(world));
+    let in_transit: u64 = shares.iter().map(|(_, share)| share.total() - share.balance).sum();
     if money != total {
         let text = format!("The last snapshot contains {money}, but the bank has {total}");
         return Some(Headline::new(Priority::Point, text, "The branches must not return to it."));

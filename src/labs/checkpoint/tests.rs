@@ -20,7 +20,7 @@ fn start_with(seed: u64, variant: &str, params: &str) -> Running<Node, Checkpoin
 }
 
 /// Runs until the clock shows `seconds`, even if an invariant is violated.
-fn run_for(run: &mut Running<Node, CheckpointSpec>, seconds: u64) {
+fn run_until_second(run: &mut Running<Node, CheckpointSpec>, seconds: u64) {
     let end = Time(seconds * 1_000_000);
     while run.next_at().is_some_and(|next| next <= end) {
         run.skip();
@@ -34,7 +34,7 @@ fn lost_percent(interval: u64) -> u64 {
     let params = format!("interval_s={interval} save_ms=1000 mtbf_s=400 piece_ms=1000");
     let share = |seed| {
         let mut run = start_with(seed, "corrected", &params);
-        run_for(&mut run, 4_000);
+        run_until_second(&mut run, 4_000);
         let metrics = run.scene().metrics;
         metrics.iter().find(|metric| metric.name == "time lost").unwrap().value
     };
@@ -45,12 +45,12 @@ fn lost_percent(interval: u64) -> u64 {
 fn the_best_interval_and_the_measured_loss_match_the_formula() {
     // √(2 · 1 s · 400 s) = 28 s.
     let config = start_with(0, "corrected", "save_ms=1000 mtbf_s=400").world().config().clone();
-    assert_eq!(config.best().us() / 1_000_000, 28);
+    assert_eq!(config.optimal_interval().us() / 1_000_000, 28);
     let best = lost_percent(28);
     for interval in [2, 5, 150, 400] {
         let (measured, span) = (lost_percent(interval), Span::from_secs(interval));
         assert!(measured > best, "every {interval} s: {measured} %, and {best} % at the best");
-        let expected = (config.loss(span) / 100).min(100);
+        let expected = (config.expected_total_loss(span) / 100).min(100);
         assert!(
             measured.abs_diff(expected) <= 12,
             "every {interval} s: {measured}, not {expected}"
@@ -61,11 +61,11 @@ fn the_best_interval_and_the_measured_loss_match_the_formula() {
 #[test]
 fn the_optimal_interval_is_190_seconds_for_a_5_second_save_and_hourly_failures() {
     let run = start_with(0, "corrected", "save_ms=5000 mtbf_s=3600");
-    assert_eq!(run.world().config().best().us() / 100_000, 1_897);
+    assert_eq!(run.world().config().optimal_interval().us() / 100_000, 1_897);
 }
 
 /// Returns, for each of many runs, the first snapshot's total minus the bank's true total.
-fn errors(variant: &str) -> Vec<i64> {
+fn snapshot_discrepancies(variant: &str) -> Vec<i64> {
     let mut errors = Vec::new();
     for seed in 0..60 {
         let branches = 3 + seed % 3;
@@ -76,20 +76,20 @@ fn errors(variant: &str) -> Vec<i64> {
         // Delay the link from b1 to b3, so that money from b2 can overtake b1's marker.
         let slow = LinkSettings::reliable(Latency::Constant(Span::from_ms(300)));
         run.apply(&Input::Link(INITIATOR, NodeId::new('b', 3), slow)).unwrap();
-        run_for(&mut run, 15);
-        let cut = audit::branch(run.world(), INITIATOR).unwrap().durable.complete;
+        run_until_second(&mut run, 15);
+        let cut = audit::branch(run.world(), INITIATOR).unwrap().durable.last_complete;
         assert_eq!(cut, 1, "seed {seed}: the first cut takes too long");
-        let shares = audit::shares(run.world(), cut).unwrap();
-        errors.push(audit::money(&shares) as i64 - audit::total(run.world()) as i64);
+        let shares = audit::local_snapshots(run.world(), cut).unwrap();
+        errors.push(audit::snapshot_total(&shares) as i64 - audit::bank_total(run.world()) as i64);
     }
     errors
 }
 
 #[test]
 fn snapshots_conserve_money_and_mutations_lose_or_duplicate_it() {
-    assert!(errors("corrected").iter().all(|error| *error == 0));
-    let forgets = errors("forgets-messages");
+    assert!(snapshot_discrepancies("corrected").iter().all(|error| *error == 0));
+    let forgets = snapshot_discrepancies("forgets-messages");
     assert!(forgets.iter().all(|error| *error <= 0) && forgets.iter().any(|error| *error < 0));
-    let alone = errors("saves-alone");
+    let alone = snapshot_discrepancies("saves-alone");
     assert!(alone.iter().any(|error| *error > 0) && alone.iter().any(|error| *error < 0));
 }

@@ -6,7 +6,7 @@ use faultline_kit::variants;
 variants! {
     corrected: "Writes a temporary file, syncs it, renames it, and loads the newest complete one.",
     as_printed: "The course's Python: each file is named by the time, and the newest is loaded.",
-    witnesses: PRINTED,
+    witnesses: PRINTED_WITNESSES,
     mutations: {
         NoSync {
             what: "Renames the file without waiting until its contents are on disk.",
@@ -46,7 +46,7 @@ variants! {
     }
 }
 
-const PRINTED: &[Witness] = &[
+const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "CP-1",
         shows: "The newest file is incomplete. Loading it raises an exception, although the one \

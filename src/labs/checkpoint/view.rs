@@ -17,8 +17,8 @@ pub fn node_view(node: &Node) -> NodeView {
             look: Look::Client,
             badge: "results",
             fields: vec![
-                Field::new("results", customer.used),
-                Field::new("repeated", customer.repeated),
+                Field::new("results", customer.results_used),
+                Field::new("repeated", customer.duplicates),
             ],
         },
     }
@@ -27,8 +27,8 @@ pub fn node_view(node: &Node) -> NodeView {
 fn worker_view(worker: &Worker) -> NodeView {
     let (role, done) = match worker.process {
         None => ("stopped", Value::None),
-        Some(process) if process.writing.is_some() => ("saving", process.done.into()),
-        Some(process) => ("working", process.done.into()),
+        Some(process) if process.writing.is_some() => ("saving", process.pieces_done.into()),
+        Some(process) => ("working", process.pieces_done.into()),
     };
     NodeView {
         role,
@@ -39,10 +39,10 @@ fn worker_view(worker: &Worker) -> NodeView {
 }
 
 fn branch_view(branch: &Branch) -> NodeView {
-    let money = branch.live.as_ref().map_or(Value::None, |live| live.money.into());
-    let cut = branch.durable.shares.last().map_or(0, |share| share.cut);
+    let money = branch.volatile.as_ref().map_or(Value::None, |live| live.balance.into());
+    let cut = branch.durable.snapshots.last().map_or(0, |share| share.id);
     NodeView {
-        role: if branch.live.is_some() { "branch" } else { "without memory" },
+        role: if branch.volatile.is_some() { "branch" } else { "without memory" },
         look: Look::Store,
         badge: "money",
         fields: vec![
@@ -60,7 +60,7 @@ pub fn panels(node: &Node) -> Vec<Panel> {
     let rows = files.iter().map(|(name, blocks)| {
         let present = blocks.iter().flatten().count();
         let state = match parse_complete(blocks) {
-            Some(found) => format!("{} pieces of work", found.done),
+            Some(found) => format!("{} pieces of work", found.pieces_done),
             None => format!("{present} blocks, incomplete"),
         };
         vec![name.to_string().into(), state.into()]

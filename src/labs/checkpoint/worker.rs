@@ -2,12 +2,14 @@
 
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
-use super::disk::{Disk, Name};
+use super::disk::{Disk, FileName};
 use super::message::{Fault, Msg, Timer};
 use super::node::{Durable, Node};
 use super::rules::Rule;
 use super::variants::Flaw;
-use super::writer::{Found, PendingCheckpoint, Version, newest, parse_complete};
+use super::writer::{
+    LoadedCheckpoint, PendingCheckpoint, Version, newest_checkpoint, parse_complete,
+};
 
 /// The node that receives the worker's results.
 pub const CUSTOMER: NodeId = NodeId::new('c', 1);
@@ -17,7 +19,7 @@ pub const CUSTOMER: NodeId = NodeId::new('c', 1);
 pub struct Machine {
     pub disk: Disk,
     /// Number of the last piece in the log.
-    logged: u64,
+    last_logged_piece: u64,
     /// Total offset by which the wall clock has been set back.
     clock_offset: Span,
     /// Whether the program's state contains a set.
@@ -41,12 +43,12 @@ pub struct Worker {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Process {
     /// Number of completed pieces of work.
-    pub done: u64,
+    pub pieces_done: u64,
     pub writing: Option<PendingCheckpoint>,
-    /// Completion time of the current piece. While a checkpoint pauses the work, `left` holds the piece's remaining
-    /// time.
-    pub due: Time,
-    pub left: Span,
+    /// Completion time of the current piece. While a checkpoint pauses the work, `piece_time_left` holds the piece's
+    /// remaining time.
+    pub piece_due_at: Time,
+    pub piece_time_left: Span,
     pub version: Version,
 }
 
@@ -67,10 +69,10 @@ pub enum WorkerEvent {
 
 /// The result of loading a checkpoint.
 enum LoadResult {
-    State(Found, bool),
+    State(LoadedCheckpoint, bool),
     Nothing,
     /// As printed: the newest file cannot be parsed, and the exception ends the program.
-    Raises(Name),
+    ParseError(FileName),
 }
 
 impl Worker {
@@ -79,13 +81,13 @@ impl Worker {
         let machine = match saved {
             None => Machine::default(),
             Some(machine) => {
-                let outcome = cx.pick(machine.disk.outcomes());
+                let outcome = cx.pick(machine.disk.outcome_count());
                 let disk = machine.disk.after_power_failure(outcome);
                 cx.fire(Rule::LoseCache, || {
                     format!(
                         "this is outcome {} of {} possible ones",
                         outcome + 1,
-                        machine.disk.outcomes()
+                        machine.disk.outcome_count()
                     )
                 });
                 Machine { disk, ..machine }
@@ -106,38 +108,42 @@ impl Worker {
     pub fn restart(&mut self, cx: &mut Cx<'_, Node>) {
         let (found, mixed) = match self.load(cx) {
             LoadResult::State(found, mixed) => (found, mixed),
-            LoadResult::Nothing => (Found { number: 0, done: 0 }, false),
-            LoadResult::Raises(name) => {
+            LoadResult::Nothing => (LoadedCheckpoint { number: 0, pieces_done: 0 }, false),
+            LoadResult::ParseError(name) => {
                 cx.fire(Rule::CannotLoad, || format!("{name} is incomplete"));
                 cx.set_timer(Timer::Restart, exactly(cx.config().restart));
                 return;
             }
         };
-        let Found { number, mut done } = found;
+        let LoadedCheckpoint { number, pieces_done: mut done } = found;
         match number {
             0 => cx.fire(Rule::BeginAnew, || "there is no complete checkpoint".into()),
             _ => cx.fire(Rule::Restore, || {
                 format!("checkpoint {number} is complete and has {done} pieces of work")
             }),
         }
-        if cx.config().has_log() && self.machine.logged > done {
-            let logged = self.machine.logged;
+        if cx.config().has_log() && self.machine.last_logged_piece > done {
+            let logged = self.machine.last_logged_piece;
             cx.fire(Rule::ReplayLog, || {
                 format!("the log contains pieces {} to {logged}", done + 1)
             });
             done = logged;
         }
         self.last_event = WorkerEvent::Restored { done, mixed };
-        self.process = Some(Process { done, version: self.machine.version, ..Process::default() });
+        self.process = Some(Process {
+            pieces_done: done,
+            version: self.machine.version,
+            ..Process::default()
+        });
         cx.trust(cx.me());
         self.resume(cx.config().piece, cx);
         cx.set_timer(Timer::Save, exactly(cx.config().interval));
-        self.draw_failure(cx);
+        self.schedule_failure(cx);
     }
 
     fn load(&self, cx: &Cx<'_, Node>) -> LoadResult {
         if !cx.config().is_printed() {
-            return newest(&self.machine.disk)
+            return newest_checkpoint(&self.machine.disk)
                 .map_or(LoadResult::Nothing, |it| LoadResult::State(it, false));
         }
         let files = self.machine.disk.files();
@@ -145,17 +151,21 @@ impl Worker {
         let parts: Option<Vec<_>> = blocks.iter().copied().collect();
         match parts.as_deref() {
             Some([first, middle, last]) => {
-                let mixed = first.done != middle.done || first.done != last.done;
+                let mixed =
+                    first.work_done != middle.work_done || first.work_done != last.work_done;
                 // The file records which version wrote it, but the course's code does not check that.
-                let done = self.machine.version.read(first.done);
-                LoadResult::State(Found { number: first.number, done }, mixed)
+                let done = self.machine.version.to_pieces(first.work_done);
+                LoadResult::State(
+                    LoadedCheckpoint { number: first.number, pieces_done: done },
+                    mixed,
+                )
             }
-            Some(_) | None => LoadResult::Raises(*name),
+            Some(_) | None => LoadResult::ParseError(*name),
         }
     }
 
     /// Schedules the next random failure. The delay is exponentially distributed.
-    fn draw_failure(&mut self, cx: &mut Cx<'_, Node>) {
+    fn schedule_failure(&mut self, cx: &mut Cx<'_, Node>) {
         let mean = cx.config().failures.0;
         if mean == 0 {
             // Random failures are off. Poll, because the user may turn them on.
@@ -168,10 +178,10 @@ impl Worker {
     }
 
     /// Handles the failure timer: ends the process, or polls again if random failures are off.
-    pub fn fail(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn on_failure_timer(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
         match cx.config().failures {
-            Span::ZERO => self.draw_failure(cx),
+            Span::ZERO => self.schedule_failure(cx),
             _ => self.die(cx),
         }
     }
@@ -184,26 +194,26 @@ impl Worker {
             cx.cancel_timer(timer);
         }
         cx.suspect(cx.me());
-        cx.fire(Rule::Die, || format!("{} pieces of work were in memory", process.done));
+        cx.fire(Rule::Die, || format!("{} pieces of work were in memory", process.pieces_done));
         cx.set_timer(Timer::Restart, exactly(cx.config().restart));
     }
 
     /// Continues the current piece of work, which needs `left` more time.
     fn resume(&mut self, left: Span, cx: &mut Cx<'_, Node>) {
         let process = self.process.as_mut().expect("the process is running");
-        process.due = cx.now() + left;
+        process.piece_due_at = cx.now() + left;
         cx.set_timer(Timer::Work, exactly(left));
     }
 
     /// Completes the current piece of work, logs it if the log is on, and sends its result.
-    pub fn work(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn complete_piece(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
         let process = self.process.as_mut().expect("the timer is set only while the process runs");
-        process.done += 1;
-        let done = process.done;
+        process.pieces_done += 1;
+        let done = process.pieces_done;
         self.resume(cx.config().piece, cx);
         if cx.config().has_log() {
-            self.machine.logged = done;
+            self.machine.last_logged_piece = done;
             self.save(cx);
             cx.fire(Rule::LogWork, || format!("piece {done} is complete"));
         } else {
@@ -222,13 +232,13 @@ impl Worker {
                 "it is not running, or is already writing a checkpoint".into()
             });
         };
-        let mut writing = PendingCheckpoint::new(number, process.done, process.version);
+        let mut writing = PendingCheckpoint::new(number, process.pieces_done, process.version);
         if cx.config().has(Flaw::InPlace) {
-            writing.name = Name::Checkpoint(0);
+            writing.name = FileName::Checkpoint(0);
         }
         process.writing = Some(writing);
-        process.left = process.due.since(cx.now());
-        let done = process.done;
+        process.piece_time_left = process.piece_due_at.since(cx.now());
+        let done = process.pieces_done;
         cx.cancel_timer(Timer::Save);
         if !cx.config().is_printed() {
             cx.cancel_timer(Timer::Work);
@@ -236,7 +246,7 @@ impl Worker {
         cx.fire(Rule::BeginCheckpoint, || {
             format!("checkpoint {number} is due, with {done} pieces of work")
         });
-        cx.set_timer(Timer::Step, exactly(cx.config().step()));
+        cx.set_timer(Timer::Step, exactly(cx.config().step_duration()));
     }
 
     /// Returns the next checkpoint's number: one more than the highest on disk or, as printed, the wall-clock time in
@@ -256,24 +266,24 @@ impl Worker {
     }
 
     /// Performs the next step of writing the checkpoint.
-    pub fn step(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn write_next_step(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
-        let (steps, keep) = (cx.config().steps(), cx.config().keep);
+        let (steps, keep) = (cx.config().write_steps(), cx.config().keep);
         let printed = cx.config().is_printed();
         let process = self.process.as_mut().expect("the timer is set only while the process runs");
         let writing =
             process.writing.as_mut().expect("the timer is set only while a checkpoint is written");
         if printed {
             // The course's code does not copy the state, so it keeps changing while it is written.
-            writing.done = process.done;
+            writing.pieces_done = process.pieces_done;
         }
-        if printed && self.machine.has_set && writing.steps == 2 {
+        if printed && self.machine.has_set && writing.steps_done == 2 {
             let PendingCheckpoint { name, .. } = *writing;
             cx.fire(Rule::CannotDump, || format!("JSON has no sets, so {name} is incomplete"));
             return self.die(cx);
         }
         let step = writing.step(steps, keep, &mut self.machine.disk);
-        let PendingCheckpoint { number, done, steps: taken, .. } = *writing;
+        let PendingCheckpoint { number, pieces_done: done, steps_done: taken, .. } = *writing;
         let finished = taken == steps.len();
         cx.fire(Rule::WriteStep, || {
             format!(
@@ -284,7 +294,7 @@ impl Worker {
         });
         if finished {
             process.writing = None;
-            let left = process.left;
+            let left = process.piece_time_left;
             self.last_event = WorkerEvent::Saved { number, done };
             let files = self.machine.disk.files();
             let usable =
@@ -295,7 +305,7 @@ impl Worker {
                 self.resume(left, cx);
             }
         } else {
-            cx.set_timer(Timer::Step, exactly(cx.config().step()));
+            cx.set_timer(Timer::Step, exactly(cx.config().step_duration()));
         }
         self.save(cx);
     }

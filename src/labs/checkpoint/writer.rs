@@ -1,6 +1,6 @@
 //! Writing a checkpoint step by step, and finding the newest usable one.
 
-use super::disk::{Block, Disk, Name};
+use super::disk::{Block, Disk, FileName};
 
 /// A version of the program, identified by the unit in which its checkpoints count work.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -12,7 +12,7 @@ pub enum Version {
 }
 
 impl Version {
-    fn each(self) -> u64 {
+    fn units_per_piece(self) -> u64 {
         match self {
             Version::Pieces => 1,
             Version::Tenths => 10,
@@ -20,13 +20,13 @@ impl Version {
     }
 
     /// Converts a count in this version's unit to pieces.
-    pub fn read(self, number: u64) -> u64 {
-        number / self.each()
+    pub fn to_pieces(self, number: u64) -> u64 {
+        number / self.units_per_piece()
     }
 }
 
 /// Number of blocks in a checkpoint.
-pub const BLOCKS: usize = 3;
+pub const BLOCKS_PER_CHECKPOINT: usize = 3;
 
 /// One step of writing a checkpoint. The power may fail between any two steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,7 +70,7 @@ pub const STEPS_WITHOUT_SYNC: &[Step] =
     &[Step::Create, Step::Write, Step::Write, Step::Write, Step::Rename, Step::Clean];
 
 /// The steps of the course's code, which writes directly to the final name.
-pub const PRINTED: &[Step] = &[Step::Create, Step::Write, Step::Write, Step::Write];
+pub const PRINTED_STEPS: &[Step] = &[Step::Create, Step::Write, Step::Write, Step::Write];
 
 /// A checkpoint that is being written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,66 +78,73 @@ pub struct PendingCheckpoint {
     /// The checkpoint's number. As printed, this is the wall-clock time.
     pub number: u64,
     /// Number of pieces of work that it saves.
-    pub done: u64,
+    pub pieces_done: u64,
     /// Number of steps completed.
-    pub steps: usize,
+    pub steps_done: usize,
     /// The file's final name.
-    pub name: Name,
+    pub name: FileName,
     version: Version,
 }
 
 impl PendingCheckpoint {
     pub fn new(number: u64, done: u64, version: Version) -> PendingCheckpoint {
-        PendingCheckpoint { number, done, steps: 0, name: Name::Checkpoint(number), version }
+        PendingCheckpoint {
+            number,
+            pieces_done: done,
+            steps_done: 0,
+            name: FileName::Checkpoint(number),
+            version,
+        }
     }
 
     /// Performs the next of `steps` and returns it. `keep` is the number of checkpoints to retain.
     pub fn step(&mut self, steps: &[Step], keep: usize, disk: &mut Disk) -> Step {
         let PendingCheckpoint { number, name: last, version, .. } = *self;
-        let done = self.done * version.each();
-        let name = if steps.contains(&Step::Rename) { Name::Temporary } else { last };
-        let step = steps[self.steps];
+        let done = self.pieces_done * version.units_per_piece();
+        let name = if steps.contains(&Step::Rename) { FileName::Temporary } else { last };
+        let step = steps[self.steps_done];
         match step {
             Step::Create => disk.create(name),
-            Step::Write => disk.append(name, Block { number, done, version }),
+            Step::Write => disk.append(name, Block { number, work_done: done, version }),
             Step::SyncFile => disk.sync_file(name),
             Step::Rename => disk.rename(name, last),
             Step::SyncNames => disk.sync_names(),
             Step::Clean => {
-                let names: Vec<Name> = disk.files().into_iter().map(|(name, _)| name).collect();
+                let names: Vec<FileName> = disk.files().into_iter().map(|(name, _)| name).collect();
                 let old = names.len().saturating_sub(keep);
                 names[..old].iter().for_each(|&name| disk.remove(name));
             }
         }
-        self.steps += 1;
+        self.steps_done += 1;
         step
     }
 }
 
 /// A checkpoint that was read from disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Found {
+pub struct LoadedCheckpoint {
     pub number: u64,
-    pub done: u64,
+    pub pieces_done: u64,
 }
 
 /// Returns the checkpoint in a file if all of its blocks are present and match. This takes the place of a checksum.
-pub fn parse_complete(blocks: &[Option<Block>]) -> Option<Found> {
+pub fn parse_complete(blocks: &[Option<Block>]) -> Option<LoadedCheckpoint> {
     let first = blocks.first().copied().flatten()?;
     let same = |block: &Option<Block>| *block == Some(first);
-    let (number, done) = (first.number, first.version.read(first.done));
-    (blocks.len() == BLOCKS && blocks.iter().all(same)).then_some(Found { number, done })
+    let (number, done) = (first.number, first.version.to_pieces(first.work_done));
+    (blocks.len() == BLOCKS_PER_CHECKPOINT && blocks.iter().all(same))
+        .then_some(LoadedCheckpoint { number, pieces_done: done })
 }
 
 /// Returns the newest complete checkpoint.
-pub fn newest(disk: &Disk) -> Option<Found> {
+pub fn newest_checkpoint(disk: &Disk) -> Option<LoadedCheckpoint> {
     newest_file(disk).map(|(_, found)| found)
 }
 
 /// Returns the newest complete checkpoint with its file name.
-pub fn newest_file(disk: &Disk) -> Option<(Name, Found)> {
+pub fn newest_file(disk: &Disk) -> Option<(FileName, LoadedCheckpoint)> {
     let files = disk.files();
-    let checkpoints = files.iter().rev().filter(|(name, _)| *name != Name::Temporary);
+    let checkpoints = files.iter().rev().filter(|(name, _)| *name != FileName::Temporary);
     checkpoints.into_iter().find_map(|(name, blocks)| Some((*name, parse_complete(blocks)?)))
 }
 
@@ -145,22 +152,33 @@ pub fn newest_file(disk: &Disk) -> Option<(Name, Found)> {
 mod tests {
     use super::*;
 
-    const OLD: Found = Found { number: 1, done: 10 };
-    const NEW: Found = Found { number: 2, done: 20 };
+    const OLD_CHECKPOINT: LoadedCheckpoint = LoadedCheckpoint { number: 1, pieces_done: 10 };
+    const NEW_CHECKPOINT: LoadedCheckpoint = LoadedCheckpoint { number: 2, pieces_done: 20 };
 
     /// Writes a checkpoint, and tries every outcome of a power failure after each step. Returns the distinct
     /// checkpoints recovered for each step.
-    fn after_each_step(steps: &[Step], keep: usize) -> Vec<Vec<Option<Found>>> {
+    fn recovered_after_each_step(
+        steps: &[Step],
+        keep: usize,
+    ) -> Vec<Vec<Option<LoadedCheckpoint>>> {
         let mut disk = Disk::default();
-        let mut writing = PendingCheckpoint::new(OLD.number, OLD.done, Version::Pieces);
+        let mut writing = PendingCheckpoint::new(
+            OLD_CHECKPOINT.number,
+            OLD_CHECKPOINT.pieces_done,
+            Version::Pieces,
+        );
         SAFE_STEPS.iter().for_each(|_| _ = writing.step(SAFE_STEPS, 1, &mut disk));
-        let mut writing = PendingCheckpoint::new(NEW.number, NEW.done, Version::Tenths);
+        let mut writing = PendingCheckpoint::new(
+            NEW_CHECKPOINT.number,
+            NEW_CHECKPOINT.pieces_done,
+            Version::Tenths,
+        );
         let mut found = Vec::new();
         for _ in steps {
             writing.step(steps, keep, &mut disk);
             let mut all = Vec::new();
-            for outcome in 0..disk.outcomes() {
-                let newest = newest(&disk.after_power_failure(outcome));
+            for outcome in 0..disk.outcome_count() {
+                let newest = newest_checkpoint(&disk.after_power_failure(outcome));
                 if !all.contains(&newest) {
                     all.push(newest);
                 }
@@ -173,10 +191,12 @@ mod tests {
     #[test]
     fn a_power_failure_at_any_step_leaves_the_old_checkpoint_or_the_new_one() {
         for keep in [1, 2] {
-            for (step, found) in after_each_step(SAFE_STEPS, keep).into_iter().enumerate() {
+            for (step, found) in recovered_after_each_step(SAFE_STEPS, keep).into_iter().enumerate()
+            {
                 let synced = step >= 6;
-                let right =
-                    |found: &Option<Found>| *found == Some(NEW) || *found == Some(OLD) && !synced;
+                let right = |found: &Option<LoadedCheckpoint>| {
+                    *found == Some(NEW_CHECKPOINT) || *found == Some(OLD_CHECKPOINT) && !synced
+                };
                 assert!(found.iter().all(right), "after step {}: {found:?}", step + 1);
             }
         }
@@ -184,7 +204,7 @@ mod tests {
 
     #[test]
     fn without_syncing_both_checkpoints_can_be_lost() {
-        let found = after_each_step(STEPS_WITHOUT_SYNC, 1);
+        let found = recovered_after_each_step(STEPS_WITHOUT_SYNC, 1);
         assert!(found.iter().any(|found| found.contains(&None)), "{found:?}");
     }
 }

@@ -7,7 +7,7 @@ use faultline_kit::detection::network::Network;
 use faultline_kit::params;
 use faultline_sim::Span;
 
-use super::judges::{Kind, WORDS, first_due};
+use super::ensemble::{DETECTOR_NAMES, Kind, first_heartbeat_timeout};
 use super::variants::Flaw;
 
 params! {
@@ -17,7 +17,7 @@ params! {
         nodes: u8 = Param::of("nodes", "Nodes", "", (1, 9), 4);
         /// The detector whose suspicions appear in the log and are checked. The others judge the same
         /// heartbeats and are only counted.
-        kind: Kind = Param::words("detector", "Selected detector", WORDS, 3);
+        kind: Kind = Param::words("detector", "Selected detector", DETECTOR_NAMES, 3);
         /// From 1 (fast) to 8 (slow). For the loop: the number of late ticks. For a timeout or a margin: each
         /// step adds three quarters of an interval. For phi: a threshold of 0.5, 1, 2, 3, 5, 8, 12 or 16 (0.5
         /// to 3 for the exponential distribution). For the probe: the number of periods that a suspicion lasts.
@@ -38,7 +38,7 @@ params! {
 
 impl Config {
     /// Returns the selected detector's setting as a zero-based index.
-    pub fn setting(&self) -> usize {
+    pub fn setting_index(&self) -> usize {
         self.nth_setting - 1
     }
 
@@ -57,12 +57,12 @@ impl Config {
 
     /// Returns how long the monitor waits for a node's first heartbeat before its silence counts. It is at least one
     /// interval plus the maximum latency.
-    pub fn first_due(&self) -> Span {
-        first_due(self.interval).max(self.interval + self.network.latency.1)
+    pub fn first_heartbeat_timeout(&self) -> Span {
+        first_heartbeat_timeout(self.interval).max(self.interval + self.network.latency.1)
     }
 
     /// Returns the longest interval that the detectors learn from. Longer ones count as outages.
-    pub fn longest(&self) -> Span {
+    pub fn learned_interval_max(&self) -> Span {
         match self.has(Flaw::LearnsFromOutages) {
             true => Span::from_secs(100_000),
             false => self.specified_interval_max(),
@@ -75,7 +75,7 @@ impl Config {
     }
 
     /// Returns the range from which the time until the next heartbeat is drawn.
-    pub fn beat(&self) -> Range<Span> {
+    pub fn heartbeat_delay_range(&self) -> Range<Span> {
         let (interval, jitter) = (self.interval.0, self.jitter.0);
         Span((interval - jitter).max(1))..Span((interval + jitter).max(1) + 1)
     }

@@ -53,7 +53,7 @@
 //!   --versus detector=timeout --versus detector=loop --versus detector=probe
 //! ```
 //!
-//! On the page, *Run many seeds* draws the same plot (*Against*). `tests/native/detectors/compared.rs` measures all 56
+//! On the page, *Run many seeds* draws the same plot (*Against*). `tests/native/detectors/comparison.rs` measures all 56
 //! combinations over 100 seeds.
 //!
 //! # Trade-offs
@@ -101,7 +101,7 @@
 //! * If a node has never sent a heartbeat, its silence counts from when the first one was due (Pekko's rule).
 
 mod config;
-mod judges;
+mod ensemble;
 mod message;
 mod monitor;
 mod node;

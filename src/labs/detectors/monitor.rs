@@ -4,7 +4,7 @@ use faultline_kit::detection::beat::{Beat, BeatStatus};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::config::Config;
-use super::judges::{JudgeSet, Judges};
+use super::ensemble::{Ensemble, InstanceSet};
 use super::message::{Msg, Timer};
 use super::node::Node;
 use super::rules::Rule;
@@ -13,12 +13,12 @@ use super::variants::Flaw;
 /// The monitor's state, shared by all detectors.
 #[derive(Clone, Debug)]
 pub struct Monitor {
-    pub watched: Vec<Watched>,
+    pub monitored: Vec<MonitoredNode>,
     last_tick_at: Time,
     period: u64,
-    period_began: Time,
-    /// Suspicions that started in this step, for the spec: the node, and the judges that suspect it.
-    pub new_suspicions: Vec<(NodeId, JudgeSet)>,
+    period_started_at: Time,
+    /// Suspicions that started in this step, for the spec: the node, and the detector instances that suspect it.
+    pub new_suspicions: Vec<(NodeId, InstanceSet)>,
     /// The selected detector's setting when the monitor last read it.
     setting: usize,
     /// Whether the setting changed in this step.
@@ -29,12 +29,12 @@ pub struct Monitor {
 
 /// The monitor's view of one node.
 #[derive(Clone, Debug)]
-pub struct Watched {
+pub struct MonitoredNode {
     pub node: NodeId,
-    pub newest: Option<Beat>,
-    pub judges: Judges,
+    pub newest_heartbeat: Option<Beat>,
+    pub ensemble: Ensemble,
     /// The newest period whose probe was answered.
-    pub answer: Option<u64>,
+    pub last_answered_period: Option<u64>,
     /// Whether the probe of this period was answered.
     answered: bool,
 }
@@ -42,31 +42,31 @@ pub struct Watched {
 impl Monitor {
     pub fn start(cx: &mut Cx<'_, Node>) -> Monitor {
         let (me, now) = (cx.me(), cx.now());
-        let watched = |&node: &NodeId| Watched {
+        let watched = |&node: &NodeId| MonitoredNode {
             node,
-            newest: None,
-            judges: Judges::new(),
-            answer: None,
+            newest_heartbeat: None,
+            ensemble: Ensemble::new(),
+            last_answered_period: None,
             // No probe has been sent yet, so none is missing.
             answered: true,
         };
-        let watched: Vec<Watched> = cx.all('n').iter().map(watched).collect();
+        let watched: Vec<MonitoredNode> = cx.all('n').iter().map(watched).collect();
         cx.fire(Rule::BeginListening, || {
             format!("{me} has just started and has heard no heartbeat yet")
         });
-        let due = exactly(cx.config().first_due());
+        let due = exactly(cx.config().first_heartbeat_timeout());
         watched.iter().for_each(|it| cx.set_timer(Timer::Silent(it.node), due.clone()));
         let every = exactly(cx.config().interval);
         cx.set_timer(Timer::Tick, every.clone());
         cx.set_timer(Timer::Period, every);
         // Start the period number from the clock, so that it keeps increasing after a crash.
         let (last_tick_at, period, period_began) = (now, now.0, now);
-        let (new_suspicions, setting) = (Vec::new(), cx.config().setting());
+        let (new_suspicions, setting) = (Vec::new(), cx.config().setting_index());
         Monitor {
-            watched,
+            monitored: watched,
             last_tick_at,
             period,
-            period_began,
+            period_started_at: period_began,
             new_suspicions,
             setting,
             setting_changed: false,
@@ -74,26 +74,26 @@ impl Monitor {
         }
     }
 
-    pub fn of(&self, node: NodeId) -> Option<&Watched> {
-        self.watched.iter().find(|watched| watched.node == node)
+    pub fn find(&self, node: NodeId) -> Option<&MonitoredNode> {
+        self.monitored.iter().find(|watched| watched.node == node)
     }
 
     /// Returns whether the selected detector suspects the node.
-    pub fn suspects(&self, watched: &Watched, config: &Config) -> bool {
-        watched.judges.suspect().has(config.kind, self.setting)
+    pub fn suspects(&self, watched: &MonitoredNode, config: &Config) -> bool {
+        watched.ensemble.suspecting().contains(config.kind, self.setting)
     }
 
     /// Applies a changed setting; every handler calls this first. The selected detector then behaves as if it had
     /// always had the new setting.
     fn refresh_setting(&mut self, cx: &mut Cx<'_, Node>) {
         self.new_suspicions.clear();
-        let (kind, new) = (cx.config().kind, cx.config().setting());
+        let (kind, new) = (cx.config().kind, cx.config().setting_index());
         let old = std::mem::replace(&mut self.setting, new);
         self.setting_changed = old != new;
-        for watched in self.watched.iter().filter(|_| old != new) {
-            let (node, suspect) = (watched.node, watched.judges.suspect());
+        for watched in self.monitored.iter().filter(|_| old != new) {
+            let (node, suspect) = (watched.node, watched.ensemble.suspecting());
             let because = || format!("the setting is now {}", new + 1);
-            match (suspect.has(kind, old), suspect.has(kind, new)) {
+            match (suspect.contains(kind, old), suspect.contains(kind, new)) {
                 (false, true) => {
                     cx.suspect(node);
                     cx.fire(Rule::Suspect, because);
@@ -108,7 +108,7 @@ impl Monitor {
     }
 
     fn index_of(&self, node: NodeId) -> usize {
-        let index = self.watched.iter().position(|watched| watched.node == node);
+        let index = self.monitored.iter().position(|watched| watched.node == node);
         index.expect("only monitored nodes send messages to the monitor")
     }
 
@@ -117,24 +117,26 @@ impl Monitor {
     pub fn on_beat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
         let index = self.index_of(from);
-        let watched = &mut self.watched[index];
-        if beat.news(watched.newest) == BeatStatus::Old && !cx.config().has(Flaw::TakesOldBeats) {
+        let watched = &mut self.monitored[index];
+        if beat.classify(watched.newest_heartbeat) == BeatStatus::Old
+            && !cx.config().has(Flaw::TakesOldBeats)
+        {
             return cx.fire(Rule::RefuseOldBeat, || {
                 format!("{beat} from {from} is not newer than the last one")
             });
         }
-        watched.newest = Some(beat);
-        let (interval, longest) = (cx.config().interval, cx.config().longest());
+        watched.newest_heartbeat = Some(beat);
+        let (interval, longest) = (cx.config().interval, cx.config().learned_interval_max());
         cx.fire(Rule::HearHeartbeat, || format!("{from} sent {beat}"));
-        let trust = watched.judges.beat(cx.now(), interval, longest);
-        self.report(index, JudgeSet::default(), trust, cx);
-        self.wait_for(index, cx);
+        let trust = watched.ensemble.record_heartbeat(cx.now(), interval, longest);
+        self.report_suspicions(index, InstanceSet::default(), trust, cx);
+        self.set_deadline_timer(index, cx);
     }
 
     /// Sets the node's timer to its next deadline.
-    fn wait_for(&self, index: usize, cx: &mut Cx<'_, Node>) {
-        let watched = &self.watched[index];
-        match watched.judges.next().filter(|_| !self.stopped_watching) {
+    fn set_deadline_timer(&self, index: usize, cx: &mut Cx<'_, Node>) {
+        let watched = &self.monitored[index];
+        match watched.ensemble.next_deadline().filter(|_| !self.stopped_watching) {
             Some(next) => {
                 let left = next.since(cx.now()).max(Span::from_us(1));
                 cx.set_timer(Timer::Silent(watched.node), exactly(left));
@@ -146,19 +148,19 @@ impl Monitor {
     pub fn on_silence(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
         let index = self.index_of(node);
-        let (interval, longest) = (cx.config().interval, cx.config().longest());
-        let judges = &mut self.watched[index].judges;
+        let (interval, longest) = (cx.config().interval, cx.config().learned_interval_max());
+        let judges = &mut self.monitored[index].ensemble;
         if judges.awaits_first_heartbeat() {
-            judges.expect(cx.now(), interval, longest);
+            judges.mark_first_overdue(cx.now(), interval, longest);
             cx.fire(Rule::ExpectFirst, || format!("the first heartbeat of {node} is overdue"));
-            return self.wait_for(index, cx);
+            return self.set_deadline_timer(index, cx);
         }
-        let due = judges.due(cx.now(), interval, longest);
+        let due = judges.expire_deadlines(cx.now(), interval, longest);
         if due.is_empty() {
             cx.fire(Rule::NotYet, || format!("no detector has reached its timeout for {node}"));
         }
-        self.report(index, due, JudgeSet::default(), cx);
-        self.wait_for(index, cx);
+        self.report_suspicions(index, due, InstanceSet::default(), cx);
+        self.set_deadline_timer(index, cx);
     }
 
     /// Runs one tick of the course's loop.
@@ -172,11 +174,11 @@ impl Monitor {
         }
         self.last_tick_at = now;
         cx.fire(Rule::Tick, || "an interval has passed in the course's loop".into());
-        for index in 0..self.watched.len() {
-            let new = self.watched[index].judges.tick(now, interval);
-            self.report(index, new, JudgeSet::default(), cx);
-            let (node, config) = (self.watched[index].node, cx.config());
-            if config.has(Flaw::DeclaresAgain) && self.suspects(&self.watched[index], config) {
+        for index in 0..self.monitored.len() {
+            let new = self.monitored[index].ensemble.tick(now, interval);
+            self.report_suspicions(index, new, InstanceSet::default(), cx);
+            let (node, config) = (self.monitored[index].node, cx.config());
+            if config.has(Flaw::DeclaresAgain) && self.suspects(&self.monitored[index], config) {
                 cx.fire(Rule::Suspect, || {
                     format!("{node} is still silent, and the suspicion is reported again")
                 });
@@ -188,25 +190,25 @@ impl Monitor {
     // ---- probes ----
 
     /// Counts the unanswered probes of the period that ends, and pings all nodes for the next one.
-    pub fn period(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn start_next_period(&mut self, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
         let (now, interval) = (cx.now(), cx.config().interval);
-        let passed = now.since(self.period_began);
+        let passed = now.since(self.period_started_at);
         if passed < interval {
             cx.fire(Rule::NotYet, || format!("only {passed} of {interval} have passed"));
             return cx.set_timer(Timer::Period, exactly(Span(interval.0 - passed.0)));
         }
-        for index in 0..self.watched.len() {
-            if !std::mem::take(&mut self.watched[index].answered) && !self.stopped_watching {
-                let new = self.watched[index].judges.unanswered();
-                self.report(index, new, JudgeSet::default(), cx);
+        for index in 0..self.monitored.len() {
+            if !std::mem::take(&mut self.monitored[index].answered) && !self.stopped_watching {
+                let new = self.monitored[index].ensemble.record_unanswered_probe();
+                self.report_suspicions(index, new, InstanceSet::default(), cx);
             }
         }
         self.period += 1;
-        self.period_began = now;
+        self.period_started_at = now;
         let period = self.period;
         cx.fire(Rule::Probe, || format!("period {period} begins"));
-        for watched in &self.watched {
+        for watched in &self.monitored {
             cx.send(watched.node, Msg::Ping { period });
         }
         cx.set_timer(Timer::Indirect, exactly(Span(interval.0 / 3)));
@@ -217,16 +219,16 @@ impl Monitor {
     pub fn ask_helpers(&mut self, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
         let (period, helpers) = (self.period, cx.config().helpers as usize);
-        let silent = self.watched.iter().filter(|watched| !watched.answered);
+        let silent = self.monitored.iter().filter(|watched| !watched.answered);
         let silent: Vec<NodeId> = silent.map(|watched| watched.node).collect();
         if silent.is_empty() {
             return cx.fire(Rule::AllAnswered, || "every node has answered".into());
         }
-        let count = self.watched.len();
+        let count = self.monitored.len();
         for of in silent {
             let index = self.index_of(of);
             // The helpers are the next nodes in the list, wrapping around.
-            let others = (1..count).map(|step| self.watched[(index + step) % count].node);
+            let others = (1..count).map(|step| self.monitored[(index + step) % count].node);
             let others: Vec<NodeId> = others.take(helpers).collect();
             cx.fire(Rule::AskHelpers, || {
                 format!("{of} has not answered; {} helpers are asked", others.len())
@@ -243,21 +245,28 @@ impl Monitor {
         if period != self.period {
             return cx.fire(Rule::IgnoreAck, || format!("period {period} is over"));
         }
-        (self.watched[index].answered, self.watched[index].answer) = (true, Some(period));
+        (self.monitored[index].answered, self.monitored[index].last_answered_period) =
+            (true, Some(period));
         cx.fire(Rule::HearAck, || format!("{of} has answered"));
-        let trust = self.watched[index].judges.answered();
-        self.report(index, JudgeSet::default(), trust, cx);
+        let trust = self.monitored[index].ensemble.record_probe_answer();
+        self.report_suspicions(index, InstanceSet::default(), trust, cx);
     }
 
     // ---- verdicts ----
 
-    /// Reports changes in the selected detector's opinion, and how many other judges started to suspect the node.
-    fn report(&mut self, index: usize, new: JudgeSet, trust: JudgeSet, cx: &mut Cx<'_, Node>) {
-        let node = self.watched[index].node;
+    /// Reports changes in the selected detector's opinion, and how many other instances started to suspect the node.
+    fn report_suspicions(
+        &mut self,
+        index: usize,
+        new: InstanceSet,
+        trust: InstanceSet,
+        cx: &mut Cx<'_, Node>,
+    ) {
+        let node = self.monitored[index].node;
         let (kind, setting) = (cx.config().kind, self.setting);
         if !new.is_empty() {
             self.new_suspicions.push((node, new));
-            let own = new.has(kind, setting);
+            let own = new.contains(kind, setting);
             if own {
                 cx.suspect(node);
                 cx.fire(Rule::Suspect, || {
@@ -271,7 +280,7 @@ impl Monitor {
                 });
             }
         }
-        if trust.has(kind, setting) {
+        if trust.contains(kind, setting) {
             cx.trust(node);
             self.stopped_watching = cx.config().has(Flaw::WatchesOnce);
             cx.fire(Rule::TrustAgain, || format!("{node} is heard again"));

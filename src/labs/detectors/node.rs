@@ -21,7 +21,7 @@ pub enum Node {
 #[derive(Clone, Debug)]
 pub struct Member {
     pub me: NodeId,
-    pub last: Beat,
+    pub last_heartbeat: Beat,
     /// Target and period of the most recent pings sent on the monitor's behalf.
     relayed_pings: Vec<(NodeId, u64)>,
 }
@@ -54,7 +54,7 @@ impl Protocol for Node {
         cx.set_timer(Timer::Beat, faultline_sim::Span::ZERO..cx.config().interval);
         Node::Member(Member {
             me,
-            last: Beat { incarnation, number: 0 },
+            last_heartbeat: Beat { incarnation, number: 0 },
             relayed_pings: Vec::new(),
         })
     }
@@ -62,12 +62,16 @@ impl Protocol for Node {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         match (self, msg) {
             (Node::Monitor(monitor), Msg::Heartbeat(beat)) => monitor.on_beat(from, beat, cx),
-            (Node::Monitor(monitor), Msg::Ack { of, period }) => {
-                monitor.on_ack(of, period, cx);
+            (Node::Monitor(monitor), Msg::Ack { of: target, period }) => {
+                monitor.on_ack(target, period, cx);
             }
             (Node::Member(node), Msg::Ping { period }) => node.on_ping(from, period, cx),
-            (Node::Member(node), Msg::PingReq { of, period }) => node.on_ping_req(of, period, cx),
-            (Node::Member(node), Msg::Ack { of, period }) => node.on_ack(of, period, cx),
+            (Node::Member(node), Msg::PingReq { of: target, period }) => {
+                node.on_ping_req(target, period, cx)
+            }
+            (Node::Member(node), Msg::Ack { of: target, period }) => {
+                node.on_ack(target, period, cx)
+            }
             (Node::Member(_), Msg::Heartbeat(_))
             | (Node::Monitor(_), Msg::Ping { .. } | Msg::PingReq { .. }) => {
                 panic!("this node never receives this message")
@@ -77,10 +81,10 @@ impl Protocol for Node {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match (self, timer) {
-            (Node::Member(node), Timer::Beat) => node.beat(cx),
+            (Node::Member(node), Timer::Beat) => node.send_heartbeat(cx),
             (Node::Monitor(monitor), Timer::Silent(node)) => monitor.on_silence(node, cx),
             (Node::Monitor(monitor), Timer::Tick) => monitor.tick(cx),
-            (Node::Monitor(monitor), Timer::Period) => monitor.period(cx),
+            (Node::Monitor(monitor), Timer::Period) => monitor.start_next_period(cx),
             (Node::Monitor(monitor), Timer::Indirect) => monitor.ask_helpers(cx),
             (Node::Member(_), _) | (Node::Monitor(_), Timer::Beat) => {
                 panic!("this node never sets this timer")
@@ -90,7 +94,7 @@ impl Protocol for Node {
 
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         match (self, command) {
-            (Node::Member(node), Command::Beat) => node.beat(cx),
+            (Node::Member(node), Command::Beat) => node.send_heartbeat(cx),
             (Node::Monitor(_), Command::Beat) => {
                 cx.fire(Rule::NotItsBusiness, || "the monitor sends no heartbeats".into());
             }
@@ -115,38 +119,38 @@ impl Protocol for Node {
 }
 
 impl Member {
-    fn beat(&mut self, cx: &mut Cx<'_, Node>) {
-        self.last = self.last.next();
-        let last = self.last;
+    fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
+        self.last_heartbeat = self.last_heartbeat.next();
+        let last = self.last_heartbeat;
         cx.fire(Rule::SendHeartbeat, || format!("the next heartbeat is due: {last}"));
         cx.send(MONITOR, Msg::Heartbeat(last));
-        cx.set_timer(Timer::Beat, cx.config().beat());
+        cx.set_timer(Timer::Beat, cx.config().heartbeat_delay_range());
     }
 
     fn on_ping(&mut self, from: NodeId, period: u64, cx: &mut Cx<'_, Node>) {
-        let of = self.me;
+        let target = self.me;
         cx.fire(Rule::AnswerPing, || format!("{from} sent a ping in period {period}"));
-        cx.send(from, Msg::Ack { of, period });
+        cx.send(from, Msg::Ack { of: target, period });
     }
 
-    fn on_ping_req(&mut self, of: NodeId, period: u64, cx: &mut Cx<'_, Node>) {
-        self.relayed_pings.push((of, period));
+    fn on_ping_req(&mut self, target: NodeId, period: u64, cx: &mut Cx<'_, Node>) {
+        self.relayed_pings.push((target, period));
         let surplus = self.relayed_pings.len().saturating_sub(RELAYED_MAX);
         self.relayed_pings.drain(..surplus);
-        cx.fire(Rule::PingForOther, || format!("the monitor got no answer from {of}"));
-        cx.send(of, Msg::Ping { period });
+        cx.fire(Rule::PingForOther, || format!("the monitor got no answer from {target}"));
+        cx.send(target, Msg::Ping { period });
     }
 
-    fn on_ack(&mut self, of: NodeId, period: u64, cx: &mut Cx<'_, Node>) {
-        let relayed = self.relayed_pings.iter().position(|relayed| *relayed == (of, period));
+    fn on_ack(&mut self, target: NodeId, period: u64, cx: &mut Cx<'_, Node>) {
+        let relayed = self.relayed_pings.iter().position(|relayed| *relayed == (target, period));
         let Some(index) = relayed else {
             return cx
-                .fire(Rule::IgnoreAck, || format!("the answer of {of} is no longer expected"));
+                .fire(Rule::IgnoreAck, || format!("the answer of {target} is no longer expected"));
         };
         self.relayed_pings.remove(index);
         cx.fire(Rule::PassAckOn, || {
-            format!("{of} has answered, and the monitor is waiting for that")
+            format!("{target} has answered, and the monitor is waiting for that")
         });
-        cx.send(MONITOR, Msg::Ack { of, period });
+        cx.send(MONITOR, Msg::Ack { of: target, period });
     }
 }

@@ -7,7 +7,7 @@ use faultline_kit::detection::beat::Beat;
 use faultline_kit::detection::pairs::{self, Opinion, Pairs};
 use faultline_kit::detection::stage::Beats;
 use faultline_kit::{Definition, goals};
-use faultline_sim::panel::{Curve, Mark, Scale, moment};
+use faultline_sim::panel::{Curve, Mark, Scale, format_time};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -15,7 +15,7 @@ use faultline_sim::{
 };
 
 use super::config::Config;
-use super::judges::{JUDGES, Kind, SETTINGS, judge_index, patience_max};
+use super::ensemble::{INSTANCE_COUNT, Kind, SETTING_COUNT, instance_index, max_timeout};
 use super::message::Msg;
 use super::node::{MONITOR, Node};
 use super::rules::Rule;
@@ -40,95 +40,100 @@ pub static SELECTORS: &[Definition] = &[Definition {
 /// Maximum number of monitored nodes.
 const NODES_MAX: usize = 9;
 
-/// Minimum length of a long outage, in intervals. It exceeds the timeout of the slowest judge.
+/// Minimum length of a long outage, in intervals. It exceeds the timeout of the slowest detector at its slowest
+/// setting.
 const LONG_OUTAGE_INTERVALS: u64 = 60;
 
-/// Observes a run, and scores every judge against the truth.
+/// Observes a run, and scores every detector at every setting against the ground truth.
 #[derive(Clone)]
 pub struct DetectorsSpec {
     /// The selected detector's opinions.
     pairs: Pairs,
     scores: Vec<Score>,
-    nodes: Vec<Truth>,
-    /// Number of heartbeats sent. `probes` counts the messages used for probing.
+    nodes: Vec<GroundTruth>,
+    /// Number of heartbeats sent. `probe_messages` counts the messages used for probing.
     heartbeats_sent: u64,
-    probes: u64,
+    probe_messages: u64,
     /// Number of long outages that have ended.
-    crashes: u64,
+    long_outages_ended: u64,
     /// The latest heartbeats, for the stage.
     trace: Beats,
     /// The monitor's newest heartbeat from each node. A delivery that changes it was a heartbeat.
-    newest: BTreeMap<NodeId, Beat>,
+    newest_heartbeats: BTreeMap<NodeId, Beat>,
     /// The selected detector's setting, and its guaranteed detection time.
-    bound: (usize, Span),
+    detection_bound: (usize, Span),
 }
 
-/// One judge's results, measured against the truth.
+/// The results of one detector at one setting, measured against the ground truth.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Score {
-    /// Number of suspicions of unreachable nodes. `total` and `longest` are their detection times.
+    /// Number of suspicions of unreachable nodes. The next two fields hold the sum and the maximum of their detection
+    /// times.
     pub detections: u64,
-    pub total: Span,
-    pub longest: Span,
+    pub total_detection_time: Span,
+    pub longest_detection_time: Span,
     /// Number of suspicions of reachable nodes.
     pub false_alarms: u64,
     /// Last time at which each node was suspected without having crashed. For Chandra and Toueg, a paused or cut-off
     /// node has not crashed.
-    alarms: [Option<Time>; NODES_MAX],
-    /// Number of long outages that the judge did not detect before they ended.
-    pub missed: u64,
+    last_false_alarms: [Option<Time>; NODES_MAX],
+    /// Number of long outages that were not detected before they ended.
+    pub missed_outages: u64,
 }
 
-/// A node's true state. `gone` is the time since which it has been down, paused or cut off from the monitor.
+/// A node's true state. `unreachable_since` is the time since which it has been down, paused or cut off from the
+/// monitor.
 #[derive(Clone, Debug)]
-struct Truth {
+struct GroundTruth {
     node: NodeId,
-    gone: Option<Time>,
+    unreachable_since: Option<Time>,
     /// Time of the node's crash, if it is down.
-    down: Option<Time>,
+    down_since: Option<Time>,
 }
 
 impl Score {
-    fn mean(&self) -> Option<Span> {
-        (self.detections > 0).then(|| Span(self.total.0 / self.detections))
+    fn mean_detection_time(&self) -> Option<Span> {
+        (self.detections > 0).then(|| Span(self.total_detection_time.0 / self.detections))
     }
 }
 
 impl Spec<Node> for DetectorsSpec {
     fn new(world: &World<Node>) -> DetectorsSpec {
-        let truth = |&node: &NodeId| Truth { node, gone: None, down: None };
+        let truth =
+            |&node: &NodeId| GroundTruth { node, unreachable_since: None, down_since: None };
         let mut pairs = Pairs::new(world, 'm', 'n');
         pairs.asks_others = world.config().kind == Kind::Probe && world.config().helpers > 0;
         DetectorsSpec {
             pairs,
-            scores: vec![Score::default(); JUDGES],
+            scores: vec![Score::default(); INSTANCE_COUNT],
             nodes: world.roster().all('n').iter().map(truth).collect(),
             heartbeats_sent: 0,
-            probes: 0,
-            crashes: 0,
+            probe_messages: 0,
+            long_outages_ended: 0,
             trace: Beats::default(),
-            newest: BTreeMap::new(),
-            bound: (world.config().setting(), bound(world.config())),
+            newest_heartbeats: BTreeMap::new(),
+            detection_bound: (world.config().setting_index(), detection_bound(world.config())),
         }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.observe_ground_truth(world);
-        self.score(world);
+        self.score_new_suspicions(world);
         let sent = self.heartbeats_sent;
         self.count_messages(world);
         // Only heartbeats belong in the trace, not answers to probes.
-        if self.heartbeats_sent > sent || self.has_heard_beat(world) {
+        if self.heartbeats_sent > sent || self.received_new_heartbeat(world) {
             self.trace.observe(world, MONITOR, 'n');
         }
         let config = world.config();
-        let verdict = |part: &Node, of: NodeId| verdict(part, of, config);
-        if self.bound.0 != config.setting() {
-            self.bound = (config.setting(), bound(config));
+        let verdict = |state: &Node, of: NodeId| selected_opinion(state, of, config);
+        if self.detection_bound.0 != config.setting_index() {
+            self.detection_bound = (config.setting_index(), detection_bound(config));
         }
-        self.pairs.observe(world, Some(self.bound.1), verdict)?;
+        self.pairs.observe(world, Some(self.detection_bound.1), verdict)?;
         // When the setting changes, an opinion may change twice in one step.
-        if world.living().any(|(_, part)| matches!(part, Node::Monitor(it) if it.setting_changed)) {
+        if world.living().any(|(_, state)| matches!(state, Node::Monitor(it) if it.setting_changed))
+        {
             return Ok(());
         }
         let fired = |rule| world.fired().filter(|fired| *fired == rule).count();
@@ -144,7 +149,7 @@ impl Spec<Node> for DetectorsSpec {
     }
 
     fn settle(&self, _world: &World<Node>) -> Span {
-        self.bound.1
+        self.detection_bound.1
     }
 
     fn weakness(&self, _: &World<Node>) -> Option<&'static str> {
@@ -153,11 +158,11 @@ impl Spec<Node> for DetectorsSpec {
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         Some(match Goal::named(goal)? {
-            Goal::AllJudgedRight => self.pairs.all_right(world),
+            Goal::AllJudgedRight => self.pairs.all_opinions_correct(world),
             Goal::NobodySuspected => self.pairs.suspected().is_none(),
             Goal::NoFalseAlarm => self.pairs.tally().false_alarms == 0,
             Goal::AllAccurate => self.scores.iter().all(|score| score.false_alarms == 0),
-            Goal::AllComplete => self.scores.iter().all(|score| score.missed == 0),
+            Goal::AllComplete => self.scores.iter().all(|score| score.missed_outages == 0),
         })
     }
 
@@ -169,47 +174,54 @@ impl Spec<Node> for DetectorsSpec {
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
-        self.pairs.beliefs(world, node, |part, of| match part {
+        self.pairs.beliefs(world, node, |state, of| match state {
             Node::Member(_) => String::new(),
             Node::Monitor(monitor) => {
-                let judges = monitor.of(of).map_or(0, |watched| watched.judges.suspect().count());
-                format!("suspected by {judges} of {JUDGES} detector settings")
+                let judges =
+                    monitor.find(of).map_or(0, |watched| watched.ensemble.suspecting().count());
+                format!("suspected by {judges} of {INSTANCE_COUNT} detector settings")
             }
         })
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        let own = self.scores[judge_index(world.config().kind, world.config().setting())];
+        let own = self.scores[instance_index(world.config().kind, world.config().setting_index())];
         vec![
             Metric {
                 name: "mean detection",
                 unit: "µs",
-                value: own.mean().unwrap_or_default().us(),
+                value: own.mean_detection_time().unwrap_or_default().us(),
             },
             Metric { name: "detections", unit: "", value: own.detections },
             Metric { name: "false alarms", unit: "", value: own.false_alarms },
-            Metric { name: "missed crashes", unit: "", value: own.missed },
+            Metric { name: "missed crashes", unit: "", value: own.missed_outages },
         ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        let setting = world.config().setting();
-        let gone = self.nodes.iter().filter_map(|truth| Some((truth.node, truth.gone?)));
+        let setting = world.config().setting_index();
+        let gone =
+            self.nodes.iter().filter_map(|truth| Some((truth.node, truth.unreachable_since?)));
         let gone: Vec<(NodeId, Time)> = gone.collect();
         let record = |kind: Kind| {
-            let score = &self.scores[judge_index(kind, setting)];
+            let score = &self.scores[instance_index(kind, setting)];
             let late = gone.iter().filter(|(node, _)| !suspects(world, kind, setting, *node));
             let late = late.map(|(_, since)| world.now().since(*since)).max();
-            let (false_alarms, noticed) = (score.false_alarms, score.mean());
-            stage::Record { kind, false_alarms, noticed, late }
+            let (false_alarms, noticed) = (score.false_alarms, score.mean_detection_time());
+            stage::DetectorResult {
+                kind,
+                false_alarms,
+                mean_detection_time: noticed,
+                undetected_for: late,
+            }
         };
         stage::stage(world, Kind::ALL.map(record).into(), &self.trace)
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
-        let mut panels = vec![self.classes(world)];
+        let mut panels = vec![self.classes_panel(world)];
         if self.scores.iter().any(|score| score.detections > 0) {
-            panels.insert(0, self.curve(world.config()));
+            panels.insert(0, self.tradeoff_panel(world.config()));
         }
         panels
     }
@@ -227,24 +239,26 @@ impl DetectorsSpec {
             let down = world.condition(truth.node) == Some(Condition::Down);
             let gone = world.condition(truth.node) != Some(Condition::Up)
                 || world.is_cut(truth.node, MONITOR);
-            truth.gone = if gone { truth.gone.or(Some(now)) } else { None };
-            let ended = truth.down.filter(|_| !down);
-            truth.down = if down { truth.down.or(Some(now)) } else { None };
+            truth.unreachable_since =
+                if gone { truth.unreachable_since.or(Some(now)) } else { None };
+            let ended = truth.down_since.filter(|_| !down);
+            truth.down_since = if down { truth.down_since.or(Some(now)) } else { None };
             if ended.is_none_or(|since| now.since(since) < long) {
                 continue;
             }
-            self.crashes += 1;
-            // The node's next heartbeat has not arrived yet, so any judge that does not suspect it now has missed the
-            // outage.
+            self.long_outages_ended += 1;
+            // The node's next heartbeat has not arrived yet, so any detector that does not suspect it now has missed
+            // the outage.
             if let Some(Node::Monitor(monitor)) = world.node(MONITOR)
-                && let Some(watched) = monitor.of(truth.node)
-                && watched.newest.is_some()
+                && let Some(watched) = monitor.find(truth.node)
+                && watched.newest_heartbeat.is_some()
             {
-                let suspect = watched.judges.suspect();
+                let suspect = watched.ensemble.suspecting();
                 for kind in Kind::ALL {
-                    for setting in 0..SETTINGS {
-                        let missed = !suspect.has(kind, setting);
-                        self.scores[judge_index(kind, setting)].missed += u64::from(missed);
+                    for setting in 0..SETTING_COUNT {
+                        let missed = !suspect.contains(kind, setting);
+                        self.scores[instance_index(kind, setting)].missed_outages +=
+                            u64::from(missed);
                     }
                 }
             }
@@ -252,7 +266,7 @@ impl DetectorsSpec {
     }
 
     /// Scores the suspicions that started in this step.
-    fn score(&mut self, world: &World<Node>) {
+    fn score_new_suspicions(&mut self, world: &World<Node>) {
         let Some(Node::Monitor(monitor)) =
             world.last().node.filter(|id| *id == MONITOR).and_then(|id| world.node(id))
         else {
@@ -265,19 +279,19 @@ impl DetectorsSpec {
         let now = world.now();
         for (node, new) in &monitor.new_suspicions {
             let truth = self.nodes.iter().find(|truth| truth.node == *node);
-            let gone = truth.and_then(|truth| truth.gone);
-            let is_alive = truth.is_some_and(|truth| truth.down.is_none());
+            let gone = truth.and_then(|truth| truth.unreachable_since);
+            let is_alive = truth.is_some_and(|truth| truth.down_since.is_none());
             for judge in new.indexes() {
                 let score = &mut self.scores[judge];
                 if is_alive {
-                    score.alarms[usize::from(node.number()) - 1] = Some(now);
+                    score.last_false_alarms[usize::from(node.number()) - 1] = Some(now);
                 }
                 match gone {
                     Some(since) => {
                         let took = now.since(since);
                         score.detections += 1;
-                        score.total += took;
-                        score.longest = score.longest.max(took);
+                        score.total_detection_time += took;
+                        score.longest_detection_time = score.longest_detection_time.max(took);
                     }
                     // The node hangs, so this is neither a detected crash nor a false alarm.
                     None if world.is_silent(*node, MONITOR) => {}
@@ -288,41 +302,45 @@ impl DetectorsSpec {
     }
 
     /// Returns whether the last step delivered a new heartbeat to the monitor.
-    fn has_heard_beat(&mut self, world: &World<Node>) -> bool {
+    fn received_new_heartbeat(&mut self, world: &World<Node>) -> bool {
         let last = world.last();
         let (Some(MONITOR), StepKind::Deliver { from, .. }) = (last.node, last.happening) else {
             return false;
         };
         let Some(Node::Monitor(monitor)) = world.node(MONITOR) else { return false };
-        let beat = monitor.of(from).and_then(|watched| watched.newest);
-        beat.is_some_and(|beat| self.newest.insert(from, beat) != Some(beat))
+        let beat = monitor.find(from).and_then(|watched| watched.newest_heartbeat);
+        beat.is_some_and(|beat| self.newest_heartbeats.insert(from, beat) != Some(beat))
     }
 
     fn count_messages(&mut self, world: &World<Node>) {
         for (_, msg) in world.last_sent() {
             match msg {
                 Msg::Heartbeat(_) => self.heartbeats_sent += 1,
-                Msg::Ping { .. } | Msg::Ack { .. } | Msg::PingReq { .. } => self.probes += 1,
+                Msg::Ping { .. } | Msg::Ack { .. } | Msg::PingReq { .. } => {
+                    self.probe_messages += 1
+                }
             }
         }
     }
 
     /// Plots detection time against false alarms, with one line per detector (the selected one first) and one point per
     /// setting.
-    fn curve(&self, config: &Config) -> Panel {
+    fn tradeoff_panel(&self, config: &Config) -> Panel {
         let line = |kind: Kind| {
-            let scores = (0..SETTINGS).map(|setting| &self.scores[judge_index(kind, setting)]);
+            let scores =
+                (0..SETTING_COUNT).map(|setting| &self.scores[instance_index(kind, setting)]);
             let point = |score: &Score| {
                 let alarms =
                     (score.false_alarms * 100_000).checked_div(self.heartbeats_sent).unwrap_or(0);
-                Some((score.mean()?.0 / 1_000, alarms))
+                Some((score.mean_detection_time()?.0 / 1_000, alarms))
             };
             let points: Vec<(u64, u64)> = scores.filter_map(point).collect();
             Curve { name: kind.word(), points }
         };
         let others = Kind::ALL.into_iter().filter(|kind| *kind != config.kind);
         let lines = std::iter::once(config.kind).chain(others).map(line);
-        let now = self.scores[judge_index(config.kind, config.setting())].mean();
+        let now =
+            self.scores[instance_index(config.kind, config.setting_index())].mean_detection_time();
         let mark = now.map(|mean| Mark { name: "this setting", at: mean.0 / 1_000 });
         Panel::Curve {
             title: "Detection time and false alarms",
@@ -336,44 +354,50 @@ impl DetectorsSpec {
     /// Returns the nodes that have been down for at least `LONG_OUTAGE_INTERVALS` intervals.
     fn nodes_in_long_outage(&self, world: &World<Node>) -> Vec<NodeId> {
         let long = Span(world.config().interval.0.saturating_mul(LONG_OUTAGE_INTERVALS));
-        let down = |truth: &&Truth| truth.down.is_some_and(|it| world.now().since(it) >= long);
+        let down =
+            |truth: &&GroundTruth| truth.down_since.is_some_and(|it| world.now().since(it) >= long);
         self.nodes.iter().filter(down).map(|truth| truth.node).collect()
     }
 
-    /// Returns the number of long outages, and how many of them the judge detected while they lasted.
+    /// Returns the number of long outages, and how many of them this detector and setting detected while they lasted.
     fn long_outages(&self, world: &World<Node>, kind: Kind, setting: usize) -> (u64, u64) {
         let now = self.nodes_in_long_outage(world);
         let noticed = now.iter().filter(|node| suspects(world, kind, setting, **node)).count();
-        let found = self.crashes.saturating_sub(self.scores[judge_index(kind, setting)].missed);
-        (self.crashes + now.len() as u64, found + noticed as u64)
+        let found = self
+            .long_outages_ended
+            .saturating_sub(self.scores[instance_index(kind, setting)].missed_outages);
+        (self.long_outages_ended + now.len() as u64, found + noticed as u64)
     }
 
     /// Returns a table of each detector's Chandra–Toueg class at the selected setting.
-    fn classes(&self, world: &World<Node>) -> Panel {
-        let setting = world.config().setting();
+    fn classes_panel(&self, world: &World<Node>) -> Panel {
+        let setting = world.config().setting_index();
         let row = |kind: Kind| {
-            let score = &self.scores[judge_index(kind, setting)];
+            let score = &self.scores[instance_index(kind, setting)];
             let (all, found) = self.long_outages(world, kind, setting);
-            let of = |(truth, alarm): (&Truth, Option<Time>)| {
-                let is_alive = truth.down.is_none();
+            let of = |(truth, alarm): (&GroundTruth, Option<Time>)| {
+                let is_alive = truth.down_since.is_none();
                 // A suspicion that still lasts counts as a false alarm now.
                 let lasts = is_alive && suspects(world, kind, setting, truth.node);
                 (is_alive, alarm.map(|at| if lasts { world.now() } else { at }))
             };
-            let alarms: Vec<_> = self.nodes.iter().zip(score.alarms).map(of).collect();
-            let accuracy = accuracy(&alarms, world.now());
+            let alarms: Vec<_> = self.nodes.iter().zip(score.last_false_alarms).map(of).collect();
+            let accuracy = classify_accuracy(&alarms, world.now());
             let false_alarms = match alarms.iter().filter_map(|(_, alarm)| *alarm).max() {
                 None => score.false_alarms.to_string(),
-                Some(last) => format!("{}, last at {}", score.false_alarms, moment(last)),
+                Some(last) => format!("{}, last at {}", score.false_alarms, format_time(last)),
             };
             let crashes = match score.detections {
                 0 => format!("{found} of {all}"),
-                _ => format!("{found} of {all}, slowest {} ms", (score.longest.us() + 500) / 1_000),
+                _ => format!(
+                    "{found} of {all}, slowest {} ms",
+                    (score.longest_detection_time.us() + 500) / 1_000
+                ),
             };
-            let cost = if kind == Kind::Probe { self.probes } else { self.heartbeats_sent };
+            let cost = if kind == Kind::Probe { self.probe_messages } else { self.heartbeats_sent };
             vec![
                 kind.word().into(),
-                class((all > 0).then_some(found == all), accuracy).into(),
+                class_label((all > 0).then_some(found == all), accuracy).into(),
                 false_alarms.into(),
                 crashes.into(),
                 cost.into(),
@@ -393,8 +417,8 @@ impl DetectorsSpec {
     }
 }
 
-/// A judge's accuracy, from strongest to weakest. Only nodes that are up count as "some node", because a crashed node
-/// cannot lead, however rarely it was suspected.
+/// A detector's accuracy, from strongest to weakest. Only nodes that are up count as "some node", because a crashed
+/// node cannot lead, however rarely it was suspected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Accuracy {
     /// No node was ever wrongly suspected.
@@ -411,9 +435,9 @@ enum Accuracy {
     None,
 }
 
-/// Classifies a judge's accuracy. `alarms` holds, for each node, whether it is up and when it was last wrongly
+/// Classifies a detector's accuracy. `alarms` holds, for each node, whether it is up and when it was last wrongly
 /// suspected.
-fn accuracy(alarms: &[(bool, Option<Time>)], now: Time) -> Accuracy {
+fn classify_accuracy(alarms: &[(bool, Option<Time>)], now: Time) -> Accuracy {
     let lately = |alarm: Option<Time>| alarm.is_some_and(|at| now.since(at).0 <= now.0 / 2);
     let never = alarms.iter().all(|(_, alarm)| alarm.is_none());
     let up: Vec<Option<Time>> =
@@ -432,7 +456,7 @@ fn accuracy(alarms: &[(bool, Option<Time>)], now: Time) -> Accuracy {
 
 /// Returns the classes of Chandra and Toueg (1996) that the run has not contradicted so far. `complete` is whether
 /// every long outage was detected, or `None` if there was none.
-fn class(complete: Option<bool>, accuracy: Accuracy) -> &'static str {
+fn class_label(complete: Option<bool>, accuracy: Accuracy) -> &'static str {
     match (complete, accuracy) {
         (None, Accuracy::Perfect) => "accurate; no long crash yet",
         (None, _) => "not accurate; no long crash yet",
@@ -449,30 +473,30 @@ fn class(complete: Option<bool>, accuracy: Accuracy) -> &'static str {
 
 /// Returns the selected detector's guaranteed detection time, measured from the last heartbeat or the monitor's start.
 /// It includes 25 % slack for a slow clock.
-fn bound(config: &Config) -> Span {
+fn detection_bound(config: &Config) -> Span {
     let (interval, longest) = (config.interval, config.specified_interval_max());
-    let most = patience_max(config.kind, config.setting(), interval, longest);
-    Span((config.first_due() + most).0 / 4 * 5 + 1_000)
+    let most = max_timeout(config.kind, config.setting_index(), interval, longest);
+    Span((config.first_heartbeat_timeout() + most).0 / 4 * 5 + 1_000)
 }
 
-/// Returns whether a judge currently suspects `node`.
+/// Returns whether the detector `kind` at this setting currently suspects `node`.
 fn suspects(world: &World<Node>, kind: Kind, setting: usize, node: NodeId) -> bool {
     match world.node(MONITOR) {
         Some(Node::Monitor(monitor)) => {
-            monitor.of(node).is_some_and(|it| it.judges.suspect().has(kind, setting))
+            monitor.find(node).is_some_and(|it| it.ensemble.suspecting().contains(kind, setting))
         }
         Some(Node::Member(_)) | None => false,
     }
 }
 
-fn verdict(part: &Node, of: NodeId, config: &Config) -> Option<Opinion> {
-    match part {
+fn selected_opinion(state: &Node, of: NodeId, config: &Config) -> Option<Opinion> {
+    match state {
         Node::Member(_) => None,
         Node::Monitor(monitor) => {
-            let watched = monitor.of(of)?;
+            let watched = monitor.find(of)?;
             // The probe detector ignores heartbeats; its evidence is an answer in a later period.
-            let answer = watched.answer.map(|number| Beat { incarnation: 0, number });
-            let newest = if config.kind == Kind::Probe { answer } else { watched.newest };
+            let answer = watched.last_answered_period.map(|number| Beat { incarnation: 0, number });
+            let newest = if config.kind == Kind::Probe { answer } else { watched.newest_heartbeat };
             // After a change of setting, the detector may change its opinion without new evidence.
             let newest = newest.filter(|_| !monitor.setting_changed);
             Some(Opinion { suspected: monitor.suspects(watched, config), newest })
@@ -498,7 +522,11 @@ mod tests {
             ([late, late], "complete, not accurate"),
         ] {
             let all_up = alarms.map(|alarm| (true, alarm));
-            assert_eq!(class(Some(true), accuracy(&all_up, NOW)), expected, "{alarms:?}");
+            assert_eq!(
+                class_label(Some(true), classify_accuracy(&all_up, NOW)),
+                expected,
+                "{alarms:?}"
+            );
         }
     }
 
@@ -513,13 +541,13 @@ mod tests {
             (None, [None, None], Accuracy::Perfect),
         ] {
             let alarms = [(false, down), (true, up[0]), (true, up[1])];
-            assert_eq!(accuracy(&alarms, NOW), expected, "{alarms:?}");
+            assert_eq!(classify_accuracy(&alarms, NOW), expected, "{alarms:?}");
         }
     }
 
     #[test]
     fn completeness_is_unknown_until_a_long_outage() {
-        assert_eq!(class(None, Accuracy::Perfect), "accurate; no long crash yet");
-        assert_eq!(class(Some(false), Accuracy::Perfect), "accurate, not complete");
+        assert_eq!(class_label(None, Accuracy::Perfect), "accurate; no long crash yet");
+        assert_eq!(class_label(Some(false), Accuracy::Perfect), "accurate, not complete");
     }
 }

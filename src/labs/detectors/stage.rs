@@ -7,23 +7,25 @@ use faultline_sim::stage::{
 };
 use faultline_sim::{Condition, Input, LinkSettings, Ppm, Span, World};
 
-use super::judges::Kind;
+use super::ensemble::Kind;
 use super::node::{MONITOR, Node};
 
 /// One detector's results so far, at the selected setting.
 #[derive(Clone, Copy, Debug)]
-pub struct Record {
+pub struct DetectorResult {
     pub kind: Kind,
     pub false_alarms: u64,
     /// Mean detection time, or `None` before the first detection.
-    pub noticed: Option<Span>,
+    pub mean_detection_time: Option<Span>,
     /// Duration of the longest current outage that the detector has not detected yet.
-    pub late: Option<Span>,
+    pub undetected_for: Option<Span>,
 }
 
-pub fn stage(world: &World<Node>, mut records: Vec<Record>, beats: &Beats) -> Stage {
+pub fn stage(world: &World<Node>, mut records: Vec<DetectorResult>, beats: &Beats) -> Stage {
     // Sort the fastest first. Detectors without a detection come last, in a fixed order.
-    records.sort_by_key(|record| (record.noticed.is_none(), record.noticed, record.kind as usize));
+    records.sort_by_key(|record| {
+        (record.mean_detection_time.is_none(), record.mean_detection_time, record.kind as usize)
+    });
     let nodes = world.roster().all('n');
     let watched = nodes
         .iter()
@@ -52,7 +54,7 @@ pub fn stage(world: &World<Node>, mut records: Vec<Record>, beats: &Beats) -> St
     }
 }
 
-fn name(kind: Kind) -> &'static str {
+fn display_name(kind: Kind) -> &'static str {
     match kind {
         Kind::Loop => "Counting loop",
         Kind::Timeout => "Fixed timeout",
@@ -64,19 +66,19 @@ fn name(kind: Kind) -> &'static str {
     }
 }
 
-fn runner(record: &Record) -> Runner {
-    let time = record.late.or(record.noticed);
+fn runner(record: &DetectorResult) -> Runner {
+    let time = record.undetected_for.or(record.mean_detection_time);
     Runner {
         id: record.kind as u64,
-        name: name(record.kind).into(),
+        name: display_name(record.kind).into(),
         mistakes: record.false_alarms,
         time: time.unwrap_or_default(),
-        time_text: match (record.late, record.noticed) {
+        time_text: match (record.undetected_for, record.mean_detection_time) {
             (Some(_), _) => "not yet".into(),
             (None, Some(time)) if time < Span::from_secs(10) => format!("{} ms", time.us() / 1_000),
             (None, noticed) => noticed.map(stage::brief).unwrap_or_default(),
         },
-        has_finished: record.late.is_none() && record.noticed.is_some(),
+        has_finished: record.undetected_for.is_none() && record.mean_detection_time.is_some(),
     }
 }
 
@@ -103,9 +105,10 @@ fn actions(world: &World<Node>) -> Vec<SuggestedAction> {
     acts
 }
 
-fn headline(records: &[Record], is_lossy: bool) -> Option<Headline> {
-    let noticed: Vec<&Record> = records.iter().filter(|record| record.noticed.is_some()).collect();
-    let late = records.iter().filter(|record| record.late.is_some()).count();
+fn headline(records: &[DetectorResult], is_lossy: bool) -> Option<Headline> {
+    let noticed: Vec<&DetectorResult> =
+        records.iter().filter(|record| record.mean_detection_time.is_some()).collect();
+    let late = records.iter().filter(|record| record.undetected_for.is_some()).count();
     if late > 0 {
         let text = match records.len() - late {
             0 => "A node is silent, and no detector suspects it yet".to_string(),
@@ -132,9 +135,9 @@ fn headline(records: &[Record], is_lossy: bool) -> Option<Headline> {
     };
     let more = format!(
         "{}: {} false alarms. {}: {}.",
-        name(first.kind),
+        display_name(first.kind),
         first.false_alarms,
-        name(last.kind),
+        display_name(last.kind),
         last.false_alarms
     );
     Some(Headline::new(Priority::Point, text, more))

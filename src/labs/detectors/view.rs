@@ -2,7 +2,7 @@
 
 use faultline_sim::{Field, Look, NodeId, NodeView, Panel};
 
-use super::judges::{Kind, SETTINGS};
+use super::ensemble::{Kind, SETTING_COUNT};
 use super::monitor::Monitor;
 use super::node::Node;
 
@@ -14,20 +14,21 @@ pub fn node_view(part: &Node) -> NodeView {
             look: Look::Server,
             badge: "incarnation",
             fields: vec![
-                Field::notable("incarnation", node.last.incarnation),
-                Field::new("beats sent", node.last.number),
+                Field::notable("incarnation", node.last_heartbeat.incarnation),
+                Field::new("beats sent", node.last_heartbeat.number),
             ],
         },
         Node::Monitor(monitor) => {
             let suspected = |least: u32| -> Vec<NodeId> {
                 let by_some = |judges: u32| judges >= least;
-                let watched = monitor.watched.iter();
+                let watched = monitor.monitored.iter();
                 watched
-                    .filter(|it| by_some(it.judges.suspect().count()))
+                    .filter(|it| by_some(it.ensemble.suspecting().count()))
                     .map(|it| it.node)
                     .collect()
             };
-            let judges: u32 = monitor.watched.iter().map(|it| it.judges.suspect().count()).sum();
+            let judges: u32 =
+                monitor.monitored.iter().map(|it| it.ensemble.suspecting().count()).sum();
             NodeView {
                 role: "monitor",
                 look: Look::Relay,
@@ -37,7 +38,7 @@ pub fn node_view(part: &Node) -> NodeView {
                     Field::notable("some judge suspects", suspected(1)),
                     Field::notable(
                         "most judges suspect",
-                        suspected((Kind::ALL.len() * SETTINGS / 2) as u32),
+                        suspected((Kind::ALL.len() * SETTING_COUNT / 2) as u32),
                     ),
                 ],
             }
@@ -49,23 +50,23 @@ pub fn node_view(part: &Node) -> NodeView {
 pub fn panels(part: &Node) -> Vec<Panel> {
     match part {
         Node::Member(_) => Vec::new(),
-        Node::Monitor(monitor) => vec![verdicts(monitor)],
+        Node::Monitor(monitor) => vec![suspicions_panel(monitor)],
     }
 }
 
 /// Returns a table of how many settings of each detector suspect each node.
-fn verdicts(monitor: &Monitor) -> Panel {
+fn suspicions_panel(monitor: &Monitor) -> Panel {
     let mut columns = vec!["node"];
     columns.extend(Kind::ALL.map(Kind::word));
-    let row = |watched: &super::monitor::Watched| {
+    let row = |watched: &super::monitor::MonitoredNode| {
         let count = |kind: Kind| {
-            let suspect = watched.judges.suspect();
-            (0..SETTINGS).filter(|setting| suspect.has(kind, *setting)).count() as u64
+            let suspect = watched.ensemble.suspecting();
+            (0..SETTING_COUNT).filter(|setting| suspect.contains(kind, *setting)).count() as u64
         };
         let mut row = vec![watched.node.into()];
         row.extend(Kind::ALL.map(|kind| count(kind).into()));
         row
     };
-    let rows = monitor.watched.iter().map(row).collect();
+    let rows = monitor.monitored.iter().map(row).collect();
     Panel::Table { title: "How many of eight settings suspect the node", columns, rows }
 }

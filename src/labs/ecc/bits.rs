@@ -8,13 +8,13 @@ pub struct Bits(Vec<bool>);
 
 impl Bits {
     /// Returns the lowest `count` bits of `number`.
-    pub fn of_number(number: u64, count: usize) -> Bits {
+    pub fn from_number(number: u64, count: usize) -> Bits {
         assert!(count <= 64, "a number has 64 bits");
         Bits((0..count).map(|position| number >> position & 1 == 1).collect())
     }
 
     /// Returns the bits of `bytes`, starting with the lowest bit of the first byte.
-    pub fn of_bytes(bytes: &[u8]) -> Bits {
+    pub fn from_bytes(bytes: &[u8]) -> Bits {
         Bits(
             bytes
                 .iter()
@@ -28,7 +28,7 @@ impl Bits {
     }
 
     /// Returns the bits `from..to` as a number.
-    pub fn number(&self, from: usize, to: usize) -> u64 {
+    pub fn to_number(&self, from: usize, to: usize) -> u64 {
         assert!(to - from <= 64, "a number has 64 bits");
         self.0[from..to].iter().rev().fold(0, |number, &bit| number << 1 | u64::from(bit))
     }
@@ -49,7 +49,7 @@ impl Bits {
         self.0[position] = !self.0[position];
     }
 
-    pub fn join(mut self, other: &Bits) -> Bits {
+    pub fn concat(mut self, other: &Bits) -> Bits {
         self.0.extend(&other.0);
         self
     }
@@ -60,12 +60,12 @@ impl Bits {
     }
 
     /// Formats the bits as hexadecimal bytes, lowest byte first. Fewer than eight bits are formatted as one number.
-    pub fn hex(&self) -> String {
+    pub fn to_hex(&self) -> String {
         if self.len() < 8 {
-            return self.number(0, self.len()).to_string();
+            return self.to_number(0, self.len()).to_string();
         }
         let bytes =
-            (0..self.len()).step_by(8).map(|from| self.number(from, self.len().min(from + 8)));
+            (0..self.len()).step_by(8).map(|from| self.to_number(from, self.len().min(from + 8)));
         bytes.map(|byte| format!("{byte:02x}")).collect()
     }
 
@@ -76,7 +76,7 @@ impl Bits {
     }
 
     /// Returns whether the number of ones is odd.
-    pub fn is_odd(&self) -> bool {
+    pub fn has_odd_parity(&self) -> bool {
         self.0.iter().fold(false, |odd, &bit| odd ^ bit)
     }
 }

@@ -5,8 +5,8 @@ use std::fmt;
 use faultline_kit::choices;
 
 use super::bits::Bits;
-use super::hamming::{self, Finding};
-use super::sums;
+use super::checksums;
+use super::hamming::{self, CheckResult};
 
 choices! {
     /// The redundancy stored with the data to detect or correct damage.
@@ -33,12 +33,12 @@ choices! {
 pub struct Label {
     pub record: u8,
     /// Number of the write that stored the record.
-    pub write: u64,
+    pub write_number: u64,
 }
 
 /// The result of decoding a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reading {
+pub enum DecodeResult {
     /// No error was detected.
     Clean(u64),
     /// The value after correcting one bit, and that bit's position.
@@ -47,24 +47,24 @@ pub enum Reading {
     Damaged,
 }
 
-impl Reading {
+impl DecodeResult {
     /// Returns the value that the reader gets, or `None` if the record is damaged.
     pub fn value(self) -> Option<u64> {
         match self {
-            Reading::Clean(value) | Reading::Corrected(value, _) => Some(value),
-            Reading::Damaged => None,
+            DecodeResult::Clean(value) | DecodeResult::Corrected(value, _) => Some(value),
+            DecodeResult::Damaged => None,
         }
     }
 }
 
-impl fmt::Display for Reading {
+impl fmt::Display for DecodeResult {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Reading::Clean(value) => write!(f, "{value}"),
-            Reading::Corrected(value, position) => {
+            DecodeResult::Clean(value) => write!(f, "{value}"),
+            DecodeResult::Corrected(value, position) => {
                 write!(f, "{value}, after correcting bit {position}")
             }
-            Reading::Damaged => f.write_str("damaged"),
+            DecodeResult::Damaged => f.write_str("damaged"),
         }
     }
 }
@@ -78,56 +78,60 @@ impl Code {
         matches!(self, Code::Crc32 | Code::Md5 | Code::Keyed)
     }
 
-    /// Encodes the lowest `data` bits of `value`. Only digests cover the `label`.
-    pub fn write(self, value: u64, data: usize, label: Option<Label>) -> Bits {
+    /// Encodes the lowest `data_bits` bits of `value`. Only digests cover the `label`.
+    pub fn encode(self, value: u64, data_bits: usize, label: Option<Label>) -> Bits {
         if self == Code::Secded {
-            return hamming::encode(value, data);
+            return hamming::encode(value, data_bits);
         }
-        let bits = Bits::of_number(value, data);
-        let sum = self.sum(&bits, label);
-        bits.join(&sum)
+        let bits = Bits::from_number(value, data_bits);
+        let sum = self.checksum(&bits, label);
+        bits.concat(&sum)
     }
 
     /// Decodes a record. If the code can correct a wrong bit, it does so in place.
-    pub fn read(self, record: &mut Bits, data: usize, label: Option<Label>) -> Reading {
+    pub fn decode(self, record: &mut Bits, data_bits: usize, label: Option<Label>) -> DecodeResult {
         if self == Code::Secded {
             return match hamming::correct(record) {
-                Finding::Clean => Reading::Clean(hamming::data(record)),
-                Finding::Corrected(position) => Reading::Corrected(hamming::data(record), position),
-                Finding::Uncorrectable => Reading::Damaged,
+                CheckResult::Clean => DecodeResult::Clean(hamming::extract_data(record)),
+                CheckResult::Corrected(position) => {
+                    DecodeResult::Corrected(hamming::extract_data(record), position)
+                }
+                CheckResult::Uncorrectable => DecodeResult::Damaged,
             };
         }
-        let value = record.number(0, data);
-        match self.sum(&Bits::of_number(value, data), label) == record.tail(data) {
-            true => Reading::Clean(value),
-            false => Reading::Damaged,
+        let value = record.to_number(0, data_bits);
+        match self.checksum(&Bits::from_number(value, data_bits), label) == record.tail(data_bits) {
+            true => DecodeResult::Clean(value),
+            false => DecodeResult::Damaged,
         }
     }
 
     /// Returns the data bits of a record without checking them.
-    pub fn value(self, record: &Bits, data: usize) -> u64 {
+    pub fn unchecked_value(self, record: &Bits, data_bits: usize) -> u64 {
         match self {
-            Code::Secded => hamming::data(record),
-            _ => record.number(0, data),
+            Code::Secded => hamming::extract_data(record),
+            _ => record.to_number(0, data_bits),
         }
     }
 
-    fn sum(self, data: &Bits, label: Option<Label>) -> Bits {
+    fn checksum(self, data: &Bits, label: Option<Label>) -> Bits {
         let mut bytes: Vec<u8> = (0..data.len())
             .step_by(8)
-            .map(|from| data.number(from, data.len().min(from + 8)) as u8)
+            .map(|from| data.to_number(from, data.len().min(from + 8)) as u8)
             .collect();
         if let Some(label) = label.filter(|_| self.is_digest()) {
             bytes.push(label.record);
-            bytes.extend(label.write.to_be_bytes());
+            bytes.extend(label.write_number.to_be_bytes());
         }
         match self {
             Code::None | Code::Secded => Bits::default(),
-            Code::Parity => Bits::of_number(u64::from(data.is_odd()), 1),
-            Code::Internet => Bits::of_number(u64::from(sums::internet_checksum(&bytes)), 16),
-            Code::Crc32 => Bits::of_number(u64::from(sums::crc32(&bytes)), 32),
-            Code::Md5 => Bits::of_bytes(&sums::md5(&bytes)),
-            Code::Keyed => Bits::of_bytes(&sums::truncated_hmac(&bytes, KEY)),
+            Code::Parity => Bits::from_number(u64::from(data.has_odd_parity()), 1),
+            Code::Internet => {
+                Bits::from_number(u64::from(checksums::internet_checksum(&bytes)), 16)
+            }
+            Code::Crc32 => Bits::from_number(u64::from(checksums::crc32(&bytes)), 32),
+            Code::Md5 => Bits::from_bytes(&checksums::md5(&bytes)),
+            Code::Keyed => Bits::from_bytes(&checksums::truncated_hmac(&bytes, KEY)),
         }
     }
 }
@@ -136,13 +140,13 @@ impl Code {
 mod tests {
     use super::*;
 
-    const LABEL: Option<Label> = Some(Label { record: 2, write: 7 });
+    const LABEL: Option<Label> = Some(Label { record: 2, write_number: 7 });
 
     /// Encodes a fixed value, flips the bits at `positions`, and decodes the result.
-    fn decode_with_flips(code: Code, data: usize, positions: &[usize]) -> Reading {
-        let mut record = code.write(0x6b, data, LABEL);
+    fn decode_with_flips(code: Code, data: usize, positions: &[usize]) -> DecodeResult {
+        let mut record = code.encode(0x6b, data, LABEL);
         positions.iter().for_each(|&position| record.flip(position));
-        code.read(&mut record, data, LABEL)
+        code.decode(&mut record, data, LABEL)
     }
 
     const CODES: [Code; 7] = [
@@ -159,29 +163,42 @@ mod tests {
     fn every_code_round_trips() {
         for code in CODES {
             for data in [8, 64] {
-                assert_eq!(decode_with_flips(code, data, &[]), Reading::Clean(0x6b), "{code:?}");
+                assert_eq!(
+                    decode_with_flips(code, data, &[]),
+                    DecodeResult::Clean(0x6b),
+                    "{code:?}"
+                );
             }
         }
     }
 
     #[test]
     fn parity_detects_one_flip_but_not_two_and_digests_detect_both() {
-        assert_eq!(decode_with_flips(Code::Parity, 8, &[3]), Reading::Damaged);
-        assert_eq!(decode_with_flips(Code::Parity, 8, &[3, 5]), Reading::Clean(0x6b ^ 0b10_1000));
+        assert_eq!(decode_with_flips(Code::Parity, 8, &[3]), DecodeResult::Damaged);
+        assert_eq!(
+            decode_with_flips(Code::Parity, 8, &[3, 5]),
+            DecodeResult::Clean(0x6b ^ 0b10_1000)
+        );
         for code in [Code::Internet, Code::Crc32, Code::Md5, Code::Keyed] {
             for positions in [&[3][..], &[3, 5]] {
-                assert_eq!(decode_with_flips(code, 8, positions), Reading::Damaged, "{code:?}");
+                assert_eq!(
+                    decode_with_flips(code, 8, positions),
+                    DecodeResult::Damaged,
+                    "{code:?}"
+                );
             }
         }
-        assert_eq!(decode_with_flips(Code::None, 8, &[3]), Reading::Clean(0x6b ^ 0b1000));
+        assert_eq!(decode_with_flips(Code::None, 8, &[3]), DecodeResult::Clean(0x6b ^ 0b1000));
     }
 
     #[test]
     fn only_digests_detect_a_misplaced_or_outdated_record() {
         for code in CODES {
-            for other in [Label { record: 3, write: 7 }, Label { record: 2, write: 6 }] {
-                let mut record = code.write(0x6b, 8, Some(other));
-                let detected = code.read(&mut record, 8, LABEL) == Reading::Damaged;
+            for other in
+                [Label { record: 3, write_number: 7 }, Label { record: 2, write_number: 6 }]
+            {
+                let mut record = code.encode(0x6b, 8, Some(other));
+                let detected = code.decode(&mut record, 8, LABEL) == DecodeResult::Damaged;
                 assert_eq!(detected, code.is_digest(), "{code:?}");
             }
         }
@@ -192,13 +209,13 @@ mod tests {
     fn count_undetected(code: Code, data: usize, flips: usize) -> (usize, usize) {
         const VALUE: u64 = 0x6b;
         let value = VALUE & (u64::MAX >> (64 - data));
-        let record = code.write(value, data, LABEL);
+        let record = code.encode(value, data, LABEL);
         let (mut wrong, mut all) = (0, 0);
         let mut positions: Vec<usize> = (0..flips).collect();
         loop {
             let mut flipped = record.clone();
             positions.iter().for_each(|&position| flipped.flip(position));
-            let found = code.read(&mut flipped, data, LABEL).value();
+            let found = code.decode(&mut flipped, data, LABEL).value();
             wrong += usize::from(found.is_some_and(|found| found != value));
             all += 1;
             // Next combination: advance the last position that can still move, and reset those after it.
@@ -211,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn every_single_and_double_flip_of_each_code_is_tried() {
+    fn undetected_single_and_double_flips_match_the_expected_counts() {
         // Undetected errors and total combinations with 8 data bits, for one flip and for two.
         for (code, singles, doubles) in [
             (Code::None, (8, 8), (28, 28)),
@@ -228,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn all_triple_flips_are_counted() {
+    fn undetected_triple_flips_match_the_expected_counts() {
         for (code, data, triples) in [
             (Code::Parity, 8, (0, 84)),
             (Code::Internet, 8, (0, 2_024)),

@@ -3,27 +3,27 @@
 use faultline_kit::config::ParamValue;
 use faultline_kit::detection::network::Network;
 use faultline_kit::params;
-use faultline_kit::records::Pace;
+use faultline_kit::records::ClientSettings;
 use faultline_kit::{Param, Setup};
 use faultline_sim::Span;
 
 use super::bits::Bits;
-use super::code::{Code, Label, Reading};
+use super::code::{Code, DecodeResult, Label};
 use super::hamming;
 use super::node::SERVER;
 use super::variants::Flaw;
 
 /// Number of data bits in a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Width(pub usize);
+pub struct DataWidth(pub usize);
 
-impl Width {
+impl DataWidth {
     const WORDS: &'static [&'static str] = &["4", "8", "64"];
 }
 
-impl ParamValue for Width {
-    fn chosen(setup: &Setup, params: &[&str]) -> Width {
-        Width([4, 8, 64][setup.param(params[0]) as usize])
+impl ParamValue for DataWidth {
+    fn chosen(setup: &Setup, params: &[&str]) -> DataWidth {
+        DataWidth([4, 8, 64][setup.param(params[0]) as usize])
     }
 }
 
@@ -36,7 +36,7 @@ params! {
         /// always uses md5.
         code: Code = Param::words("code", "Code", Code::WORDS, 6);
         /// How many bits of data a record has. Hamming's code adds 4, 5 or 8 bits to them.
-        width: Width = Param::words("data_bits", "Data bits", Width::WORDS, 0);
+        width: DataWidth = Param::words("data_bits", "Data bits", DataWidth::WORDS, 0);
         /// The time between the client's reads.
         read: Span = Param::of("read_ms", "Read interval", "ms", (10, 60_000), 200).live();
         /// The time between the client's writes. It writes the records in turn.
@@ -52,9 +52,9 @@ params! {
 
 impl Config {
     /// Returns the client's workload and timeout.
-    pub fn pace(&self) -> Pace {
+    pub fn pace(&self) -> ClientSettings {
         let (_, longest) = self.network.latency;
-        Pace {
+        ClientSettings {
             keeper: SERVER,
             records: self.records,
             greatest: u64::MAX >> (64 - self.width.0),
@@ -75,39 +75,39 @@ impl Config {
 
     /// Returns the bits that store `value`, including the check bits.
     pub fn encode(&self, value: u64, label: Label) -> Bits {
-        self.code().write(value, self.width.0, self.covered_label(label))
+        self.code().encode(value, self.width.0, self.covered_label(label))
     }
 
     /// Decodes a record, and corrects it in place if possible.
-    pub fn decode(&self, bits: &mut Bits, label: Label) -> Reading {
+    pub fn decode(&self, bits: &mut Bits, label: Label) -> DecodeResult {
         if self.has(Flaw::IgnoresParity) && self.code() == Code::Secded {
             // Without the overall parity, two flips look like one.
             let position = hamming::syndrome(bits);
             if position > 0 && position < bits.len() {
                 bits.flip(position);
-                return Reading::Corrected(hamming::data(bits), position);
+                return DecodeResult::Corrected(hamming::extract_data(bits), position);
             }
         }
-        self.code().read(bits, self.width.0, self.covered_label(label))
+        self.code().decode(bits, self.width.0, self.covered_label(label))
     }
 
     /// Returns the data bits of a record without checking them.
-    pub fn value(&self, bits: &Bits) -> u64 {
-        self.code().value(bits, self.width.0)
+    pub fn unchecked_value(&self, bits: &Bits) -> u64 {
+        self.code().unchecked_value(bits, self.width.0)
     }
 
     /// Returns the best forgery that an attacker can make. Its checks are valid unless they need the key.
     pub fn forge(&self, value: u64, label: Label) -> Bits {
         match self.code() {
-            Code::Keyed => Code::Md5.write(value, self.width.0, self.covered_label(label)),
-            code => code.write(value, self.width.0, self.covered_label(label)),
+            Code::Keyed => Code::Md5.encode(value, self.width.0, self.covered_label(label)),
+            code => code.encode(value, self.width.0, self.covered_label(label)),
         }
     }
 
     /// Returns whether the bit at `position` is a check bit.
-    pub fn is_check(&self, position: usize) -> bool {
+    pub fn is_check_bit(&self, position: usize) -> bool {
         match self.code() {
-            Code::Secded => hamming::is_check(position),
+            Code::Secded => hamming::is_check_bit(position),
             _ => position >= self.width.0,
         }
     }
@@ -133,8 +133,8 @@ impl Config {
             return "Without a check, errors go undetected.".into();
         }
         let data = self.width.0;
-        let own = self.encode(self.value(bits), label).tail(data);
-        let (own, stored) = (own.hex(), bits.tail(data).hex());
+        let own = self.encode(self.unchecked_value(bits), label).tail(data);
+        let (own, stored) = (own.to_hex(), bits.tail(data).to_hex());
         match own == stored {
             true => format!("Computed from the data: {own}. Stored: {stored}. They match."),
             false => {
@@ -144,7 +144,7 @@ impl Config {
     }
 
     /// Returns whether the code corrects one flipped bit and detects two.
-    pub fn corrects(&self) -> bool {
+    pub fn can_correct(&self) -> bool {
         self.code() == Code::Secded
     }
 

@@ -16,7 +16,7 @@ use super::bits::Bits;
 
 /// The result of checking a code word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Finding {
+pub enum CheckResult {
     Clean,
     /// The bit at this position was wrong and has been corrected.
     Corrected(usize),
@@ -25,32 +25,32 @@ pub enum Finding {
 }
 
 /// Returns whether `position` holds a check bit, including the overall parity.
-pub fn is_check(position: usize) -> bool {
+pub fn is_check_bit(position: usize) -> bool {
     position == 0 || position.is_power_of_two()
 }
 
-/// Returns the length of a code word with `data` data bits.
-pub fn length(data: usize) -> usize {
+/// Returns the length of a code word that holds `data_bits` bits of data.
+pub fn code_word_length(data_bits: usize) -> usize {
     let mut positions = 1..;
-    let mut free = data;
+    let mut free = data_bits;
     while free > 0 {
-        free -= usize::from(!is_check(positions.next().expect("the range is unbounded")));
+        free -= usize::from(!is_check_bit(positions.next().expect("the range is unbounded")));
     }
     positions.start
 }
 
-/// Returns the code word for the lowest `data` bits of `number`.
-pub fn encode(number: u64, data: usize) -> Bits {
-    let mut word = Bits::zeros(length(data));
-    let positions = (1..word.len()).filter(|&position| !is_check(position));
+/// Returns the code word for the lowest `data_bits` bits of `number`.
+pub fn encode(number: u64, data_bits: usize) -> Bits {
+    let mut word = Bits::zeros(code_word_length(data_bits));
+    let positions = (1..word.len()).filter(|&position| !is_check_bit(position));
     for (digit, position) in positions.enumerate() {
         word.set(position, number >> digit & 1 == 1);
     }
     let syndrome = syndrome(&word);
-    for position in (1..word.len()).filter(|&position| is_check(position)) {
+    for position in (1..word.len()).filter(|&position| is_check_bit(position)) {
         word.set(position, syndrome & position != 0);
     }
-    word.set(0, word.is_odd());
+    word.set(0, word.has_odd_parity());
     word
 }
 
@@ -60,24 +60,24 @@ pub fn syndrome(word: &Bits) -> usize {
 }
 
 /// Returns the data bits of a code word without checking them.
-pub fn data(word: &Bits) -> u64 {
-    let positions = (1..word.len()).filter(|&position| !is_check(position));
+pub fn extract_data(word: &Bits) -> u64 {
+    let positions = (1..word.len()).filter(|&position| !is_check_bit(position));
     positions
         .enumerate()
         .fold(0, |number, (digit, position)| number | u64::from(word.get(position)) << digit)
 }
 
 /// Checks a code word, and corrects a single wrong bit in place.
-pub fn correct(word: &mut Bits) -> Finding {
-    let (position, odd) = (syndrome(word), word.is_odd());
+pub fn correct(word: &mut Bits) -> CheckResult {
+    let (position, odd) = (syndrome(word), word.has_odd_parity());
     match (odd, position) {
-        (false, 0) => Finding::Clean,
+        (false, 0) => CheckResult::Clean,
         (true, position) if position < word.len() => {
             word.flip(position);
-            Finding::Corrected(position)
+            CheckResult::Corrected(position)
         }
         // Either an even number of bits was flipped, or the syndrome points outside the word.
-        (false, _) | (true, _) => Finding::Uncorrectable,
+        (false, _) | (true, _) => CheckResult::Uncorrectable,
     }
 }
 
@@ -85,8 +85,8 @@ pub fn correct(word: &mut Bits) -> Finding {
 mod tests {
     use super::*;
 
-    fn read(mut word: Bits) -> (Finding, u64) {
-        (correct(&mut word), data(&word))
+    fn read(mut word: Bits) -> (CheckResult, u64) {
+        (correct(&mut word), extract_data(&word))
     }
 
     fn flipped(word: &Bits, positions: &[usize]) -> Bits {
@@ -97,7 +97,7 @@ mod tests {
 
     #[test]
     fn all_nibbles_encode_to_the_known_code_words() {
-        let words: Vec<u64> = (0..16).map(|nibble| encode(nibble, 4).number(0, 8)).collect();
+        let words: Vec<u64> = (0..16).map(|nibble| encode(nibble, 4).to_number(0, 8)).collect();
         let expected = [
             0x00, 0x0f, 0x33, 0x3c, 0x55, 0x5a, 0x66, 0x69, 0x96, 0x99, 0xa5, 0xaa, 0xc3, 0xcc,
             0xf0, 0xff,
@@ -107,7 +107,7 @@ mod tests {
 
     #[test]
     fn code_word_lengths_match_the_literature() {
-        assert_eq!([4, 8, 64].map(length), [8, 13, 72]);
+        assert_eq!([4, 8, 64].map(code_word_length), [8, 13, 72]);
     }
 
     #[test]
@@ -119,15 +119,19 @@ mod tests {
         ] {
             for number in numbers {
                 let word = encode(number, data);
-                assert_eq!(read(word.clone()), (Finding::Clean, number));
+                assert_eq!(read(word.clone()), (CheckResult::Clean, number));
                 for a in 0..word.len() {
                     let single = read(flipped(&word, &[a]));
-                    assert_eq!(single, (Finding::Corrected(a), number), "{data} bits, flip {a}");
+                    assert_eq!(
+                        single,
+                        (CheckResult::Corrected(a), number),
+                        "{data} bits, flip {a}"
+                    );
                     for b in 0..a {
                         let (finding, _) = read(flipped(&word, &[a, b]));
                         assert_eq!(
                             finding,
-                            Finding::Uncorrectable,
+                            CheckResult::Uncorrectable,
                             "{data} bits, flips {a} and {b}"
                         );
                     }
@@ -146,7 +150,7 @@ mod tests {
                     for c in 0..b {
                         let (finding, found) = read(flipped(&word, &[a, b, c]));
                         miscorrections +=
-                            usize::from(finding != Finding::Uncorrectable && found != number);
+                            usize::from(finding != CheckResult::Uncorrectable && found != number);
                         all += 1;
                     }
                 }

@@ -70,6 +70,7 @@
 //! not shown: `bytes` objects have no `encode` method (CK-5), and `DataCorruptionError` is never defined.
 
 mod bits;
+mod checksums;
 mod code;
 mod config;
 mod hamming;
@@ -79,7 +80,6 @@ mod rules;
 mod server;
 mod spec;
 mod stage;
-mod sums;
 #[cfg(test)]
 mod tests;
 mod variants;

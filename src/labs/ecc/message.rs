@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use faultline_kit::records::{Answer, Request, Wait, parse_request};
+use faultline_kit::records::{Answer, ClientTimer, Request, parse_request};
 use faultline_sim::Message;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -41,7 +41,7 @@ impl From<Request> for Msg {
 /// The timers of the client and the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    Client(Wait),
+    Client(ClientTimer),
     /// The server scrubs the next record.
     Scrub,
     /// A random bit flips in the server's memory.
@@ -58,8 +58,8 @@ impl fmt::Display for Timer {
     }
 }
 
-impl From<Wait> for Timer {
-    fn from(wait: Wait) -> Timer {
+impl From<ClientTimer> for Timer {
+    fn from(wait: ClientTimer) -> Timer {
         Timer::Client(wait)
     }
 }

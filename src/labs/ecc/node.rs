@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_kit::records::{Client, Memory, Pace, RecordProtocol};
+use faultline_kit::records::{Client, ClientSettings, Memory, RecordProtocol};
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol};
 
 use super::config::Config;
@@ -36,7 +36,7 @@ impl From<Memory> for Durable {
 }
 
 impl RecordProtocol for Node {
-    fn pace(config: &Config) -> Pace {
+    fn pace(config: &Config) -> ClientSettings {
         config.pace()
     }
 }

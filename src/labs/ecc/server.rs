@@ -7,7 +7,7 @@ use faultline_kit::records::{Answer, Number, Request};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::bits::Bits;
-use super::code::{Label, Reading};
+use super::code::{DecodeResult, Label};
 use super::message::{Fault, Msg, Timer};
 use super::node::{Durable, Node};
 use super::rules::Rule;
@@ -19,9 +19,9 @@ pub struct StoredRecord {
     /// The encoded record in memory. Any of these bits may be wrong.
     pub bits: Bits,
     /// Number of the record's latest write, stored separately from its bits.
-    pub write: Number,
+    pub write_number: Number,
     /// Whether a fault has changed the record since it was last written.
-    pub harmed: bool,
+    pub is_damaged: bool,
 }
 
 /// An event that affects one record, reported to the observer.
@@ -36,7 +36,7 @@ pub enum RecordEvent {
     /// An attacker overwrote the record.
     Tampered(u8),
     /// The server read the record, for a client or while scrubbing.
-    Read(u8, Reading),
+    Read(u8, DecodeResult),
 }
 
 #[derive(Clone, Debug)]
@@ -46,12 +46,12 @@ pub struct Server {
     /// The events of the server's latest step.
     pub events: Vec<RecordEvent>,
     /// The fault that will affect the next write, if any.
-    pub next_write: Option<WriteFault>,
+    pub next_write_fault: Option<WriteFault>,
     /// The record that was scrubbed last.
-    scrubbed: u8,
-    /// Number of corrected bits. `refused` counts the reads that found uncorrectable damage.
-    pub corrected: u64,
-    pub refused: u64,
+    last_scrubbed: u8,
+    /// Number of corrected bits. `uncorrectable_reads` counts the reads that found damage that the code cannot correct.
+    pub corrected_bits: u64,
+    pub uncorrectable_reads: u64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,19 +65,19 @@ impl Server {
     pub fn start(saved: Option<Rc<Vec<StoredRecord>>>, cx: &mut Cx<'_, Node>) -> Server {
         let records = saved.unwrap_or_else(|| {
             let fresh = |record| StoredRecord {
-                bits: cx.config().encode(0, Label { record, write: 0 }),
-                write: 0,
-                harmed: false,
+                bits: cx.config().encode(0, Label { record, write_number: 0 }),
+                write_number: 0,
+                is_damaged: false,
             };
             Rc::new((1..=cx.config().records).map(fresh).collect())
         });
         let server = Server {
             records,
             events: Vec::new(),
-            next_write: None,
-            scrubbed: 0,
-            corrected: 0,
-            refused: 0,
+            next_write_fault: None,
+            last_scrubbed: 0,
+            corrected_bits: 0,
+            uncorrectable_reads: 0,
         };
         server.save(cx);
         server.set_timers(cx);
@@ -87,11 +87,11 @@ impl Server {
     /// Schedules the next scrub and the next random flip. While either is turned off, its timer polls the settings
     /// every [`IDLE_POLL`].
     fn set_timers(&self, cx: &mut Cx<'_, Node>) {
-        self.set_scrub(cx);
+        self.schedule_scrub(cx);
         self.schedule_flip(cx);
     }
 
-    fn set_scrub(&self, cx: &mut Cx<'_, Node>) {
+    fn schedule_scrub(&self, cx: &mut Cx<'_, Node>) {
         let every = cx.config().scrub;
         cx.set_timer(Timer::Scrub, exactly(if every > Span::ZERO { every } else { IDLE_POLL }));
     }
@@ -104,7 +104,7 @@ impl Server {
     }
 
     pub fn has_active_fault(&self) -> bool {
-        self.next_write.is_some() || self.records.iter().any(|stored| stored.harmed)
+        self.next_write_fault.is_some() || self.records.iter().any(|stored| stored.is_damaged)
     }
 
     fn record_mut(&mut self, record: u8) -> &mut StoredRecord {
@@ -123,7 +123,7 @@ impl Server {
                 None => Answer::Lost { record, number },
             },
             Request::Write { record, number, value } => {
-                let newest = self.record_mut(record).write;
+                let newest = self.record_mut(record).write_number;
                 match number > newest {
                     true => self.write(record, number, value, cx),
                     false => cx.fire(Rule::WrittenAlready, || {
@@ -137,22 +137,22 @@ impl Server {
     }
 
     fn write(&mut self, record: u8, number: Number, value: u64, cx: &mut Cx<'_, Node>) {
-        let bits = cx.config().encode(value, Label { record, write: number });
+        let bits = cx.config().encode(value, Label { record, write_number: number });
         cx.fire(Rule::StoreRecord, || format!("record {record} is now {value}, stored as {bits}"));
         self.events.push(RecordEvent::Wrote(record, value));
-        let target = match self.next_write.take() {
+        let target = match self.next_write_fault.take() {
             None => Some(record),
             Some(WriteFault::Lost) => None,
             Some(WriteFault::Misplaced) => Some(record % cx.config().records + 1),
         };
-        self.record_mut(record).write = number;
+        self.record_mut(record).write_number = number;
         if let Some(target) = target {
             let stored = self.record_mut(target);
-            (stored.bits, stored.harmed) = (bits, target != record);
+            (stored.bits, stored.is_damaged) = (bits, target != record);
         }
         if target != Some(record) {
             cx.activate_fault(if target.is_none() { "lose-write" } else { "misplace-write" });
-            self.record_mut(record).harmed = true;
+            self.record_mut(record).is_damaged = true;
             self.events.push(RecordEvent::Replaced(record));
             self.events.extend(target.map(RecordEvent::Replaced));
         }
@@ -163,22 +163,22 @@ impl Server {
     }
 
     /// Reads a record, and writes any correction back to memory.
-    fn read(&mut self, record: u8, cx: &mut Cx<'_, Node>) -> Reading {
-        let write = self.record_mut(record).write;
+    fn read(&mut self, record: u8, cx: &mut Cx<'_, Node>) -> DecodeResult {
+        let write = self.record_mut(record).write_number;
         let mut bits = self.record_mut(record).bits.clone();
-        let reading = cx.config().decode(&mut bits, Label { record, write });
-        if self.record_mut(record).harmed {
+        let reading = cx.config().decode(&mut bits, Label { record, write_number: write });
+        if self.record_mut(record).is_damaged {
             cx.activate_fault(format!("flip {record}"));
             cx.activate_fault(format!("tamper {record}"));
         }
         match reading {
-            Reading::Clean(value) => {
+            DecodeResult::Clean(value) => {
                 cx.fire(Rule::ReadClean, || {
                     format!("all checks of record {record} match, and its value is {value}")
                 });
             }
-            Reading::Corrected(value, position) => {
-                self.corrected += 1;
+            DecodeResult::Corrected(value, position) => {
+                self.corrected_bits += 1;
                 cx.detect_fault(None, format!("the code finds a wrong bit in record {record}"));
                 cx.fire(Rule::CorrectBit, || {
                     format!(
@@ -188,12 +188,12 @@ impl Server {
                 });
                 if !cx.config().has(Flaw::NoWriteBack) {
                     let stored = self.record_mut(record);
-                    (stored.bits, stored.harmed) = (bits, false);
+                    (stored.bits, stored.is_damaged) = (bits, false);
                     self.save(cx);
                 }
             }
-            Reading::Damaged => {
-                self.refused += 1;
+            DecodeResult::Damaged => {
+                self.uncorrectable_reads += 1;
                 cx.suspect(cx.me());
                 cx.fire(Rule::ReportDamage, || {
                     format!("the checks of record {record} fail but locate no single bit")
@@ -207,10 +207,10 @@ impl Server {
     /// Scrubs the next record in turn, if scrubbing is on.
     pub fn scrub_next(&mut self, cx: &mut Cx<'_, Node>) {
         self.events.clear();
-        self.set_scrub(cx);
+        self.schedule_scrub(cx);
         if cx.config().scrub > Span::ZERO {
-            self.scrubbed = self.scrubbed % cx.config().records + 1;
-            self.scrub(self.scrubbed, cx);
+            self.last_scrubbed = self.last_scrubbed % cx.config().records + 1;
+            self.scrub(self.last_scrubbed, cx);
         }
     }
 
@@ -218,8 +218,8 @@ impl Server {
     fn scrub(&mut self, record: u8, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::Scrub, || format!("record {record} is next"));
         if cx.config().has(Flaw::ScrubTrustsData) {
-            let label = Label { record, write: self.record_mut(record).write };
-            let value = cx.config().value(&self.record_mut(record).bits);
+            let label = Label { record, write_number: self.record_mut(record).write_number };
+            let value = cx.config().unchecked_value(&self.record_mut(record).bits);
             self.record_mut(record).bits = cx.config().encode(value, label);
             return self.save(cx);
         }
@@ -246,7 +246,7 @@ impl Server {
     fn flip(&mut self, record: u8, bit: usize, cx: &mut Cx<'_, Node>) {
         let stored = self.record_mut(record);
         stored.bits.flip(bit);
-        stored.harmed = true;
+        stored.is_damaged = true;
         self.events.push(RecordEvent::Flipped(record, bit));
         cx.fire(Rule::BitFlips, || format!("bit {bit} of record {record} has flipped"));
         self.save(cx);
@@ -270,10 +270,10 @@ impl Server {
                 }
             }
             Fault::Tamper(record, value) => {
-                let write = self.record_mut(record).write;
-                let bits = cx.config().forge(value, Label { record, write });
+                let write = self.record_mut(record).write_number;
+                let bits = cx.config().forge(value, Label { record, write_number: write });
                 let stored = self.record_mut(record);
-                (stored.bits, stored.harmed) = (bits, true);
+                (stored.bits, stored.is_damaged) = (bits, true);
                 self.events.push(RecordEvent::Tampered(record));
                 cx.fire(Rule::SomebodyTampers, || {
                     format!("record {record} was set to {value}, with new checks")
@@ -282,7 +282,8 @@ impl Server {
             }
             Fault::LoseWrite | Fault::MisplaceWrite => {
                 let lost = fault == Fault::LoseWrite;
-                self.next_write = Some(if lost { WriteFault::Lost } else { WriteFault::Misplaced });
+                self.next_write_fault =
+                    Some(if lost { WriteFault::Lost } else { WriteFault::Misplaced });
                 cx.fire(Rule::WriteWillFail, || {
                     format!(
                         "the next write will {}",

@@ -14,7 +14,7 @@ use faultline_sim::{
 use faultline_sim::world::StepKind;
 
 use super::bits::Bits;
-use super::code::{Label, Reading};
+use super::code::{DecodeResult, Label};
 use super::node::{Durable, Node, SERVER};
 use super::server::{RecordEvent, Server};
 use super::stage;
@@ -52,26 +52,26 @@ const CLIENT: NodeId = NodeId::client(1);
 /// Observer that tracks the damage to each record and checks the code's guarantees.
 #[derive(Clone)]
 pub struct EccSpec {
-    pub records: Vec<Record>,
+    pub records: Vec<TrackedRecord>,
     truth: Truth,
     /// Index of the record that was most recently damaged, which the stage shows.
-    pub focus: usize,
+    pub focused_index: usize,
 }
 
 /// The observer's knowledge of one record.
 #[derive(Clone, Debug)]
-pub struct Record {
+pub struct TrackedRecord {
     /// The value of its latest confirmed write.
     pub value: u64,
-    write: Number,
+    write_number: Number,
     /// The correct encoding of that value.
     pub bits: Bits,
     /// Number of bits in memory that differ from the correct encoding.
-    pub wrong: usize,
+    pub wrong_bits: usize,
     /// The bits in memory after the server's latest step.
-    now: Bits,
+    current_bits: Bits,
     /// The first read of the record since it was damaged. Cleared by a new write or new damage.
-    pub found: Option<Found>,
+    pub damaged_read: Option<DamagedRead>,
     /// The bits that were flipped since it was written or corrected.
     flipped: BTreeSet<usize>,
     /// Whether the whole record was replaced, by a lost or misplaced write, a miscorrection or an attacker.
@@ -81,29 +81,29 @@ pub struct Record {
 
 /// A read of a damaged record.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Found {
+pub struct DamagedRead {
     /// The bits in memory at the time of the read.
     pub bits: Bits,
-    pub reading: Reading,
+    pub reading: DecodeResult,
 }
 
 impl Spec<Node> for EccSpec {
     fn new(world: &World<Node>) -> EccSpec {
         let config = world.config();
-        let bits = |record| config.encode(0, Label { record, write: 0 });
-        let record = |record| Record {
+        let bits = |record| config.encode(0, Label { record, write_number: 0 });
+        let record = |record| TrackedRecord {
             value: 0,
-            write: 0,
+            write_number: 0,
             bits: bits(record),
-            wrong: 0,
-            now: bits(record),
-            found: None,
+            wrong_bits: 0,
+            current_bits: bits(record),
+            damaged_read: None,
             flipped: BTreeSet::new(),
             replaced: false,
             tampered: false,
         };
         let records = (1..=config.records).map(record).collect();
-        EccSpec { records, truth: Truth::new(config.records.into()), focus: 0 }
+        EccSpec { records, truth: Truth::new(config.records.into()), focused_index: 0 }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
@@ -121,9 +121,10 @@ impl Spec<Node> for EccSpec {
     /// Flipped bits are latent until they are read. A lost or misplaced write has already executed, so it is an error
     /// at once.
     fn error(&self, _world: &World<Node>) -> Option<Cow<'static, str>> {
-        let is_touched = |it: &Record| it.found.is_some() || it.replaced && !it.tampered;
-        let index = self.records.iter().position(|it| it.wrong > 0 && is_touched(it))?;
-        Some(match self.records[index].wrong {
+        let is_touched =
+            |it: &TrackedRecord| it.damaged_read.is_some() || it.replaced && !it.tampered;
+        let index = self.records.iter().position(|it| it.wrong_bits > 0 && is_touched(it))?;
+        Some(match self.records[index].wrong_bits {
             1 => format!("record {} has a wrong bit", index + 1).into(),
             wrong => format!("record {} has {wrong} wrong bits", index + 1).into(),
         })
@@ -150,14 +151,14 @@ impl Spec<Node> for EccSpec {
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         Some(match Goal::named(goal)? {
-            Goal::AllRight => self.all_intact(world),
-            Goal::Unharmed => self.records.iter().all(|record| record.wrong == 0),
-            Goal::NobodyMisled => self.truth.misled() == 0,
+            Goal::AllRight => self.all_readable(world),
+            Goal::Unharmed => self.records.iter().all(|record| record.wrong_bits == 0),
+            Goal::NobodyMisled => self.truth.wrong_answers() == 0,
         })
     }
 
     fn find(&self, selector: &str, _world: &World<Node>) -> Option<NodeId> {
-        let harmed = self.records.iter().any(|record| record.wrong > 0);
+        let harmed = self.records.iter().any(|record| record.wrong_bits > 0);
         (selector == "harmed" && harmed).then_some(SERVER)
     }
 
@@ -165,7 +166,7 @@ impl Spec<Node> for EccSpec {
         if node != CLIENT {
             return Vec::new();
         }
-        let Some((record, value)) = client(world).and_then(Client::got) else {
+        let Some((record, value)) = client(world).and_then(Client::last_read_result) else {
             return Vec::new();
         };
         let truth = self.records[usize::from(record) - 1].value;
@@ -181,13 +182,13 @@ impl Spec<Node> for EccSpec {
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        let (corrected, refused) =
-            server(world).map_or((0, 0), |server| (server.corrected, server.refused));
+        let (corrected, refused) = server(world)
+            .map_or((0, 0), |server| (server.corrected_bits, server.uncorrectable_reads));
         let metric = |name, value| Metric { name, unit: "", value };
         vec![
             metric("bits corrected", corrected),
             metric("found damaged, beyond correction", refused),
-            metric("wrong values handed out", self.truth.misled()),
+            metric("wrong values handed out", self.truth.wrong_answers()),
         ]
     }
 
@@ -208,7 +209,7 @@ impl Spec<Node> for EccSpec {
                     record.bits.to_string().into(),
                     stored.bits.to_string().into(),
                     record.value.into(),
-                    world.config().value(&stored.bits).into(),
+                    world.config().unchecked_value(&stored.bits).into(),
                 ]
             },
         );
@@ -234,11 +235,11 @@ impl EccSpec {
         for event in &server.events {
             match *event {
                 RecordEvent::Wrote(record, value) => {
-                    let write = server.records[usize::from(record) - 1].write;
-                    let bits = world.config().encode(value, Label { record, write });
+                    let write = server.records[usize::from(record) - 1].write_number;
+                    let bits = world.config().encode(value, Label { record, write_number: write });
                     let known = &mut self.records[usize::from(record) - 1];
-                    (known.value, known.write, known.bits) = (value, write, bits);
-                    (known.replaced, known.tampered, known.found) = (false, false, None);
+                    (known.value, known.write_number, known.bits) = (value, write, bits);
+                    (known.replaced, known.tampered, known.damaged_read) = (false, false, None);
                     known.flipped.clear();
                     self.truth.wrote(record, value);
                 }
@@ -257,7 +258,7 @@ impl EccSpec {
                 RecordEvent::Read(record, reading) => {
                     self.records[usize::from(record) - 1].record_damaged_read(reading);
                     result = result.and(self.check_read(world, server, record, reading));
-                    if let Reading::Corrected(value, _) = reading {
+                    if let DecodeResult::Corrected(value, _) = reading {
                         let known = &mut self.records[usize::from(record) - 1];
                         known.flipped.clear();
                         // A miscorrection leaves a different value in memory, with valid checks.
@@ -270,19 +271,19 @@ impl EccSpec {
             }
         }
         for (known, stored) in self.records.iter_mut().zip(&server.records[..]) {
-            known.wrong = known.bits.differences(&stored.bits).len();
-            if known.now != stored.bits {
-                known.now = stored.bits.clone();
+            known.wrong_bits = known.bits.differences(&stored.bits).len();
+            if known.current_bits != stored.bits {
+                known.current_bits = stored.bits.clone();
             }
         }
         result
     }
 
     /// Notes new damage to a record: focuses on it and clears its last read.
-    fn record_damage(&mut self, record: u8) -> &mut Record {
-        self.focus = usize::from(record) - 1;
-        let known = &mut self.records[self.focus];
-        known.found = None;
+    fn record_damage(&mut self, record: u8) -> &mut TrackedRecord {
+        self.focused_index = usize::from(record) - 1;
+        let known = &mut self.records[self.focused_index];
+        known.damaged_read = None;
         known
     }
 
@@ -292,48 +293,49 @@ impl EccSpec {
         world: &World<Node>,
         server: &Server,
         record: u8,
-        reading: Reading,
+        reading: DecodeResult,
     ) -> Result<(), Broken> {
         let (index, config) = (usize::from(record) - 1, world.config());
         let known = &self.records[index];
-        if server.records[index].write != known.write {
+        if server.records[index].write_number != known.write_number {
             // The server's memory was wiped, including its write numbers.
             return Ok(());
         }
         let right = reading.value() == Some(known.value);
-        let detected = reading == Reading::Damaged;
+        let detected = reading == DecodeResult::Damaged;
         let open = known.tampered && !config.is_keyed();
-        let corrects = config.corrects() && !known.replaced;
+        let corrects = config.can_correct() && !known.replaced;
         let invariant = match known.flipped.len() {
             0 | 1 if corrects && !right => "one-flip-corrected",
             2 if corrects && !detected => "two-flips-noticed",
             _ if config.is_digest() && !open && !right && !detected => "digest-notices",
             _ => return Ok(()),
         };
-        let (wrong, value) = (known.wrong, known.value);
+        let (wrong, value) = (known.wrong_bits, known.value);
         let why = format!(
             "record {record} is {value} and has {wrong} wrong bits, but the server reads it as {reading}"
         );
         Err(Broken { invariant, why })
     }
 
-    fn all_intact(&self, world: &World<Node>) -> bool {
+    fn all_readable(&self, world: &World<Node>) -> bool {
         let Some(server) = server(world) else { return false };
         self.records.iter().zip(&server.records[..]).zip(1..).all(|((known, stored), record)| {
-            let label = Label { record, write: stored.write };
+            let label = Label { record, write_number: stored.write_number };
             let reading = world.config().decode(&mut stored.bits.clone(), label);
             reading.value() == Some(known.value)
         })
     }
 }
 
-impl Record {
+impl TrackedRecord {
     /// Records a read of a damaged record. Only the first one counts, because a correction makes later reads look
     /// clean.
-    fn record_damaged_read(&mut self, reading: Reading) {
-        let is_intact = self.now == self.bits && reading == Reading::Clean(self.value);
-        if !is_intact && self.found.is_none() {
-            self.found = Some(Found { bits: self.now.clone(), reading });
+    fn record_damaged_read(&mut self, reading: DecodeResult) {
+        let is_intact =
+            self.current_bits == self.bits && reading == DecodeResult::Clean(self.value);
+        if !is_intact && self.damaged_read.is_none() {
+            self.damaged_read = Some(DamagedRead { bits: self.current_bits.clone(), reading });
         }
     }
 }

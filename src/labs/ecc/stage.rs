@@ -10,12 +10,12 @@ use faultline_sim::stage::{
 use faultline_sim::{Condition, Input, NodeId, World};
 
 use super::bits::Bits;
-use super::code::{Label, Reading};
+use super::code::{DecodeResult, Label};
 use super::config::Config;
 use super::hamming;
 use super::node::{Node, SERVER};
 use super::server::StoredRecord;
-use super::spec::{EccSpec, Found, Record};
+use super::spec::{DamagedRead, EccSpec, TrackedRecord};
 
 const CLIENT: NodeId = NodeId::client(1);
 
@@ -24,20 +24,20 @@ const DRAWN_BITS_MAX: usize = 22;
 /// Maximum number of digits that fit in a tile or a cell.
 const DIGITS_MAX: usize = 5;
 
-const BITS: Key = Key("bits", 0);
-const VERDICT: Key = Key("verdict", 0);
+const BITS_KEY: Key = Key("bits", 0);
+const VERDICT_KEY: Key = Key("verdict", 0);
 
 pub fn stage(spec: &EccSpec, world: &World<Node>, records: &[StoredRecord]) -> Stage {
     let config = world.config();
-    let number = spec.focus + 1;
-    let record = &spec.records[spec.focus];
-    let StoredRecord { bits: now, write, .. } = &records[spec.focus];
-    let shown = RecordView { number, record, config, now, write: *write };
+    let number = spec.focused_index + 1;
+    let record = &spec.records[spec.focused_index];
+    let StoredRecord { bits: now, write_number: write, .. } = &records[spec.focused_index];
+    let shown = RecordView { number, record, config, current_bits: now, write_number: *write };
     let title = Part::heading(format!("Record {number} in memory: {}", config.describe_code()));
     let grid = shown.grid();
     let odd = grid.rows.iter().enumerate().filter(|(_, row)| row.lit);
     let wire = |(index, _)| {
-        Wire::new(Grid::row_key(BITS, index), VERDICT, Stroke::Line, Tone::Seen)
+        Wire::new(Grid::row_key(BITS_KEY, index), VERDICT_KEY, Stroke::Line, Tone::Seen)
             .part()
             .only(When::Wide)
     };
@@ -46,8 +46,11 @@ pub fn stage(spec: &EccSpec, world: &World<Node>, records: &[StoredRecord]) -> S
         "Squares are data, circles are check bits, red is wrong. Press a bit to flip it.",
         Tone::Quiet,
     );
-    let bits =
-        Part::stacked(vec![title, Part::new(BITS, PartKind::Grid(grid)), legend.only(When::Wide)]);
+    let bits = Part::stacked(vec![
+        title,
+        Part::new(BITS_KEY, PartKind::Grid(grid)),
+        legend.only(When::Wide),
+    ]);
     let beside = [shown.values(), shown.verdict()]
         .into_iter()
         .chain(all_record_values(spec, config, records).map(|it| it.only(When::Wide)));
@@ -67,19 +70,19 @@ pub fn stage(spec: &EccSpec, world: &World<Node>, records: &[StoredRecord]) -> S
 /// The record that the stage shows.
 struct RecordView<'a> {
     number: usize,
-    record: &'a Record,
+    record: &'a TrackedRecord,
     config: &'a Config,
     /// The record's current bits in memory.
-    now: &'a Bits,
+    current_bits: &'a Bits,
     /// Number of its latest write, which the server stores separately.
-    write: Number,
+    write_number: Number,
 }
 
 impl RecordView<'_> {
     /// Returns the range of bits in each column. A long checksum is shown as one byte per column.
     fn columns(&self) -> Vec<Range<usize>> {
-        let (length, data) = (self.now.len(), self.config.width.0);
-        if self.config.corrects() || length <= data + 1 {
+        let (length, data) = (self.current_bits.len(), self.config.width.0);
+        if self.config.can_correct() || length <= data + 1 {
             return (0..length).map(|position| position..position + 1).collect();
         }
         let bits = (0..data).map(|position| position..position + 1);
@@ -87,23 +90,24 @@ impl RecordView<'_> {
     }
 
     /// Returns the bits that the read of the damaged record found, or the current bits if there was no such read.
-    fn read(&self) -> &Bits {
-        self.record.found.as_ref().map_or(self.now, |found| &found.bits)
+    fn bits_as_read(&self) -> &Bits {
+        self.record.damaged_read.as_ref().map_or(self.current_bits, |found| &found.bits)
     }
 
     /// Returns a row of bits. Those that differ from what was written are red.
-    fn row(&self, name: &'static str, bits: &Bits) -> GridRow {
+    fn bit_row(&self, name: &'static str, bits: &Bits) -> GridRow {
         let cell = |(index, columns): (usize, Range<usize>)| {
-            let value = bits.number(columns.start, columns.end);
-            let tone = if value == self.record.bits.number(columns.start, columns.end) {
+            let value = bits.to_number(columns.start, columns.end);
+            let tone = if value == self.record.bits.to_number(columns.start, columns.end) {
                 Tone::Plain
             } else {
                 Tone::Bad
             };
             let text = if columns.len() > 1 { format!("{value:02x}") } else { value.to_string() };
-            let touch = (bits == self.now).then(|| ClickAction::Do(self.flip(columns.start)));
+            let touch = (bits == self.current_bits)
+                .then(|| ClickAction::Do(self.flip_input(columns.start)));
             Cell {
-                computed: self.config.is_check(columns.start),
+                computed: self.config.is_check_bit(columns.start),
                 touch,
                 ..Cell::new(Key(name, index as u64), text, tone)
             }
@@ -119,11 +123,11 @@ impl RecordView<'_> {
         }
     }
 
-    /// Returns the bits that a check covers. Check 0 covers all.
-    fn check(&self, check: usize) -> GridRow {
-        let bits = self.read();
+    /// Returns the grid row of the bits that a parity check covers. Check 0, the overall parity, covers all bits.
+    fn check_row(&self, check: usize) -> GridRow {
+        let bits = self.bits_as_read();
         let covers = |position: &usize| check == 0 || position & check != 0;
-        let bit = |position: usize| bits.number(position, position + 1);
+        let bit = |position: usize| bits.to_number(position, position + 1);
         let is_odd = (0..bits.len()).filter(covers).map(bit).sum::<u64>() % 2 == 1;
         let cell = |position: usize| {
             let (value, tone) = match (covers(&position), bit(position)) {
@@ -134,7 +138,7 @@ impl RecordView<'_> {
             Cell::new(Key("check", (check << 8 | position) as u64), value, tone)
         };
         // Only a read runs the checks, so until then an odd check has detected nothing.
-        let (note, sign) = match (is_odd, &self.record.found) {
+        let (note, sign) = match (is_odd, &self.record.damaged_read) {
             (true, Some(_)) => ("odd", Sign::Seen),
             (true, None) => ("odd", Sign::Alert),
             (false, _) => ("even", Sign::Right),
@@ -151,8 +155,8 @@ impl RecordView<'_> {
 
     /// Returns the bits, their checks, and the bits after a correction. The bit that the checks point at is outlined.
     fn grid(&self) -> Grid {
-        let (read, corrects) = (self.read(), self.config.corrects());
-        let suspect = (corrects && read.is_odd()).then(|| hamming::syndrome(read));
+        let (read, corrects) = (self.bits_as_read(), self.config.can_correct());
+        let suspect = (corrects && read.has_odd_parity()).then(|| hamming::syndrome(read));
         let column = |(index, bits): (usize, Range<usize>)| Column {
             key: Key("place", index as u64),
             head: bits.start.to_string(),
@@ -161,29 +165,33 @@ impl RecordView<'_> {
             framed: false,
             touch: None,
         };
-        let mut rows = vec![self.row(if read == self.now { "Stored" } else { "Read" }, read)];
+        let mut rows =
+            vec![self.bit_row(if read == self.current_bits { "Stored" } else { "Read" }, read)];
         if corrects && read.len() <= DRAWN_BITS_MAX {
             rows.extend(
                 (1..read.len())
-                    .filter(|position| hamming::is_check(*position))
+                    .filter(|position| hamming::is_check_bit(*position))
                     .chain([0])
-                    .map(|check| self.check(check)),
+                    .map(|check| self.check_row(check)),
             );
         } else if read.len() <= DRAWN_BITS_MAX {
-            rows.insert(0, self.row("Written", &self.record.bits));
+            rows.insert(0, self.bit_row("Written", &self.record.bits));
             rows[0].cells.iter_mut().for_each(|cell| cell.touch = None);
         }
-        rows.extend((read != self.now).then(|| self.row("Repaired", self.now)));
+        rows.extend(
+            (read != self.current_bits).then(|| self.bit_row("Repaired", self.current_bits)),
+        );
         Grid { columns: self.columns().into_iter().enumerate().map(column).collect(), rows }
     }
 
-    fn flip(&self, bit: usize) -> Input {
+    fn flip_input(&self, bit: usize) -> Input {
         Input::Fault(SERVER, format!("flip {} {bit}", self.number))
     }
 
-    /// Returns the value that was written, the damaged value until it is read, and what the reader gets.
+    /// Returns tiles for the value written, the damaged value in memory (until it is read), and the value that the
+    /// reader gets.
     fn values(&self) -> Part {
-        let Record { value, found, .. } = self.record;
+        let TrackedRecord { value, damaged_read: found, .. } = self.record;
         let (got, tone, note) = match found.as_ref().map(|found| found.reading.value()) {
             None => ("?".into(), Tone::Pending, "not read yet"),
             Some(None) => ("error".into(), Tone::Seen, "read refused"),
@@ -196,7 +204,7 @@ impl RecordView<'_> {
                 false => Figure::label(elide_digits(&name), tone).note(note, tone),
             })
         };
-        let stored = self.config.value(self.now);
+        let stored = self.config.unchecked_value(self.current_bits);
         let is_corrupt = found.is_none() && stored != *value;
         let corrupt =
             is_corrupt.then(|| tile(stored.to_string(), Tone::Bad, "now stored").only(When::Wide));
@@ -205,11 +213,11 @@ impl RecordView<'_> {
         Part::beside([written].into_iter().chain(corrupt).chain([read]).collect())
     }
 
-    /// Returns what the code concludes from the bits.
+    /// Returns a card with the code's verdict on the bits: no error, a located error, or uncorrectable damage.
     fn verdict(&self) -> Part {
-        let bits = self.read();
-        let (title, note, tone) = match self.config.corrects() {
-            true if self.record.wrong > 0 && self.record.found.is_none() => {
+        let bits = self.bits_as_read();
+        let (title, note, tone) = match self.config.can_correct() {
+            true if self.record.wrong_bits > 0 && self.record.damaged_read.is_none() => {
                 let (finding, ..) = self.hamming_verdict(bits);
                 (
                     "Not read yet".into(),
@@ -221,17 +229,17 @@ impl RecordView<'_> {
             false => {
                 let note = self.config.describe_checksum(
                     bits,
-                    Label { record: self.number as u8, write: self.write },
+                    Label { record: self.number as u8, write_number: self.write_number },
                 );
-                match self.record.found.as_ref().map(|found| found.reading) {
-                    Some(Reading::Damaged) => ("Mismatch".into(), note, Tone::Seen),
+                match self.record.damaged_read.as_ref().map(|found| found.reading) {
+                    Some(DecodeResult::Damaged) => ("Mismatch".into(), note, Tone::Seen),
                     Some(_) => ("Checksum matches".into(), note, Tone::Plain),
                     None => ("Checksum".into(), note, Tone::Plain),
                 }
             }
         };
         let text = Figure::label(title, tone).note(note, Tone::Plain).scale(Scale::Large);
-        Unit::default().tone(tone).inside(vec![text.into()]).part(VERDICT)
+        Unit::default().tone(tone).inside(vec![text.into()]).part(VERDICT_KEY)
     }
 
     fn hamming_verdict(&self, bits: &Bits) -> (String, String, Tone) {
@@ -246,7 +254,7 @@ impl RecordView<'_> {
         } else {
             format!("check {syndrome}")
         };
-        match (bits.is_odd(), syndrome) {
+        match (bits.has_odd_parity(), syndrome) {
             (false, 0) => ("All even".into(), "No error detected".into(), Tone::Plain),
             (false, _) => (
                 "Two flips".into(),
@@ -268,7 +276,7 @@ impl RecordView<'_> {
     }
 
     fn suggested_actions(&self) -> Vec<SuggestedAction> {
-        let Record { value, wrong, found, .. } = self.record;
+        let TrackedRecord { value, wrong_bits: wrong, damaged_read: found, .. } = self.record;
         let number = self.number;
         let read = Input::Command(CLIENT, format!("read {number}"));
         let misled = found.as_ref().is_some_and(|it| it.reading.value() != Some(*value));
@@ -277,9 +285,13 @@ impl RecordView<'_> {
             return vec![SuggestedAction::new(format!("Rewrite record {number}"), vec![rewrite])];
         }
         let flips = |positions: &[usize]| {
-            positions.iter().map(|position| self.flip(*position)).chain([read.clone()]).collect()
+            positions
+                .iter()
+                .map(|position| self.flip_input(*position))
+                .chain([read.clone()])
+                .collect()
         };
-        if self.config.corrects() {
+        if self.config.can_correct() {
             return vec![
                 SuggestedAction::new("Flip three bits at once", flips(&[1, 3, 5])),
                 SuggestedAction::new("Flip two bits at once", flips(&[3, 5])),
@@ -300,27 +312,27 @@ impl RecordView<'_> {
     /// Returns the headline for damage that no read has found yet, if there is any.
     fn unread_headline(&self) -> Option<Headline> {
         let number = self.number;
-        let what = match self.record.wrong {
+        let damage = match self.record.wrong_bits {
             0 => return None,
             _ if self.record.tampered => format!("An attacker has changed record {number}"),
             _ if self.record.replaced => return None,
             1 => format!("A bit of record {number} has flipped"),
             wrong => format!("{wrong} bits of record {number} have flipped"),
         };
-        let text = format!("{what}, but nobody has read it yet");
+        let text = format!("{damage}, but nobody has read it yet");
         Some(Headline::new(Priority::Notable, text, "The fault is dormant until the next read."))
     }
 
     /// Returns the headline that describes the damage to the record and how the code handled it.
     fn headline(&self) -> Option<Headline> {
-        let Record { value, found, replaced, tampered, .. } = self.record;
-        let Some(Found { bits, reading }) = found else { return self.unread_headline() };
+        let TrackedRecord { value, damaged_read: found, replaced, tampered, .. } = self.record;
+        let Some(DamagedRead { bits, reading }) = found else { return self.unread_headline() };
         let flips = bits.differences(&self.record.bits).len();
         let number = self.number;
-        let what = match flips {
+        let damage = match flips {
             _ if *tampered => format!("An attacker has changed record {number}"),
             // A miscorrection also sets `replaced`, but is described by its number of flips.
-            _ if *replaced && !matches!(reading, Reading::Corrected(..)) => {
+            _ if *replaced && !matches!(reading, DecodeResult::Corrected(..)) => {
                 format!("Record {number} does not contain its last write")
             }
             0 | 1 => "One bit was flipped".into(),
@@ -329,22 +341,24 @@ impl RecordView<'_> {
             _ => format!("{flips} bits were flipped"),
         };
         let (priority, text) = match *reading {
-            Reading::Damaged if self.config.corrects() => (
+            DecodeResult::Damaged if self.config.can_correct() => (
                 Priority::Point,
-                format!("{what}. The code detects the error but cannot correct it"),
+                format!("{damage}. The code detects the error but cannot correct it"),
             ),
-            Reading::Damaged => (Priority::Point, format!("{what}. The checksum does not match")),
-            Reading::Clean(returned) if returned == *value => return None,
-            Reading::Clean(returned) => (
-                Priority::Point,
-                format!("{what}, but the checks match: {value} became {returned}"),
-            ),
-            Reading::Corrected(returned, _) if returned == *value => {
-                (Priority::Point, format!("{what}, and the code has corrected it"))
+            DecodeResult::Damaged => {
+                (Priority::Point, format!("{damage}. The checksum does not match"))
             }
-            Reading::Corrected(returned, _) => {
+            DecodeResult::Clean(returned) if returned == *value => return None,
+            DecodeResult::Clean(returned) => (
+                Priority::Point,
+                format!("{damage}, but the checks match: {value} became {returned}"),
+            ),
+            DecodeResult::Corrected(returned, _) if returned == *value => {
+                (Priority::Point, format!("{damage}, and the code has corrected it"))
+            }
+            DecodeResult::Corrected(returned, _) => {
                 let text = format!(
-                    "{what}. The code \"corrected\" another one, and {value} became {returned}"
+                    "{damage}. The code \"corrected\" another one, and {value} became {returned}"
                 );
                 (Priority::Point, text)
             }
@@ -363,14 +377,14 @@ fn elide_digits(number: &str) -> String {
 
 /// Returns the values of all records, or `None` if there is only one.
 fn all_record_values(spec: &EccSpec, config: &Config, records: &[StoredRecord]) -> Option<Part> {
-    let cell = |(position, (known, stored)): (usize, (&Record, &StoredRecord))| {
-        let value = config.value(&stored.bits);
-        let harmed = known.wrong > 0;
+    let cell = |(position, (known, stored)): (usize, (&TrackedRecord, &StoredRecord))| {
+        let value = config.unchecked_value(&stored.bits);
+        let harmed = known.wrong_bits > 0;
         Cell {
             key: Key("record", position as u64),
             value: elide_digits(&value.to_string()),
             computed: false,
-            tone: if position == spec.focus { Tone::Special } else { Tone::Plain },
+            tone: if position == spec.focused_index { Tone::Special } else { Tone::Plain },
             sign: harmed.then_some(Sign::Fault),
             touch: None,
         }

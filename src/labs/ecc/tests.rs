@@ -43,7 +43,7 @@ fn read_after(params: &[(&str, &str)], faults: &[&str]) -> Option<u64> {
     run_for(&mut run, 100);
     assert_eq!(run.violations(), []);
     let Some(Node::Client(client)) = run.world().node(CLIENT) else { panic!("c1 is a client") };
-    client.got().expect("it was answered").1
+    client.last_read_result().expect("it was answered").1
 }
 
 #[test]
@@ -62,7 +62,7 @@ fn an_attacker_defeats_every_code_except_the_hmac() {
 }
 
 #[test]
-fn a_flipped_bit_of_the_checksum_alone_is_damage_too() {
+fn a_flipped_checksum_bit_is_reported_as_damage() {
     assert_eq!(read_after(&[("code", "crc32")], &["flip 1 20"]), None);
 }
 

@@ -7,7 +7,7 @@ variants! {
     corrected: "Corrects errors in memory, too. Checksums cover the record's number and the number \
                 of its last write.",
     as_printed: "The course's Python: data stored with their MD5 digest.",
-    witnesses: PRINTED,
+    witnesses: PRINTED_WITNESSES,
     mutations: {
         IgnoresParity {
             what: "Ignores the overall parity bit.",
@@ -39,7 +39,7 @@ variants! {
     }
 }
 
-const PRINTED: &[Witness] = &[
+const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "CK-1",
         shows: "A write is lost. The old data still match their old digest, so the check passes.",

@@ -20,14 +20,14 @@ fn server_view(server: &Server) -> NodeView {
         look: Look::Store,
         badge: "corrected",
         fields: vec![
-            Field::notable("corrected", server.corrected),
-            Field::notable("refused", server.refused),
+            Field::notable("corrected", server.corrected_bits),
+            Field::notable("refused", server.uncorrectable_reads),
         ],
     }
 }
 
 fn client_view(client: &Client) -> NodeView {
-    let (record, value) = match client.got() {
+    let (record, value) = match client.last_read_result() {
         None => (Value::None, Value::None),
         Some((record, value)) => {
             (Value::Number(record.into()), value.map_or(Value::Word("damaged"), Value::Number))
@@ -45,7 +45,7 @@ fn client_view(client: &Client) -> NodeView {
 pub fn panels(node: &Node) -> Vec<Panel> {
     let Node::Server(server) = node else { return Vec::new() };
     let rows = server.records.iter().zip(1_u64..).map(|(stored, record)| {
-        vec![record.into(), stored.bits.to_string().into(), stored.write.into()]
+        vec![record.into(), stored.bits.to_string().into(), stored.write_number.into()]
     });
     vec![Panel::Table {
         title: "Memory",

@@ -4,7 +4,7 @@ use faultline_kit::Param;
 use faultline_kit::params;
 use faultline_sim::{Span, Time};
 
-use super::council::{Order, Plan, REPORTS_MAX};
+use super::battle::{BattleSettings, Order, REPORT_ROUNDS_MAX};
 use super::variants::Flaw;
 
 params! {
@@ -30,9 +30,9 @@ params! {
 }
 
 impl Config {
-    pub fn plan(&self, battle: u64) -> Plan {
+    pub fn plan(&self, battle: u64) -> BattleSettings {
         let Config { generals, reports, signed, .. } = *self;
-        Plan { battle, generals, reports, signed }
+        BattleSettings { battle, generals, report_rounds: reports, signed }
     }
 
     /// Returns how long a general waits for reports after the first message of a battle. It includes one spare round,
@@ -42,18 +42,18 @@ impl Config {
     }
 
     /// Returns the time between two orders when there is no fault.
-    pub fn cycle(&self, reports: u8) -> Span {
+    pub fn battle_period(&self, reports: u8) -> Span {
         self.report_timeout(reports) + self.latency + self.pause
     }
 
     /// Returns the time without an order after which the commander is suspected.
-    pub fn overdue(&self) -> Span {
-        let longest = self.cycle(REPORTS_MAX);
+    pub fn order_timeout(&self) -> Span {
+        let longest = self.battle_period(REPORT_ROUNDS_MAX);
         longest + longest
     }
 
     /// Returns a warning if there are enough generals for one round of reports, but too few for the configured number.
-    pub fn too_many_rounds(&self) -> Option<String> {
+    pub fn rounds_warning(&self) -> Option<String> {
         let Config { generals, reports, .. } = *self;
         (!self.signed && reports > 1 && (4..=3 * reports).contains(&generals)).then(|| {
             format!(
@@ -64,7 +64,7 @@ impl Config {
     }
 
     /// Changes a live parameter, or returns an error message.
-    pub fn change(&mut self, name: &str, value: u64) -> Result<(), String> {
+    pub fn set_live(&mut self, name: &str, value: u64) -> Result<(), String> {
         match name == "generals" && value > u64::from(self.capacity) {
             true => Err(format!(
                 "this run allows at most {} generals; start it with generals={value} for more",
@@ -76,4 +76,4 @@ impl Config {
 }
 
 /// Time of the first order. It is early, so that the user does not have to wait.
-pub const FIRST_ORDER: Time = Time(500_000);
+pub const FIRST_ORDER_AT: Time = Time(500_000);

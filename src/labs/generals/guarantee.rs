@@ -7,23 +7,23 @@
 
 use faultline_sim::{Broken, NodeId, World};
 
-use super::council::{COMMANDER, Council, Order, Plan, RelayPath};
+use super::battle::{BattleSettings, BattleState, COMMANDER, Order, RelayPath};
 use super::node::General;
 
 /// Checks the invariants for the generals who have decided in this battle.
-pub fn check(world: &World<General>, plan: Plan) -> Result<(), Broken> {
-    if !plan.signed && plan.generals <= 3 * plan.reports {
+pub fn check(world: &World<General>, plan: BattleSettings) -> Result<(), Broken> {
+    if !plan.signed && plan.generals <= 3 * plan.report_rounds {
         return Ok(());
     }
-    let councils = world.living().filter_map(|(_, general)| general.council.as_ref());
-    let councils: Vec<&Council> =
-        councils.filter(|it| it.plan == plan && it.decision.is_some()).collect();
+    let councils = world.living().filter_map(|(_, general)| general.battle.as_ref());
+    let councils: Vec<&BattleState> =
+        councils.filter(|it| it.settings == plan && it.decision.is_some()).collect();
     let is_liar = |general: &NodeId| match plan.signed {
-        false => lies(&councils, *general),
+        false => lied_in_oral_battle(&councils, *general),
         true => lied_in_signed_battle(&councils, *general),
     };
-    let liars: Vec<NodeId> = plan.all().filter(is_liar).collect();
-    if liars.len() > usize::from(plan.reports) {
+    let liars: Vec<NodeId> = plan.participants().filter(is_liar).collect();
+    if liars.len() > usize::from(plan.report_rounds) {
         return Ok(());
     }
     let loyal = councils.iter().filter(|council| !liars.contains(&council.me));
@@ -47,48 +47,51 @@ pub fn check(world: &World<General>, plan: Plan) -> Result<(), Broken> {
     }
 }
 
-fn council_of<'a>(councils: &[&'a Council], general: NodeId) -> Option<&'a Council> {
+fn battle_state_of<'a>(councils: &[&'a BattleState], general: NodeId) -> Option<&'a BattleState> {
     councils.iter().copied().find(|council| council.me == general)
 }
 
 /// Returns the orders, with their paths, that this general had to relay to `other`.
 fn orders_to_relay(
-    council: &Council,
+    council: &BattleState,
     other: NodeId,
 ) -> impl Iterator<Item = (RelayPath, Order)> + '_ {
-    let paths = council.heard.iter().map(|(path, order)| (*path, *order));
-    paths.filter(move |(path, _)| council.others(*path).any(|it| it == other))
+    let paths = council.received.iter().map(|(path, order)| (*path, *order));
+    paths.filter(move |(path, _)| council.relay_targets(*path).any(|it| it == other))
 }
 
-/// Returns whether any general heard something from `general` that differs from what it knew. Silence counts as
-/// "retreat" on both sides.
-fn lies(councils: &[&Council], general: NodeId) -> bool {
-    let Some(own) = council_of(councils, general) else { return true };
+/// Returns whether `general` lied in a battle without signatures: another general received an order from it that
+/// differs from the one that `general` itself received. Silence counts as "retreat" on both sides.
+fn lied_in_oral_battle(councils: &[&BattleState], general: NodeId) -> bool {
+    let Some(own) = battle_state_of(councils, general) else { return true };
     councils.iter().filter(|council| council.me != general).any(|other| {
         let hid = orders_to_relay(own, other.me)
-            .any(|(path, order)| other.heard(path.with_speaker(general)) != order);
-        let made_up = other.heard.iter().any(|(path, order)| {
-            path.last().is_some_and(|(last, before)| last == general && own.heard(before) != *order)
+            .any(|(path, order)| other.received_order(path.with_speaker(general)) != order);
+        let made_up = other.received.iter().any(|(path, order)| {
+            path.split_last().is_some_and(|(last, before)| {
+                last == general && own.received_order(before) != *order
+            })
         });
         hid || made_up
     })
 }
 
 /// Returns whether `general` lied in a battle with signatures. Only the set of known orders matters, not their paths.
-fn lied_in_signed_battle(councils: &[&Council], general: NodeId) -> bool {
-    let Some(own) = council_of(councils, general) else { return true };
-    let ordered = own.heard(RelayPath::default());
+fn lied_in_signed_battle(councils: &[&BattleState], general: NodeId) -> bool {
+    let Some(own) = battle_state_of(councils, general) else { return true };
+    let ordered = own.received_order(RelayPath::default());
     councils.iter().filter(|council| council.me != general).any(|other| {
-        let hid = orders_to_relay(own, other.me).any(|(_, order)| !other.orders().contains(&order));
-        let made_up = other.heard.iter().any(|(path, order)| {
+        let hid = orders_to_relay(own, other.me)
+            .any(|(_, order)| !other.distinct_orders().contains(&order));
+        let made_up = other.received.iter().any(|(path, order)| {
             let mut speakers = path.speakers();
             let is_first = speakers.next() == Some(general);
             // Blame the commander if the order came directly, or through a general whose state is unavailable.
             let witness = speakers.next().unwrap_or(other.me);
-            let is_told = path.length() == 1 || council_of(councils, witness).is_none();
+            let is_told = path.length() == 1 || battle_state_of(councils, witness).is_none();
             let is_two_faced = is_first && is_told && *order != ordered;
             let is_forgetful =
-                path.speakers().any(|it| it == general) && !own.orders().contains(order);
+                path.speakers().any(|it| it == general) && !own.distinct_orders().contains(order);
             is_two_faced || is_forgetful && !is_first
         });
         hid || made_up

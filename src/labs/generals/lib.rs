@@ -70,8 +70,8 @@
 //! behaviour. Signatures are simulated: a flag in the message shows whether it was changed. Traitors do not sign for
 //! each other.
 
+mod battle;
 mod config;
-mod council;
 mod guarantee;
 mod lies;
 mod message;
@@ -199,7 +199,7 @@ static SCENARIOS: &[Scenario] = &[
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let mut config = Config::new(setup);
     config.capacity = config.generals.max(CAPACITY_MIN);
-    let warning = config.too_many_rounds();
+    let warning = config.rounds_warning();
     let link = LinkSettings::reliable(Latency::Constant(config.latency));
     let world =
         World::<General>::new(setup.seed, Roster::new(&[('n', config.capacity)]), config, link);

@@ -5,8 +5,9 @@ use std::collections::VecDeque;
 
 use faultline_sim::NodeId;
 
-use super::council::{
-    COMMANDER, Council, GENERALS_MAX, Lie, Lies, Order, Plan, Receipt, RelayPath,
+use super::battle::{
+    BattleSettings, BattleState, COMMANDER, GENERALS_MAX, Lie, Lies, Order, ReceiveResult,
+    RelayPath,
 };
 use super::variants::Flaw;
 
@@ -20,19 +21,19 @@ pub type AllLies = [Lies; GENERALS_MAX];
 #[derive(Clone, Debug, PartialEq)]
 pub struct SearchResult {
     /// Settings of the battles.
-    pub plan: Plan,
+    pub plan: BattleSettings,
     pub liars: Vec<NodeId>,
     /// Whether each battle was lost, in search order. Empty if the search exceeds [`BATTLES_MAX`].
-    pub lost: Vec<bool>,
+    pub battles_lost: Vec<bool>,
     /// Number of battles that the search needs.
     pub battles: u64,
     /// The first combination of lies that works, with the commander's order.
-    pub works: Option<(Order, AllLies)>,
+    pub first_successful_lie: Option<(Order, AllLies)>,
 }
 
 /// Returns the loyal generals who decided wrongly. The right decision is the commander's if the commander is loyal, and
 /// otherwise that of the majority.
-pub fn misled(loyal: &[(NodeId, Order)]) -> Vec<NodeId> {
+pub fn misled_generals(loyal: &[(NodeId, Order)]) -> Vec<NodeId> {
     let those =
         |order| loyal.iter().filter(move |(_, decision)| *decision == order).map(|(it, _)| *it);
     let (attack, retreat) = (those(Order::Attack), those(Order::Retreat));
@@ -45,15 +46,23 @@ pub fn misled(loyal: &[(NodeId, Order)]) -> Vec<NodeId> {
 }
 
 /// Returns each general's decision when no message is lost.
-pub fn play(plan: Plan, order: Order, lies: &AllLies, flaw: Option<Flaw>) -> Vec<(NodeId, Order)> {
+pub fn simulate_battle(
+    plan: BattleSettings,
+    order: Order,
+    lies: &AllLies,
+    flaw: Option<Flaw>,
+) -> Vec<(NodeId, Order)> {
     let index_of = |general: NodeId| usize::from(general.number()) - 1;
-    let mut councils: Vec<Council> = plan.all().map(|me| Council::new(me, plan)).collect();
-    councils[0].heard.insert(RelayPath::default(), order);
+    let mut councils: Vec<BattleState> =
+        plan.participants().map(|me| BattleState::new(me, plan)).collect();
+    councils[0].received.insert(RelayPath::default(), order);
     let mut queue = VecDeque::from([(COMMANDER, RelayPath::default())]);
     while let Some((speaker, path)) = queue.pop_front() {
-        for (to, statement) in councils[index_of(speaker)].report(path, lies[index_of(speaker)]) {
+        for (to, statement) in
+            councils[index_of(speaker)].relay_statements(path, lies[index_of(speaker)])
+        {
             let (Some(statement), path) = (statement, path.with_speaker(speaker)) else { continue };
-            if councils[index_of(to)].receive(path, statement, flaw) == Receipt::New {
+            if councils[index_of(to)].receive(path, statement, flaw) == ReceiveResult::New {
                 queue.push_back((to, path));
             }
         }
@@ -62,7 +71,7 @@ pub fn play(plan: Plan, order: Order, lies: &AllLies, flaw: Option<Flaw>) -> Vec
 }
 
 /// Computes a battle for every combination of lies by `liars`. A liar always tells a given general the same thing.
-pub fn try_every_lie(plan: Plan, liars: Vec<NodeId>, flaw: Option<Flaw>) -> SearchResult {
+pub fn try_every_lie(plan: BattleSettings, liars: Vec<NodeId>, flaw: Option<Flaw>) -> SearchResult {
     let is_loyal = |general: &NodeId| !liars.contains(general);
     // Messages between traitors have no effect, unless they carry the commander's signature.
     let hears = |liar: NodeId, to: NodeId| {
@@ -70,7 +79,7 @@ pub fn try_every_lie(plan: Plan, liars: Vec<NodeId>, flaw: Option<Flaw>) -> Sear
     };
     let pairs: Vec<(NodeId, NodeId)> = liars
         .iter()
-        .flat_map(|liar| plan.all().filter(|to| hears(*liar, *to)).map(|to| (*liar, to)))
+        .flat_map(|liar| plan.participants().filter(|to| hears(*liar, *to)).map(|to| (*liar, to)))
         .collect();
     let (attack, retreat) = (Lie::Order(Order::Attack), Lie::Order(Order::Retreat));
     // Without signatures, silence equals "retreat". With signatures, a changed order is rejected and equals silence,
@@ -88,8 +97,13 @@ pub fn try_every_lie(plan: Plan, liars: Vec<NodeId>, flaw: Option<Flaw>) -> Sear
     let counts = pairs.iter().map(|(liar, _)| choices(*liar).len() as u64);
     let lies = counts.fold(1_u64, u64::saturating_mul);
     let battles = lies.saturating_mul(orders.len() as u64);
-    let mut tried =
-        SearchResult { plan, liars: liars.clone(), lost: Vec::new(), battles, works: None };
+    let mut tried = SearchResult {
+        plan,
+        liars: liars.clone(),
+        battles_lost: Vec::new(),
+        battles,
+        first_successful_lie: None,
+    };
     if battles > BATTLES_MAX {
         return tried;
     }
@@ -102,12 +116,12 @@ pub fn try_every_lie(plan: Plan, liars: Vec<NodeId>, flaw: Option<Flaw>) -> Sear
                 all[usize::from(liar.number()) - 1].set(*to, choices[(number % count) as usize]);
                 number /= count;
             }
-            let mut decided = play(plan, order, &all, flaw);
+            let mut decided = simulate_battle(plan, order, &all, flaw);
             decided.retain(|(general, _)| is_loyal(general));
-            let is_lost = !misled(&decided).is_empty();
-            tried.lost.push(is_lost);
-            if is_lost && tried.works.is_none() {
-                tried.works = Some((order, all));
+            let is_lost = !misled_generals(&decided).is_empty();
+            tried.battles_lost.push(is_lost);
+            if is_lost && tried.first_successful_lie.is_none() {
+                tried.first_successful_lie = Some((order, all));
             }
         }
     }

@@ -5,12 +5,12 @@ use std::str::FromStr;
 
 use faultline_sim::{Message, NodeId};
 
-use super::council::{COMMANDER, GENERALS_MAX, Lie, Order, Plan, RelayPath, Statement};
+use super::battle::{BattleSettings, COMMANDER, GENERALS_MAX, Lie, Order, RelayPath, Statement};
 
 /// An order, or a report of one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Msg {
-    pub plan: Plan,
+    pub plan: BattleSettings,
     /// The generals who relayed the order before the sender.
     pub path: RelayPath,
     pub statement: Statement,

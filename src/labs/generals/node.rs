@@ -2,8 +2,10 @@
 
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, Time, exactly};
 
-use super::config::{Config, FIRST_ORDER};
-use super::council::{COMMANDER, Council, Lies, Order, Plan, Receipt, RelayPath, Statement};
+use super::battle::{
+    BattleSettings, BattleState, COMMANDER, Lies, Order, ReceiveResult, RelayPath, Statement,
+};
+use super::config::{Config, FIRST_ORDER_AT};
 use super::message::{Command, Fault, Msg, Timer};
 use super::rules::Rule;
 
@@ -11,16 +13,16 @@ use super::rules::Rule;
 pub struct General {
     pub me: NodeId,
     /// State of the latest battle known to this general.
-    pub council: Option<Council>,
+    pub battle: Option<BattleState>,
     /// The general's latest decision.
     pub decision: Option<Order>,
     /// Whether that decision was made because no order arrived for too long.
-    pub is_overdue: bool,
+    pub order_timed_out: bool,
     pub lies: Lies,
     /// The traitor that this general can prove to have lied in the latest battle, if any.
-    pub caught: Option<NodeId>,
+    pub proven_traitor: Option<NodeId>,
     /// Whether this general learned of the battle from other generals' reports, without a direct order.
-    is_left_out: bool,
+    missed_direct_order: bool,
     /// Maximum number of generals in this run.
     capacity: u8,
 }
@@ -28,40 +30,41 @@ pub struct General {
 impl General {
     /// Returns whether the general is still waiting for reports.
     pub fn is_waiting(&self) -> bool {
-        self.council.as_ref().is_some_and(|council| council.decision.is_none())
+        self.battle.as_ref().is_some_and(|council| council.decision.is_none())
     }
 
-    fn takes_part(&self, cx: &Cx<'_, General>) -> bool {
+    fn is_participating(&self, cx: &Cx<'_, General>) -> bool {
         self.me.number() <= cx.config().generals
     }
 
     /// Restarts the timer that detects a missing order.
-    fn expect_order(&self, cx: &mut Cx<'_, General>) {
-        if self.me != COMMANDER && self.takes_part(cx) {
-            cx.set_timer(Timer::Overdue, exactly(cx.config().overdue()));
+    fn reset_order_timer(&self, cx: &mut Cx<'_, General>) {
+        if self.me != COMMANDER && self.is_participating(cx) {
+            cx.set_timer(Timer::Overdue, exactly(cx.config().order_timeout()));
         }
     }
 
     fn give_order(&mut self, cx: &mut Cx<'_, General>) {
         let order = cx.config().order;
         let plan = cx.config().plan(cx.unique());
-        let mut council = Council::new(self.me, plan);
-        council.heard.insert(RelayPath::default(), order);
+        let mut council = BattleState::new(self.me, plan);
+        council.received.insert(RelayPath::default(), order);
         cx.fire(Rule::GiveOrder, || {
             format!("{} generals take part, and the order is to {}", plan.generals, order.word())
         });
-        self.council = Some(council);
-        self.report(RelayPath::default(), cx);
-        let wait = cx.config().report_timeout(plan.reports) + cx.config().latency;
+        self.battle = Some(council);
+        self.relay(RelayPath::default(), cx);
+        let wait = cx.config().report_timeout(plan.report_rounds) + cx.config().latency;
         cx.set_timer(Timer::Decide, exactly(wait));
     }
 
     /// Joins a new battle on its first message.
-    fn begin(&mut self, plan: Plan, is_ordered: bool, cx: &mut Cx<'_, General>) {
-        self.council = Some(Council::new(self.me, plan));
-        (self.caught, self.is_left_out, self.is_overdue) = (None, !is_ordered, false);
-        cx.set_timer(Timer::Decide, exactly(cx.config().report_timeout(plan.reports)));
-        self.expect_order(cx);
+    fn join_battle(&mut self, plan: BattleSettings, is_ordered: bool, cx: &mut Cx<'_, General>) {
+        self.battle = Some(BattleState::new(self.me, plan));
+        (self.proven_traitor, self.missed_direct_order, self.order_timed_out) =
+            (None, !is_ordered, false);
+        cx.set_timer(Timer::Decide, exactly(cx.config().report_timeout(plan.report_rounds)));
+        self.reset_order_timer(cx);
         // Report the missing order as "retreat". That is impossible with signatures: there is no signed order to
         // relay.
         if !is_ordered && !plan.signed {
@@ -70,16 +73,16 @@ impl General {
             cx.fire(Rule::LeftOut, || {
                 format!("others report an order, but {COMMANDER} has sent none")
             });
-            self.council.as_mut().map(|council| council.receive(direct, silence, None));
-            self.report(direct, cx);
+            self.battle.as_mut().map(|council| council.receive(direct, silence, None));
+            self.relay(direct, cx);
         }
     }
 
     /// Relays the order received by `path` to the other generals, applying this general's lies.
-    fn report(&self, path: RelayPath, cx: &mut Cx<'_, General>) {
-        let Some(council) = &self.council else { return };
-        let (plan, truth) = (council.plan, council.heard(path));
-        for (to, statement) in council.report(path, self.lies) {
+    fn relay(&self, path: RelayPath, cx: &mut Cx<'_, General>) {
+        let Some(council) = &self.battle else { return };
+        let (plan, truth) = (council.settings, council.received_order(path));
+        for (to, statement) in council.relay_statements(path, self.lies) {
             if statement.is_none_or(|statement| statement.order != truth) {
                 cx.activate_fault(format!("tell {to}"));
             }
@@ -101,39 +104,42 @@ impl General {
     }
 
     fn decide(&mut self, cx: &mut Cx<'_, General>) {
-        let Some(council) = self.council.as_ref().filter(|it| it.decision.is_none()) else {
+        let Some(council) = self.battle.as_ref().filter(|it| it.decision.is_none()) else {
             return;
         };
         let order = council.decide(cx.config().flaw);
         let of = |order: Order| {
-            let has_order = |path: &RelayPath| council.heard(*path) == order;
-            council.heard.keys().filter(|path| has_order(path)).count()
+            let has_order = |path: &RelayPath| council.received_order(*path) == order;
+            council.received.keys().filter(|path| has_order(path)).count()
         };
         let (attack, retreat) = (of(Order::Attack), of(Order::Retreat));
         let facts =
             || format!("it has heard \"attack\" {attack} times, \"retreat\" {retreat} times");
-        let is_proof = council.plan.signed && council.orders().len() > 1;
+        let is_proof = council.settings.signed && council.distinct_orders().len() > 1;
         match () {
             () if self.me == COMMANDER => {
                 cx.fire(Rule::DoAsOrdered, || format!("its order was to {}", order.word()));
             }
             () if is_proof => cx.fire(Rule::TwoOrders, || format!("{COMMANDER} has signed both")),
-            () if council.plan.signed => cx.fire(Rule::OneOrder, facts),
+            () if council.settings.signed => cx.fire(Rule::OneOrder, facts),
             () => cx.fire(Rule::Majority, facts),
         }
         if is_proof && self.me != COMMANDER {
-            self.caught = Some(COMMANDER);
+            self.proven_traitor = Some(COMMANDER);
         }
-        let silent: Vec<(NodeId, bool)> =
-            council.plan.all().map(|other| (other, self.is_silent(council, other))).collect();
+        let silent: Vec<(NodeId, bool)> = council
+            .settings
+            .participants()
+            .map(|other| (other, self.is_silent(council, other)))
+            .collect();
         for (other, silent) in silent.into_iter().filter(|(other, _)| *other != self.me) {
-            match silent || self.caught == Some(other) {
+            match silent || self.proven_traitor == Some(other) {
                 true => cx.suspect(other),
                 false => cx.trust(other),
             }
         }
         self.decision = Some(order);
-        self.council.as_mut().expect("the council was checked above").decision = Some(order);
+        self.battle.as_mut().expect("the council was checked above").decision = Some(order);
         if self.me == COMMANDER {
             cx.set_timer(Timer::Order, exactly(cx.config().pause));
         }
@@ -141,22 +147,22 @@ impl General {
 
     /// Returns whether `other` should have sent a message in this battle but did not. With signatures, a general who
     /// has received no order has nothing to report.
-    fn is_silent(&self, council: &Council, other: NodeId) -> bool {
+    fn is_silent(&self, council: &BattleState, other: NodeId) -> bool {
         match other == COMMANDER {
-            true => self.is_left_out,
-            false if self.me == COMMANDER || council.plan.signed => false,
-            false => council.plan.reports > 0 && !council.has_spoken(other),
+            true => self.missed_direct_order,
+            false if self.me == COMMANDER || council.settings.signed => false,
+            false => council.settings.report_rounds > 0 && !council.has_received_from(other),
         }
     }
 
-    fn no_order(&mut self, cx: &mut Cx<'_, General>) {
-        if self.takes_part(cx) {
-            let overdue = cx.config().overdue();
+    fn on_order_timeout(&mut self, cx: &mut Cx<'_, General>) {
+        if self.is_participating(cx) {
+            let overdue = cx.config().order_timeout();
             cx.fire(Rule::NoOrder, || format!("it has received no order for {overdue}"));
             cx.suspect(COMMANDER);
-            (self.decision, self.is_overdue) = (Some(Order::Retreat), true);
+            (self.decision, self.order_timed_out) = (Some(Order::Retreat), true);
         }
-        self.expect_order(cx);
+        self.reset_order_timer(cx);
     }
 }
 
@@ -172,51 +178,51 @@ impl Protocol for General {
     fn start((): (), cx: &mut Cx<'_, General>) -> General {
         let general = General {
             me: cx.me(),
-            council: None,
+            battle: None,
             decision: None,
             lies: Lies::default(),
-            caught: None,
-            is_left_out: false,
-            is_overdue: false,
+            proven_traitor: None,
+            missed_direct_order: false,
+            order_timed_out: false,
             capacity: cx.all('n').len() as u8,
         };
-        general.expect_order(cx);
+        general.reset_order_timer(cx);
         if cx.me() == COMMANDER {
-            cx.set_timer(Timer::Order, exactly(FIRST_ORDER.since(Time::ZERO)));
+            cx.set_timer(Timer::Order, exactly(FIRST_ORDER_AT.since(Time::ZERO)));
         }
         general
     }
 
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, General>) {
         let Msg { plan, path, statement } = msg;
-        let newest = self.council.as_ref().map_or(0, |council| council.plan.battle);
+        let newest = self.battle.as_ref().map_or(0, |council| council.settings.battle);
         if plan.battle < newest || plan.battle == newest && !self.is_waiting() {
             cx.fire(Rule::TooLate, || "it has already decided".into());
             return;
         }
         let is_order = path == RelayPath::default();
         if plan.battle > newest {
-            self.begin(plan, is_order, cx);
-        } else if is_order && self.is_left_out {
+            self.join_battle(plan, is_order, cx);
+        } else if is_order && self.missed_direct_order {
             cx.fire(Rule::TooLate, || "it has counted the silence as \"retreat\"".into());
             return;
         }
-        let Some(council) = &mut self.council else { return };
+        let Some(council) = &mut self.battle else { return };
         let (path, order) = (path.with_speaker(from), statement.order.word());
         match council.receive(path, statement, cx.config().flaw) {
-            Receipt::New if council.others(path).next().is_some() => {
+            ReceiveResult::New if council.relay_targets(path).next().is_some() => {
                 cx.fire(Rule::Report, || format!("{from} says \"{order}\""));
-                self.report(path, cx);
+                self.relay(path, cx);
             }
-            Receipt::New => cx.fire(Rule::TakeNote, || format!("{from} says \"{order}\"")),
-            Receipt::Known => {
+            ReceiveResult::New => cx.fire(Rule::TakeNote, || format!("{from} says \"{order}\"")),
+            ReceiveResult::Known => {
                 cx.fire(Rule::KnowsOrder, || format!("it has already received \"{order}\""))
             }
-            Receipt::Duplicate => {
+            ReceiveResult::Duplicate => {
                 cx.fire(Rule::HeardBefore, || format!("{from} has already sent this"))
             }
-            Receipt::Forged => {
-                self.caught = Some(from);
+            ReceiveResult::Forged => {
+                self.proven_traitor = Some(from);
                 cx.fire(Rule::RejectForged, || format!("{COMMANDER} has not signed \"{order}\""));
                 cx.suspect(from);
             }
@@ -227,7 +233,7 @@ impl Protocol for General {
         match timer {
             Timer::Order => self.give_order(cx),
             Timer::Decide => self.decide(cx),
-            Timer::Overdue => self.no_order(cx),
+            Timer::Overdue => self.on_order_timeout(cx),
         }
     }
 
@@ -286,13 +292,16 @@ impl Protocol for General {
             badge: "does",
             fields: vec![
                 Field::notable("does", decision),
-                Field::new("messages", self.council.as_ref().map_or(0, |it| it.heard.len() as u64)),
-                Field::notable("liar", self.caught),
+                Field::new(
+                    "messages",
+                    self.battle.as_ref().map_or(0, |it| it.received.len() as u64),
+                ),
+                Field::notable("liar", self.proven_traitor),
             ],
         }
     }
 
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {
-        config.change(name, value)
+        config.set_live(name, value)
     }
 }

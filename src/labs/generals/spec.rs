@@ -11,9 +11,9 @@ use faultline_sim::{
     World,
 };
 
-use super::council::{COMMANDER, Council, GENERALS_MAX, Order, Plan};
+use super::battle::{BattleSettings, BattleState, COMMANDER, GENERALS_MAX, Order};
 use super::guarantee;
-use super::lies::{SearchResult, misled, try_every_lie};
+use super::lies::{SearchResult, misled_generals, try_every_lie};
 use super::node::General;
 use super::rules::Rule;
 use super::stage;
@@ -50,13 +50,14 @@ pub static SELECTORS: &[Definition] = &[
 #[derive(Clone, Default)]
 pub struct GeneralsSpec {
     /// The loyal generals' decisions in the last battle.
-    pub decided: Vec<(NodeId, Order)>,
+    pub loyal_decisions: Vec<(NodeId, Order)>,
     /// A general who decided wrongly after hearing both orders, with no signature to show which one is genuine.
     pub conflicted: Option<NodeId>,
-    /// For each general, the last battle in which it heard a lie, and whether that was its latest battle.
-    lied_to: [(u64, bool); GENERALS_MAX],
+    /// For each general: the id of the last battle in which it received a lie, and whether that battle is still its
+    /// most recent one.
+    last_lie_received: [(u64, bool); GENERALS_MAX],
     /// Result of the latest `try-every-lie` command.
-    pub tried: Option<Rc<SearchResult>>,
+    pub lie_search: Option<Rc<SearchResult>>,
     battles: u64,
 }
 
@@ -66,11 +67,12 @@ impl Spec<General> for GeneralsSpec {
     }
 
     fn observe(&mut self, world: &World<General>) -> Result<(), Broken> {
-        self.tried = self.tried.take().filter(|tried| same_rules(tried.plan, world));
+        self.lie_search =
+            self.lie_search.take().filter(|tried| matches_current_settings(tried.plan, world));
         let Some(acting) = world.last().node.and_then(|node| world.node(node)) else {
             return Ok(());
         };
-        let plan = acting.council.as_ref().map(|council| council.plan);
+        let plan = acting.battle.as_ref().map(|council| council.settings);
         let mut checks = None;
         for rule in world.fired() {
             match rule {
@@ -78,11 +80,11 @@ impl Spec<General> for GeneralsSpec {
                 Rule::GiveOrder => self.battles += 1,
                 Rule::DoAsOrdered | Rule::Majority | Rule::OneOrder | Rule::TwoOrders => {
                     checks = plan;
-                    let (battle, still) = &mut self.lied_to[index_of(acting.me)];
+                    let (battle, still) = &mut self.last_lie_received[index_of(acting.me)];
                     *still = plan.is_some_and(|plan| plan.battle == *battle);
-                    self.decide(world);
+                    self.record_decisions(world);
                 }
-                Rule::NoOrder if is_without_commander(world) => self.decide(world),
+                Rule::NoOrder if is_without_commander(world) => self.record_decisions(world),
                 Rule::TryEveryLie => self.try_every_lie(world, acting.me),
                 _ => {}
             }
@@ -91,14 +93,15 @@ impl Spec<General> for GeneralsSpec {
     }
 
     fn error(&self, world: &World<General>) -> Option<Cow<'static, str>> {
-        let heard_lie = |it: &&General| it.lies.is_empty() && self.lied_to[index_of(it.me)].1;
+        let heard_lie =
+            |it: &&General| it.lies.is_empty() && self.last_lie_received[index_of(it.me)].1;
         let general = generals(world).find(heard_lie)?;
         Some(format!("{} has heard a lie", general.me).into())
     }
 
     fn service(&self, _: &World<General>) -> Service {
-        let misled = misled(&self.decided).len() as u32;
-        let total = self.decided.len() as u32;
+        let misled = misled_generals(&self.loyal_decisions).len() as u32;
+        let total = self.loyal_decisions.len() as u32;
         Service { users: "loyal generals", failing: misled, total, failed: misled > 0 }
     }
 
@@ -108,31 +111,36 @@ impl Spec<General> for GeneralsSpec {
 
     /// Any fault shows its effect by the end of the next battle.
     fn settle(&self, world: &World<General>) -> Span {
-        let cycle = world.config().cycle(world.config().reports);
+        let cycle = world.config().battle_period(world.config().reports);
         cycle + cycle
     }
 
     fn holds(&self, goal: &str, world: &World<General>) -> Option<bool> {
         let liars = || generals(world).filter(|general| !general.lies.is_empty()).count();
         let tried = |works| {
-            let tried = self.tried.as_ref().filter(|tried| !tried.lost.is_empty());
-            tried.is_some_and(|tried| tried.works.is_some() == works)
+            let tried = self.lie_search.as_ref().filter(|tried| !tried.battles_lost.is_empty());
+            tried.is_some_and(|tried| tried.first_successful_lie.is_some() == works)
         };
         Some(match Goal::named(goal)? {
-            Goal::Together => !self.decided.is_empty() && misled(&self.decided).is_empty(),
-            Goal::Split => !misled(&self.decided).is_empty(),
+            Goal::Together => {
+                !self.loyal_decisions.is_empty()
+                    && misled_generals(&self.loyal_decisions).is_empty()
+            }
+            Goal::Split => !misled_generals(&self.loyal_decisions).is_empty(),
             Goal::NobodyLies => liars() == 0,
             Goal::TwoLie => liars() >= 2,
             Goal::NoLieWorks => tried(false),
             Goal::ALieWorks => tried(true),
-            Goal::Unmasked => generals(world).any(|it| it.lies.is_empty() && it.caught.is_some()),
+            Goal::Unmasked => {
+                generals(world).any(|it| it.lies.is_empty() && it.proven_traitor.is_some())
+            }
         })
     }
 
     fn find(&self, selector: &str, world: &World<General>) -> Option<NodeId> {
         match selector {
             "traitor" => generals(world).filter(|it| !it.lies.is_empty()).last().map(|it| it.me),
-            "misled" => misled(&self.decided).first().copied(),
+            "misled" => misled_generals(&self.loyal_decisions).first().copied(),
             _ => None,
         }
     }
@@ -171,30 +179,30 @@ impl Spec<General> for GeneralsSpec {
 
 impl GeneralsSpec {
     /// Records the loyal generals' decisions once all of them have decided.
-    fn decide(&mut self, world: &World<General>) {
+    fn record_decisions(&mut self, world: &World<General>) {
         let is_up = |it: &&General| world.condition(it.me) == Some(Condition::Up);
         let loyal = || generals(world).filter(|it| it.lies.is_empty()).filter(is_up);
         if loyal().any(General::is_waiting) {
             return;
         }
-        self.decided = loyal().filter_map(|it| Some((it.me, it.decision?))).collect();
-        let heard_both = |it: &Council| it.orders().len() == 2 && !it.plan.signed;
-        let council = |node: &NodeId| world.node(*node).and_then(|it| it.council.as_ref());
+        self.loyal_decisions = loyal().filter_map(|it| Some((it.me, it.decision?))).collect();
+        let heard_both = |it: &BattleState| it.distinct_orders().len() == 2 && !it.settings.signed;
+        let council = |node: &NodeId| world.node(*node).and_then(|it| it.battle.as_ref());
         let is_conflicted = |node: &NodeId| council(node).is_some_and(heard_both);
-        self.conflicted = misled(&self.decided).into_iter().find(is_conflicted);
+        self.conflicted = misled_generals(&self.loyal_decisions).into_iter().find(is_conflicted);
     }
 
     /// Records whether the message just delivered to `hearer` was a lie by its sender.
     fn record_lie(&mut self, world: &World<General>, hearer: &General) {
         let StepKind::Deliver { from, .. } = world.last().happening else { return };
-        let councils =
-            (hearer.council.as_ref(), world.node(from).and_then(|it| it.council.as_ref()));
+        let councils = (hearer.battle.as_ref(), world.node(from).and_then(|it| it.battle.as_ref()));
         let (Some(heard), Some(knew)) = councils else { return };
-        let is_lie = heard.heard.iter().any(|(path, order)| {
-            path.last().is_some_and(|(last, before)| last == from && knew.heard(before) != *order)
+        let is_lie = heard.received.iter().any(|(path, order)| {
+            path.split_last()
+                .is_some_and(|(last, before)| last == from && knew.received_order(before) != *order)
         });
-        if heard.plan == knew.plan && is_lie {
-            self.lied_to[index_of(hearer.me)] = (heard.plan.battle, true);
+        if heard.settings == knew.settings && is_lie {
+            self.last_lie_received[index_of(hearer.me)] = (heard.settings.battle, true);
         }
     }
 
@@ -203,18 +211,20 @@ impl GeneralsSpec {
         let lies = |general: &NodeId| {
             *general == asked || world.node(*general).is_some_and(|it| !it.lies.is_empty())
         };
-        let liars = plan.all().filter(lies).collect();
-        self.tried = Some(Rc::new(try_every_lie(plan, liars, world.config().flaw)));
+        let liars = plan.participants().filter(lies).collect();
+        self.lie_search = Some(Rc::new(try_every_lie(plan, liars, world.config().flaw)));
     }
 }
 
 /// Returns whether every lieutenant has timed out waiting for an order. They time out one after another, which must not
 /// count as disagreement.
 fn is_without_commander(world: &World<General>) -> bool {
-    generals(world).filter(|it| it.me != COMMANDER && it.decision.is_some()).all(|it| it.is_overdue)
+    generals(world)
+        .filter(|it| it.me != COMMANDER && it.decision.is_some())
+        .all(|it| it.order_timed_out)
 }
 
-fn same_rules(plan: Plan, world: &World<General>) -> bool {
+fn matches_current_settings(plan: BattleSettings, world: &World<General>) -> bool {
     plan == world.config().plan(plan.battle)
 }
 

@@ -7,48 +7,61 @@ use faultline_sim::stage::{
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
-use super::council::{COMMANDER, Lie, Order, RelayPath};
-use super::lies::{AllLies, SearchResult, misled};
+use super::battle::{COMMANDER, Lie, Order, RelayPath};
+use super::lies::{AllLies, SearchResult, misled_generals};
 use super::node::General;
 use super::spec::{GeneralsSpec, generals, index_of};
 
-const CITY: Key = Key("city", 0);
+const CITY_KEY: Key = Key("city", 0);
 /// Maximum number of lies that are drawn as individual cells.
-const LIES_DRAWN: usize = 64;
+const DRAWN_LIES_MAX: usize = 64;
 
 pub fn stage(world: &World<General>, spec: &GeneralsSpec) -> Stage {
-    let all: Vec<NodeId> = world.config().plan(0).all().collect();
+    let all: Vec<NodeId> = world.config().plan(0).participants().collect();
     let lied_to = |hearer: &&NodeId| {
-        generals(world).any(|it| it.lies.to(**hearer).is_some()) && !liars(world).contains(hearer)
+        generals(world).any(|it| it.lies.for_receiver(**hearer).is_some())
+            && !liars(world).contains(hearer)
     };
     let focus = spec.conflicted.or(all[1..].iter().find(lied_to).copied()).unwrap_or(all[1]);
-    let (heard, city) = (received_orders_card(world, focus, &all), city(spec));
+    let (heard, city) = (received_orders_card(world, focus, &all), city_figure(spec));
     let results = Part::stacked(
-        [city.clone().scale(Scale::Large).part(CITY)].into_iter().chain(tried(spec)).collect(),
+        [city.clone().scale(Scale::Large).part(CITY_KEY)]
+            .into_iter()
+            .chain(search_grid(spec))
+            .collect(),
     );
-    let wide =
-        vec![heard.clone(), Part::space(), council(world, spec, &all), Part::space(), results];
-    let upright = [city.side(Side::Right).part(CITY), council(world, spec, &all), heard];
+    let wide = vec![
+        heard.clone(),
+        Part::space(),
+        generals_layout(world, spec, &all),
+        Part::space(),
+        results,
+    ];
+    let upright =
+        [city.side(Side::Right).part(CITY_KEY), generals_layout(world, spec, &all), heard];
     let mut parts = vec![Part::beside(wide).only(When::Wide)];
     parts.extend(upright.map(|part| part.only(When::Upright)));
     for (speaker, hearer) in
         all.iter().flat_map(|speaker| all[1..].iter().map(move |hearer| (*speaker, *hearer)))
     {
-        let lies = world.node(speaker).is_some_and(|it| it.lies.to(hearer).is_some());
+        let lies = world.node(speaker).is_some_and(|it| it.lies.for_receiver(hearer).is_some());
         // With more than three generals, draw only the lies and the reports to the general in focus.
         let is_report = speaker != hearer
             && world.config().reports > 0
             && (all.len() == 3 || hearer == focus || lies);
-        parts.extend((speaker == COMMANDER || is_report).then(|| message(world, speaker, hearer)));
+        parts.extend(
+            (speaker == COMMANDER || is_report).then(|| message_arrow(world, speaker, hearer)),
+        );
     }
-    Stage { parts, acts: acts(world, spec), sayings: headlines(world, spec) }
+    Stage { parts, acts: suggested_actions(world, spec), sayings: headlines(world, spec) }
 }
 
 /// Returns the generals in a circle, with the commander at the top.
-fn council(world: &World<General>, spec: &GeneralsSpec, all: &[NodeId]) -> Part {
-    let misled = misled(&spec.decided);
-    let seat =
-        |id: NodeId, side| general(world, id, misled.contains(&id), all.len()).side(side).node(id);
+fn generals_layout(world: &World<General>, spec: &GeneralsSpec, all: &[NodeId]) -> Part {
+    let misled = misled_generals(&spec.loyal_decisions);
+    let seat = |id: NodeId, side| {
+        general_figure(world, id, misled.contains(&id), all.len()).side(side).node(id)
+    };
     if all.len() > 4 {
         return Part::of(PartKind::Circle(all.iter().map(|id| seat(*id, Side::Below)).collect()));
     }
@@ -70,7 +83,7 @@ fn council(world: &World<General>, spec: &GeneralsSpec, all: &[NodeId]) -> Part 
 fn received_orders_card(world: &World<General>, hearer: NodeId, all: &[NodeId]) -> Part {
     let speakers =
         all.iter().filter(|it| **it != hearer && (**it == COMMANDER || world.config().reports > 0));
-    let line = |&speaker: &NodeId| match heard(world, speaker, hearer) {
+    let line = |&speaker: &NodeId| match attributed_order(world, speaker, hearer) {
         Some(order) => Part::text(
             Key::NONE,
             format!("{speaker}: {}", order.word()),
@@ -94,7 +107,7 @@ fn tone_of(order: Order) -> Tone {
     if order == Order::Attack { Tone::Special } else { Tone::Doubt }
 }
 
-fn general(world: &World<General>, id: NodeId, is_misled: bool, count: usize) -> Figure {
+fn general_figure(world: &World<General>, id: NodeId, is_misled: bool, count: usize) -> Figure {
     let general = world.node(id);
     let scale = match count {
         3 => Scale::Large,
@@ -114,12 +127,12 @@ fn general(world: &World<General>, id: NodeId, is_misled: bool, count: usize) ->
         }
         Some((true, None)) => disc.title("Waits", Tone::Quiet),
         Some((true, Some(order))) => disc
-            .title(capitalized(verb_for_one(order)), tone_of(order))
+            .title(capitalized(singular_verb(order)), tone_of(order))
             .sign(is_misled.then_some(Sign::Wrong)),
     }
 }
 
-fn verb_for_one(order: Order) -> &'static str {
+fn singular_verb(order: Order) -> &'static str {
     match order {
         Order::Attack => "attacks",
         Order::Retreat => "retreats",
@@ -128,12 +141,12 @@ fn verb_for_one(order: Order) -> &'static str {
 
 /// Returns an arrow with the message from `speaker` to `hearer` in this battle, or with the lie that `speaker` will
 /// tell.
-fn message(world: &World<General>, speaker: NodeId, hearer: NodeId) -> Part {
-    let lie = world.node(speaker).and_then(|it| it.lies.to(hearer));
+fn message_arrow(world: &World<General>, speaker: NodeId, hearer: NodeId) -> Part {
+    let lie = world.node(speaker).and_then(|it| it.lies.for_receiver(hearer));
     let order = match lie {
         Some(Lie::Nothing) => None,
         Some(Lie::Order(order)) => Some(order),
-        None => heard(world, speaker, hearer),
+        None => attributed_order(world, speaker, hearer),
     };
     let wire = match order {
         None => Wire::new(
@@ -169,13 +182,13 @@ fn message(world: &World<General>, speaker: NodeId, hearer: NodeId) -> Part {
 
 /// Returns the order that `hearer` attributes to `speaker`. After the last round, this includes the other generals'
 /// reports about `speaker`.
-fn heard(world: &World<General>, speaker: NodeId, hearer: NodeId) -> Option<Order> {
+fn attributed_order(world: &World<General>, speaker: NodeId, hearer: NodeId) -> Option<Order> {
     let general = world.node(hearer)?;
-    let council = general.council.as_ref()?;
+    let council = general.battle.as_ref()?;
     let direct = RelayPath::default().with_speaker(COMMANDER);
     let path = if speaker == COMMANDER { direct } else { direct.with_speaker(speaker) };
-    let order = council.heard.get(&path).copied()?;
-    let is_checked = speaker != COMMANDER && !council.plan.signed && !general.is_waiting();
+    let order = council.received.get(&path).copied()?;
+    let is_checked = speaker != COMMANDER && !council.settings.signed && !general.is_waiting();
     Some(if is_checked { council.majority_order(path, world.config().flaw) } else { order })
 }
 
@@ -184,11 +197,11 @@ fn lie_input(liar: NodeId, to: NodeId, order: Order) -> Input {
 }
 
 /// Returns the city with the outcome of the last battle.
-fn city(spec: &GeneralsSpec) -> Figure {
+fn city_figure(spec: &GeneralsSpec) -> Figure {
     let city = Figure::new(Shape::Emblem).emblem(Emblem::City).tone(Tone::Quiet);
-    match spec.decided.first() {
+    match spec.loyal_decisions.first() {
         None => city.title("The city", Tone::Plain).note("no battle yet", Tone::Quiet),
-        Some(_) if !misled(&spec.decided).is_empty() => city
+        Some(_) if !misled_generals(&spec.loyal_decisions).is_empty() => city
             .title("Battle lost", Tone::Bad)
             .note(describe_split(spec), Tone::Quiet)
             .sign(Sign::Wrong),
@@ -200,7 +213,7 @@ fn city(spec: &GeneralsSpec) -> Figure {
 }
 
 fn deciders(spec: &GeneralsSpec, order: Order) -> Vec<NodeId> {
-    spec.decided
+    spec.loyal_decisions
         .iter()
         .filter(|(_, decision)| *decision == order)
         .map(|(general, _)| *general)
@@ -208,25 +221,25 @@ fn deciders(spec: &GeneralsSpec, order: Order) -> Vec<NodeId> {
 }
 
 /// Lists the generals who decided on `order`: `n1, n2 and n4`.
-fn names(spec: &GeneralsSpec, order: Order) -> String {
+fn list_deciders(spec: &GeneralsSpec, order: Order) -> String {
     listed(&deciders(spec, order))
 }
 
 fn verb_for_group(spec: &GeneralsSpec, order: Order) -> &'static str {
     match deciders(spec, order).len() {
-        1 => verb_for_one(order),
+        1 => singular_verb(order),
         _ => order.word(),
     }
 }
 
 fn describe_split(spec: &GeneralsSpec) -> String {
-    let half = |order| format!("{} {}", names(spec, order), verb_for_group(spec, order));
+    let half = |order| format!("{} {}", list_deciders(spec, order), verb_for_group(spec, order));
     format!("{}, {}", half(Order::Attack), half(Order::Retreat))
 }
 
 /// Returns a grid with one cell for each battle of the latest search for lies.
-fn tried(spec: &GeneralsSpec) -> Option<Part> {
-    let tried = spec.tried.as_ref()?;
+fn search_grid(spec: &GeneralsSpec) -> Option<Part> {
+    let tried = spec.lie_search.as_ref()?;
     let cell = |(index, lost): (usize, &bool)| Cell {
         key: Key("lie", index as u64),
         value: String::new(),
@@ -235,18 +248,18 @@ fn tried(spec: &GeneralsSpec) -> Option<Part> {
         sign: lost.then_some(Sign::Wrong),
         touch: None,
     };
-    let cells = match tried.lost.len() {
-        0..=LIES_DRAWN => tried.lost.iter().enumerate().map(cell).collect(),
+    let cells = match tried.battles_lost.len() {
+        0..=DRAWN_LIES_MAX => tried.battles_lost.iter().enumerate().map(cell).collect(),
         _ => Vec::new(),
     };
-    let cells = Cells { cells, across: 9, text: outcome(tried) };
+    let cells = Cells { cells, across: 9, text: describe_search(tried) };
     Some(Part::new(Key("tried", 0), PartKind::Cells(cells)))
 }
 
-fn outcome(tried: &SearchResult) -> String {
-    let lost = tried.lost.iter().filter(|lost| **lost).count();
+fn describe_search(tried: &SearchResult) -> String {
+    let lost = tried.battles_lost.iter().filter(|lost| **lost).count();
     let liars = listed(&tried.liars);
-    match tried.lost.is_empty() {
+    match tried.battles_lost.is_empty() {
         _ if tried.liars.is_empty() => {
             format!("Nobody lies: {} battles, {lost} lost", tried.battles)
         }
@@ -255,9 +268,9 @@ fn outcome(tried: &SearchResult) -> String {
     }
 }
 
-fn acts(world: &World<General>, spec: &GeneralsSpec) -> Vec<SuggestedAction> {
+fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<SuggestedAction> {
     let config = world.config();
-    let all: Vec<NodeId> = config.plan(0).all().collect();
+    let all: Vec<NodeId> = config.plan(0).participants().collect();
     let is_down = |node: &&NodeId| world.condition(**node) == Some(Condition::Down);
     if let Some(down) = all.iter().find(is_down) {
         return vec![SuggestedAction::new(format!("Restart {down}"), vec![Input::Restart(*down)])];
@@ -265,9 +278,10 @@ fn acts(world: &World<General>, spec: &GeneralsSpec) -> Vec<SuggestedAction> {
     let liars = liars(world);
     let ask = |node: NodeId, what: &str| Input::Command(node, what.into());
     let (last, victim) = (all[all.len() - 1], NodeId::server(2));
-    let is_lost = !misled(&spec.decided).is_empty();
-    let tried = spec.tried.as_ref().filter(|tried| liars.iter().all(|it| tried.liars.contains(it)));
-    let works = tried.and_then(|tried| Some((tried, tried.works.as_ref()?)));
+    let is_lost = !misled_generals(&spec.loyal_decisions).is_empty();
+    let tried =
+        spec.lie_search.as_ref().filter(|tried| liars.iter().all(|it| tried.liars.contains(it)));
+    let works = tried.and_then(|tried| Some((tried, tried.first_successful_lie.as_ref()?)));
     let mut acts = Vec::new();
     match works {
         _ if is_lost && all.len() == 3 && !config.signed => {
@@ -281,13 +295,13 @@ fn acts(world: &World<General>, spec: &GeneralsSpec) -> Vec<SuggestedAction> {
     }
     let Some(liar) = liars.last().copied() else {
         let label = format!("Let {last} lie to {victim}");
-        acts.push(lie(&[last], victim, config.order, label));
+        acts.push(lie_action(&[last], victim, config.order, label));
         if tried.is_none() {
             let label = format!("Try every lie of {last}");
             acts.push(SuggestedAction::new(label, vec![ask(last, "try-every-lie")]));
         }
         let label = format!("Let the commander lie to {victim}");
-        acts.push(lie(&[COMMANDER], victim, config.order, label));
+        acts.push(lie_action(&[COMMANDER], victim, config.order, label));
         return acts;
     };
     if tried.is_none() {
@@ -296,7 +310,7 @@ fn acts(world: &World<General>, spec: &GeneralsSpec) -> Vec<SuggestedAction> {
     let loyal = |node: &&NodeId| !liars.contains(node) && **node != victim && **node != COMMANDER;
     if let (false, [one], Some(second)) = (is_lost, &liars[..], all.iter().rev().find(loyal)) {
         let label = format!("Let {second} lie, too");
-        acts.push(lie(&[*one, *second], victim, config.order, label));
+        acts.push(lie_action(&[*one, *second], victim, config.order, label));
     }
     let truth =
         SuggestedAction::new("Tell the truth", liars.iter().map(|it| ask(*it, "mend")).collect());
@@ -314,7 +328,7 @@ fn liars(world: &World<General>) -> Vec<NodeId> {
 }
 
 /// Returns an action that makes `liars` tell `to` the opposite of `order`.
-fn lie(liars: &[NodeId], to: NodeId, order: Order, label: String) -> SuggestedAction {
+fn lie_action(liars: &[NodeId], to: NodeId, order: Order, label: String) -> SuggestedAction {
     let lies =
         liars.iter().filter(|liar| **liar != to).map(|it| lie_input(*it, to, order.opposite()));
     SuggestedAction::new(label, lies.collect())
@@ -326,7 +340,7 @@ fn lie_to_all_action(liars: &[NodeId], order: Order, lies: &AllLies) -> Suggeste
     for liar in liars {
         inputs.push(Input::Command(*liar, "mend".into()));
         for to in (1..=lies.len() as u8).map(NodeId::server) {
-            if let Some(lie) = lies[index_of(*liar)].to(to) {
+            if let Some(lie) = lies[index_of(*liar)].for_receiver(to) {
                 inputs.push(Input::Fault(*liar, format!("tell {to} {lie}")));
             }
         }
@@ -336,26 +350,26 @@ fn lie_to_all_action(liars: &[NodeId], order: Order, lies: &AllLies) -> Suggeste
 
 fn headlines(world: &World<General>, spec: &GeneralsSpec) -> Vec<Headline> {
     let liars = liars(world);
-    let misled = misled(&spec.decided);
+    let misled = misled_generals(&spec.loyal_decisions);
     let is_asked = |tried: &&std::rc::Rc<SearchResult>| {
-        !tried.lost.is_empty() && liars.iter().all(|it| tried.liars.contains(it))
+        !tried.battles_lost.is_empty() && liars.iter().all(|it| tried.liars.contains(it))
     };
     let mut sayings = Vec::new();
-    if misled.is_empty() && !liars.is_empty() && !spec.decided.is_empty() {
+    if misled.is_empty() && !liars.is_empty() && !spec.loyal_decisions.is_empty() {
         let lie = if liars.len() == 1 { "lies" } else { "lie" };
         let text = format!("{} {lie}, and the loyal generals still act together", listed(&liars));
         sayings.push(Headline::new(Priority::Wrong, text, ""));
     }
-    if let Some(tried) = spec.tried.as_ref().filter(is_asked) {
+    if let Some(tried) = spec.lie_search.as_ref().filter(is_asked) {
         let who = listed(&tried.liars);
-        let text = match tried.works {
+        let text = match tried.first_successful_lie {
             _ if tried.liars.is_empty() => "Without a lie, all generals act together".to_string(),
             Some(_) => format!("There is a lie of {who} that splits the loyal generals"),
             None => format!("Whatever {who} may say, the loyal generals stay together"),
         };
-        sayings.push(Headline::new(Priority::Point, text, outcome(tried)));
+        sayings.push(Headline::new(Priority::Point, text, describe_search(tried)));
     }
-    let catches = |it: &General| Some((it.me, it.caught.filter(|_| it.lies.is_empty())?));
+    let catches = |it: &General| Some((it.me, it.proven_traitor.filter(|_| it.lies.is_empty())?));
     if let Some((general, liar)) = generals(world).find_map(catches) {
         let text = format!("{general} can prove that {liar} has lied");
         sayings.push(Headline::new(

@@ -6,14 +6,14 @@ use faultline_kit::{Run, Setup, run_until};
 use faultline_sim::{Input, NodeId, Span, Time};
 
 use super::LAB;
-use super::council::{COMMANDER, Lies, Order, Plan};
-use super::lies::{AllLies, SearchResult, misled, play, try_every_lie};
+use super::battle::{BattleSettings, COMMANDER, Lies, Order};
+use super::lies::{AllLies, SearchResult, misled_generals, simulate_battle, try_every_lie};
 
-fn plan(generals: u8, reports: u8, signed: bool) -> Plan {
-    Plan { battle: 1, generals, reports, signed }
+fn plan(generals: u8, reports: u8, signed: bool) -> BattleSettings {
+    BattleSettings { battle: 1, generals, report_rounds: reports, signed }
 }
 
-fn search_result(plan: Plan, liars: &[u8]) -> SearchResult {
+fn search_result(plan: BattleSettings, liars: &[u8]) -> SearchResult {
     try_every_lie(plan, liars.iter().copied().map(NodeId::server).collect(), None)
 }
 
@@ -36,7 +36,8 @@ fn f_liars_require_more_than_3f_generals_and_f_rounds_of_reports() {
     ];
     for (generals, reports, liars, battles, works) in rows {
         let tried = search_result(plan(generals, reports, false), liars);
-        let found = (tried.battles, tried.lost.len() as u64, tried.works.is_some());
+        let found =
+            (tried.battles, tried.battles_lost.len() as u64, tried.first_successful_lie.is_some());
         assert_eq!(found, (battles, battles, works), "{generals} {reports} {liars:?}");
     }
 }
@@ -53,20 +54,20 @@ fn with_signatures_a_round_of_reports_for_each_liar_is_enough() {
     ];
     for (generals, reports, liars, works) in rows {
         let tried = search_result(plan(generals, reports, true), liars);
-        assert_eq!(tried.lost.len() as u64, tried.battles);
-        assert_eq!(tried.works.is_some(), works, "{generals} {reports} {liars:?}");
+        assert_eq!(tried.battles_lost.len() as u64, tried.battles);
+        assert_eq!(tried.first_successful_lie.is_some(), works, "{generals} {reports} {liars:?}");
     }
 }
 
-/// Returns every combination of beliefs about a speaker that traitors can induce in the loyal generals. `told` has the
-/// order that each loyal general received directly from the speaker. This is an independent implementation of OM(m)
-/// over all lies at once, in which a traitor may say something different in every message.
-fn beliefs(told: &[bool], traitors: u32, reports: u32) -> BTreeSet<Vec<bool>> {
-    let count = told.len();
+/// Returns every combination of beliefs about a speaker that traitors can induce in the loyal generals. `direct_orders`
+/// has the order that each loyal general received directly from the speaker. This is an independent implementation of
+/// OM(m) over all lies at once, in which a traitor may say something different in every message.
+fn inducible_beliefs(direct_orders: &[bool], traitors: u32, reports: u32) -> BTreeSet<Vec<bool>> {
+    let count = direct_orders.len();
     let mut votes =
-        BTreeSet::from([told.iter().map(|it| i32::from(*it) * 2 - 1).collect::<Vec<_>>()]);
+        BTreeSet::from([direct_orders.iter().map(|it| i32::from(*it) * 2 - 1).collect::<Vec<_>>()]);
     if reports == 0 {
-        return BTreeSet::from([told.to_vec()]);
+        return BTreeSet::from([direct_orders.to_vec()]);
     }
     let mut add = |reported: BTreeSet<Vec<Option<bool>>>| {
         let sum = |votes: &Vec<i32>, said: &Vec<Option<bool>>| {
@@ -76,19 +77,19 @@ fn beliefs(told: &[bool], traitors: u32, reports: u32) -> BTreeSet<Vec<bool>> {
         votes =
             votes.iter().flat_map(|votes| reported.iter().map(move |it| sum(votes, it))).collect();
     };
-    for (speaker, said) in told.iter().enumerate() {
+    for (speaker, said) in direct_orders.iter().enumerate() {
         let others = vec![*said; count - 1];
         let with_gap = |mut believed: Vec<Option<bool>>| {
             believed.insert(speaker, None);
             believed
         };
-        let believed = beliefs(&others, traitors, reports - 1).into_iter();
+        let believed = inducible_beliefs(&others, traitors, reports - 1).into_iter();
         add(believed.map(|it| with_gap(it.into_iter().map(Some).collect())).collect());
     }
     for _ in 0..traitors {
         let said = (0..1_u32 << count).map(|bits| (0..count).map(move |it| bits >> it & 1 == 1));
-        let believed =
-            said.flat_map(|it| beliefs(&it.collect::<Vec<_>>(), traitors - 1, reports - 1));
+        let believed = said
+            .flat_map(|it| inducible_beliefs(&it.collect::<Vec<_>>(), traitors - 1, reports - 1));
         add(believed.map(|it| it.into_iter().map(Some).collect()).collect());
     }
     votes.into_iter().map(|votes| votes.into_iter().map(|it| it > 0).collect()).collect()
@@ -97,18 +98,18 @@ fn beliefs(told: &[bool], traitors: u32, reports: u32) -> BTreeSet<Vec<bool>> {
 #[test]
 fn seven_generals_tolerate_two_liars_with_arbitrary_messages() {
     for order in [false, true] {
-        assert_eq!(beliefs(&[order; 4], 2, 2), BTreeSet::from([vec![order; 4]]));
+        assert_eq!(inducible_beliefs(&[order; 4], 2, 2), BTreeSet::from([vec![order; 4]]));
     }
     // With six generals there is one loyal lieutenant fewer.
-    assert!(beliefs(&[true; 3], 2, 2).len() > 1);
+    assert!(inducible_beliefs(&[true; 3], 2, 2).len() > 1);
     for bits in 0..1 << 5 {
         let told: Vec<bool> = (0..5).map(|general| bits >> general & 1 == 1).collect();
-        let believed = beliefs(&told, 1, 2);
+        let believed = inducible_beliefs(&told, 1, 2);
         assert!(believed.iter().all(|it| it.iter().all(|other| *other == it[0])), "{told:?}");
     }
 }
 
-fn begin(generals: u8, reports: u8, order: Order) -> Box<dyn Run> {
+fn start_run(generals: u8, reports: u8, order: Order) -> Box<dyn Run> {
     let mut setup = Setup::new(&LAB, 1);
     for (name, value) in
         [("generals", generals.into()), ("reports", reports.into()), ("order", order as u64)]
@@ -121,12 +122,12 @@ fn begin(generals: u8, reports: u8, order: Order) -> Box<dyn Run> {
 }
 
 #[test]
-fn each_lie_has_the_same_effect_on_the_network() {
+fn networked_battles_match_the_simulated_ones_for_every_lie() {
     let mut lost = 0;
     for (generals, liars) in [(3, [3, 3]), (4, [1, 1]), (4, [3, 4]), (4, [1, 3])] {
         let liars = liars.map(NodeId::server);
         for number in 0..1_u32 << 8 {
-            let mut run = begin(generals, 1, Order::Attack);
+            let mut run = start_run(generals, 1, Order::Attack);
             let mut lies = AllLies::default();
             for (index, liar) in liars.into_iter().enumerate() {
                 for to in 2..=generals {
@@ -134,15 +135,15 @@ fn each_lie_has_the_same_effect_on_the_network() {
                         [(number >> (index * 4 + usize::from(to) - 2) & 1) as usize];
                     let fault = Input::Fault(liar, format!("tell n{to} {}", says.word()));
                     if run.apply(&fault).is_ok() {
-                        let lie = super::council::Lie::Order(says);
+                        let lie = super::battle::Lie::Order(says);
                         lies[usize::from(liar.number()) - 1].set(NodeId::server(to), Some(lie));
                     }
                 }
             }
             run_until(run.as_mut(), Time(3_000_000));
-            let mut decided = play(plan(generals, 1, false), Order::Attack, &lies, None);
+            let mut decided = simulate_battle(plan(generals, 1, false), Order::Attack, &lies, None);
             decided.retain(|(general, _)| !liars.contains(general));
-            let together = misled(&decided).is_empty();
+            let together = misled_generals(&decided).is_empty();
             assert_eq!(run.holds("together"), Some(together), "{generals} {liars:?} {number}");
             lost += u32::from(!together);
         }
@@ -151,9 +152,9 @@ fn each_lie_has_the_same_effect_on_the_network() {
 }
 
 #[test]
-fn each_round_of_reports_costs_many_messages() {
+fn message_counts_grow_with_generals_and_report_rounds() {
     for (generals, reports, messages) in [(3, 1, 4), (4, 1, 9), (7, 1, 36), (7, 2, 156)] {
-        let mut run = begin(generals, reports, Order::Attack);
+        let mut run = start_run(generals, reports, Order::Attack);
         run_until(run.as_mut(), Time(3_000_000));
         let sent = run.scene().metrics.iter().find(|it| it.name == "messages").unwrap().value;
         assert_eq!(sent, messages, "{generals} generals, {reports} rounds");
@@ -162,7 +163,7 @@ fn each_round_of_reports_costs_many_messages() {
 
 #[test]
 fn lies_to_invalid_receivers_are_rejected() {
-    let mut run = begin(3, 1, Order::Attack);
+    let mut run = start_run(3, 1, Order::Attack);
     let n3 = NodeId::server(3);
     for (fault, why) in [
         ("tell n1 retreat", "nobody reports to the commander n1; name another general"),

@@ -2,9 +2,9 @@
 
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
-use super::message::{Command, Msg, Page, Probe, Timer, answer};
+use super::message::{Command, Msg, PageOutcome, Probe, Timer, answer};
 use super::node::{CLIENT, Node, OPERATOR};
-use super::restarts::Restarts;
+use super::restarts::RestartBackoff;
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -12,17 +12,17 @@ use super::variants::Flaw;
 #[derive(Clone, Debug)]
 pub struct Balancer {
     pub servers: Vec<ServerStatus>,
-    pub waiting: Vec<ForwardedRequest>,
+    pub pending_requests: Vec<ForwardedRequest>,
     /// Check results produced in the current step, for the spec.
     pub results: Vec<(NodeId, Probe, bool)>,
-    next: usize,
+    next_server: usize,
     round: u64,
     /// Sequence number of the last restart order.
-    orders: u64,
+    restart_sequence: u64,
     /// The check interval for which the timers were set.
-    every: Span,
+    check_interval: Span,
     /// The panic threshold that was last applied, in percent.
-    floor: u64,
+    panic_threshold: u64,
 }
 
 /// The balancer's view of one server.
@@ -32,35 +32,36 @@ pub struct ServerStatus {
     pub live: CheckStatus,
     pub ready: CheckStatus,
     /// Whether the server is out of rotation.
-    pub out: bool,
+    pub out_of_rotation: bool,
     /// End of the server's ejection for failed requests, if it is ejected.
-    pub ejected: Option<Time>,
+    pub ejected_until: Option<Time>,
     /// Number of consecutive failed requests.
-    bad: u64,
+    consecutive_failures: u64,
     /// Recent restart orders, if any.
-    restarts: Option<Restarts>,
+    restarts: Option<RestartBackoff>,
     /// Number of consecutive failed liveness checks since the last restart should have completed.
-    bad_since_restart: u64,
+    failed_checks_since_restart: u64,
     /// Time at which the server announced a start, if it has not answered since.
-    pub startup: Option<Time>,
+    pub starting_since: Option<Time>,
     /// Time of the first answer after the last start. Checks sent before then may have reached no process.
     up_since: Time,
     /// Whether the server has ever answered. Its first start does not take it out of rotation.
-    answered: bool,
-    /// The current check round. `asked` is its start time, and `missing` marks the probes that are still unanswered.
+    has_answered: bool,
+    /// Number of the current check round. `round_started_at` is its start time, and `unanswered_probes` marks the
+    /// probes that still lack a reply.
     round: u64,
-    asked: Time,
-    missing: [bool; 2],
+    round_started_at: Time,
+    unanswered_probes: [bool; 2],
 }
 
 /// The verdict of one probe, with hysteresis.
 #[derive(Clone, Copy, Debug)]
 pub struct CheckStatus {
-    pub good: bool,
+    pub is_passing: bool,
     /// Time of the last result, from which the verdict's age is measured.
-    pub at: Time,
+    pub updated_at: Time,
     /// Number of consecutive results that contradict the verdict.
-    against: u64,
+    contrary_results: u64,
 }
 
 /// A request that was forwarded to a server and awaits its reply.
@@ -68,26 +69,26 @@ pub struct CheckStatus {
 pub struct ForwardedRequest {
     pub number: u64,
     pub server: NodeId,
-    at: Time,
+    sent_at: Time,
 }
 
 impl CheckStatus {
     fn new(now: Time) -> CheckStatus {
-        CheckStatus { good: true, at: now, against: 0 }
+        CheckStatus { is_passing: true, updated_at: now, contrary_results: 0 }
     }
 
     /// Records a result. Returns true if the verdict flips, which takes `needed` contradicting results in a row.
     fn record_result(&mut self, good: bool, now: Time, needed: u64) -> bool {
-        self.at = now;
-        if good == self.good {
-            self.against = 0;
+        self.updated_at = now;
+        if good == self.is_passing {
+            self.contrary_results = 0;
             return false;
         }
-        self.against += 1;
-        if self.against < needed {
+        self.contrary_results += 1;
+        if self.contrary_results < needed {
             return false;
         }
-        (self.good, self.against) = (good, 0);
+        (self.is_passing, self.contrary_results) = (good, 0);
         true
     }
 }
@@ -103,24 +104,33 @@ impl Balancer {
             node,
             live: CheckStatus::new(now),
             ready: CheckStatus::new(now),
-            out: false,
-            ejected: None,
-            bad: 0,
+            out_of_rotation: false,
+            ejected_until: None,
+            consecutive_failures: 0,
             restarts: None,
-            bad_since_restart: 0,
-            startup: None,
+            failed_checks_since_restart: 0,
+            starting_since: None,
             up_since: now,
-            answered: false,
+            has_answered: false,
             round: 0,
-            asked: now,
-            missing: [false; 2],
+            round_started_at: now,
+            unanswered_probes: [false; 2],
         };
         let servers: Vec<ServerStatus> = cx.all('s').iter().map(status).collect();
-        cx.set_timer(Timer::Sweep, exactly(cx.config().answer_within()));
+        cx.set_timer(Timer::Sweep, exactly(cx.config().check_timeout()));
         // Start the counters from the clock, so that they keep increasing after a crash.
         let (round, orders) = (now.0, now.0);
         let (waiting, results) = (Vec::new(), Vec::new());
-        let balancer = Balancer { servers, waiting, results, next: 0, round, orders, every, floor };
+        let balancer = Balancer {
+            servers,
+            pending_requests: waiting,
+            results,
+            next_server: 0,
+            round,
+            restart_sequence: orders,
+            check_interval: every,
+            panic_threshold: floor,
+        };
         balancer.spread_checks(cx);
         balancer
     }
@@ -128,7 +138,7 @@ impl Balancer {
     /// Schedules each server's next check at a random offset, so that checks do not arrive in a burst.
     fn spread_checks(&self, cx: &mut Cx<'_, Node>) {
         for status in &self.servers {
-            cx.set_timer(Timer::Check(status.node), Span::ZERO..self.every);
+            cx.set_timer(Timer::Check(status.node), Span::ZERO..self.check_interval);
         }
     }
 
@@ -145,8 +155,8 @@ impl Balancer {
         if cx.config().has(Flaw::NoStartupProbe) {
             return cx.fire(Rule::IgnoreStartup, || format!("{node} is checked as if it were up"));
         }
-        let (index, most) = (self.index_of(node), cx.config().startup_within());
-        self.servers[index].startup = Some(cx.now());
+        let (index, most) = (self.index_of(node), cx.config().startup_timeout());
+        self.servers[index].starting_since = Some(cx.now());
         cx.fire(Rule::BeginStartup, || {
             format!("{node} is starting, and has {most} for its first answer")
         });
@@ -158,24 +168,24 @@ impl Balancer {
         let index = self.index_of(node);
         cx.set_timer(Timer::Check(node), exactly(cx.config().check));
         let status = &mut self.servers[index];
-        if status.missing != [false; 2] {
+        if status.unanswered_probes != [false; 2] {
             return cx.fire(Rule::StillWaiting, || format!("{node} still has time to answer"));
         }
         self.round += 1;
         let (round, now) = (self.round, cx.now());
-        (status.round, status.asked, status.missing) = (round, now, [true; 2]);
+        (status.round, status.round_started_at, status.unanswered_probes) = (round, now, [true; 2]);
         cx.fire(Rule::Check, || format!("round {round} is due for {node}"));
         for probe in [Probe::Live, Probe::Ready] {
             cx.send(node, Msg::Check { round, probe });
         }
-        cx.set_timer(Timer::Overdue(node), exactly(cx.config().answer_within()));
+        cx.set_timer(Timer::Overdue(node), exactly(cx.config().check_timeout()));
     }
 
     /// Records any response from a server. The first one ends its startup phase.
     fn record_response(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
         let status = &mut self.servers[index];
-        status.answered = true;
-        if status.startup.take().is_some() {
+        status.has_answered = true;
+        if status.starting_since.take().is_some() {
             status.up_since = cx.now();
             let node = status.node;
             cx.fire(Rule::EndStartup, || format!("{node} has answered for the first time"));
@@ -183,80 +193,86 @@ impl Balancer {
         }
     }
 
-    pub fn checked(
+    pub fn on_check_reply(
         &mut self,
         from: NodeId,
         round: u64,
         probe: Probe,
-        said: (bool, u64),
+        reply: (bool, u64),
         cx: &mut Cx<'_, Node>,
     ) {
         self.results.clear();
         let index = self.index_of(from);
         let status = &mut self.servers[index];
-        if status.round != round || !status.missing[probe as usize] {
+        if status.round != round || !status.unanswered_probes[probe as usize] {
             return cx.fire(Rule::IgnoreLate, || format!("round {round} of {from} is over"));
         }
-        status.missing[probe as usize] = false;
-        if status.missing == [false; 2] {
+        status.unanswered_probes[probe as usize] = false;
+        if status.unanswered_probes == [false; 2] {
             cx.cancel_timer(Timer::Overdue(from));
         }
         self.record_response(index, cx);
-        let (ok, said) = said;
-        let right = said == answer(round) || cx.config().has(Flaw::TakesAnyAnswer);
+        let (ok, reply) = reply;
+        let right = reply == answer(round) || cx.config().has(Flaw::TakesAnyAnswer);
         if !right {
             cx.fire(Rule::WrongAnswer, || {
-                format!("{from} answered {said}, and the right answer is {}", answer(round))
+                format!("{from} answered {reply}, and the right answer is {}", answer(round))
             });
         }
-        self.result(index, probe, ok && right, cx);
+        self.apply_check_result(index, probe, ok && right, cx);
     }
 
-    pub fn overdue(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    pub fn on_check_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         self.results.clear();
         let index = self.index_of(node);
         let (passed, most) =
-            (cx.now().since(self.servers[index].asked), cx.config().answer_within());
+            (cx.now().since(self.servers[index].round_started_at), cx.config().check_timeout());
         if passed < most {
             cx.fire(Rule::NotYet, || format!("only {passed} of {most} have passed"));
             return cx.set_timer(Timer::Overdue(node), exactly(Span(most.0 - passed.0)));
         }
-        self.overdue_answers(index, cx);
+        self.record_missing_answers(index, cx);
     }
 
     /// Counts missing answers as bad results, unless the server was starting when it was checked.
-    fn overdue_answers(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
+    fn record_missing_answers(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
         let (node, good) = (self.servers[index].node, cx.config().has(Flaw::SilenceIsGood));
-        let (now, most) = (cx.now(), cx.config().startup_within());
+        let (now, most) = (cx.now(), cx.config().startup_timeout());
         let status = &mut self.servers[index];
-        let starting = status.startup.map(|since| now.since(since));
-        let was_starting = starting.is_none() && status.asked < status.up_since;
+        let starting = status.starting_since.map(|since| now.since(since));
+        let was_starting = starting.is_none() && status.round_started_at < status.up_since;
         if was_starting || starting.is_some_and(|passed| passed < most) {
-            status.missing = [false; 2];
-            (status.live.at, status.ready.at) = (now, now);
+            status.unanswered_probes = [false; 2];
+            (status.live.updated_at, status.ready.updated_at) = (now, now);
             return cx.fire(Rule::StillStarting, || match starting {
                 Some(passed) => format!("{node} has been starting for {passed}"),
                 None => format!("{node} was starting when it was checked, and is up by now"),
             });
         }
         if let Some(passed) = starting {
-            self.servers[index].startup = None;
+            self.servers[index].starting_since = None;
             // From now on, the check results decide whether the server gets requests.
             cx.fire(Rule::StartupTooLong, || {
                 format!("{node} has not answered within {passed} of its start")
             });
         }
         for probe in [Probe::Live, Probe::Ready] {
-            if std::mem::take(&mut self.servers[index].missing[probe as usize]) {
+            if std::mem::take(&mut self.servers[index].unanswered_probes[probe as usize]) {
                 cx.fire(Rule::NoAnswer, || {
                     format!("{node} did not say in time whether it is {}", probe.word())
                 });
-                self.result(index, probe, good, cx);
+                self.apply_check_result(index, probe, good, cx);
             }
         }
     }
 
-    fn result(&mut self, index: usize, probe: Probe, good: bool, cx: &mut Cx<'_, Node>) {
+    fn apply_check_result(
+        &mut self,
+        index: usize,
+        probe: Probe,
+        good: bool,
+        cx: &mut Cx<'_, Node>,
+    ) {
         let node = self.servers[index].node;
         self.results.push((node, probe, good));
         let (now, thresholds) = (cx.now(), !cx.config().has(Flaw::NoThresholds));
@@ -305,14 +321,14 @@ impl Balancer {
     /// again.
     fn restart_again_if_needed(&mut self, index: usize, good: bool, cx: &mut Cx<'_, Node>) {
         let (now, needed) = (cx.now(), cx.config().down_after);
-        let up_after = cx.config().start + cx.config().answer_within();
+        let up_after = cx.config().start + cx.config().check_timeout();
         let status = &mut self.servers[index];
-        let Some(restarts) = status.restarts.filter(|_| !status.live.good) else { return };
-        if good || restarts.since(now) <= up_after {
-            return status.bad_since_restart = 0;
+        let Some(restarts) = status.restarts.filter(|_| !status.live.is_passing) else { return };
+        if good || restarts.since_last_restart(now) <= up_after {
+            return status.failed_checks_since_restart = 0;
         }
-        status.bad_since_restart += 1;
-        if status.bad_since_restart >= needed {
+        status.failed_checks_since_restart += 1;
+        if status.failed_checks_since_restart >= needed {
             self.restart(index, cx);
         }
     }
@@ -323,19 +339,20 @@ impl Balancer {
         let status = &mut self.servers[index];
         let node = status.node;
         if let Some(restarts) = status.restarts.filter(|_| !cx.config().has(Flaw::NoBackoff)) {
-            let (passed, wait) = (restarts.since(now), restarts.wait(now, backoff));
+            let (passed, wait) =
+                (restarts.since_last_restart(now), restarts.required_wait(now, backoff));
             if passed < wait {
                 // Try again after the next bad result.
-                status.bad_since_restart = cx.config().down_after;
+                status.failed_checks_since_restart = cx.config().down_after;
                 return cx.fire(Rule::WaitToRestart, || {
                     format!("{node} was restarted {passed} ago, and the wait is {wait}")
                 });
             }
         }
-        status.restarts = Some(Restarts::add(status.restarts, now, backoff));
-        status.bad_since_restart = 0;
-        self.orders += 1;
-        let number = self.orders;
+        status.restarts = Some(RestartBackoff::record(status.restarts, now, backoff));
+        status.failed_checks_since_restart = 0;
+        self.restart_sequence += 1;
+        let number = self.restart_sequence;
         cx.fire(Rule::OrderRestart, || format!("{node} is not live"));
         cx.send(node, Msg::Restart { number });
     }
@@ -344,20 +361,23 @@ impl Balancer {
 
     /// Puts healthy servers into rotation and takes unhealthy ones out, as far as the panic threshold allows.
     fn update_rotation(&mut self, cx: &mut Cx<'_, Node>) {
-        for status in self.servers.iter_mut().filter(|status| status.out && status.is_healthy()) {
-            status.out = false;
+        for status in
+            self.servers.iter_mut().filter(|status| status.out_of_rotation && status.is_healthy())
+        {
+            status.out_of_rotation = false;
             let node = status.node;
             cx.fire(Rule::TakeIn, || format!("{node} is healthy again"));
         }
         let all = self.servers.len() as u64;
         let floor = if cx.config().has(Flaw::NoFloor) { 0 } else { cx.config().floor };
-        let inside =
-            |servers: &[ServerStatus]| servers.iter().filter(|status| !status.out).count() as u64;
+        let inside = |servers: &[ServerStatus]| {
+            servers.iter().filter(|status| !status.out_of_rotation).count() as u64
+        };
         // The panic threshold may have been raised.
         while inside(&self.servers) * 100 < floor * all
-            && let Some(status) = self.servers.iter_mut().find(|status| status.out)
+            && let Some(status) = self.servers.iter_mut().find(|status| status.out_of_rotation)
         {
-            status.out = false;
+            status.out_of_rotation = false;
             let node = status.node;
             cx.fire(Rule::TakeIn, || {
                 format!("{node} is unhealthy, but the panic threshold is {floor} %")
@@ -365,7 +385,7 @@ impl Balancer {
         }
         for index in 0..self.servers.len() {
             let status = &self.servers[index];
-            if status.out || status.is_healthy() {
+            if status.out_of_rotation || status.is_healthy() {
                 continue;
             }
             let node = status.node;
@@ -378,22 +398,22 @@ impl Balancer {
                 });
                 continue;
             }
-            self.servers[index].out = true;
+            self.servers[index].out_of_rotation = true;
             cx.fire(Rule::TakeOut, || format!("{node} is unhealthy"));
         }
     }
 
-    pub fn back(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    pub fn end_ejection(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         let index = self.index_of(node);
-        let Some(until) = self.servers[index].ejected else { return };
+        let Some(until) = self.servers[index].ejected_until else { return };
         if cx.now() < until {
             let left = until.since(cx.now());
             cx.fire(Rule::NotYet, || format!("{left} are left"));
             return cx.set_timer(Timer::Back(node), exactly(left));
         }
-        self.servers[index].ejected = None;
+        self.servers[index].ejected_until = None;
         cx.fire(Rule::EndEjection, || format!("the ejection of {node} is over"));
-        if self.servers[index].live.good {
+        if self.servers[index].live.is_passing {
             cx.trust(node);
         }
         self.update_rotation(cx);
@@ -403,68 +423,80 @@ impl Balancer {
 
     pub fn on_request(&mut self, number: u64, fresh: bool, cx: &mut Cx<'_, Node>) {
         let count = self.servers.len();
-        let order = (self.next..self.next + count).map(|index| index % count);
-        let Some(index) = order.into_iter().find(|index| !self.servers[*index].out) else {
+        let order = (self.next_server..self.next_server + count).map(|index| index % count);
+        let Some(index) = order.into_iter().find(|index| !self.servers[*index].out_of_rotation)
+        else {
             cx.fire(Rule::NobodyThere, || "no server is in rotation".into());
-            return cx.send(CLIENT, Msg::Reply { number, page: Page::Failed });
+            return cx.send(CLIENT, Msg::Reply { number, page: PageOutcome::Failed });
         };
-        self.next = index + 1;
+        self.next_server = index + 1;
         let server = self.servers[index].node;
         cx.fire(Rule::PassOn, || format!("{server} is next in turn for request {number}"));
-        self.waiting.push(ForwardedRequest { number, server, at: cx.now() });
+        self.pending_requests.push(ForwardedRequest { number, server, sent_at: cx.now() });
         cx.send(server, Msg::Request { number, fresh });
     }
 
-    pub fn on_reply(&mut self, from: NodeId, number: u64, page: Page, cx: &mut Cx<'_, Node>) {
-        let index = self.waiting.iter().position(|asked| asked.number == number);
+    pub fn on_reply(
+        &mut self,
+        from: NodeId,
+        number: u64,
+        page: PageOutcome,
+        cx: &mut Cx<'_, Node>,
+    ) {
+        let index = self.pending_requests.iter().position(|asked| asked.number == number);
         let Some(index) = index else {
             return cx
                 .fire(Rule::IgnoreLate, || format!("page {number} arrived after the timeout"));
         };
-        self.waiting.remove(index);
+        self.pending_requests.remove(index);
         self.record_response(self.index_of(from), cx);
         cx.fire(Rule::PassBack, || format!("page {number} came from {from}"));
         cx.send(CLIENT, Msg::Reply { number, page });
-        self.count(from, Some(page), cx);
+        self.record_request_outcome(from, Some(page), cx);
     }
 
     /// Applies changed settings, and fails the requests that have timed out.
     pub fn sweep(&mut self, cx: &mut Cx<'_, Node>) {
-        let (now, most, every) = (cx.now(), cx.config().answer_within(), cx.config().check);
-        if std::mem::replace(&mut self.every, every) != every {
+        let (now, most, every) = (cx.now(), cx.config().check_timeout(), cx.config().check);
+        if std::mem::replace(&mut self.check_interval, every) != every {
             cx.fire(Rule::NewRhythm, || format!("the check interval is now {every}"));
             self.spread_checks(cx);
         }
         let floor = cx.config().floor;
-        if std::mem::replace(&mut self.floor, floor) != floor {
+        if std::mem::replace(&mut self.panic_threshold, floor) != floor {
             cx.fire(Rule::NewFloor, || format!("the panic threshold is now {floor} %"));
             self.update_rotation(cx);
         }
-        let late = self.waiting.iter().position(|asked| now.since(asked.at) < most);
+        let late = self.pending_requests.iter().position(|asked| now.since(asked.sent_at) < most);
         let late: Vec<ForwardedRequest> =
-            self.waiting.drain(..late.unwrap_or(self.waiting.len())).collect();
+            self.pending_requests.drain(..late.unwrap_or(self.pending_requests.len())).collect();
         cx.fire(Rule::Sweep, || format!("the number of requests that timed out is {}", late.len()));
         for ForwardedRequest { number, server, .. } in late {
-            cx.send(CLIENT, Msg::Reply { number, page: Page::Failed });
-            self.count(server, None, cx);
+            cx.send(CLIENT, Msg::Reply { number, page: PageOutcome::Failed });
+            self.record_request_outcome(server, None, cx);
         }
         cx.set_timer(Timer::Sweep, exactly(Span(most.0 / 2 + 1)));
     }
 
     /// Counts consecutive failed requests, and ejects the server at the threshold (Envoy, "Outlier detection"). `page`
     /// is the reply, or `None` after a timeout.
-    fn count(&mut self, server: NodeId, page: Option<Page>, cx: &mut Cx<'_, Node>) {
-        let good = page.is_some_and(|page| page != Page::Failed);
+    fn record_request_outcome(
+        &mut self,
+        server: NodeId,
+        page: Option<PageOutcome>,
+        cx: &mut Cx<'_, Node>,
+    ) {
+        let good = page.is_some_and(|page| page != PageOutcome::Failed);
         let index = self.index_of(server);
         let status = &mut self.servers[index];
-        status.bad = if good { 0 } else { status.bad + 1 };
-        let bad = status.bad;
-        if bad < cx.config().eject_after || status.ejected.is_some() {
+        status.consecutive_failures = if good { 0 } else { status.consecutive_failures + 1 };
+        let bad = status.consecutive_failures;
+        if bad < cx.config().eject_after || status.ejected_until.is_some() {
             return;
         }
         let lasts = cx.config().eject;
-        status.bad = 0;
-        status.ejected = Some(cx.now() + lasts);
+        status.consecutive_failures = 0;
+        status.ejected_until = Some(cx.now() + lasts);
         cx.fire(Rule::Eject, || format!("the last {bad} requests to {server} failed"));
         if page.is_none() {
             // Only a timeout is grounds for suspicion: a server that returns an error is up.
@@ -491,7 +523,7 @@ impl Balancer {
 
 impl ServerStatus {
     pub fn is_healthy(&self) -> bool {
-        let serves = !self.answered || self.startup.is_none();
-        self.live.good && self.ready.good && self.ejected.is_none() && serves
+        let serves = !self.has_answered || self.starting_since.is_none();
+        self.live.is_passing && self.ready.is_passing && self.ejected_until.is_none() && serves
     }
 }

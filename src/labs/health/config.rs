@@ -64,8 +64,8 @@ params! {
 impl Config {
     /// Returns the maximum age of a verdict: one check interval plus the answer timeout, with 25 % slack for a slow
     /// clock.
-    pub fn age_max(&self) -> Span {
-        Span((self.check + self.answer_within()).0 / 4 * 5 + 1_000)
+    pub fn verdict_age_max(&self) -> Span {
+        Span((self.check + self.check_timeout()).0 / 4 * 5 + 1_000)
     }
 
     /// Returns the longest round trip plus 1 ms. With a shorter timeout, healthy nodes would appear silent.
@@ -75,18 +75,18 @@ impl Config {
     }
 
     /// Returns the effective timeout for a server's queries to its dependencies.
-    pub fn query_within(&self) -> Span {
+    pub fn query_timeout(&self) -> Span {
         self.query.max(self.round_trip())
     }
 
     /// Returns the effective timeout for a check, which allows for the server's own query.
-    pub fn answer_within(&self) -> Span {
-        self.timeout.max(self.query_within() + self.round_trip())
+    pub fn check_timeout(&self) -> Span {
+        self.timeout.max(self.query_timeout() + self.round_trip())
     }
 
     /// Returns the effective startup limit. It allows a check sent just before the start completes to use its full
     /// timeout.
-    pub fn startup_within(&self) -> Span {
-        self.startup.max(self.start + self.answer_within() + self.round_trip())
+    pub fn startup_timeout(&self) -> Span {
+        self.startup.max(self.start + self.check_timeout() + self.round_trip())
     }
 }

@@ -26,19 +26,19 @@ impl Probe {
 
 /// The outcome of a page request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Page {
+pub enum PageOutcome {
     Right,
     /// A reply that looks valid but has the wrong content.
     Wrong,
     Failed,
 }
 
-impl Page {
+impl PageOutcome {
     pub fn word(self) -> &'static str {
         match self {
-            Page::Right => "right",
-            Page::Wrong => "wrong",
-            Page::Failed => "failed",
+            PageOutcome::Right => "right",
+            PageOutcome::Wrong => "wrong",
+            PageOutcome::Failed => "failed",
         }
     }
 }
@@ -53,7 +53,7 @@ pub enum Msg {
     },
     Reply {
         number: u64,
-        page: Page,
+        page: PageOutcome,
     },
     /// A health check from the balancer. The round number serves as a question with a known answer.
     Check {

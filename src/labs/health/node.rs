@@ -4,8 +4,8 @@ use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, Span, e
 
 use super::balancer::Balancer;
 use super::config::Config;
-use super::message::{Command, Fault, Msg, Page, Timer};
-use super::printed::Printed;
+use super::message::{Command, Fault, Msg, PageOutcome, Timer};
+use super::printed::PrintedChecker;
 use super::rules::Rule;
 use super::server::Server;
 use super::view;
@@ -14,7 +14,7 @@ use super::view;
 #[derive(Clone, Debug)]
 pub enum Node {
     Balancer(Balancer),
-    Printed(Printed),
+    Printed(PrintedChecker),
     Server(Server),
     Client(Client),
     Operator(Operator),
@@ -30,7 +30,7 @@ pub const CLIENT: NodeId = NodeId::new('c', 1);
 /// The database that all servers share.
 pub const DATABASE: NodeId = NodeId::new('d', 1);
 /// The optional service.
-pub const OPTIONAL: NodeId = NodeId::new('x', 1);
+pub const OPTIONAL_SERVICE: NodeId = NodeId::new('x', 1);
 /// The operator, who receives alerts.
 pub const OPERATOR: NodeId = NodeId::new('o', 1);
 
@@ -39,14 +39,14 @@ pub const OPERATOR: NodeId = NodeId::new('o', 1);
 pub struct Client {
     pub sent: u64,
     /// Request number and outcome of the last reply.
-    pub last: Option<(u64, Page)>,
+    pub last_reply: Option<(u64, PageOutcome)>,
 }
 
 /// State of the shared database.
 #[derive(Clone, Debug)]
 pub struct Database {
     pub queries: u64,
-    pub refuses: bool,
+    pub refuses_connections: bool,
 }
 
 /// A person who gets alerts.
@@ -66,16 +66,16 @@ impl Protocol for Node {
 
     fn start((): (), cx: &mut Cx<'_, Node>) -> Node {
         match cx.me() {
-            BALANCER if cx.config().is_printed() => Node::Printed(Printed::start(cx)),
+            BALANCER if cx.config().is_printed() => Node::Printed(PrintedChecker::start(cx)),
             BALANCER => Node::Balancer(Balancer::start(cx)),
             CLIENT => {
                 let first = cx.config().start;
                 cx.set_timer(Timer::Ask, first..first + cx.config().request);
                 // Start the counter from the clock, so that it keeps increasing after a crash.
-                Node::Client(Client { sent: cx.now().0, last: None })
+                Node::Client(Client { sent: cx.now().0, last_reply: None })
             }
-            DATABASE => Node::Database(Database { queries: 0, refuses: false }),
-            OPTIONAL => Node::Optional,
+            DATABASE => Node::Database(Database { queries: 0, refuses_connections: false }),
+            OPTIONAL_SERVICE => Node::Optional,
             OPERATOR => Node::Operator(Operator { alerts: 0 }),
             _ => Node::Server(Server::start(cx)),
         }
@@ -86,7 +86,7 @@ impl Protocol for Node {
             (Node::Server(server), msg) => server.on_message(from, msg, cx),
             (Node::Printed(printed), msg) => printed.on_message(from, msg, cx),
             (Node::Balancer(balancer), Msg::Checked { round, probe, ok, answer }) => {
-                balancer.checked(from, round, probe, (ok, answer), cx);
+                balancer.on_check_reply(from, round, probe, (ok, answer), cx);
             }
             (Node::Balancer(balancer), Msg::Request { number, fresh }) => {
                 balancer.on_request(number, fresh, cx);
@@ -97,7 +97,7 @@ impl Protocol for Node {
             (Node::Balancer(balancer), Msg::Starting) => balancer.on_starting(from, cx),
             (Node::Database(database), Msg::Query { token }) => {
                 database.queries += 1;
-                let ok = !database.refuses;
+                let ok = !database.refuses_connections;
                 match ok {
                     true => cx.fire(Rule::AnswerQuery, || format!("{from} gets its rows")),
                     false => cx.fire(Rule::RefuseQuery, || {
@@ -119,7 +119,7 @@ impl Protocol for Node {
                 cx.fire(Rule::GetAlert, || format!("{server} is {word}"));
             }
             (Node::Client(client), Msg::Reply { number, page }) => {
-                client.last = Some((number, page));
+                client.last_reply = Some((number, page));
                 cx.fire(Rule::GetPage, || format!("page {number} is {}", page.word()));
             }
             (
@@ -136,14 +136,14 @@ impl Protocol for Node {
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match (self, timer) {
             (Node::Balancer(balancer), Timer::Check(node)) => balancer.check(node, cx),
-            (Node::Balancer(balancer), Timer::Overdue(node)) => balancer.overdue(node, cx),
-            (Node::Balancer(balancer), Timer::Back(node)) => balancer.back(node, cx),
+            (Node::Balancer(balancer), Timer::Overdue(node)) => balancer.on_check_timeout(node, cx),
+            (Node::Balancer(balancer), Timer::Back(node)) => balancer.end_ejection(node, cx),
             (Node::Balancer(balancer), Timer::Sweep) => balancer.sweep(cx),
-            (Node::Server(server), Timer::Work(token)) => server.overdue(token, cx),
-            (Node::Server(server), Timer::Up) => server.up(cx),
-            (Node::Printed(printed), Timer::Sleep) => printed.round(cx),
-            (Node::Printed(printed), Timer::Get) => printed.get_timed_out(cx),
-            (Node::Client(client), Timer::Ask) => client.ask(cx),
+            (Node::Server(server), Timer::Work(token)) => server.on_work_timeout(token, cx),
+            (Node::Server(server), Timer::Up) => server.finish_startup(cx),
+            (Node::Printed(printed), Timer::Sleep) => printed.start_round(cx),
+            (Node::Printed(printed), Timer::Get) => printed.on_get_timeout(cx),
+            (Node::Client(client), Timer::Ask) => client.request_page(cx),
             (
                 Node::Balancer(_)
                 | Node::Server(_)
@@ -162,7 +162,7 @@ impl Protocol for Node {
             (Node::Balancer(balancer), command) => balancer.on_command(command, cx),
             (Node::Server(server), command) => server.on_command(command, cx),
             (Node::Database(database), Command::Mend) => {
-                database.refuses = false;
+                database.refuses_connections = false;
                 cx.fire(Rule::EndRefusing, || "it has been repaired".into());
             }
             (
@@ -180,7 +180,7 @@ impl Protocol for Node {
         match (self, fault) {
             (Node::Server(server), fault) => server.inject_fault(fault, cx),
             (Node::Database(database), Fault::Refuse) => {
-                database.refuses = true;
+                database.refuses_connections = true;
                 cx.fire(Rule::BeginRefusing, || "it has too many connections".into());
             }
             (
@@ -198,7 +198,7 @@ impl Protocol for Node {
     fn has_active_fault(&self) -> bool {
         match self {
             Node::Server(server) => server.has_active_fault(),
-            Node::Database(database) => database.refuses,
+            Node::Database(database) => database.refuses_connections,
             Node::Balancer(_)
             | Node::Printed(_)
             | Node::Client(_)
@@ -238,7 +238,7 @@ fn reject_command(cx: &mut Cx<'_, Node>) {
 }
 
 impl Client {
-    fn ask(&mut self, cx: &mut Cx<'_, Node>) {
+    fn request_page(&mut self, cx: &mut Cx<'_, Node>) {
         self.sent += 1;
         let number = self.sent;
         let fresh = number.is_multiple_of(2);

@@ -12,24 +12,24 @@
 
 use faultline_sim::{Cx, NodeId, Time, exactly};
 
-use super::message::{Msg, Page, Timer};
-use super::node::{CLIENT, DATABASE, Node, OPERATOR, OPTIONAL};
+use super::message::{Msg, PageOutcome, Timer};
+use super::node::{CLIENT, DATABASE, Node, OPERATOR, OPTIONAL_SERVICE};
 use super::rules::Rule;
 use super::server::BUSY_CPU_PERCENT;
 
 /// The course's `HealthChecker`, plus a balancer that routes by its `health_status` dictionary.
 #[derive(Clone, Debug)]
-pub struct Printed {
+pub struct PrintedChecker {
     pub services: Vec<Service>,
     /// Source of the exception that ended the loop, if any.
-    pub ended: Option<&'static str>,
-    /// Index of the service being checked. `at` is the current step of that check.
+    pub ended_by: Option<&'static str>,
+    /// Index of the service being checked. `phase` is the current step of that check.
     index: usize,
-    at: CheckPhase,
+    phase: CheckPhase,
     /// Whether a check of the current service has failed. The remaining checks still run.
     pub failed: bool,
     token: u64,
-    next: usize,
+    next_server: usize,
 }
 
 /// One service's entry in `health_status`.
@@ -38,7 +38,7 @@ pub struct Service {
     pub node: NodeId,
     /// `None` until the service has been checked once.
     pub healthy: Option<bool>,
-    pub at: Time,
+    pub checked_at: Time,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,27 +49,35 @@ enum CheckPhase {
     Sleep,
 }
 
-impl Printed {
-    pub fn start(cx: &mut Cx<'_, Node>) -> Printed {
+impl PrintedChecker {
+    pub fn start(cx: &mut Cx<'_, Node>) -> PrintedChecker {
         let now = cx.now();
-        let service = |&node: &NodeId| Service { node, healthy: None, at: now };
+        let service = |&node: &NodeId| Service { node, healthy: None, checked_at: now };
         let services = cx.all('s').iter().map(service).collect();
         cx.fire(Rule::BeginChecking, || "health_status is {}".into());
         cx.set_timer(Timer::Sleep, exactly(cx.config().start + cx.config().start));
         let (ended, index, at, failed) = (None, 0, CheckPhase::Sleep, false);
-        Printed { services, ended, index, at, failed, token: now.0, next: 0 }
+        PrintedChecker {
+            services,
+            ended_by: ended,
+            index,
+            phase: at,
+            failed,
+            token: now.0,
+            next_server: 0,
+        }
     }
 
     // ---- continuous_health_monitoring ----
 
-    pub fn round(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn start_round(&mut self, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::PrintedRound, || "the sleep between rounds is over".into());
         self.check(0, cx);
     }
 
     /// Models `check_service_health`, which runs all four checks before `all` evaluates them (HC-4).
     fn check(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        (self.index, self.at, self.failed) = (index, CheckPhase::Database, false);
+        (self.index, self.phase, self.failed) = (index, CheckPhase::Database, false);
         self.token += 1;
         let node = self.services[index].node;
         cx.fire(Rule::PrintedDatabase, || format!("{node} needs the database"));
@@ -78,20 +86,22 @@ impl Printed {
 
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         match msg {
-            Msg::Rows { token, ok } if token == self.token && self.at == CheckPhase::Database => {
+            Msg::Rows { token, ok }
+                if token == self.token && self.phase == CheckPhase::Database =>
+            {
                 if !ok {
                     cx.fire(Rule::PrintedDatabaseFalse, || "execute() raised an exception".into());
                     self.failed = true;
                 }
-                self.dependency(0, cx);
+                self.check_dependency(0, cx);
             }
             Msg::Status { token, code } if token == self.token => {
-                if let CheckPhase::Dependency(index) = self.at {
+                if let CheckPhase::Dependency(index) = self.phase {
                     cx.cancel_timer(Timer::Get);
                     self.on_dependency_status(index, Some(code), cx);
                 }
             }
-            Msg::Used { token, cpu } if token == self.token && self.at == CheckPhase::Usage => {
+            Msg::Used { token, cpu } if token == self.token && self.phase == CheckPhase::Usage => {
                 self.on_cpu_usage(cpu, cx);
             }
             Msg::Request { number, fresh } => self.on_request(number, fresh, cx),
@@ -114,7 +124,7 @@ impl Printed {
     }
 
     fn dependencies(&self, cx: &Cx<'_, Node>) -> Vec<NodeId> {
-        let mut dependencies = vec![OPTIONAL];
+        let mut dependencies = vec![OPTIONAL_SERVICE];
         if cx.config().mutual {
             let next = (self.index + 1) % self.services.len();
             dependencies.push(self.services[next].node);
@@ -122,7 +132,7 @@ impl Printed {
         dependencies
     }
 
-    fn dependency(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
+    fn check_dependency(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
         let Some(dependency) = self.dependencies(cx).get(index).copied() else {
             return self.request_cpu_usage(cx);
         };
@@ -133,17 +143,17 @@ impl Printed {
             self.failed = true;
             return self.request_cpu_usage(cx);
         }
-        self.at = CheckPhase::Dependency(index);
+        self.phase = CheckPhase::Dependency(index);
         self.token += 1;
         cx.fire(Rule::PrintedGet, || format!("{dependency} is a dependency"));
         cx.send(dependency, Msg::Health { token: self.token, depth: 1 });
-        cx.set_timer(Timer::Get, exactly(cx.config().answer_within()));
+        cx.set_timer(Timer::Get, exactly(cx.config().check_timeout()));
     }
 
     /// Handles a dependency's HTTP status, or `None` if `requests.get` raised an exception.
     fn on_dependency_status(&mut self, index: usize, status: Option<u64>, cx: &mut Cx<'_, Node>) {
         match status {
-            Some(200) => return self.dependency(index + 1, cx),
+            Some(200) => return self.check_dependency(index + 1, cx),
             Some(code @ 201..300) => {
                 cx.fire(Rule::PrintedNotExactly200, || format!("{code} is not 200"))
             }
@@ -156,14 +166,14 @@ impl Printed {
     }
 
     /// Handles the expiry of `timeout=5`.
-    pub fn get_timed_out(&mut self, cx: &mut Cx<'_, Node>) {
-        if let CheckPhase::Dependency(index) = self.at {
+    pub fn on_get_timeout(&mut self, cx: &mut Cx<'_, Node>) {
+        if let CheckPhase::Dependency(index) = self.phase {
             self.on_dependency_status(index, None, cx);
         }
     }
 
     fn request_cpu_usage(&mut self, cx: &mut Cx<'_, Node>) {
-        self.at = CheckPhase::Usage;
+        self.phase = CheckPhase::Usage;
         self.token += 1;
         let node = self.services[self.index].node;
         cx.fire(Rule::PrintedAskUsage, || format!("{node} has to report its CPU usage"));
@@ -171,16 +181,16 @@ impl Printed {
     }
 
     fn on_cpu_usage(&mut self, cpu: Option<u64>, cx: &mut Cx<'_, Node>) {
-        let Some(cpu) = cpu else { return self.end("get_cpu_usage", Rule::PrintedEnd, cx) };
+        let Some(cpu) = cpu else { return self.abort_loop("get_cpu_usage", Rule::PrintedEnd, cx) };
         if !cx.config().business {
-            return self.end("AttributeError", Rule::PrintedNoBusinessLogic, cx);
+            return self.abort_loop("AttributeError", Rule::PrintedNoBusinessLogic, cx);
         }
         self.failed |= cpu >= BUSY_CPU_PERCENT;
         let (index, healthy) = (self.index, !self.failed);
         let now = cx.now();
         let service = &mut self.services[index];
         let node = service.node;
-        (service.healthy, service.at) = (Some(healthy), now);
+        (service.healthy, service.checked_at) = (Some(healthy), now);
         cx.fire(Rule::PrintedVerdict, || format!("health_status[{node}] = {healthy}"));
         if healthy {
             cx.trust(node);
@@ -192,13 +202,13 @@ impl Printed {
         if index + 1 < self.services.len() {
             return self.check(index + 1, cx);
         }
-        self.at = CheckPhase::Sleep;
+        self.phase = CheckPhase::Sleep;
         cx.set_timer(Timer::Sleep, exactly(cx.config().check));
     }
 
-    fn end(&mut self, by: &'static str, rule: Rule, cx: &mut Cx<'_, Node>) {
-        self.ended = Some(by);
-        self.at = CheckPhase::Sleep;
+    fn abort_loop(&mut self, by: &'static str, rule: Rule, cx: &mut Cx<'_, Node>) {
+        self.ended_by = Some(by);
+        self.phase = CheckPhase::Sleep;
         cx.fire(rule, || format!("{by} raised an exception, and nothing catches it"));
     }
 
@@ -206,14 +216,14 @@ impl Printed {
 
     fn on_request(&mut self, number: u64, fresh: bool, cx: &mut Cx<'_, Node>) {
         let count = self.services.len();
-        let order = (self.next..self.next + count).map(|index| index % count);
+        let order = (self.next_server..self.next_server + count).map(|index| index % count);
         // Servers that have not been checked yet also get requests.
         let index = order.into_iter().find(|it| self.services[*it].healthy != Some(false));
         let Some(index) = index else {
             cx.fire(Rule::NobodyThere, || "no server is in rotation".into());
-            return cx.send(CLIENT, Msg::Reply { number, page: Page::Failed });
+            return cx.send(CLIENT, Msg::Reply { number, page: PageOutcome::Failed });
         };
-        self.next = index + 1;
+        self.next_server = index + 1;
         let server = self.services[index].node;
         cx.fire(Rule::PassOn, || format!("{server} is next in turn for request {number}"));
         cx.send(server, Msg::Request { number, fresh });

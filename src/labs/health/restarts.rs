@@ -5,9 +5,9 @@ use faultline_sim::{Span, Time};
 
 /// A series of restarts of one server in quick succession.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Restarts {
+pub struct RestartBackoff {
     /// Time at which the last restart was ordered.
-    at: Time,
+    last_restart_at: Time,
     /// Number of restarts in the series.
     count: u32,
 }
@@ -17,22 +17,22 @@ const BACKOFF_FACTOR_MAX: u64 = 30;
 
 /// Time without a restart after which the backoff resets, as a multiple of the longest wait. It is 10 minutes in
 /// Kubernetes.
-const RESET_AFTER: u64 = 2;
+const RESET_AFTER_FACTOR: u64 = 2;
 
-impl Restarts {
+impl RestartBackoff {
     /// Records a restart at `now`, and starts a new series if the previous one has expired.
-    pub fn add(before: Option<Restarts>, now: Time, backoff: Span) -> Restarts {
+    pub fn record(before: Option<RestartBackoff>, now: Time, backoff: Span) -> RestartBackoff {
         let recent = before.filter(|it| !it.has_reset(now, backoff));
-        Restarts { at: now, count: recent.map_or(1, |it| it.count + 1) }
+        RestartBackoff { last_restart_at: now, count: recent.map_or(1, |it| it.count + 1) }
     }
 
     /// Returns the time since the last restart.
-    pub fn since(&self, now: Time) -> Span {
-        now.since(self.at)
+    pub fn since_last_restart(&self, now: Time) -> Span {
+        now.since(self.last_restart_at)
     }
 
     /// Returns the required wait between the last restart and the next, or zero if the backoff has reset.
-    pub fn wait(&self, now: Time, backoff: Span) -> Span {
+    pub fn required_wait(&self, now: Time, backoff: Span) -> Span {
         if self.has_reset(now, backoff) {
             return Span::ZERO;
         }
@@ -41,7 +41,7 @@ impl Restarts {
     }
 
     fn has_reset(&self, now: Time, backoff: Span) -> bool {
-        self.since(now).0 > backoff.0 * BACKOFF_FACTOR_MAX * RESET_AFTER
+        self.since_last_restart(now).0 > backoff.0 * BACKOFF_FACTOR_MAX * RESET_AFTER_FACTOR
     }
 }
 
@@ -59,15 +59,15 @@ mod tests {
     #[test]
     fn the_restart_backoff_matches_kubernetes() {
         let backoff = Span::from_secs(10);
-        let (mut restarts, mut now) = (Restarts::add(None, secs(0), backoff), 0);
+        let (mut restarts, mut now) = (RestartBackoff::record(None, secs(0), backoff), 0);
         for wait in [10, 20, 40, 80, 160, 300, 300] {
-            assert_eq!(restarts.wait(secs(now), backoff), Span::from_secs(wait));
+            assert_eq!(restarts.required_wait(secs(now), backoff), Span::from_secs(wait));
             now += wait;
-            restarts = Restarts::add(Some(restarts), secs(now), backoff);
+            restarts = RestartBackoff::record(Some(restarts), secs(now), backoff);
         }
-        assert_eq!(restarts.wait(secs(now + 600), backoff), Span::from_secs(300));
-        assert_eq!(restarts.wait(secs(now + 601), backoff), Span::ZERO);
-        let first_again = Restarts::add(Some(restarts), secs(now + 601), backoff);
-        assert_eq!(first_again.wait(secs(now + 601), backoff), backoff);
+        assert_eq!(restarts.required_wait(secs(now + 600), backoff), Span::from_secs(300));
+        assert_eq!(restarts.required_wait(secs(now + 601), backoff), Span::ZERO);
+        let first_again = RestartBackoff::record(Some(restarts), secs(now + 601), backoff);
+        assert_eq!(first_again.required_wait(secs(now + 601), backoff), backoff);
     }
 }

@@ -2,8 +2,8 @@
 
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
-use super::message::{Command, Fault, Msg, Page, Probe, Timer, answer};
-use super::node::{BALANCER, DATABASE, Node, OPTIONAL};
+use super::message::{Command, Fault, Msg, PageOutcome, Probe, Timer, answer};
+use super::node::{BALANCER, DATABASE, Node, OPTIONAL_SERVICE};
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -13,18 +13,18 @@ pub struct Server {
     pub me: NodeId,
     pub state: State,
     /// Maximum CPU usage of background work, in percent. Pages take priority over it.
-    load: u64,
+    background_cpu: u64,
     /// CPU usage of pages at the last measurement, in percent.
-    busy: u64,
+    page_cpu: u64,
     /// Start of the current measurement period, and the number of pages requested in it.
-    counted: (Time, u64),
+    cpu_sample: (Time, u64),
     /// As printed: whether `get_cpu_usage()` raises an exception.
-    pub raises: bool,
-    since: Time,
+    pub cpu_usage_raises: bool,
+    started_at: Time,
     /// Sequence number of the latest restart order.
-    restarted: u64,
-    pending: Vec<Work>,
-    tokens: u64,
+    last_restart_order: u64,
+    pending: Vec<PendingWork>,
+    last_token: u64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,20 +33,20 @@ pub enum State {
     Healthy,
     /// The process answers, but its answers are wrong.
     Zombie,
-    Hangs,
+    Hung,
 }
 
 /// A request or check that is waiting for the server's dependencies.
 #[derive(Clone, Copy, Debug)]
-struct Work {
+struct PendingWork {
     token: u64,
     kind: WorkKind,
-    since: Time,
-    /// Number of dependencies that have not answered yet. `bad` records whether any failed.
-    missing: u64,
-    bad: bool,
+    started_at: Time,
+    /// Number of dependencies that have not answered yet. `dependency_failed` records whether any of them failed.
+    missing_answers: u64,
+    dependency_failed: bool,
     /// Whether the database has answered successfully, or is not needed.
-    database: bool,
+    database_ok: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,20 +76,20 @@ impl Server {
         Server {
             me,
             state: State::Starting,
-            load: 40,
-            busy: 0,
-            counted: (since, 0),
-            raises: false,
-            since,
-            restarted: 0,
+            background_cpu: 40,
+            page_cpu: 0,
+            cpu_sample: (since, 0),
+            cpu_usage_raises: false,
+            started_at: since,
+            last_restart_order: 0,
             pending: Vec::new(),
-            tokens: 0,
+            last_token: 0,
         }
     }
 
     /// Returns the CPU usage in percent.
     pub fn cpu(&self) -> u64 {
-        self.load.max(self.busy)
+        self.background_cpu.max(self.page_cpu)
     }
 
     /// Returns whether the course's checker would consider the CPU overloaded.
@@ -97,22 +97,22 @@ impl Server {
         self.cpu() >= BUSY_CPU_PERCENT
     }
 
-    fn measure(&mut self, now: Time) {
-        let (since, pages) = self.counted;
+    fn sample_cpu(&mut self, now: Time) {
+        let (since, pages) = self.cpu_sample;
         let passed = now.since(since);
         if passed >= CPU_SAMPLE_MIN {
-            self.busy = (pages * CPU_PER_PAGE.0 * 100 / passed.0).min(100);
-            self.counted = (now, 0);
+            self.page_cpu = (pages * CPU_PER_PAGE.0 * 100 / passed.0).min(100);
+            self.cpu_sample = (now, 0);
         }
     }
 
     /// Returns whether the server has one of this lab's faults, or is still starting.
     pub fn has_active_fault(&self) -> bool {
-        self.state != State::Healthy || self.raises
+        self.state != State::Healthy || self.cpu_usage_raises
     }
 
-    pub fn up(&mut self, cx: &mut Cx<'_, Node>) {
-        let (passed, takes) = (cx.now().since(self.since), cx.config().start);
+    pub fn finish_startup(&mut self, cx: &mut Cx<'_, Node>) {
+        let (passed, takes) = (cx.now().since(self.started_at), cx.config().start);
         if passed < takes {
             cx.fire(Rule::NotYet, || format!("only {passed} of {takes} have passed"));
             return cx.set_timer(Timer::Up, exactly(Span(takes.0 - passed.0)));
@@ -126,8 +126,8 @@ impl Server {
         if let Msg::Restart { number } = msg {
             return self.restart(number, cx);
         }
-        self.measure(cx.now());
-        if matches!(self.state, State::Starting | State::Hangs) {
+        self.sample_cpu(cx.now());
+        if matches!(self.state, State::Starting | State::Hung) {
             return cx.fire(Rule::SayNothing, || "no process is there to answer".into());
         }
         match msg {
@@ -137,7 +137,7 @@ impl Server {
             Msg::Health { token, depth } => self.on_health(from, token, depth, cx),
             Msg::Status { token, code } => self.on_status(token, code, cx),
             Msg::Usage { token } => {
-                let cpu = (!self.raises).then_some(self.cpu());
+                let cpu = (!self.cpu_usage_raises).then_some(self.cpu());
                 cx.fire(Rule::PrintedUsage, || {
                     cpu.map_or("it raises an exception".into(), |it| format!("{it} %"))
                 });
@@ -154,15 +154,16 @@ impl Server {
     }
 
     fn restart(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
-        if number <= self.restarted {
-            let newest = self.restarted;
+        if number <= self.last_restart_order {
+            let newest = self.last_restart_order;
             return cx.fire(Rule::RefuseOldRestart, || format!("restart {newest} is newer"));
         }
         for work in std::mem::take(&mut self.pending) {
             cx.cancel_timer(Timer::Work(work.token));
         }
-        (self.restarted, self.state, self.since) = (number, State::Starting, cx.now());
-        self.raises = false;
+        (self.last_restart_order, self.state, self.started_at) =
+            (number, State::Starting, cx.now());
+        self.cpu_usage_raises = false;
         cx.fire(Rule::Restart, || "the balancer has asked for a restart".into());
         begin_process(cx);
     }
@@ -170,10 +171,10 @@ impl Server {
     // ---- pages ----
 
     fn on_request(&mut self, number: u64, fresh: bool, cx: &mut Cx<'_, Node>) {
-        self.counted.1 += 1;
+        self.cpu_sample.1 += 1;
         if fresh {
             cx.fire(Rule::AskDatabase, || format!("page {number} is not in the cache"));
-            let token = self.begin(WorkKind::Page { number }, true, cx);
+            let token = self.begin_work(WorkKind::Page { number }, true, cx);
             return cx.send(DATABASE, Msg::Query { token });
         }
         cx.fire(Rule::ServePage, || format!("page {number} is in the cache"));
@@ -181,7 +182,8 @@ impl Server {
     }
 
     fn reply(&self, number: u64, cx: &mut Cx<'_, Node>) {
-        let page = if self.state == State::Zombie { Page::Wrong } else { Page::Right };
+        let page =
+            if self.state == State::Zombie { PageOutcome::Wrong } else { PageOutcome::Right };
         cx.send(BALANCER, Msg::Reply { number, page });
     }
 
@@ -197,7 +199,7 @@ impl Server {
             return self.answer_check(round, probe, true, cx);
         }
         cx.fire(Rule::CheckDatabase, || format!("this check, of round {round}, is deep"));
-        let token = self.begin(WorkKind::Check { round, probe }, true, cx);
+        let token = self.begin_work(WorkKind::Check { round, probe }, true, cx);
         cx.send(DATABASE, Msg::Query { token });
     }
 
@@ -209,25 +211,25 @@ impl Server {
 
     fn on_rows(&mut self, token: u64, ok: bool, cx: &mut Cx<'_, Node>) {
         let Some(index) = self.pending.iter().position(|work| work.token == token) else {
-            return self.too_late(cx);
+            return self.ignore_late_reply(cx);
         };
-        self.pending[index].database = ok;
+        self.pending[index].database_ok = ok;
         if !ok {
-            return self.answer_if_complete(index, cx);
+            return self.finish_pending(index, cx);
         }
         cx.trust(DATABASE);
         match self.pending[index].kind {
             WorkKind::Page { number } => {
-                self.end(index, cx);
+                self.end_work(index, cx);
                 cx.fire(Rule::ServePage, || format!("page {number} came from the database"));
                 self.reply(number, cx);
             }
             WorkKind::Check { round, probe: Probe::Live } => {
-                self.end(index, cx);
+                self.end_work(index, cx);
                 self.answer_check(round, Probe::Live, true, cx);
             }
             WorkKind::Check { probe: Probe::Ready, .. } => self.check_dependencies(index, 1, cx),
-            WorkKind::Health { .. } => self.too_late(cx),
+            WorkKind::Health { .. } => self.ignore_late_reply(cx),
         }
     }
 
@@ -236,7 +238,7 @@ impl Server {
     fn check_dependencies(&mut self, index: usize, depth: u64, cx: &mut Cx<'_, Node>) {
         let token = self.pending[index].token;
         let others = self.dependencies(cx);
-        self.pending[index].missing = others.len() as u64;
+        self.pending[index].missing_answers = others.len() as u64;
         cx.fire(Rule::AskOthers, || "the database has answered".into());
         for other in others {
             cx.send(other, Msg::Health { token, depth });
@@ -244,7 +246,7 @@ impl Server {
     }
 
     fn dependencies(&self, cx: &Cx<'_, Node>) -> Vec<NodeId> {
-        let mut others = vec![OPTIONAL];
+        let mut others = vec![OPTIONAL_SERVICE];
         if cx.config().mutual {
             let servers = cx.all('s');
             others.push(servers[usize::from(self.me.number()) % servers.len()]);
@@ -263,10 +265,10 @@ impl Server {
         cx.fire(Rule::PassCheckOn, || {
             format!("{from} asked, which is level {depth} of the same check")
         });
-        let own = self.begin(WorkKind::Health { from, token, depth }, false, cx);
+        let own = self.begin_work(WorkKind::Health { from, token, depth }, false, cx);
         let others = self.dependencies(cx);
         if let Some(work) = self.pending.iter_mut().find(|work| work.token == own) {
-            work.missing = others.len() as u64;
+            work.missing_answers = others.len() as u64;
         }
         for other in others {
             cx.send(other, Msg::Health { token: own, depth: depth + 1 });
@@ -275,47 +277,47 @@ impl Server {
 
     fn on_status(&mut self, token: u64, code: u64, cx: &mut Cx<'_, Node>) {
         let Some(index) = self.pending.iter().position(|work| work.token == token) else {
-            return self.too_late(cx);
+            return self.ignore_late_reply(cx);
         };
         let work = &mut self.pending[index];
         // Every code from 200 to 299 is a success (RFC 9110, §15.3).
-        work.bad |= !(200..300).contains(&code);
-        work.missing = work.missing.saturating_sub(1);
-        if work.missing > 0 {
+        work.dependency_failed |= !(200..300).contains(&code);
+        work.missing_answers = work.missing_answers.saturating_sub(1);
+        if work.missing_answers > 0 {
             return cx.fire(Rule::WaitForOthers, || "one of two answers is missing".into());
         }
-        self.answer_if_complete(index, cx);
+        self.finish_pending(index, cx);
     }
 
     /// Handles the timeout of pending work.
-    pub fn overdue(&mut self, token: u64, cx: &mut Cx<'_, Node>) {
+    pub fn on_work_timeout(&mut self, token: u64, cx: &mut Cx<'_, Node>) {
         let Some(index) = self.pending.iter().position(|work| work.token == token) else { return };
         let (passed, most) =
-            (cx.now().since(self.pending[index].since), cx.config().query_within());
+            (cx.now().since(self.pending[index].started_at), cx.config().query_timeout());
         if passed < most {
             cx.fire(Rule::NotYet, || format!("only {passed} of {most} have passed"));
             return cx.set_timer(Timer::Work(token), exactly(Span(most.0 - passed.0)));
         }
-        self.pending[index].bad = true;
-        self.answer_if_complete(index, cx);
+        self.pending[index].dependency_failed = true;
+        self.finish_pending(index, cx);
     }
 
     /// Answers a pending request or check once its dependencies have answered or timed out.
-    fn answer_if_complete(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        let work = self.end(index, cx);
+    fn finish_pending(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
+        let work = self.end_work(index, cx);
         match work.kind {
             WorkKind::Page { number } => {
                 cx.fire(Rule::FailPage, || {
                     format!("page {number} needs the database, which does not answer")
                 });
-                cx.send(BALANCER, Msg::Reply { number, page: Page::Failed });
+                cx.send(BALANCER, Msg::Reply { number, page: PageOutcome::Failed });
             }
             WorkKind::Check { round, probe: Probe::Live } => {
                 cx.fire(Rule::NotLive, || "the database does not answer".into());
                 self.answer_check(round, Probe::Live, false, cx);
             }
             WorkKind::Check { round, probe: Probe::Ready } => {
-                let ok = match (work.database, work.bad) {
+                let ok = match (work.database_ok, work.dependency_failed) {
                     (false, _) => {
                         cx.suspect(DATABASE);
                         cx.fire(Rule::NotReady, || "the database does not answer".into());
@@ -333,7 +335,7 @@ impl Server {
                 self.answer_check(round, Probe::Ready, ok, cx);
             }
             WorkKind::Health { from, token, .. } => {
-                let code = if work.bad { 503 } else { 200 };
+                let code = if work.dependency_failed { 503 } else { 200 };
                 cx.fire(Rule::PassAnswerOn, || {
                     format!(
                         "all its dependencies have answered, and the result for {from} is {code}"
@@ -344,22 +346,29 @@ impl Server {
         }
     }
 
-    fn begin(&mut self, kind: WorkKind, needs_database: bool, cx: &mut Cx<'_, Node>) -> u64 {
-        self.tokens += 1;
-        let token = self.tokens;
+    fn begin_work(&mut self, kind: WorkKind, needs_database: bool, cx: &mut Cx<'_, Node>) -> u64 {
+        self.last_token += 1;
+        let token = self.last_token;
         let (since, database) = (cx.now(), !needs_database);
-        self.pending.push(Work { token, kind, since, missing: 0, bad: false, database });
-        cx.set_timer(Timer::Work(token), exactly(cx.config().query_within()));
+        self.pending.push(PendingWork {
+            token,
+            kind,
+            started_at: since,
+            missing_answers: 0,
+            dependency_failed: false,
+            database_ok: database,
+        });
+        cx.set_timer(Timer::Work(token), exactly(cx.config().query_timeout()));
         token
     }
 
-    fn end(&mut self, index: usize, cx: &mut Cx<'_, Node>) -> Work {
+    fn end_work(&mut self, index: usize, cx: &mut Cx<'_, Node>) -> PendingWork {
         let work = self.pending.remove(index);
         cx.cancel_timer(Timer::Work(work.token));
         work
     }
 
-    fn too_late(&self, cx: &mut Cx<'_, Node>) {
+    fn ignore_late_reply(&self, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::IgnoreLate, || "it arrived after the timeout".into());
     }
 
@@ -369,7 +378,7 @@ impl Server {
         let me = self.me;
         match command {
             Command::Load(percent) => {
-                self.load = percent;
+                self.background_cpu = percent;
                 cx.fire(Rule::TakeLoad, || format!("other work uses up to {percent} % of its CPU"));
             }
             Command::Check | Command::Mend => {
@@ -386,12 +395,12 @@ impl Server {
                 cx.fire(Rule::TurnZombie, || "its memory is corrupted".into());
             }
             Fault::Hang => {
-                self.state = State::Hangs;
+                self.state = State::Hung;
                 cx.cancel_timer(Timer::Up);
                 cx.fire(Rule::Hang, || "its process is stuck".into());
             }
             Fault::Raise => {
-                self.raises = true;
+                self.cpu_usage_raises = true;
                 cx.fire(Rule::Raise, || "get_cpu_usage() raises an exception from now on".into());
             }
             Fault::Refuse => cx.fire(Rule::NotItsBusiness, || "it is not a database".into()),

@@ -11,34 +11,40 @@ use faultline_sim::{Condition, Input, NodeId, World};
 use super::node::{BALANCER, CLIENT, DATABASE, Node};
 
 /// The band around the servers, when there are too many for a wire to each.
-const POOL: Key = Key("servers", 0);
-/// Maximum number of servers with a wire each, in a wide and in an upright picture.
-const WIRED_MAX: [(When, usize); 2] = [(When::Wide, 7), (When::Upright, 5)];
+const POOL_KEY: Key = Key("servers", 0);
+/// Maximum number of servers that each get their own wires, in the wide and in the portrait layout.
+const WIRED_SERVERS_MAX: [(When, usize); 2] = [(When::Wide, 7), (When::Upright, 5)];
 
 /// The latest results of a server's readiness check, oldest first.
-pub type Checks = [Option<bool>; 6];
+pub type RecentChecks = [Option<bool>; 6];
 
 /// The state of one server, as the stage shows it.
 #[derive(Clone, Copy, Debug)]
-pub struct Server {
+pub struct ServerView {
     pub node: NodeId,
     /// Whether the server is in rotation.
-    pub inside: bool,
+    pub in_rotation: bool,
     /// The server's problem, if it has one.
-    pub wrong: Option<&'static str>,
+    pub problem: Option<&'static str>,
     /// Whether the balancer considers the server live and ready.
     pub verdicts: [bool; 2],
-    pub checks: Checks,
+    pub checks: RecentChecks,
 }
 
-/// Builds the stage. `last` counts the pages of the last second, and `database` is whether the database answers.
-pub fn stage(world: &World<Node>, servers: &[Server], last: Counts, database: bool) -> Stage {
-    let (inside, all) = (servers.iter().filter(|server| server.inside).count(), servers.len());
+/// Builds the stage. `last` counts the pages of the last second.
+pub fn stage(
+    world: &World<Node>,
+    servers: &[ServerView],
+    last: Counts,
+    database_answers: bool,
+) -> Stage {
+    let (inside, all) = (servers.iter().filter(|server| server.in_rotation).count(), servers.len());
     let deep = world.config().deep || world.config().deep_live;
     let tone = if inside < all { Tone::Bad } else { Tone::Good };
     let balancer =
         Unit::card("Balancer").note(format!("Uses {inside} of {all} servers"), tone).node(BALANCER);
-    // The count of the last second includes both of its ends, and would be one more than the setting.
+    // Cap the rate at the configured one: the one-second window includes both of its ends, so it can count one request
+    // too many.
     let rate = last.offered.min(1_000_000_u64.div_ceil(world.config().request.us()));
     let users = Figure::new(Shape::Crowd)
         .title("Users", Tone::Plain)
@@ -55,46 +61,49 @@ pub fn stage(world: &World<Node>, servers: &[Server], last: Counts, database: bo
         streams: vec![arriving, Stream { look, a_second, back: true, text }],
         cut: false,
     };
-    let [wide, upright] = WIRED_MAX.map(|(when, most)| pool(servers, when, all <= most).only(when));
+    let [wide, upright] =
+        WIRED_SERVERS_MAX.map(|(when, most)| server_pool(servers, when, all <= most).only(when));
     let path = vec![
         users.node(CLIENT),
         Part::new(Key("lane", 0), PartKind::Lane(lane)),
         balancer,
         wide,
         upright,
-        store(world, database, deep),
+        database_figure(world, database_answers, deep),
     ];
     let mut parts = vec![Part::along(path)];
-    for (when, most) in WIRED_MAX {
+    for (when, most) in WIRED_SERVERS_MAX {
         let wires = match all <= most {
-            true => servers.iter().flat_map(|server| wires(server, deep && !database)).collect(),
+            true => {
+                servers.iter().flat_map(|server| wires(server, deep && !database_answers)).collect()
+            }
             false => vec![
-                Wire::new(BALANCER, POOL, Stroke::Line, Tone::Plain),
-                Wire::new(POOL, DATABASE, Stroke::Dashed, Tone::Quiet)
-                    .sign((deep && !database).then_some(Sign::Wrong)),
+                Wire::new(BALANCER, POOL_KEY, Stroke::Line, Tone::Plain),
+                Wire::new(POOL_KEY, DATABASE, Stroke::Dashed, Tone::Quiet)
+                    .sign((deep && !database_answers).then_some(Sign::Wrong)),
             ],
         };
         parts.extend(wires.into_iter().map(|wire| wire.part().only(when)));
     }
-    let sayings = headline(servers, last, database, deep).into_iter().collect();
-    Stage { parts, acts: actions(world, servers, database), sayings }
+    let sayings = headline(servers, last, database_answers, deep).into_iter().collect();
+    Stage { parts, acts: actions(world, servers, database_answers), sayings }
 }
 
 /// Returns the servers: in one line if each has its own wires, and otherwise in a band with two lines.
-fn pool(servers: &[Server], when: When, is_wired: bool) -> Part {
-    let mut rows = servers.iter().map(|server| row(server, servers.len()));
+fn server_pool(servers: &[ServerView], when: When, is_wired: bool) -> Part {
+    let mut rows = servers.iter().map(|server| server_row(server, servers.len()));
     if is_wired {
         return Part::across(rows.collect());
     }
     let across = if when == When::Wide { 2 } else { servers.len().div_ceil(2) };
     let rows = (0..servers.len().div_ceil(across)).map(|_| rows.by_ref().take(across).collect());
     let table = Part::of(PartKind::Table { heads: Vec::new(), rows: rows.collect() });
-    Unit { title: "Servers".into(), ..Unit::band(Tone::Plain, vec![table]) }.part(POOL)
+    Unit { title: "Servers".into(), ..Unit::band(Tone::Plain, vec![table]) }.part(POOL_KEY)
 }
 
 /// Returns a server's wires from the balancer and to the database.
-fn wires(server: &Server, deep_checks_fail: bool) -> [Wire; 2] {
-    let fails = deep_checks_fail && server.wrong.is_none() && server.verdicts != [true; 2];
+fn wires(server: &ServerView, deep_checks_fail: bool) -> [Wire; 2] {
+    let fails = deep_checks_fail && server.problem.is_none() && server.verdicts != [true; 2];
     [
         Wire::new(BALANCER, gate_key(server), Stroke::Line, Tone::Plain)
             .link(BALANCER, server.node),
@@ -104,17 +113,17 @@ fn wires(server: &Server, deep_checks_fail: bool) -> [Wire; 2] {
     ]
 }
 
-fn gate_key(server: &Server) -> Key {
+fn gate_key(server: &ServerView) -> Key {
     Key("gate", server.node.number().into())
 }
 
 /// Returns a server behind its gate. The row is more compact if there are more than five servers in `all`.
-fn row(server: &Server, all: usize) -> Part {
+fn server_row(server: &ServerView, all: usize) -> Part {
     let node = server.node;
-    let text = if server.inside || all > 5 { "" } else { "Taken out" };
+    let text = if server.in_rotation || all > 5 { "" } else { "Taken out" };
     let gate =
-        Part::new(gate_key(server), PartKind::Gate { open: server.inside, text: text.into() });
-    let (state, tone, sign) = match server.wrong {
+        Part::new(gate_key(server), PartKind::Gate { open: server.in_rotation, text: text.into() });
+    let (state, tone, sign) = match server.problem {
         None => ("Works".into(), Tone::Good, Sign::Right),
         Some("down") => ("Crashed".into(), Tone::Bad, Sign::Fault),
         Some(word) => (capitalized(word), Tone::Bad, Sign::Fault),
@@ -144,7 +153,7 @@ fn row(server: &Server, all: usize) -> Part {
     Part::along(vec![gate, wide.only(When::Wide), disc.only(When::Upright)])
 }
 
-fn store(world: &World<Node>, answers: bool, is_checked: bool) -> Part {
+fn database_figure(world: &World<Node>, answers: bool, is_checked: bool) -> Part {
     let (note, tone) = match world.condition(DATABASE) {
         Some(Condition::Up) if answers && is_checked => ("Deep checks ask it", Tone::Plain),
         Some(Condition::Up) if answers => ("Checks do not ask it", Tone::Plain),
@@ -159,7 +168,7 @@ fn store(world: &World<Node>, answers: bool, is_checked: bool) -> Part {
     Part::stacked(vec![drum.scale(Scale::Large).node(DATABASE).only(When::Wide), upright])
 }
 
-fn actions(world: &World<Node>, servers: &[Server], database: bool) -> Vec<SuggestedAction> {
+fn actions(world: &World<Node>, servers: &[ServerView], database: bool) -> Vec<SuggestedAction> {
     let mut acts = Vec::new();
     let floor = world.config().floor;
     let panic = |label: &str, percent| {
@@ -213,11 +222,12 @@ fn actions(world: &World<Node>, servers: &[Server], database: bool) -> Vec<Sugge
     acts
 }
 
-fn headline(servers: &[Server], last: Counts, database: bool, deep: bool) -> Option<Headline> {
-    let out = servers.iter().filter(|server| !server.inside);
-    let (count, well) = (out.clone().count(), out.filter(|server| server.wrong.is_none()).count());
+fn headline(servers: &[ServerView], last: Counts, database: bool, deep: bool) -> Option<Headline> {
+    let out = servers.iter().filter(|server| !server.in_rotation);
+    let (count, healthy) =
+        (out.clone().count(), out.filter(|server| server.problem.is_none()).count());
     let all = servers.len();
-    if !database && count > 0 && well == count {
+    if !database && count > 0 && healthy == count {
         let text = match count == all {
             true => format!("One database fails, and all {all} servers are taken out"),
             false => format!("One database fails, and {count} of {all} servers are taken out"),
@@ -240,7 +250,7 @@ fn headline(servers: &[Server], last: Counts, database: bool, deep: bool) -> Opt
             "The checks are shallow: they do not need the database.",
         ));
     }
-    if count > 0 && well == 0 {
+    if count > 0 && healthy == 0 {
         let text = match count {
             1 => "A server that does not work is taken out".to_string(),
             count => format!("{count} servers that do not work are taken out"),

@@ -6,7 +6,7 @@ use faultline_kit::variants;
 variants! {
     corrected: "Separate checks for liveness and readiness, thresholds, a panic threshold, and questions with known answers.",
     as_printed: "The course's Python code: one loop, one call of all(checks), one dictionary.",
-    witnesses: PRINTED,
+    witnesses: PRINTED_WITNESSES,
     mutations: {
         NoFloor {
             what: "Has no panic threshold: takes out every unhealthy server.",
@@ -71,7 +71,7 @@ variants! {
     }
 }
 
-const PRINTED: &[Witness] = &[
+const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "HC-1",
         shows: "The module requests is not imported. The NameError is swallowed, and every server is unhealthy forever.",

@@ -7,22 +7,22 @@ use super::node::Node;
 use super::server::{Server, State};
 
 /// Returns a node's view. It runs after every step, so it avoids formatting text.
-pub fn node_view(part: &Node) -> NodeView {
-    match part {
+pub fn node_view(node: &Node) -> NodeView {
+    match node {
         Node::Balancer(balancer) => {
             let of = |is: fn(&super::balancer::ServerStatus) -> bool| -> Vec<NodeId> {
                 balancer.servers.iter().filter(|it| is(it)).map(|it| it.node).collect()
             };
-            let inside = balancer.servers.iter().filter(|status| !status.out).count();
+            let inside = balancer.servers.iter().filter(|status| !status.out_of_rotation).count();
             NodeView {
                 role: "balancer",
                 look: Look::Relay,
                 badge: "in rotation",
                 fields: vec![
                     Field::notable("in rotation", inside as u64),
-                    Field::notable("not live", of(|it| !it.live.good)),
-                    Field::notable("not ready", of(|it| !it.ready.good)),
-                    Field::notable("ejected", of(|it| it.ejected.is_some())),
+                    Field::notable("not live", of(|it| !it.live.is_passing)),
+                    Field::notable("not ready", of(|it| !it.ready.is_passing)),
+                    Field::notable("ejected", of(|it| it.ejected_until.is_some())),
                 ],
             }
         }
@@ -30,24 +30,28 @@ pub fn node_view(part: &Node) -> NodeView {
             let healthy = printed.services.iter().filter(|it| it.healthy != Some(false)).count();
             let bad = printed.services.iter().filter(|it| it.healthy == Some(false));
             NodeView {
-                role: if printed.ended.is_some() { "balancer, checker ended" } else { "balancer" },
+                role: if printed.ended_by.is_some() {
+                    "balancer, checker ended"
+                } else {
+                    "balancer"
+                },
                 look: Look::Relay,
                 badge: "in rotation",
                 fields: vec![
                     Field::notable("in rotation", healthy as u64),
                     Field::notable("unhealthy", bad.map(|it| it.node).collect::<Vec<_>>()),
-                    Field::notable("ended by", printed.ended.map_or(Value::None, Value::Word)),
+                    Field::notable("ended by", printed.ended_by.map_or(Value::None, Value::Word)),
                 ],
             }
         }
-        Node::Server(server) => machine(server),
+        Node::Server(server) => server_view(server),
         Node::Client(client) => NodeView {
             role: "client",
             look: Look::Client,
             badge: "last page",
             fields: vec![Field::new(
                 "last page",
-                client.last.map_or(Value::None, |(_, page)| Value::Word(page.word())),
+                client.last_reply.map_or(Value::None, |(_, page)| Value::Word(page.word())),
             )],
         },
         Node::Operator(operator) => NodeView {
@@ -57,12 +61,12 @@ pub fn node_view(part: &Node) -> NodeView {
             fields: vec![Field::notable("alerts", operator.alerts)],
         },
         Node::Database(database) => NodeView {
-            role: if database.refuses { "refuses" } else { "database" },
+            role: if database.refuses_connections { "refuses" } else { "database" },
             look: Look::Store,
             badge: "queries",
             fields: vec![
                 Field::new("queries", database.queries),
-                Field::notable("refuses", database.refuses),
+                Field::notable("refuses", database.refuses_connections),
             ],
         },
         Node::Optional => {
@@ -71,12 +75,12 @@ pub fn node_view(part: &Node) -> NodeView {
     }
 }
 
-fn machine(server: &Server) -> NodeView {
+fn server_view(server: &Server) -> NodeView {
     let role = match server.state {
         State::Starting => "starting",
         State::Healthy => "server",
         State::Zombie => "zombie",
-        State::Hangs => "hangs",
+        State::Hung => "hangs",
     };
     NodeView {
         role,
@@ -87,9 +91,9 @@ fn machine(server: &Server) -> NodeView {
 }
 
 /// Returns a node's detail panels.
-pub fn panels(part: &Node) -> Vec<Panel> {
-    match part {
-        Node::Balancer(balancer) => vec![verdicts(balancer)],
+pub fn panels(node: &Node) -> Vec<Panel> {
+    match node {
+        Node::Balancer(balancer) => vec![status_panel(balancer)],
         Node::Printed(_)
         | Node::Server(_)
         | Node::Client(_)
@@ -100,14 +104,14 @@ pub fn panels(part: &Node) -> Vec<Panel> {
 }
 
 /// Returns a table that shows why each server is in or out of rotation: liveness, readiness or ejection.
-fn verdicts(balancer: &Balancer) -> Panel {
+fn status_panel(balancer: &Balancer) -> Panel {
     let row = |status: &super::balancer::ServerStatus| {
         vec![
             status.node.into(),
-            status.live.good.into(),
-            status.ready.good.into(),
-            status.ejected.is_some().into(),
-            (!status.out).into(),
+            status.live.is_passing.into(),
+            status.ready.is_passing.into(),
+            status.ejected_until.is_some().into(),
+            (!status.out_of_rotation).into(),
         ]
     };
     Panel::Table {

@@ -30,7 +30,8 @@ params! {
         /// How long initiate_recovery blocks the loop of the course's code.
         recovery: Span =
             Param::of("recovery_ms", "As printed: recovery takes", "ms", (0, 600_000), 0);
-        /// The longest interval that was shortened during the run. A node's next heartbeat may still follow it.
+        /// The longest earlier heartbeat interval that was shortened during the run. A node's next heartbeat may still
+        /// be scheduled with that interval.
         slowest: Span;
     }
 }
@@ -45,12 +46,12 @@ impl Config {
 
     /// Returns the guaranteed detection time after the last heartbeat: the timeout plus any earlier, longer interval,
     /// with 25 % slack for a slow clock.
-    pub fn bound(&self) -> Span {
+    pub fn detection_bound(&self) -> Span {
         Span((self.timeout() + self.slowest).0 / 4 * 5 + 1_000)
     }
 
     /// Changes a live parameter. If that shortens the interval, the old one is recorded in `slowest`.
-    pub fn change(&mut self, name: &str, value: u64) -> Result<(), String> {
+    pub fn set_live(&mut self, name: &str, value: u64) -> Result<(), String> {
         let before = self.interval;
         self.set(name, value)?;
         self.slowest = self.slowest.max(next_beat_within(before, self.interval));

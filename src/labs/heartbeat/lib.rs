@@ -116,7 +116,7 @@ pub static LAB: Lab = Lab {
         "Make the spare take over from a node that is alive",
         "no-needless-recovery",
     )
-    .so_that("the spare takes over from a node that another monitor can hear")],
+    .with_outcome("the spare takes over from a node that another monitor can hear")],
     selectors: spec::SELECTORS,
     commands: &[
         Definition { name: "beat", means: "A node: send a heartbeat now." },

@@ -21,16 +21,16 @@ pub struct Monitor {
     /// The heartbeat interval for which the timers were set.
     interval: Span,
     /// The newest token issued for each shard. Only m1 issues tokens.
-    pub issued: Vec<ShardOwnership>,
+    pub issued_tokens: Vec<ShardOwnership>,
 }
 
 /// A monitor's view of one node.
 #[derive(Clone, Debug)]
 pub struct WatchedNode {
     pub node: NodeId,
-    pub newest: Option<Beat>,
+    pub newest_heartbeat: Option<Beat>,
     /// Time of the last heartbeat on the monitor's clock, or the time when monitoring began.
-    pub heard: Time,
+    pub last_heard_at: Time,
     pub suspected: bool,
     pub diagnosis: Diagnosis,
     pub recovery: Recovery,
@@ -40,7 +40,7 @@ pub struct WatchedNode {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Diagnosis {
     /// There is no explanation.
-    Nothing,
+    Unexplained,
     /// This other monitor has received later heartbeats, so the link to us is cut, lossy or slow.
     HeardElsewhere(NodeId),
     /// The node has a new incarnation, so it crashed, whether or not it was suspected.
@@ -58,11 +58,11 @@ pub enum Recovery {
     Idle,
     /// Waiting for the other monitors' opinions. `silent` lists those that do not hear the node either, and `rounds`
     /// counts the attempts.
-    Asking { silent: Vec<NodeId>, rounds: u32 },
+    AwaitingOpinions { silent: Vec<NodeId>, rounds: u32 },
     /// Waiting for the store to confirm that it rejects older tokens.
     Fencing { to: NodeId, token: Token },
     /// Waiting for the new owner to confirm the takeover.
-    Handing { to: NodeId, token: Token },
+    HandingOver { to: NodeId, token: Token },
     /// The new owner has confirmed the takeover.
     Done { to: NodeId },
 }
@@ -76,7 +76,8 @@ impl Monitor {
         let listed = cx.all('n').len().saturating_sub(cx.config().unlisted as usize);
         let nodes = cx.all('n')[..listed].to_vec();
         let (timeout, interval) = (cx.config().timeout(), cx.config().interval);
-        let mut monitor = Monitor { me, watched: Vec::new(), timeout, interval, issued };
+        let mut monitor =
+            Monitor { me, watched: Vec::new(), timeout, interval, issued_tokens: issued };
         cx.fire(Rule::BeginListening, || {
             format!("{me} has just started and has heard no heartbeat yet")
         });
@@ -86,7 +87,7 @@ impl Monitor {
         monitor
     }
 
-    pub fn of(&self, node: NodeId) -> Option<&WatchedNode> {
+    pub fn find(&self, node: NodeId) -> Option<&WatchedNode> {
         self.watched.iter().find(|watched| watched.node == node)
     }
 
@@ -94,7 +95,7 @@ impl Monitor {
         self.watched.iter().position(|watched| watched.node == node)
     }
 
-    fn in_charge(&self) -> bool {
+    fn is_in_charge(&self) -> bool {
         self.me.number() == 1
     }
 
@@ -102,17 +103,17 @@ impl Monitor {
     fn watch(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         self.watched.push(WatchedNode {
             node,
-            newest: None,
-            heard: cx.now(),
+            newest_heartbeat: None,
+            last_heard_at: cx.now(),
             suspected: false,
-            diagnosis: Diagnosis::Nothing,
+            diagnosis: Diagnosis::Unexplained,
             recovery: Recovery::Idle,
         });
         cx.set_timer(Timer::Suspect(node), exactly(self.timeout));
     }
 
     pub fn add(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
-        if self.of(node).is_some() || !cx.all('n').contains(&node) {
+        if self.find(node).is_some() || !cx.all('n').contains(&node) {
             return cx.fire(Rule::NotItsBusiness, || {
                 format!("{node} is already on the list, or is not a node")
             });
@@ -132,10 +133,10 @@ impl Monitor {
                     cx.set_timer(Timer::Suspect(from), exactly(before + self.timeout));
                 }
             }
-            Msg::DoYouHear { node, newest } => self.on_do_you_hear(from, node, newest, cx),
+            Msg::DoYouHear { node, newest } => self.on_opinion_request(from, node, newest, cx),
             Msg::Opinion { node, hears } => self.on_opinion(from, node, hears, cx),
             Msg::Fenced { shard, token } => self.on_fenced(shard, token, cx),
-            Msg::Took { shard, token } => self.on_took(from, shard, token, cx),
+            Msg::Took { shard, token } => self.on_takeover_ack(from, shard, token, cx),
             Msg::Write { .. } | Msg::Refused { .. } | Msg::Fence { .. } | Msg::TakeOver { .. } => {
                 panic!("this is never sent to a monitor")
             }
@@ -156,7 +157,7 @@ impl Monitor {
         // Each node's next heartbeat follows the interval that applied when it sent the last one.
         let due = next_beat_within(beats, interval);
         for watched in self.watched.iter().filter(|watched| !watched.suspected) {
-            let left = remaining_wait(due + timeout, time_since(now, watched.heard));
+            let left = remaining_wait(due + timeout, time_since(now, watched.last_heard_at));
             cx.set_timer(Timer::Suspect(watched.node), exactly(left));
         }
         true
@@ -167,36 +168,37 @@ impl Monitor {
             return cx.fire(Rule::RefuseUnknown, || format!("{from} is not on the list"));
         };
         let watched = &mut self.watched[index];
-        let news = beat.news(watched.newest);
-        if news == BeatStatus::Old && !cx.config().has(Flaw::TakesOldBeats) {
-            let newest = watched.newest.expect("an outdated heartbeat implies an earlier one");
+        let status = beat.classify(watched.newest_heartbeat);
+        if status == BeatStatus::Old && !cx.config().has(Flaw::TakesOldBeats) {
+            let newest =
+                watched.newest_heartbeat.expect("an outdated heartbeat implies an earlier one");
             return cx.fire(Rule::RefuseOldBeat, || {
                 format!("{beat} from {from} is not newer than {newest}")
             });
         }
-        (watched.newest, watched.heard) = (Some(beat), cx.now());
+        (watched.newest_heartbeat, watched.last_heard_at) = (Some(beat), cx.now());
         cx.fire(Rule::HearHeartbeat, || format!("{from} sent {beat}"));
         cx.set_timer(Timer::Suspect(from), exactly(self.timeout));
         if watched.suspected {
-            watched.trust_again(news, cx);
-        } else if news == BeatStatus::NewLife {
+            watched.trust_again(status, cx);
+        } else if status == BeatStatus::NewLife {
             watched.diagnosis = Diagnosis::HadCrashed;
             cx.fire(Rule::NoticeCrash, || {
                 format!("{from} has a new incarnation, and it was never suspected")
             });
         }
-        if self.in_charge() {
+        if self.is_in_charge() {
             self.return_shard(index, cx);
         }
     }
 
     pub fn on_silence(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
-        if self.refresh_settings(cx) && !self.of(node).is_some_and(|watched| watched.suspected) {
+        if self.refresh_settings(cx) && !self.find(node).is_some_and(|watched| watched.suspected) {
             return;
         }
         let index = self.index_of(node).expect("only watched nodes have timers");
         let watched = &mut self.watched[index];
-        let (silence, timeout) = (time_since(cx.now(), watched.heard), self.timeout);
+        let (silence, timeout) = (time_since(cx.now(), watched.last_heard_at), self.timeout);
         if silence < timeout {
             cx.fire(Rule::NotYet, || {
                 format!("{node} has been silent for {silence}, less than the timeout of {timeout}")
@@ -204,13 +206,13 @@ impl Monitor {
             return cx.set_timer(Timer::Suspect(node), exactly(Span(timeout.0 - silence.0)));
         }
         watched.suspected = true;
-        watched.diagnosis = Diagnosis::Nothing;
+        watched.diagnosis = Diagnosis::Unexplained;
         cx.suspect(node);
         cx.fire(Rule::Suspect, || format!("no heartbeat from {node} for {silence}"));
         if cx.config().has(Flaw::DeclaresAgain) {
             cx.set_timer(Timer::Suspect(node), exactly(cx.config().interval));
         }
-        if self.in_charge() {
+        if self.is_in_charge() {
             self.request_opinions(index, cx);
         }
     }
@@ -224,14 +226,17 @@ impl Monitor {
             return self.reassign(index, SPARE, cx);
         }
         cx.fire(Rule::AskAround, || format!("another monitor may still hear {node}"));
-        self.watched[index].recovery = Recovery::Asking { silent: Vec::new(), rounds: 0 };
+        self.watched[index].recovery = Recovery::AwaitingOpinions { silent: Vec::new(), rounds: 0 };
         self.send_opinion_requests(index, cx);
     }
 
     /// Asks the monitors that have not answered yet.
     fn send_opinion_requests(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        let (node, newest) = (self.watched[index].node, self.watched[index].newest);
-        let Recovery::Asking { silent, rounds } = &mut self.watched[index].recovery else { return };
+        let (node, newest) = (self.watched[index].node, self.watched[index].newest_heartbeat);
+        let Recovery::AwaitingOpinions { silent, rounds } = &mut self.watched[index].recovery
+        else {
+            return;
+        };
         *rounds += 1;
         for &other in cx.peers().to_vec().iter().filter(|other| !silent.contains(other)) {
             cx.send(other, Msg::DoYouHear { node, newest });
@@ -241,14 +246,15 @@ impl Monitor {
 
     /// Gives a second opinion. This monitor hears the node only if it has a later heartbeat than the asker. Still
     /// trusting the node is not enough, because its own timeout may be about to expire.
-    fn on_do_you_hear(
+    fn on_opinion_request(
         &mut self,
         from: NodeId,
         node: NodeId,
         newest: Option<Beat>,
         cx: &mut Cx<'_, Node>,
     ) {
-        let hears = self.of(node).is_some_and(|own| !own.suspected && own.newest > newest);
+        let hears =
+            self.find(node).is_some_and(|own| !own.suspected && own.newest_heartbeat > newest);
         cx.fire(Rule::GiveOpinion, || {
             format!(
                 "{node} {}",
@@ -262,7 +268,7 @@ impl Monitor {
         let others = cx.peers().len();
         let Some(index) = self.index_of(node) else { return };
         let watched = &mut self.watched[index];
-        let Recovery::Asking { silent, .. } = &mut watched.recovery else {
+        let Recovery::AwaitingOpinions { silent, .. } = &mut watched.recovery else {
             return cx.fire(Rule::IgnoreAnswer, || {
                 format!("the question about {node} has been answered")
             });
@@ -288,9 +294,9 @@ impl Monitor {
     /// Reassigns a shard to `to`. The store is fenced first, so that the old owner can do no harm.
     fn reassign(&mut self, index: usize, to: NodeId, cx: &mut Cx<'_, Node>) {
         let shard = self.watched[index].node;
-        let token = token_of(&self.issued, shard) + 1;
-        raise_token(&mut self.issued, ShardOwnership { shard, token });
-        cx.save(Durable { incarnation: 0, held: self.issued.clone() });
+        let token = token_of(&self.issued_tokens, shard) + 1;
+        raise_token(&mut self.issued_tokens, ShardOwnership { shard, token });
+        cx.save(Durable { incarnation: 0, tokens: self.issued_tokens.clone() });
         cx.fire(Rule::FenceFirst, || format!("shard {shard} goes to {to} under token {token}"));
         self.watched[index].recovery = Recovery::Fencing { to, token };
         self.send_recovery_step(index, cx);
@@ -300,12 +306,14 @@ impl Monitor {
     fn return_shard(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
         let node = self.watched[index].node;
         match &self.watched[index].recovery {
-            Recovery::Fencing { to, .. } | Recovery::Handing { to, .. } | Recovery::Done { to }
+            Recovery::Fencing { to, .. }
+            | Recovery::HandingOver { to, .. }
+            | Recovery::Done { to }
                 if *to == node => {}
             Recovery::Idle
-            | Recovery::Asking { .. }
+            | Recovery::AwaitingOpinions { .. }
             | Recovery::Fencing { .. }
-            | Recovery::Handing { .. }
+            | Recovery::HandingOver { .. }
             | Recovery::Done { .. } => self.reassign(index, node, cx),
         }
     }
@@ -315,20 +323,20 @@ impl Monitor {
         let shard = self.watched[index].node;
         match self.watched[index].recovery {
             Recovery::Fencing { token, .. } => cx.send(STORE, Msg::Fence { shard, token }),
-            Recovery::Handing { to, token } => cx.send(to, Msg::TakeOver { shard, token }),
-            Recovery::Idle | Recovery::Asking { .. } | Recovery::Done { .. } => return,
+            Recovery::HandingOver { to, token } => cx.send(to, Msg::TakeOver { shard, token }),
+            Recovery::Idle | Recovery::AwaitingOpinions { .. } | Recovery::Done { .. } => return,
         }
         cx.set_timer(Timer::Answer(shard), exactly(cx.config().answer));
     }
 
-    pub fn answer_overdue(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    pub fn on_answer_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         let index = self.index_of(node).expect("only watched nodes have timers");
         match &self.watched[index].recovery {
-            Recovery::Asking { silent, rounds } => {
+            Recovery::AwaitingOpinions { silent, rounds } => {
                 let (heard, silent, rounds) =
                     (self.watched[index].diagnosis, silent.len(), *rounds);
                 if let Diagnosis::HeardElsewhere(_) = heard {
-                    self.watched[index].diagnosis = Diagnosis::Nothing;
+                    self.watched[index].diagnosis = Diagnosis::Unexplained;
                     return self.request_opinions(index, cx);
                 }
                 if rounds < DIAGNOSIS_ROUNDS {
@@ -342,7 +350,7 @@ impl Monitor {
                 });
                 self.reassign(index, SPARE, cx);
             }
-            Recovery::Fencing { .. } | Recovery::Handing { .. } => {
+            Recovery::Fencing { .. } | Recovery::HandingOver { .. } => {
                 cx.fire(Rule::SayAgain, || format!("no answer about shard {node} so far"));
                 self.send_recovery_step(index, cx);
             }
@@ -357,7 +365,7 @@ impl Monitor {
                 cx.fire(Rule::HandOver, || {
                     format!("the store rejects older owners, so {to} can start")
                 });
-                self.watched[index].recovery = Recovery::Handing { to, token };
+                self.watched[index].recovery = Recovery::HandingOver { to, token };
                 self.send_recovery_step(index, cx);
             }
             _ => cx.fire(Rule::IgnoreAnswer, || {
@@ -366,10 +374,16 @@ impl Monitor {
         }
     }
 
-    fn on_took(&mut self, from: NodeId, shard: NodeId, answered: Token, cx: &mut Cx<'_, Node>) {
+    fn on_takeover_ack(
+        &mut self,
+        from: NodeId,
+        shard: NodeId,
+        answered: Token,
+        cx: &mut Cx<'_, Node>,
+    ) {
         let Some(index) = self.index_of(shard) else { return };
         match self.watched[index].recovery {
-            Recovery::Handing { to, token } if (to, token) == (from, answered) => {
+            Recovery::HandingOver { to, token } if (to, token) == (from, answered) => {
                 cx.fire(Rule::Recovered, || format!("{from} owns shard {shard}"));
                 self.watched[index].recovery = Recovery::Done { to };
                 cx.cancel_timer(Timer::Answer(shard));
@@ -382,16 +396,16 @@ impl Monitor {
 }
 
 impl WatchedNode {
-    pub fn verdict(&self) -> Opinion {
-        Opinion { suspected: self.suspected, newest: self.newest }
+    pub fn opinion(&self) -> Opinion {
+        Opinion { suspected: self.suspected, newest: self.newest_heartbeat }
     }
 
-    fn trust_again(&mut self, news: BeatStatus, cx: &mut Cx<'_, Node>) {
+    fn trust_again(&mut self, status: BeatStatus, cx: &mut Cx<'_, Node>) {
         let node = self.node;
         self.suspected = false;
         cx.trust(node);
         let elsewhere = matches!(self.diagnosis, Diagnosis::HeardElsewhere(_));
-        self.diagnosis = match news {
+        self.diagnosis = match status {
             BeatStatus::NewLife => Diagnosis::HadCrashed,
             // Another monitor's evidence explains more than the heartbeat numbers do.
             BeatStatus::First | BeatStatus::Next | BeatStatus::Missed(_) | BeatStatus::Old
@@ -401,7 +415,7 @@ impl WatchedNode {
             }
             BeatStatus::Missed(missed) => Diagnosis::BeatsMissing(missed),
             BeatStatus::Next => Diagnosis::NoneMissing,
-            BeatStatus::First | BeatStatus::Old => Diagnosis::Nothing,
+            BeatStatus::First | BeatStatus::Old => Diagnosis::Unexplained,
         };
         let description = self.diagnosis.description();
         cx.fire(Rule::TrustAgain, || format!("{node} {description}"));
@@ -412,7 +426,7 @@ impl Diagnosis {
     /// Returns the explanation as a clause, with the node as its subject.
     pub fn description(self) -> String {
         match self {
-            Diagnosis::Nothing => {
+            Diagnosis::Unexplained => {
                 "sends its first heartbeat, so its silence cannot be explained".into()
             }
             Diagnosis::HeardElsewhere(by) => {

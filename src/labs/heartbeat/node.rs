@@ -6,7 +6,7 @@ use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Protocol, Span, Time, ex
 use super::config::Config;
 use super::message::{Command, Fault, Msg, Timer, Token};
 use super::monitor::Monitor;
-use super::printed::Printed;
+use super::printed::PrintedMonitor;
 use super::rules::Rule;
 use super::variants::Flaw;
 use super::view;
@@ -17,7 +17,7 @@ pub enum Node {
     Owner(Owner),
     Store(Store),
     Monitor(Monitor),
-    Printed(Printed),
+    Printed(PrintedMonitor),
 }
 
 /// A monitored node or the spare. It writes to every shard for which it holds a token.
@@ -25,8 +25,8 @@ pub enum Node {
 pub struct Owner {
     pub me: NodeId,
     /// The last heartbeat sent. The spare sends none.
-    pub last: Beat,
-    pub held: Vec<ShardOwnership>,
+    pub last_heartbeat: Beat,
+    pub tokens: Vec<ShardOwnership>,
 }
 
 /// A shard and the token under which it is owned.
@@ -40,9 +40,9 @@ pub struct ShardOwnership {
 #[derive(Clone, Debug)]
 pub struct Store {
     /// The newest token seen for each shard.
-    pub newest: Vec<ShardOwnership>,
+    pub newest_tokens: Vec<ShardOwnership>,
     /// Shard and writer of the last accepted write.
-    pub took: Option<(NodeId, NodeId)>,
+    pub last_write: Option<(NodeId, NodeId)>,
 }
 
 /// State that survives a crash.
@@ -51,7 +51,7 @@ pub struct Durable {
     /// The node's incarnation number, which increases with every start.
     pub incarnation: u64,
     /// Tokens held by an owner, seen by the store, or last issued by m1.
-    pub held: Vec<ShardOwnership>,
+    pub tokens: Vec<ShardOwnership>,
 }
 
 impl Protocol for Node {
@@ -65,9 +65,9 @@ impl Protocol for Node {
 
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Node {
         match cx.me().letter() {
-            's' => Node::Store(Store { newest: durable.held, took: None }),
-            'm' if cx.config().is_printed() => Node::Printed(Printed::start(cx)),
-            'm' => Node::Monitor(Monitor::start(durable.held, cx)),
+            's' => Node::Store(Store { newest_tokens: durable.tokens, last_write: None }),
+            'm' if cx.config().is_printed() => Node::Printed(PrintedMonitor::start(cx)),
+            'm' => Node::Monitor(Monitor::start(durable.tokens, cx)),
             _ => Node::Owner(Owner::start(durable, cx)),
         }
     }
@@ -97,9 +97,9 @@ impl Protocol for Node {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match (self, timer) {
-            (Node::Owner(owner), Timer::Beat) => owner.beat(cx),
+            (Node::Owner(owner), Timer::Beat) => owner.heartbeat_and_write(cx),
             (Node::Monitor(monitor), Timer::Suspect(node)) => monitor.on_silence(node, cx),
-            (Node::Monitor(monitor), Timer::Answer(node)) => monitor.answer_overdue(node, cx),
+            (Node::Monitor(monitor), Timer::Answer(node)) => monitor.on_answer_timeout(node, cx),
             (Node::Printed(printed), Timer::Tick) => printed.check_heartbeats(cx),
             (Node::Printed(printed), Timer::Recovered) => printed.resume(cx),
             (Node::Owner(_) | Node::Store(_) | Node::Monitor(_) | Node::Printed(_), _) => {
@@ -110,7 +110,7 @@ impl Protocol for Node {
 
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         match (self, command) {
-            (Node::Owner(owner), Command::Beat) => owner.beat(cx),
+            (Node::Owner(owner), Command::Beat) => owner.heartbeat_and_write(cx),
             (Node::Monitor(monitor), Command::Add(node)) => monitor.add(node, cx),
             (Node::Printed(printed), Command::Add(node)) => printed.add(node, cx),
             (Node::Owner(_) | Node::Store(_) | Node::Monitor(_) | Node::Printed(_), _) => {
@@ -146,7 +146,7 @@ impl Protocol for Node {
     }
 
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {
-        config.change(name, value)
+        config.set_live(name, value)
     }
 }
 
@@ -174,31 +174,31 @@ impl Owner {
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Owner {
         let me = cx.me();
         let (incarnation, mut held) =
-            (next_incarnation(durable.incarnation, cx.now()), durable.held);
+            (next_incarnation(durable.incarnation, cx.now()), durable.tokens);
         if cx.config().is_printed() && me != SPARE {
             // The printed code has no tokens, so a running node always owns its shard.
             held = vec![ShardOwnership { shard: me, token: 0 }];
         }
-        cx.save(Durable { incarnation, held: held.clone() });
+        cx.save(Durable { incarnation, tokens: held.clone() });
         cx.fire(Rule::BeginLife, || {
             format!("{me} has started, and this is incarnation {incarnation}")
         });
         let every = cx.config().interval;
         cx.set_timer(Timer::Beat, Span::ZERO..every);
-        Owner { me, last: Beat { incarnation, number: 0 }, held }
+        Owner { me, last_heartbeat: Beat { incarnation, number: 0 }, tokens: held }
     }
 
-    fn beat(&mut self, cx: &mut Cx<'_, Node>) {
+    fn heartbeat_and_write(&mut self, cx: &mut Cx<'_, Node>) {
         let me = self.me;
         if me != SPARE {
-            self.last = self.last.next();
-            let last = self.last;
+            self.last_heartbeat = self.last_heartbeat.next();
+            let last = self.last_heartbeat;
             cx.fire(Rule::SendHeartbeat, || format!("the next heartbeat is due: {last}"));
             for monitor in cx.all('m').to_vec() {
                 cx.send(monitor, Msg::Heartbeat(last));
             }
         }
-        for &ShardOwnership { shard, token } in &self.held {
+        for &ShardOwnership { shard, token } in &self.tokens {
             cx.fire(Rule::WriteShard, || format!("{me} owns shard {shard} with token {token}"));
             cx.send(STORE, Msg::Write { shard, token });
         }
@@ -207,33 +207,39 @@ impl Owner {
 
     fn on_take_over(&mut self, from: NodeId, new: ShardOwnership, cx: &mut Cx<'_, Node>) {
         let (me, ShardOwnership { shard, token }) = (self.me, new);
-        let printed = cx.config().is_printed() && !self.held.contains(&new);
-        if printed || raise_token(&mut self.held, new) {
+        let printed = cx.config().is_printed() && !self.tokens.contains(&new);
+        if printed || raise_token(&mut self.tokens, new) {
             if printed {
-                self.held.push(new);
+                self.tokens.push(new);
             }
-            cx.save(Durable { incarnation: self.last.incarnation, held: self.held.clone() });
+            cx.save(Durable {
+                incarnation: self.last_heartbeat.incarnation,
+                tokens: self.tokens.clone(),
+            });
             cx.fire(Rule::TakeOver, || {
                 format!("{me} is the new owner of shard {shard}, with token {token}")
             });
         } else {
-            let mine = token_of(&self.held, shard);
+            let mine = token_of(&self.tokens, shard);
             cx.fire(Rule::RefuseOldToken, || format!("token {token} is not newer than {mine}"));
         }
-        if token_of(&self.held, shard) == token && !cx.config().is_printed() {
+        if token_of(&self.tokens, shard) == token && !cx.config().is_printed() {
             cx.send(from, Msg::Took { shard, token });
         }
     }
 
     fn on_refused(&mut self, shard: NodeId, newest: Token, cx: &mut Cx<'_, Node>) {
-        let mine = token_of(&self.held, shard);
+        let mine = token_of(&self.tokens, shard);
         if mine >= newest {
             return cx.fire(Rule::RefuseOldToken, || {
                 format!("the rejected write is older than its token {mine}")
             });
         }
-        self.held.retain(|holding| holding.shard != shard);
-        cx.save(Durable { incarnation: self.last.incarnation, held: self.held.clone() });
+        self.tokens.retain(|holding| holding.shard != shard);
+        cx.save(Durable {
+            incarnation: self.last_heartbeat.incarnation,
+            tokens: self.tokens.clone(),
+        });
         cx.fire(Rule::StepDown, || {
             format!("shard {shard} has a newer owner (token {newest}, its own is {mine})")
         });
@@ -243,7 +249,7 @@ impl Owner {
 impl Store {
     fn on_write(&mut self, from: NodeId, write: ShardOwnership, cx: &mut Cx<'_, Node>) {
         let ShardOwnership { shard, token } = write;
-        let newest = token_of(&self.newest, shard);
+        let newest = token_of(&self.newest_tokens, shard);
         if token < newest && !cx.config().has(Flaw::TakesAnyToken) {
             cx.fire(Rule::RefuseWrite, || {
                 format!("{from} has token {token}, but the newest for shard {shard} is {newest}")
@@ -251,7 +257,7 @@ impl Store {
             return cx.send(from, Msg::Refused { shard, newest });
         }
         self.update_ownership(write, cx);
-        self.took = Some((shard, from));
+        self.last_write = Some((shard, from));
         cx.fire(Rule::AcceptWrite, || format!("{from} writes to shard {shard} with token {token}"));
     }
 
@@ -263,13 +269,13 @@ impl Store {
     }
 
     fn update_ownership(&mut self, new: ShardOwnership, cx: &mut Cx<'_, Node>) {
-        if raise_token(&mut self.newest, new) {
-            cx.save(Durable { incarnation: 0, held: self.newest.clone() });
+        if raise_token(&mut self.newest_tokens, new) {
+            cx.save(Durable { incarnation: 0, tokens: self.newest_tokens.clone() });
         }
     }
 }
 
-/// Returns the time elapsed since `then`.
-pub fn time_since(now: Time, then: Time) -> Span {
-    now.since(then)
+/// Returns the time elapsed since `earlier`.
+pub fn time_since(now: Time, earlier: Time) -> Span {
+    now.since(earlier)
 }

@@ -19,20 +19,20 @@ use super::rules::Rule;
 
 /// The course's `HeartbeatMonitor` class.
 #[derive(Clone, Debug)]
-pub struct Printed {
+pub struct PrintedMonitor {
     pub me: NodeId,
     /// `self.nodes`
     pub nodes: Vec<NodeId>,
     /// The keys of `last_heartbeat` and `failure_count`, with their values.
     pub entries: Vec<Entry>,
     /// The exception that ended the loop, if any.
-    pub ended: Option<&'static str>,
+    pub ended_by: Option<&'static str>,
     /// The loop's state while `initiate_recovery` blocks it: the index of the next node, and `current_time`.
     blocked: Option<(usize, i64)>,
     /// How far the wall clock was set back.
-    back: Span,
+    clock_set_back: Span,
     /// Whether the next late heartbeat races with the loop for its counter (the fault `race`).
-    race: bool,
+    is_race_pending: bool,
 }
 
 /// One node's entries in the monitor's dictionaries.
@@ -50,9 +50,9 @@ pub struct Entry {
     pub last_beat_at: Time,
 }
 
-impl Printed {
+impl PrintedMonitor {
     /// Models `__init__` and the first lines of `start_monitoring`.
-    pub fn start(cx: &mut Cx<'_, Node>) -> Printed {
+    pub fn start(cx: &mut Cx<'_, Node>) -> PrintedMonitor {
         let (me, now) = (cx.me(), cx.now());
         let listed = cx.all('n').len().saturating_sub(cx.config().unlisted as usize);
         let nodes = cx.all('n')[..listed].to_vec();
@@ -70,10 +70,18 @@ impl Printed {
         });
         cx.set_timer(Timer::Tick, exactly(cx.config().interval));
         let (ended, blocked, back, race) = (None, None, Span::ZERO, false);
-        Printed { me, nodes, entries, ended, blocked, back, race }
+        PrintedMonitor {
+            me,
+            nodes,
+            entries,
+            ended_by: ended,
+            blocked,
+            clock_set_back: back,
+            is_race_pending: race,
+        }
     }
 
-    pub fn of(&self, node: NodeId) -> Option<&Entry> {
+    pub fn find(&self, node: NodeId) -> Option<&Entry> {
         self.entries.iter().find(|entry| entry.node == node)
     }
 
@@ -85,13 +93,13 @@ impl Printed {
     pub fn inject_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         match fault {
             Fault::ClockBack(span) => {
-                self.back += span;
+                self.clock_set_back += span;
                 cx.fire(Rule::PrintedClockBack, || {
                     format!("time.time() is {span} less than before")
                 });
             }
             Fault::Race => {
-                self.race = true;
+                self.is_race_pending = true;
                 cx.fire(Rule::PrintedRace, || {
                     "the loop has read a counter when the thread for heartbeats runs".into()
                 });
@@ -101,8 +109,8 @@ impl Printed {
 
     /// Models the course's method of the same name.
     pub fn receive_heartbeat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
-        let (time, now) = (self.time(cx), cx.now());
-        if self.of(from).is_none() {
+        let (time, now) = (self.wall_time(cx), cx.now());
+        if self.find(from).is_none() {
             cx.fire(Rule::PrintedUnknown, || {
                 format!("{from} is not in self.nodes, but gets an entry")
             });
@@ -118,31 +126,31 @@ impl Printed {
         let index = self.entries.iter().position(|entry| entry.node == from);
         let entry = &mut self.entries[index.expect("the entry was just added")];
         let late = time - entry.last_heartbeat > cx.config().interval.0 as i64;
-        if self.race && late {
+        if self.is_race_pending && late {
             // The loop read both values before this heartbeat, and writes its count afterwards.
-            self.race = false;
+            self.is_race_pending = false;
             (entry.last_beat, entry.last_beat_at) = (Some(beat), now);
             entry.last_heartbeat = time;
             cx.fire(Rule::PrintedLostReset, || {
                 format!("failure_count[{from}] = 0 is overwritten by what the loop had read")
             });
-            let declared = entry.count(cx);
-            self.recover(declared, from, cx);
+            let declared = entry.increment_failure_count(cx);
+            self.initiate_recovery(declared, from, cx);
             return;
         }
         entry.last_heartbeat = time;
         entry.failure_count = 0;
-        let old = beat.news(entry.last_beat) == BeatStatus::Old;
+        let old = beat.classify(entry.last_beat) == BeatStatus::Old;
         (entry.last_beat, entry.last_beat_at) = (Some(beat), now);
         cx.fire(if old { Rule::PrintedOldBeat } else { Rule::PrintedReceive }, || {
             format!("last_heartbeat[{from}] = now, failure_count = 0")
         });
-        entry.clear(cx);
+        entry.clear_suspicion(cx);
     }
 
     /// Models `check_heartbeats` and the `time.sleep` that follows it.
     pub fn check_heartbeats(&mut self, cx: &mut Cx<'_, Node>) {
-        let current = self.time(cx);
+        let current = self.wall_time(cx);
         self.check_from(0, current, cx);
     }
 
@@ -158,20 +166,20 @@ impl Printed {
         for index in first..self.nodes.len() {
             let node = self.nodes[index];
             let Some(entry) = self.entries.iter_mut().find(|entry| entry.node == node) else {
-                self.ended = Some("KeyError");
+                self.ended_by = Some("KeyError");
                 return cx.fire(Rule::PrintedKeyError, || {
                     format!("last_heartbeat[{node}] raises KeyError, and the loop ends")
                 });
             };
             if current - entry.last_heartbeat > interval {
-                let declared = entry.count(cx);
-                if self.recover(declared, node, cx) {
+                let declared = entry.increment_failure_count(cx);
+                if self.initiate_recovery(declared, node, cx) {
                     self.blocked = Some((index + 1, current));
                     return cx.set_timer(Timer::Recovered, exactly(cx.config().recovery));
                 }
             } else {
                 entry.failure_count = 0;
-                entry.clear(cx);
+                entry.clear_suspicion(cx);
             }
         }
         cx.fire(Rule::PrintedCheck, || "every node was checked".into());
@@ -179,7 +187,7 @@ impl Printed {
     }
 
     /// Models `initiate_recovery`. Returns whether it blocks the loop.
-    fn recover(&self, declared: bool, node: NodeId, cx: &mut Cx<'_, Node>) -> bool {
+    fn initiate_recovery(&self, declared: bool, node: NodeId, cx: &mut Cx<'_, Node>) -> bool {
         if !declared {
             return false;
         }
@@ -190,19 +198,19 @@ impl Printed {
         cx.config().recovery > Span::ZERO
     }
 
-    fn time(&self, cx: &Cx<'_, Node>) -> i64 {
-        cx.now().0 as i64 - self.back.0 as i64
+    fn wall_time(&self, cx: &Cx<'_, Node>) -> i64 {
+        cx.now().0 as i64 - self.clock_set_back.0 as i64
     }
 }
 
 impl Entry {
-    pub fn verdict(&self) -> Opinion {
+    pub fn opinion(&self) -> Opinion {
         Opinion { suspected: self.suspected, newest: self.last_beat }
     }
 
     /// Models `self.failure_count[node] += 1`. Returns whether the node is declared failed, which happens on every tick
     /// from the threshold on.
-    fn count(&mut self, cx: &mut Cx<'_, Node>) -> bool {
+    fn increment_failure_count(&mut self, cx: &mut Cx<'_, Node>) -> bool {
         self.failure_count += 1;
         let (node, count) = (self.node, self.failure_count);
         if count < cx.config().threshold {
@@ -216,7 +224,7 @@ impl Entry {
         true
     }
 
-    fn clear(&mut self, cx: &mut Cx<'_, Node>) {
+    fn clear_suspicion(&mut self, cx: &mut Cx<'_, Node>) {
         if std::mem::take(&mut self.suspected) {
             let node = self.node;
             cx.trust(node);

@@ -57,52 +57,52 @@ pub struct HeartbeatSpec {
     pairs: Pairs,
     /// Heartbeats that m1 has received, for the stage.
     beats: Beats,
-    shards: Vec<Shard>,
+    shards: Vec<ShardHistory>,
     /// Number of takeover orders sent.
-    orders: u64,
+    takeover_orders: u64,
     recoveries: u64,
     needless_recoveries: u64,
     /// The shortest timeout configured at any point of the run.
-    timeout: Span,
+    shortest_timeout: Span,
 }
 
 /// The write and ownership history of one shard.
 #[derive(Clone, Debug)]
-struct Shard {
+struct ShardHistory {
     name: NodeId,
     /// The last writer, and when it wrote.
-    written: Option<(NodeId, Time)>,
+    last_write: Option<(NodeId, Time)>,
     /// Every node that was ordered to take over, with the number of its last order.
     assigned: Vec<(NodeId, u64)>,
     /// Number of the newest order under which the store accepted a write.
-    newest: u64,
+    newest_order: u64,
     /// Token of the last takeover order to the spare. The printed code always uses 0.
     spare_token: Option<u64>,
 }
 
 impl Spec<Node> for HeartbeatSpec {
     fn new(world: &World<Node>) -> HeartbeatSpec {
-        let shard = |&name: &NodeId| Shard {
+        let shard = |&name: &NodeId| ShardHistory {
             name,
-            written: None,
+            last_write: None,
             assigned: Vec::new(),
-            newest: 0,
+            newest_order: 0,
             spare_token: None,
         };
         HeartbeatSpec {
             pairs: Pairs::new(world, 'm', 'n'),
             beats: Beats::default(),
             shards: world.roster().all('n').iter().map(shard).collect(),
-            orders: 0,
+            takeover_orders: 0,
             recoveries: 0,
             needless_recoveries: 0,
-            timeout: world.config().timeout(),
+            shortest_timeout: world.config().timeout(),
         }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        self.timeout = self.timeout.min(world.config().timeout());
-        let judged = self.pairs.observe(world, Some(world.config().bound()), verdict);
+        self.shortest_timeout = self.shortest_timeout.min(world.config().timeout());
+        let judged = self.pairs.observe(world, Some(world.config().detection_bound()), opinion_of);
         self.beats.observe(world, stage::MONITOR, 'n');
         self.observe_orders(world);
         let written = self.check_write(world);
@@ -126,9 +126,9 @@ impl Spec<Node> for HeartbeatSpec {
     fn service(&self, world: &World<Node>) -> Service {
         // Clients notice as soon as two consecutive writes are missing.
         let window = Span(world.config().interval.0.saturating_mul(5) / 2);
-        let is_written = |shard: &&Shard| {
+        let is_written = |shard: &&ShardHistory| {
             is_served(shard, world)
-                && shard.written.is_some_and(|(_, at)| world.now().since(at) <= window)
+                && shard.last_write.is_some_and(|(_, at)| world.now().since(at) <= window)
         };
         let failing = (self.shards.len() - self.shards.iter().filter(is_written).count()) as u32;
         let total = self.shards.len() as u32;
@@ -146,12 +146,12 @@ impl Spec<Node> for HeartbeatSpec {
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         let all_served = || self.shards.iter().all(|shard| is_served(shard, world));
         Some(match Goal::named(goal)? {
-            Goal::AllJudgedRight => self.pairs.all_right(world),
+            Goal::AllJudgedRight => self.pairs.all_opinions_correct(world),
             Goal::NobodySuspected => self.pairs.suspected().is_none(),
             Goal::NoFalseAlarm => self.pairs.tally().false_alarms == 0,
             Goal::NoNeedlessRecovery => self.needless_recoveries == 0,
             Goal::AllServed => all_served(),
-            Goal::AllWell => self.pairs.all_right(world) && all_served(),
+            Goal::AllWell => self.pairs.all_opinions_correct(world) && all_served(),
         })
     }
 
@@ -159,7 +159,8 @@ impl Spec<Node> for HeartbeatSpec {
         match selector {
             "suspected" => self.pairs.suspected(),
             "taken-over" => {
-                let by_spare = |shard: &&Shard| shard.written.is_some_and(|(by, _)| by == SPARE);
+                let by_spare =
+                    |shard: &&ShardHistory| shard.last_write.is_some_and(|(by, _)| by == SPARE);
                 self.shards.iter().find(by_spare).map(|shard| shard.name)
             }
             _ => None,
@@ -181,19 +182,19 @@ impl Spec<Node> for HeartbeatSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        let by_spare = |shard: &&Shard| shard.written.is_some_and(|(by, _)| by == SPARE);
+        let by_spare = |shard: &&ShardHistory| shard.last_write.is_some_and(|(by, _)| by == SPARE);
         let taken: Vec<NodeId> = self.shards.iter().filter(by_spare).map(|it| it.name).collect();
-        stage::stage(world, &self.beats, verdict, &taken)
+        stage::stage(world, &self.beats, opinion_of, &taken)
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
-        vec![self.table(world)]
+        vec![self.beliefs_panel(world)]
     }
 }
 
 impl HeartbeatSpec {
     /// Returns a table of each monitor's belief about each node, next to the truth and the monitor's diagnosis.
-    fn table(&self, world: &World<Node>) -> Panel {
+    fn beliefs_panel(&self, world: &World<Node>) -> Panel {
         let mut rows = Vec::new();
         for &monitor in world.roster().all('m') {
             for belief in self.beliefs(world, monitor) {
@@ -214,13 +215,13 @@ impl HeartbeatSpec {
             return Ok(());
         };
         let heard = match world.node(id) {
-            Some(Node::Monitor(monitor)) => monitor.of(of).map(|watched| watched.heard),
-            Some(Node::Printed(printed)) => printed.of(of).map(|entry| entry.last_beat_at),
+            Some(Node::Monitor(monitor)) => monitor.find(of).map(|watched| watched.last_heard_at),
+            Some(Node::Printed(printed)) => printed.find(of).map(|entry| entry.last_beat_at),
             Some(Node::Owner(_) | Node::Store(_)) | None => None,
         };
         let silence = world.clock(id).zip(heard).map(|(now, heard)| now.since(heard));
         match silence {
-            Some(silence) if silence < self.timeout => {
+            Some(silence) if silence < self.shortest_timeout => {
                 let why = format!("{id} suspects {of}, which was silent for only {silence}");
                 Err(Broken { invariant: "patient-enough", why })
             }
@@ -236,10 +237,10 @@ impl HeartbeatSpec {
             else {
                 continue;
             };
-            self.orders += 1;
+            self.takeover_orders += 1;
             match history.assigned.iter_mut().find(|(who, _)| *who == flight.to) {
-                Some((_, order)) => *order = self.orders,
-                None => history.assigned.push((flight.to, self.orders)),
+                Some((_, order)) => *order = self.takeover_orders,
+                None => history.assigned.push((flight.to, self.takeover_orders)),
             }
             // A resent order is not a new recovery. The printed code never resends, so each of its orders counts.
             if flight.to != SPARE || (*token > 0 && history.spare_token == Some(*token)) {
@@ -260,20 +261,20 @@ impl HeartbeatSpec {
             return Ok(());
         };
         let taken = world.fired().any(|rule| rule == Rule::AcceptWrite);
-        let Some((name, by)) = store.took.filter(|_| taken) else { return Ok(()) };
+        let Some((name, by)) = store.last_write.filter(|_| taken) else { return Ok(()) };
         let now = world.now();
         let shard = self.shards.iter_mut().find(|shard| shard.name == name);
         let Some(shard) = shard else { return Ok(()) };
-        shard.written = Some((by, now));
+        shard.last_write = Some((by, now));
         let assigned =
             shard.assigned.iter().find(|(who, _)| *who == by).map_or(0, |(_, order)| *order);
-        if assigned < shard.newest {
+        if assigned < shard.newest_order {
             let why = format!(
                 "the store accepts a write from {by}, but shard {name} already has a newer owner"
             );
             return Err(Broken { invariant: "one-writer", why });
         }
-        shard.newest = assigned;
+        shard.newest_order = assigned;
         Ok(())
     }
 }
@@ -281,7 +282,7 @@ impl HeartbeatSpec {
 /// Checks that no exception has ended the printed monitor's loop.
 fn check_loop(world: &World<Node>) -> Result<(), Broken> {
     let ended = match world.last().node.and_then(|id| world.node(id)) {
-        Some(Node::Printed(printed)) => printed.ended,
+        Some(Node::Printed(printed)) => printed.ended_by,
         Some(Node::Store(_) | Node::Owner(_) | Node::Monitor(_)) | None => None,
     };
     match ended {
@@ -294,23 +295,23 @@ fn check_loop(world: &World<Node>) -> Result<(), Broken> {
 }
 
 /// Returns whether the shard was written to within the last five intervals.
-fn is_served(shard: &Shard, world: &World<Node>) -> bool {
+fn is_served(shard: &ShardHistory, world: &World<Node>) -> bool {
     let window = Span(world.config().interval.0.saturating_mul(5));
     let store = world.condition(STORE) == Some(Condition::Up);
-    store && shard.written.is_some_and(|(_, at)| world.now().since(at) <= window)
+    store && shard.last_write.is_some_and(|(_, at)| world.now().since(at) <= window)
 }
 
 /// Returns the monitor's diagnosis of node `of`, as text.
-fn diagnosis_text(part: &Node, of: NodeId) -> String {
-    match part {
-        Node::Monitor(monitor) => match monitor.of(of) {
-            Some(watched) if matches!(watched.diagnosis, Diagnosis::Nothing) => {
+fn diagnosis_text(state: &Node, of: NodeId) -> String {
+    match state {
+        Node::Monitor(monitor) => match monitor.find(of) {
+            Some(watched) if matches!(watched.diagnosis, Diagnosis::Unexplained) => {
                 "nothing to explain".into()
             }
             Some(watched) => watched.diagnosis.description(),
             None => "not on the list".into(),
         },
-        Node::Printed(printed) => match printed.of(of) {
+        Node::Printed(printed) => match printed.find(of) {
             Some(entry) => format!("failure_count is {}", entry.failure_count),
             None => "not in the dictionary".into(),
         },
@@ -318,10 +319,10 @@ fn diagnosis_text(part: &Node, of: NodeId) -> String {
     }
 }
 
-fn verdict(part: &Node, of: NodeId) -> Option<Opinion> {
-    match part {
+fn opinion_of(state: &Node, of: NodeId) -> Option<Opinion> {
+    match state {
         Node::Owner(_) | Node::Store(_) => None,
-        Node::Monitor(monitor) => monitor.of(of).map(|watched| watched.verdict()),
-        Node::Printed(printed) => printed.of(of).map(|entry| entry.verdict()),
+        Node::Monitor(monitor) => monitor.find(of).map(|watched| watched.opinion()),
+        Node::Printed(printed) => printed.find(of).map(|entry| entry.opinion()),
     }
 }

@@ -7,7 +7,7 @@ variants! {
     corrected: "A timer for each node, numbered heartbeats, a second opinion, and fencing before a \
                 recovery.",
     as_printed: "The course's Python: one loop that counts, sleeps and recovers.",
-    witnesses: PRINTED,
+    witnesses: PRINTED_WITNESSES,
     mutations: {
         TakesOldBeats {
             what: "Accepts every heartbeat, even an outdated one.",
@@ -38,7 +38,7 @@ variants! {
     }
 }
 
-const PRINTED: &[Witness] = &[
+const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "HB-1",
         shows: "One crash causes a recovery at every tick while n1 is down.",

@@ -5,10 +5,10 @@ use faultline_sim::{Field, Look, NodeId, NodeView, Value};
 use super::node::{Node, SPARE, ShardOwnership};
 
 /// Returns a node's view. It runs after every step, so it avoids formatting text.
-pub fn node_view(part: &Node) -> NodeView {
-    match part {
+pub fn node_view(node: &Node) -> NodeView {
+    match node {
         Node::Owner(owner) => {
-            let shards: Vec<NodeId> = owner.held.iter().map(|holding| holding.shard).collect();
+            let shards: Vec<NodeId> = owner.tokens.iter().map(|holding| holding.shard).collect();
             let role = if owner.me == SPARE { "spare" } else { "node" };
             NodeView {
                 role,
@@ -16,20 +16,21 @@ pub fn node_view(part: &Node) -> NodeView {
                 badge: "owns",
                 fields: vec![
                     Field::notable("owns", shards),
-                    Field::notable("incarnation", owner.last.incarnation),
-                    Field::new("beats sent", owner.last.number),
+                    Field::notable("incarnation", owner.last_heartbeat.incarnation),
+                    Field::new("beats sent", owner.last_heartbeat.number),
                 ],
             }
         }
         Node::Store(store) => {
-            let newest = store.newest.iter().map(|ShardOwnership { token, .. }| *token).max();
+            let newest =
+                store.newest_tokens.iter().map(|ShardOwnership { token, .. }| *token).max();
             NodeView {
                 role: "store",
                 look: Look::Store,
                 badge: "newest token",
                 fields: vec![
                     Field::notable("newest token", newest.map_or(Value::None, Value::Number)),
-                    Field::new("last write by", store.took.map(|(_, by)| by)),
+                    Field::new("last write by", store.last_write.map(|(_, by)| by)),
                 ],
             }
         }
@@ -41,8 +42,8 @@ pub fn node_view(part: &Node) -> NodeView {
         Node::Printed(printed) => {
             let suspected = printed.entries.iter().filter(|entry| entry.suspected);
             let suspected: Vec<NodeId> = suspected.map(|entry| entry.node).collect();
-            let role = if printed.ended.is_some() { "monitor, failed" } else { "monitor" };
-            monitor_view(role, suspected, printed.ended)
+            let role = if printed.ended_by.is_some() { "monitor, failed" } else { "monitor" };
+            monitor_view(role, suspected, printed.ended_by)
         }
     }
 }

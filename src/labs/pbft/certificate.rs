@@ -19,7 +19,7 @@ pub struct Certificate {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Checkpoint {
     /// The sequence number. The initial state has number 0 and needs no proof.
-    pub number: u64,
+    pub sequence: u64,
     pub account: Account,
     pub signers: Vec<NodeId>,
 }
@@ -29,7 +29,7 @@ pub struct Checkpoint {
 pub struct ViewChange {
     pub from: NodeId,
     pub view: u64,
-    pub stable: Checkpoint,
+    pub stable_checkpoint: Checkpoint,
     /// Certificates of all requests that may have been executed since the checkpoint, in ascending order of sequence
     /// number.
     pub prepared: Vec<(u64, Certificate)>,
@@ -44,27 +44,28 @@ pub struct NewView {
 }
 
 /// Returns whether at least `quorum` distinct replicas have signed.
-pub fn is_signed(signers: &[NodeId], quorum: usize) -> bool {
+pub fn is_signed_by_quorum(signers: &[NodeId], quorum: usize) -> bool {
     signers.iter().collect::<BTreeSet<_>>().len() >= quorum
 }
 
 impl ViewChange {
     /// Returns whether the checkpoint and every certificate are signed by a quorum.
-    pub fn is_proved(&self, quorum: usize) -> bool {
-        let stable = self.stable.number == 0 || is_signed(&self.stable.signers, quorum);
-        stable && self.prepared.iter().all(|(_, it)| is_signed(&it.signers, quorum))
+    pub fn has_valid_proofs(&self, quorum: usize) -> bool {
+        let stable = self.stable_checkpoint.sequence == 0
+            || is_signed_by_quorum(&self.stable_checkpoint.signers, quorum);
+        stable && self.prepared.iter().all(|(_, it)| is_signed_by_quorum(&it.signers, quorum))
     }
 }
 
 /// Returns the latest stable checkpoint in `proofs`.
 pub fn newest_checkpoint(proofs: &[Rc<ViewChange>]) -> &Checkpoint {
-    let all = proofs.iter().map(|proof| &proof.stable);
-    all.max_by_key(|stable| stable.number).expect("a new view has proofs")
+    let all = proofs.iter().map(|proof| &proof.stable_checkpoint);
+    all.max_by_key(|stable| stable.sequence).expect("a new view has proofs")
 }
 
 /// Returns the proposals to repeat in a new view. They depend only on `proofs`, so every replica can verify them.
 pub fn proposals(proofs: &[Rc<ViewChange>]) -> Vec<(u64, Digest)> {
-    let first = newest_checkpoint(proofs).number + 1;
+    let first = newest_checkpoint(proofs).sequence + 1;
     let prepared = || proofs.iter().flat_map(|proof| &proof.prepared);
     let last = prepared().map(|(number, _)| *number).max().unwrap_or_default();
     let newest = |number| {
@@ -90,14 +91,16 @@ mod tests {
         Rc::new(ViewChange {
             from: NodeId::server(from),
             view: 3,
-            stable: Checkpoint { number: stable, ..Checkpoint::default() },
+            stable_checkpoint: Checkpoint { sequence: stable, ..Checkpoint::default() },
             prepared: prepared.iter().map(certificate).collect(),
         })
     }
 
     #[test]
     fn a_new_view_takes_the_latest_proof_of_each_number_and_fills_gaps_with_null_requests() {
-        let request = |stamp| Digest::Of(Request { client: NodeId::client(1), stamp, amount: 1 });
+        let request = |stamp| {
+            Digest::Request(Request { client: NodeId::client(1), timestamp: stamp, amount: 1 })
+        };
         let proofs = [
             view_change(1, 5, &[(7, 0, request(1)), (9, 1, request(2))]),
             view_change(2, 6, &[(7, 2, request(3))]),

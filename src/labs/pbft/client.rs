@@ -14,11 +14,11 @@ const FIRST_REQUEST_DELAY: Span = Span::from_ms(500);
 pub struct Client {
     /// The current or most recent request.
     pub request: Option<Request>,
-    pub waits: bool,
+    pub is_waiting: bool,
     /// Number of times that the request has been sent.
     pub attempts: u32,
     /// Each replica's reply to the request.
-    pub answers: Vec<(NodeId, u64)>,
+    pub replies: Vec<(NodeId, u64)>,
     /// The last result that the client accepted.
     pub result: u64,
     /// Latest view known to the client. Requests go to its primary first.
@@ -33,7 +33,15 @@ impl Client {
         // Stagger the clients, so that their requests alternate.
         let turn = Span(u64::from(cx.me().number() - 1) * cx.config().pause.0 / 2);
         cx.set_timer(Timer::Ask, exactly(FIRST_REQUEST_DELAY + turn));
-        Client { request: None, waits: false, attempts, answers: Vec::new(), result, view, draws }
+        Client {
+            request: None,
+            is_waiting: false,
+            attempts,
+            replies: Vec::new(),
+            result,
+            view,
+            draws,
+        }
     }
 
     pub fn send_next_request(&mut self, cx: &mut Cx<'_, Node>) {
@@ -42,12 +50,12 @@ impl Client {
     }
 
     pub fn send_request(&mut self, amount: u64, cx: &mut Cx<'_, Node>) {
-        if let Some(request) = self.request.filter(|_| self.waits) {
+        if let Some(request) = self.request.filter(|_| self.is_waiting) {
             return cx.fire(Rule::OneAtATime, || format!("{request} has no answer yet"));
         }
-        let request = Request { client: cx.me(), stamp: cx.unique(), amount };
-        (self.request, self.waits, self.attempts) = (Some(request), true, 1);
-        self.answers.clear();
+        let request = Request { client: cx.me(), timestamp: cx.unique(), amount };
+        (self.request, self.is_waiting, self.attempts) = (Some(request), true, 1);
+        self.replies.clear();
         let primary = cx.config().primary(self.view);
         cx.fire(Rule::Ask, || format!("{primary} is the primary, as far as it knows"));
         cx.cancel_timer(Timer::Ask);
@@ -58,7 +66,7 @@ impl Client {
     pub fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(request) = self.request else { return };
         self.attempts += 1;
-        let (equal, needed) = (self.answers.len(), cx.config().liars() + 1);
+        let (equal, needed) = (self.replies.len(), cx.config().max_faulty() + 1);
         cx.fire(Rule::AskAll, || format!("it has {equal} answers, but needs {needed} equal ones"));
         for replica in cx.all('n').to_vec() {
             cx.send(replica, Msg::Request(request));
@@ -66,22 +74,22 @@ impl Client {
         cx.set_timer(Timer::Answer, exactly(cx.config().timeout));
     }
 
-    pub fn on_reply(&mut self, from: NodeId, view: u64, done: LastReply, cx: &mut Cx<'_, Node>) {
-        let LastReply { stamp, result } = done;
-        if !self.waits || self.request.is_none_or(|request| request.stamp != stamp) {
+    pub fn on_reply(&mut self, from: NodeId, view: u64, reply: LastReply, cx: &mut Cx<'_, Node>) {
+        let LastReply { timestamp: stamp, result } = reply;
+        if !self.is_waiting || self.request.is_none_or(|request| request.timestamp != stamp) {
             return cx.fire(Rule::OldReply, || "it is no longer waiting for that request".into());
         }
-        self.answers.retain(|(replica, _)| *replica != from);
-        self.answers.push((from, result));
-        let equal = self.answers.iter().filter(|(_, other)| *other == result).count();
+        self.replies.retain(|(replica, _)| *replica != from);
+        self.replies.push((from, result));
+        let equal = self.replies.iter().filter(|(_, other)| *other == result).count();
         let needed = match cx.config().has(Flaw::TrustsOneReply) {
             true => 1,
-            false => cx.config().liars() + 1,
+            false => cx.config().max_faulty() + 1,
         };
         if equal < needed {
             return cx.fire(Rule::CountReply, || format!("{equal} of {needed} say {result}"));
         }
-        (self.waits, self.result, self.view) = (false, result, self.view.max(view));
+        (self.is_waiting, self.result, self.view) = (false, result, self.view.max(view));
         cx.fire(Rule::Believe, || format!("{equal} replicas say {result}"));
         cx.cancel_timer(Timer::Answer);
         cx.set_timer(Timer::Ask, exactly(cx.config().pause));

@@ -28,7 +28,7 @@ params! {
 
 impl Config {
     /// Returns the number of liars that are tolerated: *f* in the literature.
-    pub fn liars(&self) -> usize {
+    pub fn max_faulty(&self) -> usize {
         (self.nodes as usize - 1) / 3
     }
 
@@ -36,8 +36,8 @@ impl Config {
     /// size share an honest replica.
     pub fn quorum(&self) -> usize {
         match self.has(Flaw::TooFewVotes) {
-            true => self.liars() + 1,
-            false => (self.nodes as usize + self.liars()) / 2 + 1,
+            true => self.max_faulty() + 1,
+            false => (self.nodes as usize + self.max_faulty()) / 2 + 1,
         }
     }
 
@@ -48,7 +48,7 @@ impl Config {
 
     /// Returns the distance between the low and the high water mark: how far a sequence number may exceed the last
     /// stable checkpoint.
-    pub fn window(&self) -> u64 {
+    pub fn water_mark_window(&self) -> u64 {
         2 * self.checkpoint
     }
 

@@ -126,7 +126,7 @@ pub static LAB: Lab = Lab {
     goals: spec::GOALS,
     recovers_to: "served",
     promises: &[Promise::new("Make two honest replicas write different histories", "not split")
-        .within(Span::from_secs(10))
+        .with_effect_delay(Span::from_secs(10))
         .relying_on(Assumption::FewLiars)],
     selectors: spec::SELECTORS,
     commands: &[
@@ -166,7 +166,7 @@ pub static LAB: Lab = Lab {
             ],
         ),
     ],
-    liars_max: |setup| Config::new(setup).liars(),
+    liars_max: |setup| Config::new(setup).max_faulty(),
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
         "who-lies": "Who lies?", 8 minutes;

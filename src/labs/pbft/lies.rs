@@ -8,7 +8,7 @@ use std::str::FromStr;
 use faultline_sim::NodeId;
 
 use super::certificate::{Certificate, NewView, ViewChange};
-use super::log::Memory;
+use super::log::ReplicaState;
 use super::message::{Account, Digest, Fault, Msg, Vote};
 
 /// Offset that a primary with [`Fault::WrongNumber`] adds to sequence numbers. It exceeds every possible high water
@@ -21,28 +21,28 @@ pub enum Lie {
     #[default]
     Truth,
     /// As primary, proposes a different request to the receiver than to the others. Also echoes the receiver's votes.
-    Another,
+    ConflictingRequest,
     /// Echoes the receiver's votes.
-    Agree,
+    EchoVotes,
     /// Votes for a request that no client has sent.
     Forgery,
     /// Proposes requests with sequence numbers that are far too high.
     HighNumber,
-    Nothing,
+    Silence,
 }
 
 impl Lie {
     /// The lies that the user can select, with their script words.
     const WORDS: [(&'static str, Lie); 5] = [
         ("forgery", Lie::Forgery),
-        ("another", Lie::Another),
-        ("agree", Lie::Agree),
-        ("nothing", Lie::Nothing),
+        ("another", Lie::ConflictingRequest),
+        ("agree", Lie::EchoVotes),
+        ("nothing", Lie::Silence),
         ("truth", Lie::Truth),
     ];
 
     /// Returns the script word of the next selectable lie, wrapping around.
-    pub fn next_word(self) -> &'static str {
+    pub fn next_keyword(self) -> &'static str {
         let own = Lie::WORDS.iter().position(|(_, lie)| *lie == self);
         Lie::WORDS[own.map_or(0, |index| (index + 1) % Lie::WORDS.len())].0
     }
@@ -64,11 +64,11 @@ impl fmt::Display for Lie {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Lie::Truth => "the truth",
-            Lie::Another => "a different request than the others",
-            Lie::Agree => "an echo of its own votes",
+            Lie::ConflictingRequest => "a different request than the others",
+            Lie::EchoVotes => "an echo of its own votes",
             Lie::Forgery => "a forged request",
             Lie::HighNumber => "numbers that are far too high",
-            Lie::Nothing => "nothing",
+            Lie::Silence => "nothing",
         })
     }
 }
@@ -85,7 +85,7 @@ impl Lies {
         *self != Lies::default()
     }
 
-    pub fn to(&self, node: NodeId) -> Lie {
+    pub fn for_receiver(&self, node: NodeId) -> Lie {
         match node.letter() {
             'c' => self.to_clients,
             _ => self.to_replicas[usize::from(node.number()) - 1],
@@ -94,19 +94,19 @@ impl Lies {
 
     /// Returns whether the liar echoes the votes of `node` instead of casting its own.
     pub fn agrees_with(&self, node: NodeId) -> bool {
-        matches!(self.to(node), Lie::Agree | Lie::Another)
+        matches!(self.for_receiver(node), Lie::EchoVotes | Lie::ConflictingRequest)
     }
 
     /// Starts lying as `fault` specifies. `peers` are the other replicas.
-    pub fn begin(&mut self, fault: Fault, peers: &[NodeId]) {
+    pub fn apply_fault(&mut self, fault: Fault, peers: &[NodeId]) {
         let everybody = |lie| Lies { to_replicas: [lie; 7], to_clients: Lie::Truth };
         match fault {
-            Fault::Silent => *self = Lies { to_clients: Lie::Nothing, ..everybody(Lie::Nothing) },
+            Fault::Silent => *self = Lies { to_clients: Lie::Silence, ..everybody(Lie::Silence) },
             Fault::Equivocate => {
-                *self = everybody(Lie::Agree);
+                *self = everybody(Lie::EchoVotes);
                 // The first half of the peers, rounded up, gets one request; the rest get another.
                 for peer in &peers[peers.len().div_ceil(2)..] {
-                    self.to_replicas[usize::from(peer.number()) - 1] = Lie::Another;
+                    self.to_replicas[usize::from(peer.number()) - 1] = Lie::ConflictingRequest;
                 }
             }
             Fault::WrongDigest => *self = everybody(Lie::Forgery),
@@ -117,21 +117,23 @@ impl Lies {
     }
 
     /// Returns the messages that `to` receives instead of the honest `msg`. Empty if the liar stays silent.
-    pub fn alter(&self, to: NodeId, msg: Msg, memory: &Memory) -> Vec<Msg> {
-        let altered = match (self.to(to), msg) {
+    pub fn alter(&self, to: NodeId, msg: Msg, memory: &ReplicaState) -> Vec<Msg> {
+        let altered = match (self.for_receiver(to), msg) {
             (Lie::Truth, msg) => msg,
-            (Lie::Nothing, _) => return Vec::new(),
+            (Lie::Silence, _) => return Vec::new(),
             // The liar withholds its own vote, and echoes the receiver's vote later.
-            (Lie::Agree | Lie::Another, Msg::Prepare(_) | Msg::Commit(_)) => return Vec::new(),
+            (Lie::EchoVotes | Lie::ConflictingRequest, Msg::Prepare(_) | Msg::Commit(_)) => {
+                return Vec::new();
+            }
             // Send the conflicting proposal first, then the one that all replicas get.
-            (Lie::Another, Msg::PrePrepare(vote)) => {
+            (Lie::ConflictingRequest, Msg::PrePrepare(vote)) => {
                 let other = memory.other_request(vote.digest);
                 let other =
-                    other.map(|it| Msg::PrePrepare(Vote { digest: Digest::Of(it), ..vote }));
+                    other.map(|it| Msg::PrePrepare(Vote { digest: Digest::Request(it), ..vote }));
                 return other.into_iter().chain([Msg::PrePrepare(vote)]).collect();
             }
             (Lie::HighNumber, Msg::PrePrepare(vote)) => {
-                Msg::PrePrepare(Vote { number: vote.number + NUMBER_OFFSET, ..vote })
+                Msg::PrePrepare(Vote { sequence: vote.sequence + NUMBER_OFFSET, ..vote })
             }
             (Lie::Forgery, Msg::PrePrepare(vote)) => Msg::PrePrepare(forged(vote)),
             (Lie::Forgery, Msg::Prepare(vote)) => Msg::Prepare(forged(vote)),
@@ -143,17 +145,17 @@ impl Lies {
             (Lie::Forgery, Msg::Checkpoint { number, .. }) => {
                 Msg::Checkpoint { number, account: Account::default() }
             }
-            (Lie::Another, Msg::ViewChange(change)) => {
+            (Lie::ConflictingRequest, Msg::ViewChange(change)) => {
                 Msg::ViewChange(Rc::new(forge_certificates(&change, memory)))
             }
             (Lie::Forgery, Msg::ViewChange(change)) => {
                 let prepared = Vec::new();
                 Msg::ViewChange(Rc::new(ViewChange { prepared, ..(*change).clone() }))
             }
-            (Lie::Forgery | Lie::Another, Msg::NewView(new)) => {
+            (Lie::Forgery | Lie::ConflictingRequest, Msg::NewView(new)) => {
                 Msg::NewView(Rc::new(with_null_proposals(&new)))
             }
-            (Lie::Agree | Lie::Another | Lie::Forgery | Lie::HighNumber, msg) => msg,
+            (Lie::EchoVotes | Lie::ConflictingRequest | Lie::Forgery | Lie::HighNumber, msg) => msg,
         };
         vec![altered]
     }
@@ -165,9 +167,9 @@ fn forged(vote: Vote) -> Vote {
 
 /// Claims that a different request was prepared for each sequence number, in a later view than the true one. Only the
 /// liar has signed these certificates.
-fn forge_certificates(change: &ViewChange, memory: &Memory) -> ViewChange {
+fn forge_certificates(change: &ViewChange, memory: &ReplicaState) -> ViewChange {
     let claim = |(number, truth): &(u64, Certificate)| {
-        let digest = memory.other_request(truth.digest).map_or(Digest::Null, Digest::Of);
+        let digest = memory.other_request(truth.digest).map_or(Digest::Null, Digest::Request);
         (*number, Certificate { view: change.view, digest, signers: vec![change.from] })
     };
     ViewChange { prepared: change.prepared.iter().map(claim).collect(), ..change.clone() }

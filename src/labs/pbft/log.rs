@@ -14,19 +14,19 @@ const CHECKPOINTS_MAX: usize = 3;
 /// A replica's state, all of which survives a crash. Otherwise a restarted replica could vote again, differently, and
 /// would act like a liar.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Memory {
+pub struct ReplicaState {
     pub view: u64,
     /// Whether a view change is in progress: the replica has left the old view and waits for the primary of `view`.
-    pub changing: bool,
+    pub is_changing_view: bool,
     pub account: Account,
     /// Sequence number of the last executed request.
-    pub executed: u64,
+    pub last_executed: u64,
     /// The latest stable checkpoint. Its sequence number is the low water mark.
-    pub stable: Checkpoint,
+    pub stable_checkpoint: Checkpoint,
     pub slots: BTreeMap<u64, Slot>,
     pub checkpoints: Vec<(NodeId, u64, Account)>,
     /// Requests that are not executed yet, at most one per client.
-    pub waiting: Vec<Request>,
+    pub pending_requests: Vec<Request>,
     /// The latest VIEW-CHANGE from each replica.
     pub view_changes: BTreeMap<NodeId, Rc<ViewChange>>,
     /// The NEW-VIEW that started the latest view, stored for replicas that missed it.
@@ -50,9 +50,11 @@ pub struct Slot {
 pub struct Votes(Vec<(NodeId, u64, Digest)>);
 
 impl Votes {
-    /// Adds a vote. Returns false if the replica has already voted in this view or a later one, unless `twice` is set.
-    pub fn add(&mut self, from: NodeId, vote: Vote, twice: bool) -> bool {
-        let own = self.0.iter().position(|(voter, ..)| *voter == from).filter(|_| !twice);
+    /// Adds a vote. Returns false if the replica has already voted in this view or a later one, unless
+    /// `allow_duplicates` is set.
+    pub fn add(&mut self, from: NodeId, vote: Vote, allow_duplicates: bool) -> bool {
+        let own =
+            self.0.iter().position(|(voter, ..)| *voter == from).filter(|_| !allow_duplicates);
         match own {
             Some(index) if self.0[index].1 >= vote.view => return false,
             Some(index) => self.0[index] = (from, vote.view, vote.digest),
@@ -74,7 +76,7 @@ impl Votes {
     }
 
     /// Returns the digest that has `quorum` votes in a single view, if any.
-    pub fn decided(&self, quorum: usize) -> Option<Digest> {
+    pub fn quorum_digest(&self, quorum: usize) -> Option<Digest> {
         let mut all = self.0.iter();
         all.find(|(_, view, it)| self.voters_for(*view, *it).len() >= quorum).map(|(.., it)| *it)
     }
@@ -86,48 +88,55 @@ impl Votes {
     }
 }
 
-impl Memory {
+impl ReplicaState {
     /// Returns the next unused sequence number: above all proposals of this view and all executed requests.
-    pub fn next_number(&self) -> u64 {
+    pub fn next_sequence(&self) -> u64 {
         let proposed = |slot: &Slot| slot.proposal.is_some_and(|(view, _)| view == self.view);
         let last = self.slots.iter().rev().find(|(_, slot)| proposed(slot));
-        last.map_or(0, |(number, _)| *number).max(self.executed).max(self.stable.number) + 1
+        last.map_or(0, |(number, _)| *number)
+            .max(self.last_executed)
+            .max(self.stable_checkpoint.sequence)
+            + 1
     }
 
     /// Returns the sequence number of `request` in this view, if it has one.
-    pub fn number_of(&self, request: Request) -> Option<u64> {
-        let proposal = Some((self.view, Digest::Of(request)));
+    pub fn sequence_of(&self, request: Request) -> Option<u64> {
+        let proposal = Some((self.view, Digest::Request(request)));
         self.slots.iter().find(|(_, slot)| slot.proposal == proposal).map(|(number, _)| *number)
     }
 
     /// Stores a request until it is executed. Only the newest request of each client is stored.
-    pub fn remember(&mut self, request: Request) {
-        let newest = self.waiting.iter().position(|it| it.client == request.client);
+    pub fn add_pending(&mut self, request: Request) {
+        let newest = self.pending_requests.iter().position(|it| it.client == request.client);
         match newest {
-            Some(index) if self.waiting[index].stamp < request.stamp => {
-                self.waiting[index] = request;
+            Some(index) if self.pending_requests[index].timestamp < request.timestamp => {
+                self.pending_requests[index] = request;
             }
             Some(_) => {}
-            None if self.account.last(request.client).stamp < request.stamp => {
-                self.waiting.push(request);
+            None if self.account.last_reply(request.client).timestamp < request.timestamp => {
+                self.pending_requests.push(request);
             }
             None => {}
         }
     }
 
-    /// Removes executed requests from `waiting`.
+    /// Removes executed requests from `pending_requests`.
     pub fn remove_executed(&mut self) {
         let account = self.account;
-        self.waiting.retain(|it| it.stamp > account.last(it.client).stamp);
+        self.pending_requests.retain(|it| it.timestamp > account.last_reply(it.client).timestamp);
     }
 
     /// Returns a genuine client request that differs from `digest`, preferring one that is still waiting.
     pub fn other_request(&self, digest: Digest) -> Option<Request> {
         let proposed = self.slots.values().rev().filter_map(|slot| match slot.proposal {
-            Some((_, Digest::Of(request))) => Some(request),
+            Some((_, Digest::Request(request))) => Some(request),
             _ => None,
         });
-        self.waiting.iter().copied().chain(proposed).find(|it| Digest::Of(*it) != digest)
+        self.pending_requests
+            .iter()
+            .copied()
+            .chain(proposed)
+            .find(|it| Digest::Request(*it) != digest)
     }
 
     /// Records the state that `from` had after sequence number `number`. Returns all replicas that reported the same

@@ -18,7 +18,7 @@ const AMOUNT_MAX: u64 = 99;
 pub struct Request {
     pub client: NodeId,
     /// Timestamp that increases with each request of the client.
-    pub stamp: u64,
+    pub timestamp: u64,
     /// Amount to add to the account.
     pub amount: u64,
 }
@@ -27,7 +27,7 @@ pub struct Request {
 /// to fetch it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Digest {
-    Of(Request),
+    Request(Request),
     /// The digest of the null request, which fills a gap in the sequence.
     Null,
     /// A digest that matches no signed request.
@@ -38,13 +38,13 @@ pub enum Digest {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Account {
     pub balance: u64,
-    done: [LastReply; 2],
+    last_replies: [LastReply; 2],
 }
 
 /// A client's last executed request, and its result.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LastReply {
-    pub stamp: u64,
+    pub timestamp: u64,
     pub result: u64,
 }
 
@@ -52,7 +52,7 @@ pub struct LastReply {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Vote {
     pub view: u64,
-    pub number: u64,
+    pub sequence: u64,
     pub digest: Digest,
 }
 
@@ -69,7 +69,7 @@ pub enum Msg {
         view: u64,
         done: LastReply,
     },
-    /// A replica reports its state after sequence number `number`.
+    /// A replica reports its state after executing the request with this sequence number.
     Checkpoint {
         number: u64,
         account: Account,
@@ -80,14 +80,14 @@ pub enum Msg {
 
 impl Account {
     /// Returns the client's last executed request.
-    pub fn last(&self, client: NodeId) -> LastReply {
-        self.done[usize::from(client.number()) - 1]
+    pub fn last_reply(&self, client: NodeId) -> LastReply {
+        self.last_replies[usize::from(client.number()) - 1]
     }
 
     pub fn execute(&mut self, request: Request) {
         self.balance += request.amount;
-        self.done[usize::from(request.client.number()) - 1] =
-            LastReply { stamp: request.stamp, result: self.balance };
+        self.last_replies[usize::from(request.client.number()) - 1] =
+            LastReply { timestamp: request.timestamp, result: self.balance };
     }
 }
 
@@ -100,7 +100,7 @@ impl fmt::Display for Request {
 impl fmt::Display for Digest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Digest::Of(request) => write!(f, "+{}", request.amount),
+            Digest::Request(request) => write!(f, "+{}", request.amount),
             Digest::Null => f.write_str("nothing"),
             Digest::Forged => f.write_str("a forgery"),
         }
@@ -109,7 +109,7 @@ impl fmt::Display for Digest {
 
 impl fmt::Display for Vote {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "no. {} is {} (view {})", self.number, self.digest, self.view)
+        write!(f, "no. {} is {} (view {})", self.sequence, self.digest, self.view)
     }
 }
 

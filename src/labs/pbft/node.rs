@@ -6,7 +6,7 @@ use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 
 use super::client::Client;
 use super::config::Config;
-use super::log::Memory;
+use super::log::ReplicaState;
 use super::message::{Command, Fault, Msg, Timer};
 use super::replica::Replica;
 use super::rules::Rule;
@@ -24,10 +24,10 @@ impl Protocol for Node {
     type Command = Command;
     type Fault = Fault;
     /// A replica's state. Clients persist nothing.
-    type Durable = Rc<Memory>;
+    type Durable = Rc<ReplicaState>;
     type Rule = Rule;
 
-    fn start(memory: Rc<Memory>, cx: &mut Cx<'_, Node>) -> Node {
+    fn start(memory: Rc<ReplicaState>, cx: &mut Cx<'_, Node>) -> Node {
         match cx.me().letter() {
             'c' => Node::Client(Client::start(cx)),
             _ => Node::Replica(Replica::start(memory, cx)),
@@ -104,7 +104,7 @@ impl Protocol for Node {
     fn view(&self) -> NodeView {
         match self {
             Node::Client(client) => NodeView {
-                role: if client.waits { "client, waiting" } else { "client" },
+                role: if client.is_waiting { "client, waiting" } else { "client" },
                 look: Look::Client,
                 badge: "result",
                 fields: vec![
@@ -113,8 +113,8 @@ impl Protocol for Node {
                 ],
             },
             Node::Replica(replica) => {
-                let memory = &replica.memory;
-                let (role, look) = match (memory.changing, replica.leads) {
+                let memory = &replica.state;
+                let (role, look) = match (memory.is_changing_view, replica.is_current_primary) {
                     (true, _) => ("wants another primary", Look::Candidate),
                     (false, true) => ("primary", Look::Leader),
                     (false, false) => ("backup", Look::Follower),
@@ -125,9 +125,9 @@ impl Protocol for Node {
                     badge: "view",
                     fields: vec![
                         Field::notable("view", memory.view),
-                        Field::new("number", memory.executed),
+                        Field::new("number", memory.last_executed),
                         Field::new("account", memory.account.balance),
-                        Field::new("checkpoint", memory.stable.number),
+                        Field::new("checkpoint", memory.stable_checkpoint.sequence),
                         Field::new("lies", replica.lies.is_liar()),
                     ],
                 }

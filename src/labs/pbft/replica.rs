@@ -7,7 +7,7 @@ use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::certificate::{Certificate, Checkpoint};
 use super::lies::Lies;
-use super::log::Memory;
+use super::log::ReplicaState;
 use super::message::{Account, Digest, Fault, Msg, Request, Timer, Vote};
 use super::node::Node;
 use super::rules::Rule;
@@ -15,30 +15,35 @@ use super::variants::Flaw;
 
 #[derive(Clone, Debug)]
 pub struct Replica {
-    pub memory: Rc<Memory>,
+    pub state: Rc<ReplicaState>,
     pub lies: Lies,
     /// Number of view changes since the replica last executed a request. Each one doubles the timeout.
     pub failed_view_changes: u32,
     /// Whether this replica is the primary of its view.
-    pub leads: bool,
+    pub is_current_primary: bool,
     /// Whether the view-change timer is running.
     pub(super) is_timer_set: bool,
 }
 
 impl Replica {
-    pub fn start(memory: Rc<Memory>, cx: &mut Cx<'_, Node>) -> Replica {
+    pub fn start(memory: Rc<ReplicaState>, cx: &mut Cx<'_, Node>) -> Replica {
         let lies = Lies::default();
-        let mut replica =
-            Replica { memory, lies, failed_view_changes: 0, leads: false, is_timer_set: false };
-        replica.leads = replica.is_primary(cx);
-        if replica.memory.changing || !replica.memory.waiting.is_empty() {
+        let mut replica = Replica {
+            state: memory,
+            lies,
+            failed_view_changes: 0,
+            is_current_primary: false,
+            is_timer_set: false,
+        };
+        replica.is_current_primary = replica.is_primary(cx);
+        if replica.state.is_changing_view || !replica.state.pending_requests.is_empty() {
             replica.set_timer(cx);
         }
         replica
     }
 
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        let before = Rc::as_ptr(&self.memory);
+        let before = Rc::as_ptr(&self.state);
         match msg {
             Msg::Request(request) => self.on_request(from, request, cx),
             Msg::PrePrepare(vote) => self.on_pre_prepare(from, vote, cx),
@@ -49,31 +54,31 @@ impl Replica {
             Msg::NewView(new) => self.on_new_view(from, new, cx),
             Msg::Reply { .. } => panic!("replicas do not answer each other"),
         }
-        self.finish(before, cx);
+        self.save_if_changed(before, cx);
     }
 
     pub fn on_timer(&mut self, cx: &mut Cx<'_, Node>) {
-        let before = Rc::as_ptr(&self.memory);
+        let before = Rc::as_ptr(&self.state);
         self.on_timeout(cx);
-        self.finish(before, cx);
+        self.save_if_changed(before, cx);
     }
 
     /// Saves the state if it has changed. The disk shares the `Rc` with the node, so any change creates a copy at a new
     /// address.
-    fn finish(&mut self, before: *const Memory, cx: &mut Cx<'_, Node>) {
-        self.leads = self.is_primary(cx);
-        if Rc::as_ptr(&self.memory) != before {
-            cx.save(self.memory.clone());
+    fn save_if_changed(&mut self, before: *const ReplicaState, cx: &mut Cx<'_, Node>) {
+        self.is_current_primary = self.is_primary(cx);
+        if Rc::as_ptr(&self.state) != before {
+            cx.save(self.state.clone());
         }
     }
 
     pub(super) fn is_primary(&self, cx: &Cx<'_, Node>) -> bool {
-        !self.memory.changing && cx.config().primary(self.memory.view) == cx.me()
+        !self.state.is_changing_view && cx.config().primary(self.state.view) == cx.me()
     }
 
     /// Returns the state for modification, copying it if the disk still shares it.
-    pub(super) fn edit(&mut self) -> &mut Memory {
-        Rc::make_mut(&mut self.memory)
+    pub(super) fn state_mut(&mut self) -> &mut ReplicaState {
+        Rc::make_mut(&mut self.state)
     }
 
     // ---- sending ----
@@ -82,9 +87,9 @@ impl Replica {
         if !self.lies.is_liar() {
             return cx.send(to, msg);
         }
-        let altered = self.lies.alter(to, msg.clone(), &self.memory);
+        let altered = self.lies.alter(to, msg.clone(), &self.state);
         if altered != [msg] {
-            let lie = self.lies.to(to);
+            let lie = self.lies.for_receiver(to);
             cx.activate_fault("");
             cx.fire(Rule::Lie, || format!("{to} is told {lie}"));
         }
@@ -98,29 +103,29 @@ impl Replica {
     }
 
     /// Echoes a replica's vote back to it, if this replica is a liar that agrees with it.
-    fn echo_vote(&self, with: NodeId, vote: Vote, cx: &mut Cx<'_, Node>) {
-        if self.lies.agrees_with(with) {
+    fn echo_vote(&self, voter: NodeId, vote: Vote, cx: &mut Cx<'_, Node>) {
+        if self.lies.agrees_with(voter) {
             cx.activate_fault("");
             cx.fire(Rule::Lie, || {
-                format!("{with} is told that no. {} is {}", vote.number, vote.digest)
+                format!("{voter} is told that no. {} is {}", vote.sequence, vote.digest)
             });
             if cx.config().primary(vote.view) != cx.me() {
-                cx.send(with, Msg::Prepare(vote));
+                cx.send(voter, Msg::Prepare(vote));
             }
-            cx.send(with, Msg::Commit(vote));
+            cx.send(voter, Msg::Commit(vote));
         }
     }
 
     fn reply(&mut self, client: NodeId, cx: &mut Cx<'_, Node>) {
-        let (view, done) = (self.memory.view, self.memory.account.last(client));
+        let (view, done) = (self.state.view, self.state.account.last_reply(client));
         self.send(client, Msg::Reply { view, done }, cx);
     }
 
     // ---- assigning sequence numbers ----
 
     fn on_request(&mut self, from: NodeId, request: Request, cx: &mut Cx<'_, Node>) {
-        let Request { client, stamp, .. } = request;
-        let last = self.memory.account.last(client).stamp;
+        let Request { client, timestamp: stamp, .. } = request;
+        let last = self.state.account.last_reply(client).timestamp;
         if stamp < last {
             return cx
                 .fire(Rule::OldRequest, || format!("{client} has sent a newer request since"));
@@ -129,15 +134,15 @@ impl Replica {
             cx.fire(Rule::ReplyAgain, || format!("{client}'s request was already executed"));
             return self.reply(client, cx);
         }
-        self.edit().remember(request);
+        self.state_mut().add_pending(request);
         if self.is_primary(cx) {
-            return match self.memory.number_of(request) {
+            return match self.state.sequence_of(request) {
                 Some(number) => cx.fire(Rule::UnderWay, || format!("{request} has no. {number}")),
                 None => self.propose(cx),
             };
         }
-        let primary = cx.config().primary(self.memory.view);
-        if self.memory.changing {
+        let primary = cx.config().primary(self.state.view);
+        if self.state.is_changing_view {
             cx.fire(Rule::KeepRequest, || format!("it waits for {primary}"));
         } else {
             cx.fire(Rule::PassOn, || format!("{primary} gives requests their numbers"));
@@ -150,18 +155,21 @@ impl Replica {
 
     /// Assigns a sequence number to each waiting request that has none. Only called on the primary.
     pub(super) fn propose(&mut self, cx: &mut Cx<'_, Node>) {
-        let (view, high) = (self.memory.view, self.memory.stable.number + cx.config().window());
-        for request in self.memory.waiting.clone() {
-            if self.memory.number_of(request).is_some() {
+        let (view, high) = (
+            self.state.view,
+            self.state.stable_checkpoint.sequence + cx.config().water_mark_window(),
+        );
+        for request in self.state.pending_requests.clone() {
+            if self.state.sequence_of(request).is_some() {
                 continue;
             }
-            let number = self.memory.next_number();
+            let number = self.state.next_sequence();
             if number > high {
                 cx.fire(Rule::WaitForCheckpoint, || format!("no. {number} is above {high}"));
                 continue;
             }
-            let vote = Vote { view, number, digest: Digest::Of(request) };
-            self.edit().slots.entry(number).or_default().proposal = Some((view, vote.digest));
+            let vote = Vote { view, sequence: number, digest: Digest::Request(request) };
+            self.state_mut().slots.entry(number).or_default().proposal = Some((view, vote.digest));
             cx.fire(Rule::Propose, || format!("{request} gets no. {number}"));
             self.broadcast(&Msg::PrePrepare(vote), cx);
         }
@@ -169,8 +177,8 @@ impl Replica {
 
     /// Returns whether a sequence number is between the water marks.
     fn is_in_window(&self, number: u64, cx: &mut Cx<'_, Node>) -> bool {
-        let low = self.memory.stable.number;
-        let high = low + cx.config().window();
+        let low = self.state.stable_checkpoint.sequence;
+        let high = low + cx.config().water_mark_window();
         let inside = low < number && (number <= high || cx.config().has(Flaw::NoWaterMarks));
         if !inside {
             cx.fire(Rule::OutsideMarks, || {
@@ -181,12 +189,12 @@ impl Replica {
     }
 
     fn on_pre_prepare(&mut self, from: NodeId, vote: Vote, cx: &mut Cx<'_, Node>) {
-        let Vote { view, number, digest } = vote;
-        let Memory { view: own, changing, .. } = *self.memory;
+        let Vote { view, sequence: number, digest } = vote;
+        let ReplicaState { view: own, is_changing_view: changing, .. } = *self.state;
         if changing || view != own {
             // The sender has missed a view change. Send it the NEW-VIEW, or it would act as primary for its clients
             // forever.
-            if let Some(new) = self.memory.new_view.clone().filter(|new| new.view > view) {
+            if let Some(new) = self.state.new_view.clone().filter(|new| new.view > view) {
                 self.send(from, Msg::NewView(new), cx);
             }
             return cx.fire(Rule::OtherView, || match changing {
@@ -197,18 +205,18 @@ impl Replica {
         if !self.is_in_window(number, cx) {
             return;
         }
-        let Digest::Of(request) = digest else {
+        let Digest::Request(request) = digest else {
             cx.doubt(from);
             return cx.fire(Rule::RefuseForgery, || format!("no client has signed {digest}"));
         };
-        let before = self.memory.slots.get(&number).and_then(|slot| slot.proposal);
+        let before = self.state.slots.get(&number).and_then(|slot| slot.proposal);
         if let Some((_, first)) = before.filter(|(before, _)| *before == view)
             && (first == digest || !cx.config().has(Flaw::TwoProposals))
         {
             return cx.fire(Rule::RefuseSecond, || format!("no. {number} is already {first}"));
         }
         cx.fire(Rule::Accept, || format!("no. {number} is {digest}"));
-        self.edit().remember(request);
+        self.state_mut().add_pending(request);
         self.start_timer(cx);
         self.accept(vote, cx);
         self.echo_vote(from, vote, cx);
@@ -218,7 +226,7 @@ impl Replica {
     /// Accepts the primary's proposal. A backup also broadcasts its PREPARE.
     pub(super) fn accept(&mut self, vote: Vote, cx: &mut Cx<'_, Node>) {
         let (me, twice) = (cx.me(), cx.config().has(Flaw::TwoProposals));
-        let slot = self.edit().slots.entry(vote.number).or_default();
+        let slot = self.state_mut().slots.entry(vote.sequence).or_default();
         slot.proposal = Some((vote.view, vote.digest));
         if me != cx.config().primary(vote.view) {
             slot.prepares.add(me, vote, twice);
@@ -228,35 +236,35 @@ impl Replica {
 
     // ---- voting ----
 
-    fn on_vote(&mut self, from: NodeId, vote: Vote, commits: bool, cx: &mut Cx<'_, Node>) {
-        if !self.is_in_window(vote.number, cx) {
+    fn on_vote(&mut self, from: NodeId, vote: Vote, is_commit: bool, cx: &mut Cx<'_, Node>) {
+        if !self.is_in_window(vote.sequence, cx) {
             return;
         }
         let twice = cx.config().has(Flaw::CountsTwice);
-        let slot = self.edit().slots.entry(vote.number).or_default();
-        let votes = if commits { &mut slot.commits } else { &mut slot.prepares };
+        let slot = self.state_mut().slots.entry(vote.sequence).or_default();
+        let votes = if is_commit { &mut slot.commits } else { &mut slot.prepares };
         if !votes.add(from, vote, twice) {
             return cx.fire(Rule::VotedBefore, || {
-                format!("{from} has already voted on no. {}", vote.number)
+                format!("{from} has already voted on no. {}", vote.sequence)
             });
         }
         let equal = votes.voters_for(vote.view, vote.digest).len();
         if vote.digest == Digest::Forged {
             cx.doubt(from);
         }
-        let rule = if commits { Rule::CountCommit } else { Rule::CountPrepare };
-        cx.fire(rule, || format!("{equal} say that no. {} is {}", vote.number, vote.digest));
-        if !commits {
+        let rule = if is_commit { Rule::CountCommit } else { Rule::CountPrepare };
+        cx.fire(rule, || format!("{equal} say that no. {} is {}", vote.sequence, vote.digest));
+        if !is_commit {
             self.echo_vote(from, vote, cx);
         }
-        self.advance(vote.number, cx);
+        self.advance(vote.sequence, cx);
     }
 
     /// Moves a sequence number to the next phase if it has enough votes.
     pub(super) fn advance(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
         let (me, quorum) = (cx.me(), cx.config().quorum());
-        let Memory { view, changing, .. } = *self.memory;
-        let Some(slot) = self.memory.slots.get(&number) else { return };
+        let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
+        let Some(slot) = self.state.slots.get(&number) else { return };
         let proposal = slot.proposal.filter(|(proposed, _)| *proposed == view && !changing);
         let has_committed = slot.commits.in_view(view).any(|(voter, _)| voter == me);
         if let Some((_, digest)) = proposal.filter(|_| !has_committed) {
@@ -266,19 +274,19 @@ impl Replica {
             signers
                 .extend(slot.prepares.voters_for(view, digest).iter().filter(|it| **it != primary));
             if signers.len() >= quorum {
-                let (count, vote) = (signers.len(), Vote { view, number, digest });
-                let slot = self.edit().slots.entry(number).or_default();
+                let (count, vote) = (signers.len(), Vote { view, sequence: number, digest });
+                let slot = self.state_mut().slots.entry(number).or_default();
                 slot.prepared = Some(Certificate { view, digest, signers });
                 slot.commits.add(me, vote, false);
                 cx.fire(Rule::Prepared, || format!("{count} say that no. {number} is {digest}"));
                 self.broadcast(&Msg::Commit(vote), cx);
             }
         }
-        let slot = &self.memory.slots[&number];
+        let slot = &self.state.slots[&number];
         if slot.committed.is_none()
-            && let Some(digest) = slot.commits.decided(quorum)
+            && let Some(digest) = slot.commits.quorum_digest(quorum)
         {
-            self.edit().slots.entry(number).or_default().committed = Some(digest);
+            self.state_mut().slots.entry(number).or_default().committed = Some(digest);
             cx.fire(Rule::Committed, || format!("{quorum} know that no. {number} is {digest}"));
             self.execute(cx);
         }
@@ -286,15 +294,15 @@ impl Replica {
 
     /// Executes committed requests in sequence order.
     pub(super) fn execute(&mut self, cx: &mut Cx<'_, Node>) {
-        let before = self.memory.executed;
+        let before = self.state.last_executed;
         loop {
-            let number = self.memory.executed + 1;
-            let decided = self.memory.slots.get(&number).and_then(|slot| slot.committed);
+            let number = self.state.last_executed + 1;
+            let decided = self.state.slots.get(&number).and_then(|slot| slot.committed);
             let Some(digest) = decided else { break };
-            self.edit().executed = number;
+            self.state_mut().last_executed = number;
             match digest {
-                Digest::Of(request) if self.is_new(request) => {
-                    let memory = self.edit();
+                Digest::Request(request) if self.is_new(request) => {
+                    let memory = self.state_mut();
                     memory.account.execute(request);
                     memory.remove_executed();
                     let balance = memory.account.balance;
@@ -303,25 +311,25 @@ impl Replica {
                     });
                     self.reply(request.client, cx);
                 }
-                Digest::Of(_) | Digest::Null | Digest::Forged => {
+                Digest::Request(_) | Digest::Null | Digest::Forged => {
                     cx.fire(Rule::ExecuteNothing, || format!("no. {number} is {digest}"));
                 }
             }
             if number.is_multiple_of(cx.config().checkpoint) {
-                let account = self.memory.account;
+                let account = self.state.account;
                 cx.fire(Rule::Checkpoint, || format!("{number} requests have been executed"));
                 self.broadcast(&Msg::Checkpoint { number, account }, cx);
-                self.note_checkpoint(cx.me(), number, account, cx);
+                self.count_checkpoint_vote(cx.me(), number, account, cx);
             }
         }
-        if self.memory.executed > before && !self.memory.changing {
+        if self.state.last_executed > before && !self.state.is_changing_view {
             self.failed_view_changes = 0;
             self.restart_timer(cx);
         }
     }
 
     fn is_new(&self, request: Request) -> bool {
-        request.stamp > self.memory.account.last(request.client).stamp
+        request.timestamp > self.state.account.last_reply(request.client).timestamp
     }
 
     // ---- checkpoints ----
@@ -334,22 +342,22 @@ impl Replica {
         cx: &mut Cx<'_, Node>,
     ) {
         cx.fire(Rule::CompareState, || format!("{from} has {} after {number}", account.balance));
-        self.note_checkpoint(from, number, account, cx);
+        self.count_checkpoint_vote(from, number, account, cx);
     }
 
-    fn note_checkpoint(
+    fn count_checkpoint_vote(
         &mut self,
         from: NodeId,
         number: u64,
         account: Account,
         cx: &mut Cx<'_, Node>,
     ) {
-        if number <= self.memory.stable.number {
+        if number <= self.state.stable_checkpoint.sequence {
             return;
         }
-        let signers = self.edit().record_checkpoint(from, number, account);
+        let signers = self.state_mut().record_checkpoint(from, number, account);
         if signers.len() >= cx.config().quorum() {
-            self.adopt(Checkpoint { number, account, signers }, cx);
+            self.adopt_checkpoint(Checkpoint { sequence: number, account, signers }, cx);
             self.execute(cx);
             if self.is_primary(cx) {
                 self.propose(cx);
@@ -358,31 +366,31 @@ impl Replica {
     }
 
     /// Resends this replica's latest unstable checkpoint, in case it was lost.
-    pub(super) fn repeat_checkpoint(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(super) fn resend_checkpoint(&mut self, cx: &mut Cx<'_, Node>) {
         let me = cx.me();
-        let own = self.memory.checkpoints.iter().rev().find(|(node, ..)| *node == me);
+        let own = self.state.checkpoints.iter().rev().find(|(node, ..)| *node == me);
         if let Some((_, number, account)) = own.copied() {
             self.broadcast(&Msg::Checkpoint { number, account }, cx);
         }
     }
 
     /// Adopts a stable checkpoint, and discards the log up to it.
-    pub(super) fn adopt(&mut self, stable: Checkpoint, cx: &mut Cx<'_, Node>) {
-        let Checkpoint { number, account, .. } = stable;
-        if number <= self.memory.stable.number {
+    pub(super) fn adopt_checkpoint(&mut self, stable: Checkpoint, cx: &mut Cx<'_, Node>) {
+        let Checkpoint { sequence: number, account, .. } = stable;
+        if number <= self.state.stable_checkpoint.sequence {
             return;
         }
-        let executed = self.memory.executed;
-        let memory = self.edit();
-        memory.stable = stable;
+        let executed = self.state.last_executed;
+        let memory = self.state_mut();
+        memory.stable_checkpoint = stable;
         memory.slots = memory.slots.split_off(&(number + 1));
         memory.checkpoints.retain(|(_, other, _)| *other > number);
         cx.fire(Rule::Stable, || format!("the log up to no. {number} can be discarded"));
         if executed < number {
-            memory.executed = number;
+            memory.last_executed = number;
             memory.account = account;
             memory.remove_executed();
-            if !memory.changing {
+            if !memory.is_changing_view {
                 self.restart_timer(cx);
             }
             cx.fire(Rule::CatchUp, || {
@@ -395,7 +403,7 @@ impl Replica {
 
     /// Starts the timer if a backup is waiting for a request or a new view, and the timer is not running yet.
     pub(super) fn start_timer(&mut self, cx: &mut Cx<'_, Node>) {
-        let waits = self.memory.changing || !self.memory.waiting.is_empty();
+        let waits = self.state.is_changing_view || !self.state.pending_requests.is_empty();
         if waits && !self.is_timer_set && !self.is_primary(cx) {
             self.set_timer(cx);
         }
@@ -409,13 +417,14 @@ impl Replica {
     }
 
     pub(super) fn set_timer(&mut self, cx: &mut Cx<'_, Node>) {
-        let wait = Span(cx.config().timeout.0 << self.failed_view_changes.min(DOUBLINGS_MAX));
+        let wait =
+            Span(cx.config().timeout.0 << self.failed_view_changes.min(TIMEOUT_DOUBLINGS_MAX));
         self.is_timer_set = true;
         cx.set_timer(Timer::Primary, exactly(wait));
     }
 
     pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        self.lies.begin(fault, cx.peers());
+        self.lies.apply_fault(fault, cx.peers());
         cx.fire(Rule::BeginToLie, || match fault {
             Fault::Silent => "it sends no more messages".into(),
             Fault::Equivocate => "it sends conflicting messages to different replicas".into(),
@@ -433,4 +442,4 @@ impl Replica {
 }
 
 /// Maximum number of times that the timeout doubles, which makes it 32 times as long.
-const DOUBLINGS_MAX: u32 = 5;
+const TIMEOUT_DOUBLINGS_MAX: u32 = 5;

@@ -70,18 +70,18 @@ pub struct PbftSpec {
     /// The votes of honest replicas, by replica, view and sequence number.
     votes: Rc<BTreeMap<(NodeId, u64, u64), Digest>>,
     /// Number of messages that replicas sent for each sequence number.
-    costs: Rc<BTreeMap<u64, u64>>,
+    message_counts: Rc<BTreeMap<u64, u64>>,
     /// The time at which each client started waiting, if it is waiting.
-    waits: [Option<Time>; 2],
+    waiting_since: [Option<Time>; 2],
     /// Whether each client's last accepted result is false.
     pub deceived: [bool; 2],
-    wrong_results_accepted: u64,
+    requests_answered: u64,
     /// The latest view that has started.
     pub view: u64,
     /// Whether the latest request was answered while a replica was lying.
     pub outvoted: bool,
     /// The first sequence number at which two honest replicas executed different requests, and those two replicas.
-    pub split: Option<(u64, NodeId, NodeId)>,
+    pub divergence: Option<(u64, NodeId, NodeId)>,
 }
 
 impl Spec<Node> for PbftSpec {
@@ -91,13 +91,13 @@ impl Spec<Node> for PbftSpec {
             requests: Rc::default(),
             accounts: Rc::default(),
             votes: Rc::default(),
-            costs: Rc::default(),
-            waits: [None; 2],
+            message_counts: Rc::default(),
+            waiting_since: [None; 2],
             deceived: [false; 2],
-            wrong_results_accepted: 0,
+            requests_answered: 0,
             view: 0,
             outvoted: false,
-            split: None,
+            divergence: None,
         }
     }
 
@@ -110,17 +110,17 @@ impl Spec<Node> for PbftSpec {
                 if replica.lies.is_liar() && !self.liars.contains(&node) {
                     self.liars.push(node);
                 }
-                self.view = self.view.max(replica.memory.new_view.as_ref().map_or(0, |it| it.view));
+                self.view = self.view.max(replica.state.new_view.as_ref().map_or(0, |it| it.view));
                 if self.liars.contains(&node) {
                     return Ok(());
                 }
                 self.observe_votes(node, world)?;
                 self.observe_history(node, replica, world)?;
-                observe_log(node, replica, world)
+                check_log(node, replica, world)
             }
             None => {
                 if node.letter() == 'c' {
-                    self.waits[client_index(node)] = None;
+                    self.waiting_since[client_index(node)] = None;
                 }
                 Ok(())
             }
@@ -128,13 +128,13 @@ impl Spec<Node> for PbftSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        if let Some((number, one, other)) = self.split {
+        if let Some((number, one, other)) = self.divergence {
             let why =
                 format!("{one} and {other} have carried out different requests as no. {number}");
             return Some(why.into());
         }
         let quorum = world.config().quorum();
-        if is_led(world) {
+        if has_honest_primary(world) {
             return None;
         }
         let sound = replicas(world).filter(|(node, _)| is_up_and_honest(world, *node)).count();
@@ -152,7 +152,7 @@ impl Spec<Node> for PbftSpec {
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         // Once histories diverge, no reply to any client can be trusted again.
-        if self.split.is_some() {
+        if self.divergence.is_some() {
             log.set_damage(1, || "honest replicas have different histories".into());
             log.set_wronged(world.roster().all('c').len() as u32);
         }
@@ -181,15 +181,15 @@ impl Spec<Node> for PbftSpec {
         let served = self.serves_all(world);
         Some(match Goal::named(goal)? {
             Goal::Served => served,
-            Goal::Answered => self.waits == [None; 2],
-            Goal::Led => is_led(world),
-            Goal::Outvoted => served && self.split.is_none() && liar(world).is_some(),
-            Goal::Split => self.split.is_some(),
+            Goal::Answered => self.waiting_since == [None; 2],
+            Goal::Led => has_honest_primary(world),
+            Goal::Outvoted => served && self.divergence.is_none() && first_liar(world).is_some(),
+            Goal::Split => self.divergence.is_some(),
             Goal::Level => {
                 let mut states =
-                    replicas(world).map(|(_, it)| (it.memory.executed, it.memory.account));
+                    replicas(world).map(|(_, it)| (it.state.last_executed, it.state.account));
                 let first = states.next();
-                self.split.is_none() && states.all(|it| Some(it) == first)
+                self.divergence.is_none() && states.all(|it| Some(it) == first)
             }
         })
     }
@@ -197,12 +197,12 @@ impl Spec<Node> for PbftSpec {
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         match selector {
             "idle-client" => world.living().find_map(|(id, part)| match part {
-                Node::Client(client) if !client.waits => Some(id),
+                Node::Client(client) if !client.is_waiting => Some(id),
                 Node::Client(_) | Node::Replica(_) => None,
             }),
             "primary" => Some(world.config().primary(self.view)),
             "next-primary" => Some(world.config().primary(self.view + 1)),
-            "liar" => liar(world),
+            "liar" => first_liar(world),
             _ => None,
         }
     }
@@ -225,7 +225,7 @@ impl Spec<Node> for PbftSpec {
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
         vec![
-            Metric { name: "requests answered", unit: "", value: self.wrong_results_accepted },
+            Metric { name: "requests answered", unit: "", value: self.requests_answered },
             Metric { name: "messages", unit: "", value: world.messages_sent() },
             Metric { name: "changes of the primary", unit: "", value: self.view },
         ]
@@ -247,17 +247,17 @@ impl PbftSpec {
         client: &Client,
         world: &World<Node>,
     ) -> Result<(), Broken> {
-        let since = &mut self.waits[client_index(node)];
-        *since = client.waits.then(|| since.unwrap_or(world.now()));
+        let since = &mut self.waiting_since[client_index(node)];
+        *since = client.is_waiting.then(|| since.unwrap_or(world.now()));
         if !world.fired().any(|rule| rule == Rule::Believe) {
             return Ok(());
         }
-        self.wrong_results_accepted += 1;
-        self.outvoted = liar(world).is_some();
+        self.requests_answered += 1;
+        self.outvoted = first_liar(world).is_some();
         let request = client.request.expect("an answered client has a request");
         let true_result = self.accounts.values().rev().find_map(|(account, _)| {
-            let last = account.last(node);
-            (last.stamp == request.stamp).then_some(last.result)
+            let last = account.last_reply(node);
+            (last.timestamp == request.timestamp).then_some(last.result)
         });
         self.deceived[client_index(node)] = true_result != Some(client.result);
         if !self.deceived[client_index(node)] {
@@ -271,8 +271,8 @@ impl PbftSpec {
     fn count_messages(&mut self, world: &World<Node>) {
         for (_, msg) in world.last_sent() {
             if let Msg::PrePrepare(vote) | Msg::Prepare(vote) | Msg::Commit(vote) = msg {
-                let costs = Rc::make_mut(&mut self.costs);
-                *costs.entry(vote.number).or_default() += 1;
+                let costs = Rc::make_mut(&mut self.message_counts);
+                *costs.entry(vote.sequence).or_default() += 1;
                 if costs.len() > HISTORY_MAX {
                     costs.pop_first();
                 }
@@ -284,8 +284,9 @@ impl PbftSpec {
     /// HotStuff.
     fn cost_table(&self, world: &World<Node>) -> Panel {
         let n = world.config().nodes;
-        let done = replicas(world).map(|(_, replica)| replica.memory.executed).min();
-        let (number, cost) = self.costs.range(..=done.unwrap_or_default()).next_back().unzip();
+        let done = replicas(world).map(|(_, replica)| replica.state.last_executed).min();
+        let (number, cost) =
+            self.message_counts.range(..=done.unwrap_or_default()).next_back().unzip();
         let row = |name: String, steps: &'static str, cost: Option<u64>| {
             vec![name.into(), steps.into(), cost.map_or(Value::None, Value::Number)]
         };
@@ -309,14 +310,16 @@ impl PbftSpec {
         for (_, msg) in world.last_sent() {
             let Msg::Prepare(vote) = msg else { continue };
             let votes = Rc::make_mut(&mut self.votes);
-            let first = *votes.entry((node, vote.view, vote.number)).or_insert(vote.digest);
+            let first = *votes.entry((node, vote.view, vote.sequence)).or_insert(vote.digest);
             if first != vote.digest {
-                let why =
-                    format!("{node} says that no. {} is {first}, and {}", vote.number, vote.digest);
+                let why = format!(
+                    "{node} says that no. {} is {first}, and {}",
+                    vote.sequence, vote.digest
+                );
                 return Err(Broken { invariant: "one-vote", why });
             }
             // Drop old sequence numbers, which can no longer be voted on.
-            let old = |(_, _, number): &(NodeId, u64, u64)| number + 50 < vote.number;
+            let old = |(_, _, number): &(NodeId, u64, u64)| number + 50 < vote.sequence;
             if votes.len() > HISTORY_MAX {
                 votes.retain(|key, _| !old(key));
             }
@@ -334,18 +337,18 @@ impl PbftSpec {
         if !world.fired().any(|rule| moves.contains(&rule)) {
             return Ok(());
         }
-        let memory = &replica.memory;
+        let memory = &replica.state;
         let requests = Rc::make_mut(&mut self.requests);
-        for (number, slot) in memory.slots.range(..=memory.executed) {
+        for (number, slot) in memory.slots.range(..=memory.last_executed) {
             let Some(digest) = slot.committed else { continue };
             let (first, other) = *requests.entry(*number).or_insert((digest, node));
             if first != digest {
-                self.split = self.split.or(Some((*number, other, node)));
+                self.divergence = self.divergence.or(Some((*number, other, node)));
                 let why = format!("no. {number} is {first} at {other}, and {digest} at {node}");
                 return Err(Broken { invariant: "one-history", why });
             }
         }
-        let (number, account) = (memory.executed, memory.account);
+        let (number, account) = (memory.last_executed, memory.account);
         let accounts = Rc::make_mut(&mut self.accounts);
         let (first, other) = *accounts.entry(number).or_insert((account, node));
         if first != account {
@@ -364,19 +367,19 @@ impl PbftSpec {
 
     /// Returns whether no client has timed out or accepted a false result.
     pub fn serves_all(&self, world: &World<Node>) -> bool {
-        !world.roster().all('c').iter().any(|client| self.fails(*client, world))
+        !world.roster().all('c').iter().any(|client| self.is_client_failing(*client, world))
     }
 
-    fn fails(&self, client: NodeId, world: &World<Node>) -> bool {
-        let waits = self.waits[client_index(client)];
+    fn is_client_failing(&self, client: NodeId, world: &World<Node>) -> bool {
+        let waits = self.waiting_since[client_index(client)];
         let long = |since: Time| world.now().since(since) > world.config().timeout;
         self.deceived[client_index(client)] || waits.is_some_and(long)
     }
 }
 
-fn observe_log(node: NodeId, replica: &Replica, world: &World<Node>) -> Result<(), Broken> {
-    let (memory, config) = (&replica.memory, world.config());
-    let high = memory.stable.number + config.window();
+fn check_log(node: NodeId, replica: &Replica, world: &World<Node>) -> Result<(), Broken> {
+    let (memory, config) = (&replica.state, world.config());
+    let high = memory.stable_checkpoint.sequence + config.water_mark_window();
     if let Some((last, _)) = memory.slots.last_key_value().filter(|(last, _)| **last > high) {
         let why = format!("{node} keeps no. {last}, and the high water mark is {high}");
         return Err(Broken { invariant: "log-bounded", why });
@@ -408,18 +411,19 @@ pub fn is_up_and_honest(world: &World<Node>, node: NodeId) -> bool {
 }
 
 /// Returns the first lying replica, if any.
-fn liar(world: &World<Node>) -> Option<NodeId> {
+fn first_liar(world: &World<Node>) -> Option<NodeId> {
     replicas(world).find(|(_, replica)| replica.lies.is_liar()).map(|(node, _)| node)
 }
 
 /// Returns whether a quorum of honest replicas follows an honest primary and can reach it.
-pub fn is_led(world: &World<Node>) -> bool {
-    let leads =
-        |(node, replica): &(NodeId, &Replica)| replica.leads && is_up_and_honest(world, *node);
+pub fn has_honest_primary(world: &World<Node>) -> bool {
+    let leads = |(node, replica): &(NodeId, &Replica)| {
+        replica.is_current_primary && is_up_and_honest(world, *node)
+    };
     replicas(world).filter(leads).any(|(primary, replica)| {
-        let view = replica.memory.view;
+        let view = replica.state.view;
         let follows = |(node, other): &(NodeId, &Replica)| {
-            let same = other.memory.view == view && !other.memory.changing;
+            let same = other.state.view == view && !other.state.is_changing_view;
             let hears = world.reaches(primary, *node) && world.reaches(*node, primary);
             same && is_up_and_honest(world, *node) && (*node == primary || hears)
         };

@@ -15,42 +15,42 @@ use super::replica::Replica;
 use super::spec::{PbftSpec, is_up_and_honest, replicas};
 
 pub fn stage(spec: &PbftSpec, world: &World<Node>) -> Stage {
-    let number = shown(spec, world);
-    let view = View { spec, world, all: world.roster().all('n'), number };
-    Stage { parts: view.picture(), acts: view.acts(), sayings: view.headlines() }
+    let number = displayed_sequence(spec, world);
+    let view = StageBuilder { spec, world, replica_ids: world.roster().all('n'), sequence: number };
+    Stage { parts: view.parts(), acts: view.suggested_actions(), sayings: view.headlines() }
 }
 
 /// Returns the sequence number to show: the one at which honest replicas diverged, while it is still in their logs, or
 /// else the latest one.
-fn shown(spec: &PbftSpec, world: &World<Node>) -> u64 {
+fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
     let honest = || replicas(world).filter(|(node, _)| is_up_and_honest(world, *node));
-    if let Some((number, ..)) = spec.split
-        && honest().all(|(_, replica)| replica.memory.slots.contains_key(&number))
+    if let Some((number, ..)) = spec.divergence
+        && honest().all(|(_, replica)| replica.state.slots.contains_key(&number))
     {
         return number;
     }
     let last = |replica: &Replica| {
-        let slots = replica.memory.slots.last_key_value();
-        slots.map_or(replica.memory.executed, |(number, _)| *number)
+        let slots = replica.state.slots.last_key_value();
+        slots.map_or(replica.state.last_executed, |(number, _)| *number)
     };
     honest().map(|(_, replica)| last(replica)).max().unwrap_or_default()
 }
 
-struct View<'a> {
+struct StageBuilder<'a> {
     spec: &'a PbftSpec,
     world: &'a World<Node>,
-    all: &'a [NodeId],
+    replica_ids: &'a [NodeId],
     /// The sequence number that is shown.
-    number: u64,
+    sequence: u64,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Round {
+enum VotePhase {
     Prepare,
     Commit,
 }
 
-impl View<'_> {
+impl StageBuilder<'_> {
     fn replica(&self, node: NodeId) -> Option<&Replica> {
         match self.world.node(node)? {
             Node::Replica(replica) => Some(replica),
@@ -58,26 +58,26 @@ impl View<'_> {
         }
     }
 
-    fn lies(&self, node: NodeId) -> bool {
+    fn is_liar(&self, node: NodeId) -> bool {
         self.replica(node).is_some_and(|replica| replica.lies.is_liar())
     }
 
     fn liars(&self) -> Vec<NodeId> {
-        self.all.iter().copied().filter(|node| self.lies(*node)).collect()
+        self.replica_ids.iter().copied().filter(|node| self.is_liar(*node)).collect()
     }
 
     // ---- layout ----
 
     /// Returns the votes that a replica has received for the shown sequence number.
-    fn heard(&self, node: NodeId, round: Round) -> Vec<(NodeId, Digest)> {
+    fn received_votes(&self, node: NodeId, round: VotePhase) -> Vec<(NodeId, Digest)> {
         let Some(replica) = self.replica(node) else { return Vec::new() };
-        let memory = &replica.memory;
-        let Some(slot) = memory.slots.get(&self.number) else { return Vec::new() };
+        let memory = &replica.state;
+        let Some(slot) = memory.slots.get(&self.sequence) else { return Vec::new() };
         // During a view change, the replica's votes for this number belong to the previous view.
         let view = slot.proposal.map_or(memory.view, |(view, _)| view);
         match round {
-            Round::Commit => slot.commits.in_view(view).collect(),
-            Round::Prepare => {
+            VotePhase::Commit => slot.commits.in_view(view).collect(),
+            VotePhase::Prepare => {
                 let primary = self.world.config().primary(view);
                 let proposal = slot.proposal.map(|(_, digest)| (primary, digest));
                 let votes = slot.prepares.in_view(view).filter(|(voter, _)| *voter != primary);
@@ -86,18 +86,22 @@ impl View<'_> {
         }
     }
 
-    fn picture(&self) -> Vec<Part> {
-        let has = |round| self.all.iter().any(|node| !self.heard(*node, round).is_empty());
-        let round = if has(Round::Commit) { Round::Commit } else { Round::Prepare };
+    fn parts(&self) -> Vec<Part> {
+        let has = |round| {
+            self.replica_ids.iter().any(|node| !self.received_votes(*node, round).is_empty())
+        };
+        let round = if has(VotePhase::Commit) { VotePhase::Commit } else { VotePhase::Prepare };
         let (gap, none) = (Part::space, || Part::stacked(Vec::new()));
         let (mut wide, mut upright) = (Vec::new(), Vec::new());
-        for (index, pair) in self.all.chunks(2).enumerate() {
+        for (index, pair) in self.replica_ids.chunks(2).enumerate() {
             let both = |part: &dyn Fn(NodeId) -> Part| {
                 [0, 1].map(|side| pair.get(side).map_or_else(none, |node| part(*node)))
             };
-            let ([left, right], [left_votes, right_votes]) =
-                (both(&|node| self.figure(node).node(node)), both(&|node| self.votes(node, round)));
-            if index > 0 && self.all.len() == 4 {
+            let ([left, right], [left_votes, right_votes]) = (
+                both(&|node| self.figure(node).node(node)),
+                both(&|node| self.votes_part(node, round)),
+            );
+            if index > 0 && self.replica_ids.len() == 4 {
                 wide.push(vec![none(), none(), gap()]);
                 upright.push(vec![gap(), none()]);
             }
@@ -121,52 +125,63 @@ impl View<'_> {
         let mut parts = vec![
             Part::along(vec![Part::across(beside), table(wide)]).only(When::Wide),
             Part::beside(above).only(When::Upright),
-            if self.all.len() == 4 { table(upright) } else { self.circle(round) }
+            if self.replica_ids.len() == 4 { table(upright) } else { self.circle(round) }
                 .only(When::Upright),
-            self.phases(round, has(Round::Prepare)),
+            self.phases(round, has(VotePhase::Prepare)),
         ];
-        for (index, &one) in self.all.iter().enumerate() {
-            parts.extend(self.all[index + 1..].iter().map(|other| self.link(one, *other, round)));
+        for (index, &one) in self.replica_ids.iter().enumerate() {
+            parts.extend(
+                self.replica_ids[index + 1..].iter().map(|other| self.link(one, *other, round)),
+            );
         }
         parts
     }
 
-    /// Returns the replicas in a circle, above the votes of one of them: a phone has no room for everybody's votes.
-    fn circle(&self, round: Round) -> Part {
+    /// Returns the portrait layout: the replicas in a circle, above the votes received by one replica. A phone has no
+    /// space for the votes of all replicas.
+    fn circle(&self, round: VotePhase) -> Part {
         let seat = |&node: &NodeId| {
             let (note, tone) = match self.replica(node) {
                 None => (format!("{node} is down"), Tone::Bad),
-                Some(_) if self.lies(node) => ("Liar".into(), Tone::Bad),
-                Some(replica) => self.tally(replica, &self.heard(node, round)),
+                Some(_) if self.is_liar(node) => ("Liar".into(), Tone::Bad),
+                Some(replica) => self.tally(replica, &self.received_votes(node, round)),
             };
             self.figure(node).note(note, tone).node(node)
         };
-        let circle = Part::of(PartKind::Circle(self.all.iter().map(seat).collect()));
+        let circle = Part::of(PartKind::Circle(self.replica_ids.iter().map(seat).collect()));
         let false_votes = |node: &NodeId| {
-            let heard = self.heard(*node, round);
-            self.all.iter().filter(|it| self.cell(*node, **it, &heard).tone == Tone::Bad).count()
+            let heard = self.received_votes(*node, round);
+            self.replica_ids
+                .iter()
+                .filter(|it| self.cell(*node, **it, &heard).tone == Tone::Bad)
+                .count()
         };
-        let honest =
-            self.all.iter().copied().filter(|it| self.replica(*it).is_some() && !self.lies(*it));
+        let honest = self
+            .replica_ids
+            .iter()
+            .copied()
+            .filter(|it| self.replica(*it).is_some() && !self.is_liar(*it));
         let votes = honest.rev().max_by_key(false_votes).map(|node| {
             Part::stacked(vec![
                 Part::note(format!("Votes that {node} has received"), Tone::Quiet),
-                self.cells(node, &self.heard(node, round)),
+                self.cells(node, &self.received_votes(node, round)),
             ])
         });
         Part::along([circle].into_iter().chain(votes).collect())
     }
 
     fn figure(&self, node: NodeId) -> Figure {
-        let disc = Figure::process(node).scale(if self.all.len() == 4 {
+        let disc = Figure::process(node).scale(if self.replica_ids.len() == 4 {
             Scale::Large
         } else {
             Scale::Medium
         });
         match self.replica(node) {
-            Some(_) if self.lies(node) => disc.tone(Tone::Bad).emblem(Emblem::Mask),
-            Some(replica) if replica.memory.changing => disc.tone(Tone::Doubt),
-            Some(replica) if replica.leads => disc.tone(Tone::Special).emblem(Emblem::Crown),
+            Some(_) if self.is_liar(node) => disc.tone(Tone::Bad).emblem(Emblem::Mask),
+            Some(replica) if replica.state.is_changing_view => disc.tone(Tone::Doubt),
+            Some(replica) if replica.is_current_primary => {
+                disc.tone(Tone::Special).emblem(Emblem::Crown)
+            }
             _ => disc,
         }
     }
@@ -178,10 +193,10 @@ impl View<'_> {
             _ if self.spec.deceived[usize::from(id.number()) - 1] => {
                 figure.note("believes a lie", Tone::Bad).sign(Sign::Wrong)
             }
-            Some(_) if client.waits && client.attempts > 1 => {
+            Some(_) if client.is_waiting && client.attempts > 1 => {
                 figure.note("gets no answer", Tone::Bad).sign(Sign::Wrong)
             }
-            Some(request) if client.waits => {
+            Some(request) if client.is_waiting => {
                 figure.note(format!("asks to add {}", request.amount), Tone::Quiet)
             }
             Some(request) => figure
@@ -192,36 +207,40 @@ impl View<'_> {
         (figure, id)
     }
 
-    fn phases(&self, round: Round, has_proposal: bool) -> Part {
+    fn phases(&self, round: VotePhase, has_proposal: bool) -> Part {
         let is_done = replicas(self.world).any(|(node, it)| {
-            !self.lies(node) && it.memory.executed >= self.number && self.number > 0
+            !self.is_liar(node) && it.state.last_executed >= self.sequence && self.sequence > 0
         });
         let current = match round {
             _ if is_done => 3,
-            Round::Commit => 2,
-            Round::Prepare => usize::from(has_proposal),
+            VotePhase::Commit => 2,
+            VotePhase::Prepare => usize::from(has_proposal),
         };
         let names = ["Propose", "Prepare", "Commit", "Reply"].map(String::from).into();
         Part::new(Key("phases", 0), PartKind::Phases(Phases { names, current, is_normal: true }))
     }
 
     /// Returns a replica's role, and the votes that it has received.
-    fn votes(&self, node: NodeId, round: Round) -> Part {
+    fn votes_part(&self, node: NodeId, round: VotePhase) -> Part {
         let Some(replica) = self.replica(node) else {
             return Figure::label(format!("{node} is down"), Tone::Bad).into();
         };
-        let role = if replica.leads { "Primary" } else { "Backup" };
-        if self.lies(node) {
-            return Figure::label(if replica.leads { "Lying primary" } else { "Liar" }, Tone::Bad)
-                .note("sends false votes", Tone::Quiet)
-                .into();
+        let role = if replica.is_current_primary { "Primary" } else { "Backup" };
+        if self.is_liar(node) {
+            return Figure::label(
+                if replica.is_current_primary { "Lying primary" } else { "Liar" },
+                Tone::Bad,
+            )
+            .note("sends false votes", Tone::Quiet)
+            .into();
         }
-        let heard = self.heard(node, round);
+        let heard = self.received_votes(node, round);
         let (note, tone) = self.tally(replica, &heard);
-        let is_split = self.spec.split.is_some_and(|(_, one, other)| node == one || node == other);
+        let is_split =
+            self.spec.divergence.is_some_and(|(_, one, other)| node == one || node == other);
         let title = Part::text(
             Key::NONE,
-            format!("{role}, balance {}", replica.memory.account.balance),
+            format!("{role}, balance {}", replica.state.account.balance),
             Size::Normal,
             if is_split { Tone::Bad } else { Tone::Plain },
         );
@@ -236,7 +255,7 @@ impl View<'_> {
     fn cells(&self, node: NodeId, heard: &[(NodeId, Digest)]) -> Part {
         Cells::part(
             Key("votes", node.number().into()),
-            self.all.iter().map(|voter| self.cell(node, *voter, heard)).collect(),
+            self.replica_ids.iter().map(|voter| self.cell(node, *voter, heard)).collect(),
         )
     }
 
@@ -249,25 +268,25 @@ impl View<'_> {
             .max()
             .unwrap_or_default();
         match () {
-            () if replica.memory.changing => ("wants a new primary".into(), Tone::Doubt),
+            () if replica.state.is_changing_view => ("wants a new primary".into(), Tone::Doubt),
             () if equal >= quorum => (format!("{equal} equal votes"), Tone::Good),
             () if heard.is_empty() => ("no votes".into(), Tone::Quiet),
             () => (format!("{equal} of {quorum} equal votes"), Tone::Doubt),
         }
     }
 
-    /// Returns the link between two replicas. A false vote on it is a red arrow.
-    fn link(&self, one: NodeId, other: NodeId, round: Round) -> Part {
+    /// Returns the link between two replicas. It is drawn as a red arrow if it carries a false vote.
+    fn link(&self, one: NodeId, other: NodeId, round: VotePhase) -> Part {
         let vote = |voter: NodeId, hearer: NodeId| {
-            let heard = self.heard(hearer, round);
-            (!self.lies(hearer) && heard.iter().any(|(from, _)| *from == voter))
+            let heard = self.received_votes(hearer, round);
+            (!self.is_liar(hearer) && heard.iter().any(|(from, _)| *from == voter))
                 .then(|| self.cell(hearer, voter, &heard))
         };
         let is_false =
             |voter, hearer| vote(voter, hearer).is_some_and(|cell| cell.tone == Tone::Bad);
         let wire = match [(one, other), (other, one)]
             .into_iter()
-            .find(|(voter, hearer)| self.lies(*voter) && is_false(*voter, *hearer))
+            .find(|(voter, hearer)| self.is_liar(*voter) && is_false(*voter, *hearer))
         {
             Some((liar, hearer)) => {
                 Wire::new(liar, hearer, Stroke::Arrow, Tone::Bad).label("False vote")
@@ -278,7 +297,7 @@ impl View<'_> {
             {
                 return Wire::between(one, other).route(Route::Straight).part().only(When::Upright);
             }
-            None if self.all.len() == 4
+            None if self.replica_ids.len() == 4
                 && vote(one, other).is_some()
                 && vote(other, one).is_some() =>
             {
@@ -299,15 +318,16 @@ impl View<'_> {
         let (tone, sign) = match said {
             None => (Tone::Pending, None),
             Some(Digest::Forged) => (Tone::Bad, Some(Sign::Liar)),
-            Some(_) if is_odd => (Tone::Bad, self.lies(voter).then_some(Sign::Liar)),
+            Some(_) if is_odd => (Tone::Bad, self.is_liar(voter).then_some(Sign::Liar)),
             Some(_) => (Tone::Special, None),
         };
         let value = match said {
-            Some(Digest::Of(request)) => format!("+{}", request.amount),
+            Some(Digest::Request(request)) => format!("+{}", request.amount),
             Some(Digest::Null) => "0".into(),
             Some(Digest::Forged) | None => String::new(),
         };
-        let next = self.replica(voter).map(|replica| replica.lies.to(node).next_word());
+        let next =
+            self.replica(voter).map(|replica| replica.lies.for_receiver(node).next_keyword());
         let input = next
             .filter(|_| node != voter)
             .map(|next| ClickAction::Do(Input::Fault(voter, format!("tell {node} {next}"))));
@@ -317,27 +337,27 @@ impl View<'_> {
 
     // ---- suggested actions ----
 
-    fn acts(&self) -> Vec<SuggestedAction> {
+    fn suggested_actions(&self) -> Vec<SuggestedAction> {
         let mut acts = Vec::new();
         let config = self.world.config();
         let liars = self.liars();
         let primary = config.primary(self.spec.view);
-        let down = self.all.iter().find(|it| self.world.condition(**it) == Some(Condition::Down));
+        let down =
+            self.replica_ids.iter().find(|it| self.world.condition(**it) == Some(Condition::Down));
         if let Some(down) = down {
             acts.push(SuggestedAction::new(format!("Restart {down}"), vec![Input::Restart(*down)]));
         }
         let is_next = |node: &&NodeId| is_up_and_honest(self.world, **node) && **node != primary;
         // If the first liar equivocates, the second must do the same, or they would contradict each other.
-        let agrees = liars
-            .first()
-            .and_then(|liar| self.replica(*liar))
-            .is_some_and(|liar| self.all.iter().any(|node| liar.lies.to(*node) == Lie::Agree));
-        let mut others = self.all.iter();
+        let agrees = liars.first().and_then(|liar| self.replica(*liar)).is_some_and(|liar| {
+            self.replica_ids.iter().any(|node| liar.lies.for_receiver(*node) == Lie::EchoVotes)
+        });
+        let mut others = self.replica_ids.iter();
         // The first backups all get the same proposal from an equivocating primary, so its accomplice must be one of
         // them.
         let next = if agrees { others.find(is_next) } else { others.rfind(is_next) };
         if let Some(&next) = next
-            && liars.len() <= config.liars()
+            && liars.len() <= config.max_faulty()
         {
             let too = if liars.is_empty() { "" } else { " too" };
             let lie = if agrees { "equivocate" } else { "wrong-digest" };
@@ -366,21 +386,22 @@ impl View<'_> {
     fn headlines(&self) -> Vec<Headline> {
         let config = self.world.config();
         let (liars, quorum) = (self.liars(), config.quorum());
-        let (count, failed) = (self.all.len(), !self.spec.serves_all(self.world));
-        let honest = self.all.iter().filter(|node| is_up_and_honest(self.world, **node)).count();
+        let (count, failed) = (self.replica_ids.len(), !self.spec.serves_all(self.world));
+        let honest =
+            self.replica_ids.iter().filter(|node| is_up_and_honest(self.world, **node)).count();
         let names = listed(&liars);
         let lie = if liars.len() == 1 { "lies" } else { "lie" };
         let mut sayings = Vec::new();
-        if let Some((number, one, other)) = self.spec.split {
+        if let Some((number, one, other)) = self.spec.divergence {
             let text = format!("{one} and {other} are honest, and have different histories");
             let more = format!("They were given different requests for sequence number {number}.");
             sayings.push(Headline::new(Priority::Point, text, more));
-        } else if liars.len() > config.liars() && failed {
+        } else if liars.len() > config.max_faulty() && failed {
             let text = format!("{names} {lie}, and nothing is decided any more");
             let more = format!("It takes {quorum} equal votes, and only {honest} tell the truth.");
             sayings.push(Headline::new(Priority::Point, text, more));
         } else if !liars.is_empty()
-            && liars.len() <= config.liars()
+            && liars.len() <= config.max_faulty()
             && !failed
             && self.spec.outvoted
         {
@@ -392,14 +413,14 @@ impl View<'_> {
             sayings.push(Headline::new(Priority::Wrong, text, "The next request will show it."));
         }
         let is_changing = |(node, replica): &(NodeId, &Replica)| {
-            replica.memory.changing && is_up_and_honest(self.world, *node)
+            replica.state.is_changing_view && is_up_and_honest(self.world, *node)
         };
         let changing: Vec<NodeId> =
             replicas(self.world).filter(is_changing).map(|(node, _)| node).collect();
         if let [alone] = changing[..] {
             let text = format!("{alone} asks for a new primary, but one replica is not enough");
             sayings.push(Headline::new(Priority::Notable, text, "It could be a liar."));
-        } else if !changing.is_empty() && liars.len() <= config.liars() {
+        } else if !changing.is_empty() && liars.len() <= config.max_faulty() {
             let text = "The replicas are replacing the primary";
             let more =
                 format!("It takes {quorum} of {count}, and each proves what it has prepared.");

@@ -16,7 +16,7 @@ fn setup(params: &[(&str, u64)]) -> Setup {
     setup
 }
 
-fn begin(params: &[(&str, u64)]) -> Box<dyn Run> {
+fn start_run(params: &[(&str, u64)]) -> Box<dyn Run> {
     setup(params).start().expect("the setup is valid")
 }
 
@@ -25,8 +25,8 @@ fn advance_to(run: &mut dyn Run, ms: u64) {
 }
 
 /// Returns the number of messages of each kind sent for the first request.
-fn messages(nodes: u64) -> BTreeMap<&'static str, u64> {
-    let mut run = begin(&[("nodes", nodes), ("clients", 1)]);
+fn first_request_messages(nodes: u64) -> BTreeMap<&'static str, u64> {
+    let mut run = start_run(&[("nodes", nodes), ("clients", 1)]);
     let mut sent = BTreeMap::new();
     while run.next_at().is_some_and(|next| next < Time::ZERO + Span::from_secs(3)) {
         let step = run.step().expect("something is due");
@@ -41,20 +41,20 @@ fn messages(nodes: u64) -> BTreeMap<&'static str, u64> {
 
 #[test]
 fn one_request_among_four_replicas_takes_29_messages() {
-    let four = messages(4);
+    let four = first_request_messages(4);
     let expected =
         [("COMMIT", 12), ("PRE-PREPARE", 3), ("PREPARE", 9), ("REPLY", 4), ("REQUEST", 1)];
     assert_eq!(four, BTreeMap::from(expected));
     assert_eq!(four.values().sum::<u64>(), 29);
     // Excluding the request and its replies: 2n(n − 1).
-    assert_eq!(messages(7).values().sum::<u64>() - 1 - 7, 84);
+    assert_eq!(first_request_messages(7).values().sum::<u64>() - 1 - 7, 84);
 }
 
 #[test]
 fn fewer_than_a_third_of_the_replicas_may_lie() {
     let tolerance = |nodes| {
         let config = Config::new(&setup(&[("nodes", nodes)]));
-        (config.liars(), config.quorum())
+        (config.max_faulty(), config.quorum())
     };
     assert_eq!([4, 5, 6, 7].map(tolerance), [(1, 3), (1, 4), (1, 4), (2, 5)]);
 }
@@ -66,7 +66,7 @@ fn any_single_liar_is_tolerated() {
         let others: Vec<u8> = (1..=4).filter(|node| *node != liar).collect();
         for lies in 0..LIES.len().pow(3) {
             let told = [lies % 5, lies / 5 % 5, lies / 25].map(|lie| LIES[lie]);
-            let mut run = begin(&[("pause_ms", 500)]);
+            let mut run = start_run(&[("pause_ms", 500)]);
             advance_to(&mut *run, 1);
             for (node, lie) in others.iter().zip(told) {
                 let fault = Input::Fault(NodeId::server(liar), format!("tell n{node} {lie}"));
@@ -81,8 +81,8 @@ fn any_single_liar_is_tolerated() {
 }
 
 #[test]
-fn two_liars_among_four_stop_everything() {
-    let mut run = begin(&[]);
+fn two_liars_among_four_prevent_all_progress() {
+    let mut run = start_run(&[]);
     advance_to(&mut *run, 2_000);
     for liar in [3, 4] {
         run.apply(&Input::Fault(NodeId::server(liar), "wrong-digest".into())).expect("it can lie");
@@ -95,7 +95,7 @@ fn two_liars_among_four_stop_everything() {
 
 #[test]
 fn each_new_primary_gets_twice_the_previous_timeout() {
-    let mut run = begin(&[]);
+    let mut run = start_run(&[]);
     advance_to(&mut *run, 2_000);
     run.apply(&Input::Crash(NodeId::server(1))).expect("it is up");
     let mut begun = Vec::<Time>::new();

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use faultline_sim::{Cx, NodeId};
 
-use super::certificate::{NewView, ViewChange, is_signed, newest_checkpoint, proposals};
-use super::log::Memory;
+use super::certificate::{NewView, ViewChange, is_signed_by_quorum, newest_checkpoint, proposals};
+use super::log::ReplicaState;
 use super::message::{Msg, Vote};
 use super::node::Node;
 use super::replica::Replica;
@@ -15,13 +15,15 @@ use super::variants::Flaw;
 impl Replica {
     /// Handles a timeout: requests the next view, or repeats the current request if it has no quorum yet.
     pub(super) fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        let Memory { view, changing, ref waiting, .. } = *self.memory;
+        let ReplicaState {
+            view, is_changing_view: changing, pending_requests: ref waiting, ..
+        } = *self.state;
         let primary = cx.config().primary(view);
         self.is_timer_set = false;
-        let others = self.memory.view_changes.values().filter(|change| change.view >= view).count();
+        let others = self.state.view_changes.values().filter(|change| change.view >= view).count();
         if changing && others < cx.config().quorum() {
             cx.fire(Rule::WishAgain, || format!("only {others} want another primary"));
-            let own = self.memory.view_changes.get(&cx.me()).cloned();
+            let own = self.state.view_changes.get(&cx.me()).cloned();
             self.broadcast(
                 &Msg::ViewChange(own.expect("it sent a VIEW-CHANGE when it left the view")),
                 cx,
@@ -32,7 +34,7 @@ impl Replica {
             (false, Some(request)) => format!("{request} was not executed in time under {primary}"),
             _ => format!("{primary} has not started view {view}"),
         });
-        // Only doubt the primary: it may be honest, and blocked by other replicas.
+        // Use `doubt` rather than `suspect`: the primary may be honest, and blocked by other replicas.
         if primary != cx.me() {
             cx.doubt(primary);
         }
@@ -42,8 +44,8 @@ impl Replica {
     /// Leaves the current view, and broadcasts a VIEW-CHANGE with the state that the next primary needs.
     fn change_view(&mut self, view: u64, cx: &mut Cx<'_, Node>) {
         let me = cx.me();
-        let memory = self.edit();
-        (memory.view, memory.changing) = (view, true);
+        let memory = self.state_mut();
+        (memory.view, memory.is_changing_view) = (view, true);
         let certificates = memory.slots.iter().filter_map(|(number, slot)| {
             slot.prepared.clone().map(|certificate| (*number, certificate))
         });
@@ -51,8 +53,12 @@ impl Replica {
             true => Vec::new(),
             false => certificates.collect(),
         };
-        let change =
-            Rc::new(ViewChange { from: me, view, stable: memory.stable.clone(), prepared });
+        let change = Rc::new(ViewChange {
+            from: me,
+            view,
+            stable_checkpoint: memory.stable_checkpoint.clone(),
+            prepared,
+        });
         memory.view_changes.insert(me, change.clone());
         self.broadcast(&Msg::ViewChange(change), cx);
         self.set_timer(cx);
@@ -61,39 +67,39 @@ impl Replica {
     }
 
     pub(super) fn on_view_change(&mut self, change: Rc<ViewChange>, cx: &mut Cx<'_, Node>) {
-        let Memory { view, changing, .. } = *self.memory;
+        let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
         let (from, wanted) = (change.from, change.view);
         if wanted < view || wanted == view && !changing {
             // The sender has missed this view's NEW-VIEW, or it is still in flight.
             cx.fire(Rule::ShowView, || {
                 format!("{from} wants view {wanted}, and this is view {view}")
             });
-            if let Some(new) = self.memory.new_view.clone() {
+            if let Some(new) = self.state.new_view.clone() {
                 self.send(from, Msg::NewView(new), cx);
             }
             return;
         }
-        let before = self.memory.view_changes.get(&from).map_or(0, |it| it.view);
+        let before = self.state.view_changes.get(&from).map_or(0, |it| it.view);
         if wanted <= before {
             return cx
                 .fire(Rule::VotedBefore, || format!("{from} has already asked for view {before}"));
         }
         let quorum = cx.config().quorum();
-        if !change.is_proved(quorum) && !cx.config().has(Flaw::BelievesClaims) {
+        if !change.has_valid_proofs(quorum) && !cx.config().has(Flaw::BelievesClaims) {
             cx.doubt(from);
             return cx.fire(Rule::RefuseClaim, || format!("{from} has too few signatures"));
         }
-        self.edit().view_changes.insert(from, change);
-        let higher = || self.memory.view_changes.values().map(|it| it.view).filter(|it| *it > view);
+        self.state_mut().view_changes.insert(from, change);
+        let higher = || self.state.view_changes.values().map(|it| it.view).filter(|it| *it > view);
         let count = higher().count();
-        if count > cx.config().liars() {
+        if count > cx.config().max_faulty() {
             let lowest = higher().min().expect("the count is positive");
             cx.fire(Rule::JoinWish, || {
                 format!("{count} want another primary, so at least one honest replica does")
             });
             return self.change_view(lowest, cx);
         }
-        let all = self.memory.view_changes.values().filter(|it| it.view >= wanted).count();
+        let all = self.state.view_changes.values().filter(|it| it.view >= wanted).count();
         cx.fire(Rule::CountWish, || format!("{all} want view {wanted}"));
         if changing && all == quorum && wanted == view {
             // The new primary now has a quorum, so its timeout starts here.
@@ -104,8 +110,8 @@ impl Replica {
 
     /// Starts the new view if this replica is its primary and a quorum has requested it.
     fn begin_view(&mut self, cx: &mut Cx<'_, Node>) {
-        let Memory { view, changing, .. } = *self.memory;
-        let view_changes = self.memory.view_changes.values();
+        let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
+        let view_changes = self.state.view_changes.values();
         let proofs: Vec<Rc<ViewChange>> =
             view_changes.filter(|it| it.view == view).cloned().collect();
         let is_next = changing && cx.config().primary(view) == cx.me();
@@ -119,16 +125,16 @@ impl Replica {
     }
 
     pub(super) fn on_new_view(&mut self, from: NodeId, new: Rc<NewView>, cx: &mut Cx<'_, Node>) {
-        let Memory { view, changing, .. } = *self.memory;
+        let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
         if new.view < view || new.view == view && !changing {
             return cx.fire(Rule::OtherView, || format!("it is already in view {view}"));
         }
         let quorum = cx.config().quorum();
         let believes = cx.config().has(Flaw::BelievesClaims);
         let is_proof =
-            |it: &Rc<ViewChange>| it.view == new.view && (believes || it.is_proved(quorum));
+            |it: &Rc<ViewChange>| it.view == new.view && (believes || it.has_valid_proofs(quorum));
         let signers: Vec<NodeId> = new.proofs.iter().map(|it| it.from).collect();
-        let are_proofs = is_signed(&signers, quorum) && new.proofs.iter().all(is_proof);
+        let are_proofs = is_signed_by_quorum(&signers, quorum) && new.proofs.iter().all(is_proof);
         if !are_proofs || proposals(&new.proofs) != new.proposals {
             return cx.fire(Rule::RefuseView, || {
                 format!("the proposals of {from} do not match its proofs")
@@ -142,21 +148,21 @@ impl Replica {
     /// Enters a new view, and repeats the requests that may have been executed in the old one.
     fn enter_view(&mut self, new: Rc<NewView>, cx: &mut Cx<'_, Node>) {
         let view = new.view;
-        let memory = self.edit();
-        (memory.view, memory.changing) = (view, false);
+        let memory = self.state_mut();
+        (memory.view, memory.is_changing_view) = (view, false);
         memory.view_changes.retain(|_, change| change.view > view);
         memory.new_view = Some(new.clone());
-        self.adopt(newest_checkpoint(&new.proofs).clone(), cx);
+        self.adopt_checkpoint(newest_checkpoint(&new.proofs).clone(), cx);
         for (number, digest) in new.proposals.iter().copied() {
-            if number > self.memory.stable.number {
-                self.accept(Vote { view, number, digest }, cx);
+            if number > self.state.stable_checkpoint.sequence {
+                self.accept(Vote { view, sequence: number, digest }, cx);
             }
         }
         for (number, _) in &new.proposals {
             self.advance(*number, cx);
         }
         self.execute(cx);
-        self.repeat_checkpoint(cx);
+        self.resend_checkpoint(cx);
         self.restart_timer(cx);
         if self.is_primary(cx) {
             self.propose(cx);

@@ -56,20 +56,21 @@ params! {
     }
 }
 
-/// The settings that determine the monitor's timers. See [`Config::waits`].
-pub type Waits = (f64, Settings, Span);
+/// The settings that determine the monitor's timers. See [`Config::timer_settings`].
+pub type TimerSettings = (f64, Settings, Span);
 
 impl Config {
     /// Returns the config with `bound` computed from the other settings.
-    pub fn with_bound(mut self) -> Config {
-        let most = self.first_due() + Phi::patience_max(self.threshold, &self.settings());
+    pub fn with_detection_bound(mut self) -> Config {
+        let most =
+            self.first_heartbeat_timeout() + Phi::max_timeout(self.threshold, &self.settings());
         self.bound = Span(most.0 / 4 * 5 + 1_000);
         self
     }
 
     /// Returns how long the monitor waits for a node's first heartbeat before its silence counts. This follows the
     /// estimate, but is at least one interval plus the maximum latency.
-    pub fn first_due(&self) -> Span {
+    pub fn first_heartbeat_timeout(&self) -> Span {
         self.settings().first_due().max(self.interval + self.network.latency.1)
     }
 
@@ -107,14 +108,14 @@ impl Config {
     }
 
     /// Returns the settings that determine the monitor's timers: the threshold, the phi settings and the fixed timeout.
-    pub fn waits(&self) -> Waits {
+    pub fn timer_settings(&self) -> TimerSettings {
         (self.threshold, self.phi_settings(), self.fixed)
     }
 
     /// Changes a live parameter and recomputes the bound.
-    pub fn change(&mut self, name: &str, value: u64) -> Result<(), String> {
+    pub fn set_live_param(&mut self, name: &str, value: u64) -> Result<(), String> {
         self.set(name, value)?;
-        *self = self.clone().with_bound();
+        *self = self.clone().with_detection_bound();
         Ok(())
     }
 }

@@ -9,10 +9,10 @@ use faultline_kit::detection::phi::Phi;
 use faultline_kit::detection::remaining_wait;
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Protocol, Span, exactly};
 
-use super::config::{Config, Waits};
+use super::config::{Config, TimerSettings};
 use super::message::{Command, Fault, Heartbeat, Timer};
 use super::panels;
-use super::printed::Printed;
+use super::printed::PrintedMonitor;
 use super::rules::Rule;
 use super::variants::Flaw;
 use super::view;
@@ -22,36 +22,36 @@ use super::view;
 pub enum Node {
     Sender(Sender),
     Monitor(Monitor),
-    Printed(Printed),
+    Printed(PrintedMonitor),
 }
 
 /// A monitored node, which sends heartbeats.
 #[derive(Clone, Debug)]
 pub struct Sender {
     pub me: NodeId,
-    pub last: Beat,
+    pub last_beat: Beat,
 }
 
 /// The node that receives heartbeats and computes phi.
 #[derive(Clone, Debug)]
 pub struct Monitor {
     /// The monitored nodes, ordered by id.
-    pub watched: Vec<Watched>,
+    pub nodes: Vec<MonitoredNode>,
     /// The settings for which the timers were set.
-    waits: Waits,
+    timer_settings: TimerSettings,
 }
 
 /// The monitor's view of one node.
 #[derive(Clone, Debug)]
-pub struct Watched {
+pub struct MonitoredNode {
     pub node: NodeId,
-    pub newest: Option<Beat>,
+    pub newest_beat: Option<Beat>,
     pub phi: Phi,
     pub suspected: bool,
     /// Whether the fixed timeout, which runs alongside phi for comparison, suspects the node.
-    pub twin_suspects: bool,
+    pub fixed_timeout_suspects: bool,
     /// The exception that ended the monitoring of this node. Only mutations raise one.
-    pub ended: Option<&'static str>,
+    pub exception: Option<&'static str>,
 }
 
 /// State that survives a crash: the node's incarnation number.
@@ -72,7 +72,7 @@ impl Protocol for Node {
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Node {
         match cx.me().letter() {
             'n' => Node::Sender(Sender::start(durable, cx)),
-            _ if cx.config().is_printed() => Node::Printed(Printed::start(cx)),
+            _ if cx.config().is_printed() => Node::Printed(PrintedMonitor::start(cx)),
             _ => Node::Monitor(Monitor::start(cx)),
         }
     }
@@ -87,9 +87,9 @@ impl Protocol for Node {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match (self, timer) {
-            (Node::Sender(sender), Timer::Beat) => sender.beat(cx),
-            (Node::Monitor(monitor), Timer::Suspect(node)) => monitor.suspect(node, cx),
-            (Node::Monitor(monitor), Timer::Fixed(node)) => monitor.twin_suspects(node, cx),
+            (Node::Sender(sender), Timer::Beat) => sender.send_heartbeat(cx),
+            (Node::Monitor(monitor), Timer::Suspect(node)) => monitor.on_suspect_timer(node, cx),
+            (Node::Monitor(monitor), Timer::Fixed(node)) => monitor.on_fixed_timeout(node, cx),
             (Node::Printed(printed), Timer::Poll) => printed.poll(cx),
             (Node::Sender(_) | Node::Monitor(_) | Node::Printed(_), _) => {
                 panic!("this node never sets this timer")
@@ -99,7 +99,7 @@ impl Protocol for Node {
 
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         match (self, command) {
-            (Node::Sender(sender), Command::Beat) => sender.beat(cx),
+            (Node::Sender(sender), Command::Beat) => sender.send_heartbeat(cx),
             (Node::Monitor(_) | Node::Printed(_), Command::Beat) => {
                 cx.fire(Rule::OnlyListens, || "the monitor sends no heartbeats".into());
             }
@@ -129,7 +129,7 @@ impl Protocol for Node {
     }
 
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {
-        config.change(name, value)
+        config.set_live_param(name, value)
     }
 }
 
@@ -143,24 +143,24 @@ impl Sender {
         });
         let every = cx.config().interval;
         cx.set_timer(Timer::Beat, Span::ZERO..every);
-        Sender { me, last: Beat { incarnation, number: 0 } }
+        Sender { me, last_beat: Beat { incarnation, number: 0 } }
     }
 
-    fn beat(&mut self, cx: &mut Cx<'_, Node>) {
-        self.last = self.last.next();
-        let last = self.last;
+    fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
+        self.last_beat = self.last_beat.next();
+        let last = self.last_beat;
         cx.fire(Rule::SendHeartbeat, || format!("the next heartbeat is due: {last}"));
         for monitor in cx.all('m').to_vec() {
             cx.send(monitor, Heartbeat(last));
         }
-        let wait = wait(cx);
+        let wait = draw_heartbeat_interval(cx);
         cx.set_timer(Timer::Beat, exactly(wait));
     }
 }
 
 /// Returns the time until the next heartbeat. It is approximately normal around the interval, as the sum of four
 /// uniform draws.
-fn wait(cx: &mut Cx<'_, Node>) -> Span {
+fn draw_heartbeat_interval(cx: &mut Cx<'_, Node>) -> Span {
     let Config { interval, jitter, .. } = *cx.config();
     if jitter == Span::ZERO {
         return interval;
@@ -173,72 +173,73 @@ fn wait(cx: &mut Cx<'_, Node>) -> Span {
 
 impl Monitor {
     fn start(cx: &mut Cx<'_, Node>) -> Monitor {
-        let watched = |&node: &NodeId| Watched {
+        let watched = |&node: &NodeId| MonitoredNode {
             node,
-            newest: None,
+            newest_beat: None,
             phi: Phi::default(),
             suspected: false,
-            twin_suspects: false,
-            ended: None,
+            fixed_timeout_suspects: false,
+            exception: None,
         };
-        let watched: Vec<Watched> = cx.all('n').iter().map(watched).collect();
-        let (me, due) = (cx.me(), cx.config().first_due());
+        let watched: Vec<MonitoredNode> = cx.all('n').iter().map(watched).collect();
+        let (me, due) = (cx.me(), cx.config().first_heartbeat_timeout());
         cx.fire(Rule::BeginListening, || {
             format!("{me} has just started and has heard no heartbeat yet")
         });
         if !cx.config().has(Flaw::NoFirstEstimate) {
             watched.iter().for_each(|it| cx.set_timer(Timer::Suspect(it.node), exactly(due)));
         }
-        Monitor { watched, waits: cx.config().waits() }
+        Monitor { nodes: watched, timer_settings: cx.config().timer_settings() }
     }
 
     /// Returns the monitor's view of `node`.
-    pub fn of(&self, node: NodeId) -> Option<&Watched> {
-        self.watched.iter().find(|watched| watched.node == node)
+    pub fn get(&self, node: NodeId) -> Option<&MonitoredNode> {
+        self.nodes.iter().find(|watched| watched.node == node)
     }
 
-    fn of_mut(&mut self, node: NodeId) -> &mut Watched {
-        let found = self.watched.iter_mut().find(|watched| watched.node == node);
+    fn get_mut(&mut self, node: NodeId) -> &mut MonitoredNode {
+        let found = self.nodes.iter_mut().find(|watched| watched.node == node);
         found.expect("only nodes of the list send heartbeats")
     }
 
     /// Resets all timers if the settings have changed since they were set. Returns whether it did.
     fn refresh_settings(&mut self, cx: &mut Cx<'_, Node>) -> bool {
-        let waits = cx.config().waits();
-        if std::mem::replace(&mut self.waits, waits) == waits {
+        let waits = cx.config().timer_settings();
+        if std::mem::replace(&mut self.timer_settings, waits) == waits {
             return false;
         }
         cx.fire(Rule::NewSettings, || {
             format!("a setting has changed; the threshold is {}", waits.0)
         });
-        self.watched.iter_mut().for_each(|watched| watched.set_timers(cx));
+        self.nodes.iter_mut().for_each(|watched| watched.set_timers(cx));
         true
     }
 
     fn on_beat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
         self.refresh_settings(cx);
-        let watched = self.of_mut(from);
-        let news = beat.news(watched.newest);
-        if news == BeatStatus::Old && !cx.config().has(Flaw::TakesOldBeats) {
-            let newest = watched.newest.expect("an outdated heartbeat implies an earlier one");
+        let watched = self.get_mut(from);
+        let status = beat.classify(watched.newest_beat);
+        if status == BeatStatus::Old && !cx.config().has(Flaw::TakesOldBeats) {
+            let newest = watched.newest_beat.expect("an outdated heartbeat implies an earlier one");
             return cx.fire(Rule::RefuseOldBeat, || format!("{beat} is not newer than {newest}"));
         }
-        watched.newest = Some(beat);
-        // If no heartbeat is missing, the node was only slow and may stay so, which the monitor should learn.
-        let outage = watched.suspected && news != BeatStatus::Next;
+        watched.newest_beat = Some(beat);
+        // If no heartbeat is missing, the node was only slow and may remain slow, so the monitor should record the
+        // interval.
+        let outage = watched.suspected && status != BeatStatus::Next;
         if watched.suspected {
-            watched.trust_again(news, cx);
+            watched.trust_again(status, cx);
         }
-        watched.twin_suspects = false;
-        watched.record(news, outage, cx);
+        watched.fixed_timeout_suspects = false;
+        watched.record_interval(status, outage, cx);
         watched.set_timers(cx);
     }
 
-    fn suspect(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    fn on_suspect_timer(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         let changed = self.refresh_settings(cx);
-        let watched = self.of_mut(node);
+        let watched = self.get_mut(node);
         if watched.phi.last().is_none() {
-            return watched.expect(cx);
+            return watched.expect_first_heartbeat(cx);
         }
         if changed && !watched.suspected {
             return;
@@ -249,7 +250,7 @@ impl Monitor {
             cx.fire(Rule::NotYet, || {
                 format!(
                     "phi of {node} is {}, below the threshold of {threshold}",
-                    panels::digits(phi)
+                    panels::format_phi(phi)
                 )
             });
             return watched.set_timers(cx);
@@ -265,12 +266,12 @@ impl Monitor {
         }
     }
 
-    fn twin_suspects(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    fn on_fixed_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         if self.refresh_settings(cx) {
             return;
         }
         let fixed = cx.config().fixed;
-        let watched = self.of_mut(node);
+        let watched = self.get_mut(node);
         let silence = watched.silence(cx);
         if silence < fixed {
             cx.fire(Rule::NotYet, || {
@@ -280,7 +281,7 @@ impl Monitor {
             });
             return watched.set_timers(cx);
         }
-        watched.twin_suspects = true;
+        watched.fixed_timeout_suspects = true;
         if cx.config().has(Flaw::CountsSilence) {
             watched.phi.record(silence.0, &cx.config().settings());
         }
@@ -288,29 +289,29 @@ impl Monitor {
     }
 }
 
-impl Watched {
-    pub fn verdict(&self) -> Opinion {
-        Opinion { suspected: self.suspected, newest: self.newest }
+impl MonitoredNode {
+    pub fn opinion(&self) -> Opinion {
+        Opinion { suspected: self.suspected, newest: self.newest_beat }
     }
 
     /// Returns the fixed timeout's opinion of the node.
-    pub fn twin_verdict(&self) -> Opinion {
-        Opinion { suspected: self.twin_suspects, newest: self.newest }
+    pub fn fixed_timeout_opinion(&self) -> Opinion {
+        Opinion { suspected: self.fixed_timeout_suspects, newest: self.newest_beat }
     }
 
     /// Starts measuring the silence, because the first heartbeat is overdue.
-    fn expect(&mut self, cx: &mut Cx<'_, Node>) {
+    fn expect_first_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
         let (node, settings) = (self.node, cx.config().settings());
         self.phi.expect(cx.now(), &settings);
         cx.fire(Rule::ExpectFirst, || format!("the first heartbeat of {node} is overdue"));
         self.set_timers(cx);
     }
 
-    fn trust_again(&mut self, news: BeatStatus, cx: &mut Cx<'_, Node>) {
+    fn trust_again(&mut self, status: BeatStatus, cx: &mut Cx<'_, Node>) {
         let node = self.node;
         self.suspected = false;
         cx.trust(node);
-        cx.fire(Rule::TrustAgain, || match news {
+        cx.fire(Rule::TrustAgain, || match status {
             BeatStatus::NewLife => format!("{node} has a new incarnation, so it had crashed"),
             BeatStatus::Missed(missed) => format!(
                 "{node} sent {missed} heartbeats that have not arrived: they were lost or are late"
@@ -324,10 +325,10 @@ impl Watched {
     }
 
     /// Adds the interval to the window, unless it was an outage.
-    fn record(&mut self, news: BeatStatus, outage: bool, cx: &mut Cx<'_, Node>) {
+    fn record_interval(&mut self, status: BeatStatus, outage: bool, cx: &mut Cx<'_, Node>) {
         let (node, now, config) = (self.node, cx.now(), cx.config().clone());
         let mut settings = config.settings();
-        let Some(last) = self.phi.last().filter(|_| news != BeatStatus::First) else {
+        let Some(last) = self.phi.last().filter(|_| status != BeatStatus::First) else {
             let estimate = settings.estimate;
             if config.has(Flaw::NoFirstEstimate) {
                 settings.window = 0;
@@ -365,8 +366,8 @@ impl Watched {
             return;
         }
         let (node, silence, config) = (self.node, self.silence(cx), cx.config().clone());
-        let left = |patience: Span| exactly(remaining_wait(patience, silence));
-        if !self.twin_suspects {
+        let left = |timeout: Span| exactly(remaining_wait(timeout, silence));
+        if !self.fixed_timeout_suspects {
             cx.set_timer(Timer::Fixed(node), left(config.fixed));
         }
         if self.suspected {
@@ -374,7 +375,7 @@ impl Watched {
         }
         let settings = config.phi_settings();
         if config.has(Flaw::NoLeastDeviation) && self.phi.deviation_us() == 0.0 {
-            self.ended = Some("ZeroDivisionError");
+            self.exception = Some("ZeroDivisionError");
             cx.cancel_timer(Timer::Suspect(node));
             return cx.fire(Rule::DivideByZero, || {
                 format!("the intervals of {node} are all the same, so y = (x − mean) / 0")
@@ -388,7 +389,7 @@ impl Watched {
         }
         if config.has(Flaw::OneMinusCdf) && config.threshold > CDF_PHI_MAX {
             cx.cancel_timer(Timer::Suspect(node));
-            self.ended = Some("ValueError: math domain error");
+            self.exception = Some("ValueError: math domain error");
             return cx.fire(Rule::LogOfZero, || {
                 format!(
                     "1 − cdf becomes 0 before phi reaches {}, and log10(0) is not defined",
@@ -396,8 +397,8 @@ impl Watched {
                 )
             });
         }
-        let patience = self.phi.patience(config.threshold, &settings);
-        cx.set_timer(Timer::Suspect(node), left(patience));
+        let timeout = self.phi.timeout(config.threshold, &settings);
+        cx.set_timer(Timer::Suspect(node), left(timeout));
     }
 }
 

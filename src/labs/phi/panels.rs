@@ -6,44 +6,47 @@ use faultline_kit::detection::phi::{Phi, Settings, Shape};
 use faultline_sim::panel::{Curve, Mark, NOW, Scale};
 use faultline_sim::{NodeId, Panel, Span, Value, World};
 
-use super::node::{Monitor, Node, Watched};
+use super::node::{Monitor, MonitoredNode, Node};
 use super::spec::MONITOR;
 
 /// Returns the panels for one node, from the monitor's point of view.
-pub fn of_node(world: &World<Node>, node: NodeId) -> Vec<Panel> {
-    let Some((monitor, silence)) = monitor(world) else { return Vec::new() };
-    let Some(watched) = monitor.of(node) else { return Vec::new() };
+pub fn for_node(world: &World<Node>, node: NodeId) -> Vec<Panel> {
+    let Some((monitor, silence)) = monitor_with_silence(world) else { return Vec::new() };
+    let Some(watched) = monitor.get(node) else { return Vec::new() };
     node_panels(world, watched, silence(watched))
 }
 
 /// Returns the run's panels: those of the node with the highest phi, and a table of all nodes.
-pub fn of_run(world: &World<Node>) -> Vec<Panel> {
-    let Some((monitor, silence)) = monitor(world) else { return printed(world) };
+pub fn for_run(world: &World<Node>) -> Vec<Panel> {
+    let Some((monitor, silence)) = monitor_with_silence(world) else {
+        return printed_panels(world);
+    };
     let mut panels = Vec::new();
-    if let Some(watched) = node_with_highest_phi(world).and_then(|node| monitor.of(node)) {
+    if let Some(watched) = node_with_highest_phi(world).and_then(|node| monitor.get(node)) {
         panels = node_panels(world, watched, silence(watched));
     }
-    panels.push(table(world, monitor, &silence));
+    panels.push(nodes_table(world, monitor, &silence));
     panels
 }
 
 /// Returns the node with the highest phi, or `None` if no node has one yet.
 pub fn node_with_highest_phi(world: &World<Node>) -> Option<NodeId> {
-    let (monitor, silence) = monitor(world)?;
+    let (monitor, silence) = monitor_with_silence(world)?;
     let settings = world.config().phi_settings();
-    let heard = monitor.watched.iter().filter(|watched| watched.phi.last().is_some());
-    let phi = |watched: &&Watched| thousandths(watched.phi.phi_after(silence(watched), &settings));
+    let heard = monitor.nodes.iter().filter(|watched| watched.phi.last().is_some());
+    let phi =
+        |watched: &&MonitoredNode| thousandths(watched.phi.phi_after(silence(watched), &settings));
     heard.max_by_key(phi).map(|watched| watched.node)
 }
 
 /// Returns a short note on a node's phi, for the monitor's beliefs.
 pub fn phi_note(world: &World<Node>, of: NodeId) -> String {
-    let Some((monitor, silence)) = monitor(world) else { return "as printed".into() };
-    match monitor.of(of) {
+    let Some((monitor, silence)) = monitor_with_silence(world) else { return "as printed".into() };
+    match monitor.get(of) {
         Some(watched) if watched.phi.last().is_some() => {
             let settings = world.config().phi_settings();
             let phi = watched.phi.phi_after(silence(watched), &settings);
-            format!("phi is {}", digits(phi))
+            format!("phi is {}", format_phi(phi))
         }
         Some(_) | None => "no heartbeat yet".into(),
     }
@@ -51,10 +54,12 @@ pub fn phi_note(world: &World<Node>, of: NodeId) -> String {
 
 /// Returns the monitor and a function that gives each node's silence on its clock. Returns `None` if the monitor is
 /// down or is the printed one.
-fn monitor(world: &World<Node>) -> Option<(&Monitor, impl Fn(&Watched) -> Span)> {
+fn monitor_with_silence(
+    world: &World<Node>,
+) -> Option<(&Monitor, impl Fn(&MonitoredNode) -> Span)> {
     let now = world.clock(MONITOR)?;
     match world.node(MONITOR)? {
-        Node::Monitor(monitor) => Some((monitor, move |watched: &Watched| {
+        Node::Monitor(monitor) => Some((monitor, move |watched: &MonitoredNode| {
             watched.phi.last().map_or(Span::ZERO, |last| now.since(last))
         })),
         Node::Sender(_) | Node::Printed(_) => None,
@@ -64,20 +69,20 @@ fn monitor(world: &World<Node>) -> Option<(&Monitor, impl Fn(&Watched) -> Span)>
 const PHI_SCALE: Scale = Scale { unit: "", decimals: 2 };
 
 /// Formats phi with two decimals.
-pub fn digits(phi: f64) -> String {
+pub fn format_phi(phi: f64) -> String {
     PHI_SCALE.digits(hundredths(phi))
 }
 
 /// Number of points in a curve.
 const CURVE_POINTS: u64 = 48;
 
-fn node_panels(world: &World<Node>, watched: &Watched, silence: Span) -> Vec<Panel> {
+fn node_panels(world: &World<Node>, watched: &MonitoredNode, silence: Span) -> Vec<Panel> {
     if watched.phi.last().is_none() {
         return Vec::new();
     }
     let (config, settings) = (world.config(), world.config().phi_settings());
     let phi = watched.phi.phi_after(silence, &settings);
-    let patience = watched.phi.patience(config.threshold, &settings);
+    let timeout = watched.phi.timeout(config.threshold, &settings);
     let most = (config.threshold * 200.0) as u64;
     let gauge = Panel::Gauge {
         title: "Phi",
@@ -86,15 +91,15 @@ fn node_panels(world: &World<Node>, watched: &Watched, silence: Span) -> Vec<Pan
         max: most,
         marks: vec![Mark { name: "threshold", at: hundredths(config.threshold) }],
     };
-    let end = patience.max(config.fixed).0 * 5 / 4;
+    let end = timeout.max(config.fixed).0 * 5 / 4;
     let marks = vec![
         Mark { name: NOW, at: silence.0.min(end) / 1_000 },
-        Mark { name: "suspected", at: patience.0 / 1_000 },
+        Mark { name: "suspected", at: timeout.0 / 1_000 },
         Mark { name: "fixed timeout", at: config.fixed.0 / 1_000 },
     ];
-    let at = |place: u64| Span(end * place / CURVE_POINTS);
+    let at = |index: u64| Span(end * index / CURVE_POINTS);
     let line = |name, height: &dyn Fn(Span) -> f64| {
-        let point = |place| (at(place).0 / 1_000, (height(at(place)) * 1_000.0) as u64);
+        let point = |index| (at(index).0 / 1_000, (height(at(index)) * 1_000.0) as u64);
         Curve { name, points: (0..=CURVE_POINTS).map(point).collect() }
     };
     let curve = Panel::Curve {
@@ -125,9 +130,13 @@ fn density(phi: &Phi, silence: Span, settings: &Settings) -> f64 {
     }
 }
 
-fn table(world: &World<Node>, monitor: &Monitor, silence: &impl Fn(&Watched) -> Span) -> Panel {
+fn nodes_table(
+    world: &World<Node>,
+    monitor: &Monitor,
+    silence: &impl Fn(&MonitoredNode) -> Span,
+) -> Panel {
     let (config, settings) = (world.config(), world.config().phi_settings());
-    let row = |watched: &Watched| {
+    let row = |watched: &MonitoredNode| {
         let word = |suspected| Value::Word(if suspected { "failed" } else { "up" });
         let (mean, deviation) = (watched.phi.mean_us(), watched.phi.deviation_us());
         let phi = watched.phi.phi_after(silence(watched), &settings);
@@ -137,10 +146,10 @@ fn table(world: &World<Node>, monitor: &Monitor, silence: &impl Fn(&Watched) -> 
             watched.node.into(),
             text(Span(mean as u64).to_string()),
             text(Span(deviation as u64).to_string()),
-            text(watched.phi.patience(config.threshold, &settings).to_string()),
-            text(digits(phi)),
+            text(watched.phi.timeout(config.threshold, &settings).to_string()),
+            text(format_phi(phi)),
             word(watched.suspected),
-            word(watched.twin_suspects),
+            word(watched.fixed_timeout_suspects),
         ]
     };
     Panel::Table {
@@ -154,12 +163,12 @@ fn table(world: &World<Node>, monitor: &Monitor, silence: &impl Fn(&Watched) -> 
             "by phi",
             "by the fixed timeout",
         ],
-        rows: monitor.watched.iter().map(row).collect(),
+        rows: monitor.nodes.iter().map(row).collect(),
     }
 }
 
 /// Returns a table of the printed code's interval lists, in which every second entry is really a time stamp.
-fn printed(world: &World<Node>) -> Vec<Panel> {
+fn printed_panels(world: &World<Node>) -> Vec<Panel> {
     let Some(Node::Printed(printed)) = world.node(MONITOR) else { return Vec::new() };
     let row = |entry: &super::printed::Entry| {
         let skipped = entry.intervals.len().saturating_sub(4);
@@ -175,7 +184,7 @@ fn printed(world: &World<Node>) -> Vec<Panel> {
         vec![
             entry.node.into(),
             last.join(", ").into(),
-            digits(entry.phi).into(),
+            format_phi(entry.phi).into(),
             Value::Word(if entry.suspected { "failed" } else { "up" }),
         ]
     };

@@ -22,11 +22,11 @@ use super::rules::Rule;
 
 /// The course's `PhiAccrualFailureDetector`, and the loop that polls it.
 #[derive(Clone, Debug)]
-pub struct Printed {
+pub struct PrintedMonitor {
     /// `arrival_intervals`, by node.
     pub entries: Vec<Entry>,
     /// The exception that ended the loop, if any.
-    pub ended: Option<&'static str>,
+    pub exception: Option<&'static str>,
 }
 
 /// One node's entry in `arrival_intervals`.
@@ -34,7 +34,7 @@ pub struct Printed {
 pub struct Entry {
     pub node: NodeId,
     /// Whether the dictionary has this key yet.
-    pub known: bool,
+    pub has_key: bool,
     /// The recorded intervals, in seconds as in the original.
     pub intervals: VecDeque<f64>,
     pub suspected: bool,
@@ -42,11 +42,11 @@ pub struct Entry {
     pub phi: f64,
 }
 
-impl Printed {
-    pub fn start(cx: &mut Cx<'_, Node>) -> Printed {
+impl PrintedMonitor {
+    pub fn start(cx: &mut Cx<'_, Node>) -> PrintedMonitor {
         let entry = |&node: &NodeId| Entry {
             node,
-            known: false,
+            has_key: false,
             intervals: VecDeque::new(),
             suspected: false,
             phi: 0.0,
@@ -57,23 +57,23 @@ impl Printed {
             format!("{me} has just started and has heard no heartbeat yet")
         });
         cx.set_timer(Timer::Poll, exactly(cx.config().interval));
-        Printed { entries, ended: None }
+        PrintedMonitor { entries, exception: None }
     }
 
-    pub fn of(&self, node: NodeId) -> Option<&Entry> {
+    pub fn get(&self, node: NodeId) -> Option<&Entry> {
         self.entries.iter().find(|entry| entry.node == node)
     }
 
     pub fn heartbeat(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
-        let now = time(cx);
+        let now = wall_clock_seconds(cx);
         let window = cx.config().settings().window;
         let entry = self.entries.iter_mut().find(|entry| entry.node == from);
         let entry = entry.expect("only nodes of the list send heartbeats");
-        if !entry.known {
-            entry.known = true;
+        if !entry.has_key {
+            entry.has_key = true;
             return cx.fire(Rule::PrintedFirst, || format!("arrival_intervals[{from}] = []"));
         }
-        let (last_time, interval) = entry.arrive(now, window);
+        let (last_time, interval) = entry.record_arrival(now, window);
         cx.fire(Rule::PrintedInterval, || {
             let (now, last) = (format_seconds(now), format_seconds(last_time));
             format!("interval = {now} − {last} = {}", format_seconds(interval))
@@ -82,12 +82,12 @@ impl Printed {
 
     /// Calls `is_available` for every node.
     pub fn poll(&mut self, cx: &mut Cx<'_, Node>) {
-        let now = time(cx);
+        let now = wall_clock_seconds(cx);
         for entry in &mut self.entries {
             let phi = match entry.phi(now, cx.config()) {
                 Ok(phi) => phi,
                 Err(exception) => {
-                    self.ended = Some(exception);
+                    self.exception = Some(exception);
                     let none = !cx.config().cdf;
                     let rule = if none { Rule::PrintedNoCdf } else { Rule::PrintedLogOfZero };
                     return cx.fire(rule, || {
@@ -95,7 +95,7 @@ impl Printed {
                     });
                 }
             };
-            if entry.known && entry.intervals.len() < 2 {
+            if entry.has_key && entry.intervals.len() < 2 {
                 cx.fire(Rule::PrintedNoOpinion, || {
                     format!("len(arrival_intervals[{}]) < 2, so phi is 0.0", entry.node)
                 });
@@ -120,13 +120,13 @@ impl Printed {
 }
 
 impl Entry {
-    pub fn verdict(&self) -> Opinion {
+    pub fn opinion(&self) -> Opinion {
         Opinion { suspected: self.suspected, newest: None }
     }
 
     /// Models the rest of `heartbeat`. Returns the supposed time of the last heartbeat, and the interval computed from
     /// it.
-    fn arrive(&mut self, now: f64, window: usize) -> (f64, f64) {
+    fn record_arrival(&mut self, now: f64, window: usize) -> (f64, f64) {
         // The flaw: the last entry is an interval, but is read as a time stamp.
         let last_time = self.intervals.back().copied().unwrap_or(now);
         let interval = now - last_time;
@@ -173,7 +173,7 @@ fn cdf(x: f64, mean: f64, std_dev: f64) -> Result<f64, &'static str> {
 }
 
 /// Models `time.time()`, in seconds.
-fn time(cx: &Cx<'_, Node>) -> f64 {
+fn wall_clock_seconds(cx: &Cx<'_, Node>) -> f64 {
     (cx.config().epoch.0 + cx.now().0) as f64 / 1e6
 }
 
@@ -195,10 +195,10 @@ mod tests {
     fn entry_after_beats(from: f64, count: usize) -> Entry {
         let node = NodeId::server(1);
         let intervals = VecDeque::new();
-        let mut entry = Entry { node, known: true, intervals, suspected: false, phi: 0.0 };
+        let mut entry = Entry { node, has_key: true, intervals, suspected: false, phi: 0.0 };
         // The first heartbeat only creates the key.
         for second in 1..count {
-            entry.arrive(from + second as f64, 1_000);
+            entry.record_arrival(from + second as f64, 1_000);
         }
         entry
     }

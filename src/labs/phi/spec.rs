@@ -49,10 +49,10 @@ pub static SELECTORS: &[Definition] = &[
 #[derive(Clone)]
 pub struct PhiSpec {
     pairs: Pairs,
-    twin: Pairs,
+    fixed_timeout_pairs: Pairs,
     /// For each node, the time of its last heartbeat and its last observed phi.
-    phis: Vec<(Option<Time>, f64)>,
-    /// The settings under which `phis` was computed.
+    last_phis: Vec<(Option<Time>, f64)>,
+    /// The settings under which `last_phis` was computed.
     settings: Settings,
 }
 
@@ -61,14 +61,19 @@ impl Spec<Node> for PhiSpec {
         let pairs = Pairs::new(world, 'm', 'n');
         let count = world.roster().all('n').len();
         let settings = world.config().phi_settings();
-        PhiSpec { twin: pairs.clone(), pairs, phis: vec![(None, 0.0); count], settings }
+        PhiSpec {
+            fixed_timeout_pairs: pairs.clone(),
+            pairs,
+            last_phis: vec![(None, 0.0); count],
+            settings,
+        }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let bound = Some(world.config().bound);
-        let judged = self.pairs.observe(world, bound, verdict);
+        let judged = self.pairs.observe(world, bound, phi_opinion);
         // The fixed timeout has no invariants; it is observed only for its metrics.
-        let _ = self.twin.observe(world, None, twin_opinion);
+        let _ = self.fixed_timeout_pairs.observe(world, None, fixed_timeout_opinion);
         judged?;
         let fired = |rule| world.fired().filter(|fired| *fired == rule).count();
         self.pairs.check_events(fired(Rule::Suspect), fired(Rule::TrustAgain))?;
@@ -84,7 +89,7 @@ impl Spec<Node> for PhiSpec {
                         format!("the monitor recorded an interval of decades for {}", entry.node);
                     return Err(Broken { invariant: "intervals-are-intervals", why });
                 }
-                check_running(printed.ended)
+                check_no_exception(printed.exception)
             }
             Some(Node::Sender(_)) | None => Ok(()),
         }
@@ -109,8 +114,8 @@ impl Spec<Node> for PhiSpec {
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         Some(match Goal::named(goal)? {
-            Goal::AllJudgedRight => self.pairs.all_right(world),
-            Goal::TwinJudgesRight => self.twin.all_right(world),
+            Goal::AllJudgedRight => self.pairs.all_opinions_correct(world),
+            Goal::TwinJudgesRight => self.fixed_timeout_pairs.all_opinions_correct(world),
             Goal::NobodySuspected => self.pairs.suspected().is_none(),
         })
     }
@@ -118,7 +123,7 @@ impl Spec<Node> for PhiSpec {
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         match selector {
             "suspected" => self.pairs.suspected(),
-            "twin-suspected" => self.twin.suspected(),
+            "twin-suspected" => self.fixed_timeout_pairs.suspected(),
             "most-silent" => panels::node_with_highest_phi(world),
             _ => None,
         }
@@ -129,7 +134,7 @@ impl Spec<Node> for PhiSpec {
     }
 
     fn metrics(&self, _world: &World<Node>) -> Vec<Metric> {
-        let (own, twin) = (self.pairs.tally(), self.twin.tally());
+        let (own, twin) = (self.pairs.tally(), self.fixed_timeout_pairs.tally());
         vec![
             Metric { name: "last detection", unit: "µs", value: own.last.us() },
             Metric { name: "false alarms", unit: "", value: own.false_alarms },
@@ -139,7 +144,7 @@ impl Spec<Node> for PhiSpec {
     }
 
     fn node_panels(&self, world: &World<Node>, node: NodeId) -> Vec<Panel> {
-        panels::of_node(world, node)
+        panels::for_node(world, node)
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
@@ -147,7 +152,7 @@ impl Spec<Node> for PhiSpec {
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
-        panels::of_run(world)
+        panels::for_run(world)
     }
 }
 
@@ -156,16 +161,18 @@ pub const MONITOR: NodeId = NodeId::new('m', 1);
 
 impl PhiSpec {
     fn check_monitor(&mut self, world: &World<Node>, monitor: &Monitor) -> Result<(), Broken> {
-        for watched in &monitor.watched {
-            check_running(watched.ended)?;
+        for watched in &monitor.nodes {
+            check_no_exception(watched.exception)?;
         }
         let clock = world.clock(MONITOR).unwrap_or_default();
         let threshold = world.config().threshold;
-        let suspect = self.pairs.just_suspected().and_then(|node| monitor.of(node));
+        let suspect = self.pairs.just_suspected().and_then(|node| monitor.get(node));
         let phi = suspect.map(|suspect| suspect.phi.phi(clock, &world.config().phi_settings()));
         if let Some(phi) = phi.filter(|phi| *phi < threshold) {
-            let why =
-                format!("phi is only {}, and the threshold is {threshold}", panels::digits(phi));
+            let why = format!(
+                "phi is only {}, and the threshold is {threshold}",
+                panels::format_phi(phi)
+            );
             return Err(Broken { invariant: "suspected-at-threshold", why });
         }
         let settings = world.config().phi_settings();
@@ -182,7 +189,7 @@ impl PhiSpec {
             | StepKind::Undelivered
             | StepKind::Held => None,
         };
-        for (watched, before) in monitor.watched.iter().zip(&mut self.phis) {
+        for (watched, before) in monitor.nodes.iter().zip(&mut self.last_phis) {
             let now = (watched.phi.last(), watched.phi.phi(clock, &settings));
             let (arrival, was) = std::mem::replace(before, now);
             let got_heartbeat = sender == Some(watched.node) || arrival != now.0;
@@ -195,7 +202,7 @@ impl PhiSpec {
     }
 }
 
-fn check_running(ended: Option<&'static str>) -> Result<(), Broken> {
+fn check_no_exception(ended: Option<&'static str>) -> Result<(), Broken> {
     match ended {
         None => Ok(()),
         Some(by) => Err(Broken {
@@ -205,17 +212,19 @@ fn check_running(ended: Option<&'static str>) -> Result<(), Broken> {
     }
 }
 
-fn verdict(part: &Node, of: NodeId) -> Option<Opinion> {
-    match part {
+fn phi_opinion(node: &Node, target: NodeId) -> Option<Opinion> {
+    match node {
         Node::Sender(_) => None,
-        Node::Monitor(monitor) => monitor.of(of).map(|watched| watched.verdict()),
-        Node::Printed(printed) => printed.of(of).map(|entry| entry.verdict()),
+        Node::Monitor(monitor) => monitor.get(target).map(|watched| watched.opinion()),
+        Node::Printed(printed) => printed.get(target).map(|entry| entry.opinion()),
     }
 }
 
-fn twin_opinion(part: &Node, of: NodeId) -> Option<Opinion> {
-    match part {
-        Node::Monitor(monitor) => monitor.of(of).map(|watched| watched.twin_verdict()),
+fn fixed_timeout_opinion(node: &Node, target: NodeId) -> Option<Opinion> {
+    match node {
+        Node::Monitor(monitor) => {
+            monitor.get(target).map(|watched| watched.fixed_timeout_opinion())
+        }
         Node::Sender(_) | Node::Printed(_) => None,
     }
 }

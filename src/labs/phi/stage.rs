@@ -1,4 +1,4 @@
-//! The stage: the nodes, and a curve of phi against silence for the most suspicious one.
+//! The stage: the nodes, and a curve of phi against silence for the node that the monitor suspects most.
 
 use faultline_kit::detection::stage;
 use faultline_sim::stage::{
@@ -7,15 +7,15 @@ use faultline_sim::stage::{
 };
 use faultline_sim::{Condition, Input, Latency, LinkSettings, NodeId, Span, World};
 
-use super::node::{Monitor, Node, Watched};
+use super::node::{Monitor, MonitoredNode, Node};
 use super::spec::MONITOR;
 
 /// The number of segments of the curve.
-const SEGMENTS: u64 = 80;
+const CURVE_SEGMENTS: u64 = 80;
 
 /// A node's current silence and phi at the monitor.
 struct Reading<'a> {
-    watched: &'a Watched,
+    watched: &'a MonitoredNode,
     silence: Span,
     phi: f64,
 }
@@ -23,7 +23,7 @@ struct Reading<'a> {
 pub fn stage(world: &World<Node>) -> Stage {
     let nodes = world.roster().all('n');
     let (known, note) = match world.node(MONITOR) {
-        Some(Node::Monitor(monitor)) => (known(world, monitor), "Has heard no heartbeat yet"),
+        Some(Node::Monitor(monitor)) => (readings(world, monitor), "Has heard no heartbeat yet"),
         Some(_) => (Vec::new(), "As printed, it computes phi from time stamps, not from intervals"),
         None => (Vec::new(), "Has crashed: no node is monitored"),
     };
@@ -39,7 +39,8 @@ pub fn stage(world: &World<Node>) -> Stage {
         [figure.side(Side::Left).node(node).only(When::Wide), compact.only(When::Upright)]
     };
     let trouble = |it: &&Reading<'_>| {
-        let Watched { node, suspected, twin_suspects, .. } = *it.watched;
+        let MonitoredNode { node, suspected, fixed_timeout_suspects: twin_suspects, .. } =
+            *it.watched;
         (
             stage::truth(world, node, MONITOR) != "works",
             suspected,
@@ -61,7 +62,7 @@ pub fn stage(world: &World<Node>) -> Stage {
     parts.extend(nodes.iter().map(|node| Wire::between(*node, MONITOR).route(Route::Level).part()));
     Stage {
         parts,
-        acts: actions(world, nodes),
+        acts: suggested_actions(world, nodes),
         sayings: headline(world, &known).into_iter().collect(),
     }
 }
@@ -79,13 +80,13 @@ fn phi_text(phi: f64) -> String {
     if phi >= 100.0 { "phi over 100".into() } else { format!("phi {phi:.1}") }
 }
 
-fn known<'a>(world: &World<Node>, monitor: &'a Monitor) -> Vec<Reading<'a>> {
+fn readings<'a>(world: &World<Node>, monitor: &'a Monitor) -> Vec<Reading<'a>> {
     let (now, settings) = (world.clock(MONITOR).unwrap_or_default(), world.config().phi_settings());
-    let of = |watched: &'a Watched| {
+    let of = |watched: &'a MonitoredNode| {
         let silence = watched.phi.last().map_or(Span::ZERO, |last| now.since(last));
         Reading { watched, silence, phi: watched.phi.phi_after(silence, &settings) }
     };
-    monitor.watched.iter().filter(|watched| watched.phi.last().is_some()).map(of).collect()
+    monitor.nodes.iter().filter(|watched| watched.phi.last().is_some()).map(of).collect()
 }
 
 fn curve(world: &World<Node>, it: &Reading<'_>) -> Part {
@@ -98,19 +99,19 @@ fn curve(world: &World<Node>, it: &Reading<'_>) -> Part {
         .intervals()
         .max()
         .unwrap_or(0)
-        .max(phi.patience(threshold, &settings).us())
+        .max(phi.timeout(threshold, &settings).us())
         .max(config.fixed.us());
     let until = Span((longest.min(40 * step) * 21 / 20 / step + 1) * step);
     let value =
-        |segment| hundredths(phi.phi_after(Span(until.us() * segment / SEGMENTS), &settings));
+        |segment| hundredths(phi.phi_after(Span(until.us() * segment / CURVE_SEGMENTS), &settings));
     let lower = [(1.0, "1 heartbeat in 10 is this late"), (3.0, "1 in 1,000")]
         .into_iter()
         .filter(|(level, _)| *level < threshold * 0.8);
     let levels = lower.chain([(threshold, "Alarm threshold")]);
-    let verdict = if it.watched.twin_suspects { "suspects it" } else { "still waits" };
+    let verdict = if it.watched.fixed_timeout_suspects { "suspects it" } else { "still waits" };
     let curve = Curve {
         until,
-        values: (0..=SEGMENTS).map(value).collect(),
+        values: (0..=CURVE_SEGMENTS).map(value).collect(),
         levels: levels
             .map(|(level, meaning)| (hundredths(level), format!("phi {level}"), meaning.into()))
             .collect(),
@@ -123,10 +124,10 @@ fn curve(world: &World<Node>, it: &Reading<'_>) -> Part {
     Part::new(Key("curve", 0), PartKind::Curve(curve))
 }
 
-fn actions(world: &World<Node>, nodes: &[NodeId]) -> Vec<SuggestedAction> {
-    let cures = stage::repair_actions(world, nodes, &[MONITOR]);
-    if !cures.is_empty() {
-        return cures;
+fn suggested_actions(world: &World<Node>, nodes: &[NodeId]) -> Vec<SuggestedAction> {
+    let repairs = stage::repair_actions(world, nodes, &[MONITOR]);
+    if !repairs.is_empty() {
+        return repairs;
     }
     let (first, second) = (nodes[0], nodes.get(1).copied().unwrap_or(nodes[0]));
     let up = |node| world.condition(node) == Some(Condition::Up);

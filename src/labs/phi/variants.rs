@@ -6,7 +6,7 @@ use faultline_kit::variants;
 variants! {
     corrected: "Stores the last arrival separately, starts with an estimate, and ignores outages.",
     as_printed: "The course's Python, which reads an interval as a time stamp.",
-    witnesses: PRINTED,
+    witnesses: PRINTED_WITNESSES,
     mutations: {
         NoLeastDeviation {
             what: "Has no minimum for the standard deviation.",
@@ -64,7 +64,7 @@ variants! {
     }
 }
 
-const PRINTED: &[Witness] = &[
+const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "PH-1",
         shows: "Heartbeats come every second, but the second entry of the list is 1 700 000 001 s.",

@@ -5,29 +5,32 @@ use faultline_sim::{Field, Look, NodeId, NodeView, Value};
 use super::node::Node;
 
 /// Returns a node's view. It runs after every step, so it avoids formatting text.
-pub fn node_view(part: &Node) -> NodeView {
-    match part {
+pub fn node_view(node: &Node) -> NodeView {
+    match node {
         Node::Sender(sender) => NodeView {
             role: "node",
             look: Look::Server,
             badge: "incarnation",
             fields: vec![
-                Field::notable("incarnation", sender.last.incarnation),
-                Field::new("beats sent", sender.last.number),
+                Field::notable("incarnation", sender.last_beat.incarnation),
+                Field::new("beats sent", sender.last_beat.number),
             ],
         },
         Node::Monitor(monitor) => {
-            let suspects = |is: fn(&super::node::Watched) -> bool| -> Vec<NodeId> {
-                monitor.watched.iter().filter(|w| is(w)).map(|w| w.node).collect()
+            let suspects = |is: fn(&super::node::MonitoredNode) -> bool| -> Vec<NodeId> {
+                monitor.nodes.iter().filter(|w| is(w)).map(|w| w.node).collect()
             };
-            let ended = monitor.watched.iter().find_map(|watched| watched.ended);
+            let ended = monitor.nodes.iter().find_map(|watched| watched.exception);
             NodeView {
                 role: if ended.is_some() { "monitor, failed" } else { "monitor" },
                 look: Look::Relay,
                 badge: "suspects",
                 fields: vec![
                     Field::notable("suspects", suspects(|watched| watched.suspected)),
-                    Field::notable("fixed timeout suspects", suspects(|w| w.twin_suspects)),
+                    Field::notable(
+                        "fixed timeout suspects",
+                        suspects(|w| w.fixed_timeout_suspects),
+                    ),
                     Field::notable("ended by", ended.map_or(Value::None, Value::Word)),
                 ],
             }
@@ -36,12 +39,12 @@ pub fn node_view(part: &Node) -> NodeView {
             let suspects = printed.entries.iter().filter(|entry| entry.suspected);
             let suspects: Vec<NodeId> = suspects.map(|entry| entry.node).collect();
             NodeView {
-                role: if printed.ended.is_some() { "monitor, failed" } else { "monitor" },
+                role: if printed.exception.is_some() { "monitor, failed" } else { "monitor" },
                 look: Look::Relay,
                 badge: "suspects",
                 fields: vec![
                     Field::notable("suspects", suspects),
-                    Field::notable("ended by", printed.ended.map_or(Value::None, Value::Word)),
+                    Field::notable("ended by", printed.exception.map_or(Value::None, Value::Word)),
                 ],
             }
         }

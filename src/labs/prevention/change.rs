@@ -11,7 +11,7 @@ const HIGH_LOAD: u64 = 60;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Change {
     #[default]
-    Sound,
+    Good,
     /// The configuration has a syntax error, so every request fails.
     Typo,
     /// The configuration parses but has a wrong value, so 40 % of requests fail.
@@ -74,7 +74,7 @@ impl Change {
     /// Returns a short description of the fault.
     pub fn description(self) -> &'static str {
         match self {
-            Change::Sound => "no fault",
+            Change::Good => "no fault",
             Change::Typo => "a syntax error in the configuration",
             Change::WrongValue => "a wrong value in the configuration",
             Change::Bug => "a bug in the new code",
@@ -95,25 +95,25 @@ impl Flag {
 
 impl Default for Build {
     fn default() -> Build {
-        Build { version: 1, change: Change::Sound, flag: Flag::None }
+        Build { version: 1, change: Change::Good, flag: Flag::None }
     }
 }
 
 impl Build {
     /// Returns whether the build has a fault that is not disabled by its flag.
-    pub fn is_bad(self) -> bool {
-        self.change != Change::Sound && self.flag != Flag::Off
+    pub fn has_enabled_fault(self) -> bool {
+        self.change != Change::Good && self.flag != Flag::Off
     }
 
     /// Returns the percentage of requests that fail because of this build's fault, at `per_second` requests per second.
-    pub fn harm(self, config: &Config, per_second: u64) -> u64 {
+    pub fn failure_percent(self, config: &Config, per_second: u64) -> u64 {
         match self.change {
-            _ if !self.is_bad() || per_second == 0 => 0,
+            _ if !self.has_enabled_fault() || per_second == 0 => 0,
             Change::Typo => 100,
             Change::WrongValue => 40,
             Change::Bug => config.damage,
             Change::LoadBug if per_second >= HIGH_LOAD => (5 * config.damage).min(100),
-            Change::LoadBug | Change::Sound => 0,
+            Change::LoadBug | Change::Good => 0,
         }
     }
 }

@@ -109,7 +109,7 @@ pub static LAB: Lab = Lab {
     goals: spec::GOALS,
     recovers_to: "served",
     promises: &[Promise::new("Get a bad version past every barrier", "few-hurt")
-        .within(Span::from_secs(90))
+        .with_effect_delay(Span::from_secs(90))
         .with_actions(&["typo", "wrong-value", "bug", "load-bug", "release"])],
     selectors: spec::SELECTORS,
     commands: &[

@@ -7,8 +7,8 @@ use faultline_kit::Message;
 use faultline_sim::NodeId;
 
 use super::change::Build;
-use super::gate::Count;
-use super::router::Share;
+use super::gate::RequestCounts;
+use super::router::TrafficSplit;
 
 /// The lab's messages. Requests travel in groups, one every 250 ms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Message)]
@@ -24,15 +24,15 @@ pub enum Msg {
     Answers {
         group: u64,
         server: NodeId,
-        count: Count,
+        count: RequestCounts,
     },
     /// Tells the router how to split the traffic. Sent by the release service.
-    Share(Share),
+    Share(TrafficSplit),
     /// Results of both versions since the router applied the share with sequence number `order`.
     Counts {
         order: u64,
-        old: Count,
-        new: Count,
+        old: RequestCounts,
+        new: RequestCounts,
     },
     /// Tells a server which build to run. Sent by the release service.
     Install(Build),
@@ -43,9 +43,11 @@ impl fmt::Display for Msg {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Msg::Requests { count, .. } => write!(f, "{count} requests"),
-            Msg::Answers { count, .. } => write!(f, "{} of {} failed", count.bad, count.all),
+            Msg::Answers { count, .. } => write!(f, "{} of {} failed", count.failed, count.total),
             Msg::Share(share) => write!(f, "{} % for the new version", share.percent),
-            Msg::Counts { new, .. } => write!(f, "new version: {} of {} failed", new.bad, new.all),
+            Msg::Counts { new, .. } => {
+                write!(f, "new version: {} of {} failed", new.failed, new.total)
+            }
             Msg::Install(build) | Msg::Installed(build) => {
                 write!(f, "version {}, flag {}", build.version, build.flag.label())
             }

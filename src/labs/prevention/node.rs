@@ -5,8 +5,8 @@ use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 use super::change::{Build, Change};
 use super::config::Config;
 use super::message::{Command, Msg, Timer};
-use super::release::{Plan, Release};
-use super::router::{Router, Share};
+use super::release::{ReleaseService, Rollout};
+use super::router::{Router, TrafficSplit};
 use super::rules::Rule;
 use super::server::Server;
 use super::users::Users;
@@ -27,7 +27,7 @@ pub enum Node {
     Users(Users),
     Router(Router),
     Server(Server),
-    Release(Release),
+    Release(ReleaseService),
 }
 
 /// State that survives a crash.
@@ -35,9 +35,9 @@ pub enum Node {
 pub enum Durable {
     #[default]
     Nothing,
-    Share(Share),
+    Share(TrafficSplit),
     Build(Build),
-    Plan(Plan),
+    Plan(Rollout),
 }
 
 impl Protocol for Node {
@@ -54,10 +54,10 @@ impl Protocol for Node {
             (USERS, _) => Node::Users(Users::start(cx)),
             (ROUTER, Durable::Share(share)) => Node::Router(Router::new(share)),
             (ROUTER, _) => Node::Router(Router::default()),
-            (RELEASE, Durable::Plan(plan)) => Node::Release(Release::start(plan, cx)),
-            (RELEASE, _) => Node::Release(Release::start(Plan::default(), cx)),
-            (_, Durable::Build(build)) => Node::Server(Server { build, excess: 0 }),
-            (_, _) => Node::Server(Server { build: Build::default(), excess: 0 }),
+            (RELEASE, Durable::Plan(plan)) => Node::Release(ReleaseService::start(plan, cx)),
+            (RELEASE, _) => Node::Release(ReleaseService::start(Rollout::default(), cx)),
+            (_, Durable::Build(build)) => Node::Server(Server { build, excess_failures: 0 }),
+            (_, _) => Node::Server(Server { build: Build::default(), excess_failures: 0 }),
         }
     }
 
@@ -133,15 +133,15 @@ impl Protocol for Node {
 
     /// A server with a bad build counts as impaired, so suspecting it is not a false alarm.
     fn overloaded(&self) -> bool {
-        matches!(self, Node::Server(server) if server.build.is_bad())
+        matches!(self, Node::Server(server) if server.build.has_enabled_fault())
     }
 
     fn view(&self) -> NodeView {
         match self {
             Node::Users(users) => {
-                let recent = users.recent();
+                let recent = users.recent_counts();
                 let fields =
-                    vec![Field::new("requests", recent.all), Field::new("failed", recent.bad)];
+                    vec![Field::new("requests", recent.total), Field::new("failed", recent.failed)];
                 NodeView { role: "users", look: Look::Client, badge: "failed", fields }
             }
             Node::Router(router) => {
@@ -157,8 +157,8 @@ impl Protocol for Node {
             }
             Node::Release(release) => {
                 let fields = vec![
-                    Field::notable("change", release.plan.phase.label()),
-                    Field::new("percent", release.plan.share.percent),
+                    Field::notable("change", release.rollout.phase.label()),
+                    Field::new("percent", release.rollout.share.percent),
                 ];
                 NodeView { role: "release service", look: Look::Leader, badge: "change", fields }
             }

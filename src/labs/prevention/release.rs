@@ -3,10 +3,10 @@
 use faultline_sim::{Cx, NodeId, Span, StepIndex, Time, exactly};
 
 use super::change::{Barrier, Build, Change, Flag};
-use super::gate::{Count, describe_counts, is_worse};
+use super::gate::{RequestCounts, describe_counts, is_worse};
 use super::message::{Command, Msg, Timer};
 use super::node::{Durable, Node, ROUTER, SERVERS, server_index};
-use super::router::Share;
+use super::router::TrafficSplit;
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -18,37 +18,37 @@ const VALIDATION_TIME: Span = Span::from_ms(500);
 const REVIEW_TIME: Span = Span::from_secs(1);
 
 #[derive(Clone, Debug)]
-pub struct Release {
-    pub plan: Plan,
+pub struct ReleaseService {
+    pub rollout: Rollout,
     /// The build that each server last reported.
     installed: [Option<Build>; 2],
     /// Whether the router has confirmed the latest share.
-    is_confirmed: bool,
+    is_share_confirmed: bool,
     /// Results of the old version at the current share. `new` has those of the new version.
-    pub old: Count,
-    pub new: Count,
+    pub old_counts: RequestCounts,
+    pub new_counts: RequestCounts,
     /// The counts (old, new) that the gate last evaluated.
-    pub evaluated: (Count, Count),
+    pub evaluated_counts: (RequestCounts, RequestCounts),
     /// Whether the fully released version fails more often than the old one did.
-    pub alarm: bool,
+    pub is_alarm_raised: bool,
 }
 
 /// The rollout state, which survives a crash.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Plan {
+pub struct Rollout {
     pub phase: Phase,
     /// Start time of the current phase or share.
     since: Time,
     /// The latest share sent to the router.
-    pub share: Share,
+    pub share: TrafficSplit,
     /// The build that each server should run.
     pub builds: [Build; 2],
     /// For each build, the step that injected its fault.
-    faults: [Option<StepIndex>; 2],
+    fault_steps: [Option<StepIndex>; 2],
     /// The fault of the next change, and the step that injected it.
-    next: Option<(Change, StepIndex)>,
+    next_fault: Option<(Change, StepIndex)>,
     /// Accumulated results of the old version. A fully released version is compared against them.
-    pub baseline: Count,
+    pub baseline: RequestCounts,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -84,62 +84,64 @@ impl Phase {
     }
 }
 
-impl Plan {
+impl Rollout {
     /// Returns the index of the server for the new version.
-    pub fn new_index(&self) -> usize {
-        1 - self.share.old
+    pub fn new_server_index(&self) -> usize {
+        1 - self.share.old_server_index
     }
 
     pub fn new_build(&self) -> Build {
-        self.builds[self.new_index()]
+        self.builds[self.new_server_index()]
     }
 }
 
-impl Release {
-    pub fn start(plan: Plan, cx: &mut Cx<'_, Node>) -> Release {
+impl ReleaseService {
+    pub fn start(plan: Rollout, cx: &mut Cx<'_, Node>) -> ReleaseService {
         cx.set_timer(Timer::Look, exactly(POLL_INTERVAL));
-        let none = Count::default();
-        Release {
-            plan,
+        let none = RequestCounts::default();
+        ReleaseService {
+            rollout: plan,
             installed: [None; 2],
-            is_confirmed: false,
-            old: none,
-            new: none,
-            evaluated: (none, none),
-            alarm: false,
+            is_share_confirmed: false,
+            old_counts: none,
+            new_counts: none,
+            evaluated_counts: (none, none),
+            is_alarm_raised: false,
         }
     }
 
     fn new_server(&self) -> NodeId {
-        SERVERS[self.plan.new_index()]
+        SERVERS[self.rollout.new_server_index()]
     }
 
     fn enter(&mut self, phase: Phase, cx: &mut Cx<'_, Node>) {
-        self.plan.phase = phase;
-        self.plan.since = cx.now();
-        cx.save(Durable::Plan(self.plan));
+        self.rollout.phase = phase;
+        self.rollout.since = cx.now();
+        cx.save(Durable::Plan(self.rollout));
     }
 
     /// Sends `percent` of the users to the new version, and resets the counts.
     fn set_share(&mut self, percent: u64, cx: &mut Cx<'_, Node>) {
-        self.plan.share.order += 1;
-        self.plan.share.percent = percent;
+        self.rollout.share.sequence += 1;
+        self.rollout.share.percent = percent;
         // A redeployment changes the share repeatedly, which must not restart its clock.
-        if self.plan.phase != Phase::Redeploying {
-            self.plan.since = cx.now();
+        if self.rollout.phase != Phase::Redeploying {
+            self.rollout.since = cx.now();
         }
-        self.is_confirmed = false;
-        (self.old, self.new) = (Count::default(), Count::default());
-        cx.save(Durable::Plan(self.plan));
-        cx.send(ROUTER, Msg::Share(self.plan.share));
+        self.is_share_confirmed = false;
+        (self.old_counts, self.new_counts) = (RequestCounts::default(), RequestCounts::default());
+        cx.save(Durable::Plan(self.rollout));
+        cx.send(ROUTER, Msg::Share(self.rollout.share));
         self.activate_faults(cx);
     }
 
-    /// Activates the fault of each build that has enough users to do harm.
+    /// Marks a build's fault as activated once the build gets enough traffic for requests to fail.
     fn activate_faults(&self, cx: &mut Cx<'_, Node>) {
-        let shares = self.plan.share.of_servers();
-        for ((fault, build), share) in self.plan.faults.iter().zip(self.plan.builds).zip(shares) {
-            let harm = build.harm(cx.config(), cx.config().rate * share / 100);
+        let shares = self.rollout.share.percent_per_server();
+        for ((fault, build), share) in
+            self.rollout.fault_steps.iter().zip(self.rollout.builds).zip(shares)
+        {
+            let harm = build.failure_percent(cx.config(), cx.config().rate * share / 100);
             if let (Some(injected_at), 1..) = (*fault, harm) {
                 cx.activate_dormant_fault(injected_at);
             }
@@ -148,7 +150,7 @@ impl Release {
 
     /// Marks the fault of this server's build as removed.
     fn clear_fault(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        if let Some(injected_at) = self.plan.faults[index].take() {
+        if let Some(injected_at) = self.rollout.fault_steps[index].take() {
             cx.cure_dormant_fault(injected_at);
         }
     }
@@ -156,15 +158,17 @@ impl Release {
     /// Sends a server its planned build, unless it already runs it. A new version is held back until it has passed the
     /// barriers and its server gets no traffic. A stopped version is never installed.
     fn install(&self, index: usize, cx: &mut Cx<'_, Node>) {
-        let waits = match self.plan.phase {
+        let waits = match self.rollout.phase {
             Phase::Validating | Phase::Reviewing | Phase::RollingBack(_) | Phase::Stopped(_) => {
                 true
             }
-            Phase::Installing => !self.is_confirmed,
+            Phase::Installing => !self.is_share_confirmed,
             Phase::Idle | Phase::Canary | Phase::Released | Phase::Redeploying => false,
         };
-        let build = self.plan.builds[index];
-        if self.installed[index] != Some(build) && !(waits && index == self.plan.new_index()) {
+        let build = self.rollout.builds[index];
+        if self.installed[index] != Some(build)
+            && !(waits && index == self.rollout.new_server_index())
+        {
             cx.send(SERVERS[index], Msg::Install(build));
         }
     }
@@ -172,15 +176,15 @@ impl Release {
     // ---- Faults and commands ----
 
     pub fn on_fault(&mut self, change: Change, cx: &mut Cx<'_, Node>) {
-        if let Some((_, injected_at)) = self.plan.next.replace((change, cx.unique())) {
+        if let Some((_, injected_at)) = self.rollout.next_fault.replace((change, cx.unique())) {
             cx.cure_dormant_fault(injected_at);
         }
         cx.fire(Rule::CommitChange, || format!("the change has {}", change.description()));
-        cx.save(Durable::Plan(self.plan));
+        cx.save(Durable::Plan(self.rollout));
     }
 
     pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match (command, self.plan.phase) {
+        match (command, self.rollout.phase) {
             (Command::Release, Phase::Idle | Phase::Released | Phase::Stopped(_)) => {
                 self.release(cx)
             }
@@ -213,21 +217,21 @@ impl Release {
     }
 
     fn release(&mut self, cx: &mut Cx<'_, Node>) {
-        self.plan.baseline = self.old;
+        self.rollout.baseline = self.old_counts;
         // A fully released version becomes the old version.
-        if self.plan.phase == Phase::Released {
-            self.plan.share.old = self.plan.new_index();
-            self.plan.baseline = self.new;
+        if self.rollout.phase == Phase::Released {
+            self.rollout.share.old_server_index = self.rollout.new_server_index();
+            self.rollout.baseline = self.new_counts;
         }
-        let (index, next) = (self.plan.new_index(), self.plan.next.take());
+        let (index, next) = (self.rollout.new_server_index(), self.rollout.next_fault.take());
         self.clear_fault(index, cx);
-        self.plan.faults[index] = next.map(|(_, injected_at)| injected_at);
-        let change = next.map_or(Change::Sound, |(change, _)| change);
+        self.rollout.fault_steps[index] = next.map(|(_, injected_at)| injected_at);
+        let change = next.map_or(Change::Good, |(change, _)| change);
         let has_flag = cx.config().flag && !change.is_configuration();
-        let version = 1 + self.plan.builds[0].version.max(self.plan.builds[1].version);
+        let version = 1 + self.rollout.builds[0].version.max(self.rollout.builds[1].version);
         let flag = if has_flag { Flag::On } else { Flag::None };
-        self.plan.builds[index] = Build { version, change, flag };
-        self.alarm = false;
+        self.rollout.builds[index] = Build { version, change, flag };
+        self.is_alarm_raised = false;
         cx.fire(Rule::BeginRelease, || format!("version {version} is ready to be released"));
         self.enter(Phase::Validating, cx);
         self.set_share(0, cx);
@@ -236,8 +240,8 @@ impl Release {
     }
 
     fn set_flag(&mut self, flag: Flag, cx: &mut Cx<'_, Node>) {
-        let index = self.plan.new_index();
-        let build = &mut self.plan.builds[index];
+        let index = self.rollout.new_server_index();
+        let build = &mut self.rollout.builds[index];
         if build.flag == Flag::None || build.flag == flag {
             let is = build.flag.label();
             return cx.fire(Rule::NoFlag, || format!("the state of the flag is: {is}"));
@@ -245,23 +249,23 @@ impl Release {
         build.flag = flag;
         cx.fire(Rule::TurnFlag, || format!("the flag is now {}", flag.label()));
         self.install(index, cx);
-        self.set_share(self.plan.share.percent, cx);
+        self.set_share(self.rollout.share.percent, cx);
     }
 
     fn fix_all(&mut self, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::Mend, || "every version is fixed, and all users get the old one".into());
-        if let Some((_, injected_at)) = self.plan.next.take() {
+        if let Some((_, injected_at)) = self.rollout.next_fault.take() {
             cx.cure_dormant_fault(injected_at);
         }
         self.enter(Phase::Idle, cx);
         for server in SERVERS {
             let index = server_index(server);
             self.clear_fault(index, cx);
-            self.plan.builds[index].change = Change::Sound;
+            self.rollout.builds[index].change = Change::Good;
             self.install(index, cx);
             cx.trust(server);
         }
-        self.alarm = false;
+        self.is_alarm_raised = false;
         self.set_share(0, cx);
     }
 
@@ -269,7 +273,7 @@ impl Release {
 
     pub fn poll(&mut self, cx: &mut Cx<'_, Node>) {
         cx.set_timer(Timer::Look, exactly(POLL_INTERVAL));
-        cx.send(ROUTER, Msg::Share(self.plan.share));
+        cx.send(ROUTER, Msg::Share(self.rollout.share));
         (0..2).for_each(|index| self.install(index, cx));
         self.activate_faults(cx);
         self.advance(cx);
@@ -277,18 +281,20 @@ impl Release {
 
     /// Advances the phases that depend only on elapsed time.
     fn advance(&mut self, cx: &mut Cx<'_, Node>) {
-        let waited = cx.now().since(self.plan.since);
+        let waited = cx.now().since(self.rollout.since);
         let (validation, review) = (cx.config().validation, cx.config().review);
-        match self.plan.phase {
-            Phase::Validating if !validation => self.pass(Phase::Reviewing, cx),
-            Phase::Validating if waited >= VALIDATION_TIME => self.examine(Barrier::Validation, cx),
-            Phase::Reviewing if !review => self.pass(Phase::Installing, cx),
-            Phase::Reviewing if waited >= REVIEW_TIME => self.examine(Barrier::Review, cx),
+        match self.rollout.phase {
+            Phase::Validating if !validation => self.proceed_to(Phase::Reviewing, cx),
+            Phase::Validating if waited >= VALIDATION_TIME => {
+                self.check_barrier(Barrier::Validation, cx)
+            }
+            Phase::Reviewing if !review => self.proceed_to(Phase::Installing, cx),
+            Phase::Reviewing if waited >= REVIEW_TIME => self.check_barrier(Barrier::Review, cx),
             Phase::Redeploying => {
                 let done = 100 * waited.us() / cx.config().redeploy.us();
                 match 100_u64.saturating_sub(done) {
                     0 => self.start_rollback(Barrier::Operator, cx),
-                    left if left < self.plan.share.percent => self.set_share(left, cx),
+                    left if left < self.rollout.share.percent => self.set_share(left, cx),
                     _ => {}
                 }
             }
@@ -303,38 +309,41 @@ impl Release {
         }
     }
 
-    fn pass(&mut self, next: Phase, cx: &mut Cx<'_, Node>) {
+    fn proceed_to(&mut self, next: Phase, cx: &mut Cx<'_, Node>) {
         self.enter(next, cx);
-        self.install(self.plan.new_index(), cx);
+        self.install(self.rollout.new_server_index(), cx);
         self.advance(cx);
     }
 
-    fn examine(&mut self, barrier: Barrier, cx: &mut Cx<'_, Node>) {
-        if self.plan.new_build().change.is_detected_by(barrier) {
+    fn check_barrier(&mut self, barrier: Barrier, cx: &mut Cx<'_, Node>) {
+        if self.rollout.new_build().change.is_detected_by(barrier) {
             let check = if barrier == Barrier::Validation { "validation" } else { "the review" };
             let (index, found) =
-                (self.plan.new_index(), self.plan.new_build().change.description());
-            cx.detect_fault(self.plan.faults[index], format!("{check} finds {found}"));
+                (self.rollout.new_server_index(), self.rollout.new_build().change.description());
+            cx.detect_fault(self.rollout.fault_steps[index], format!("{check} finds {found}"));
             return self.reject(barrier, cx);
         }
         if barrier == Barrier::Validation {
             cx.fire(Rule::Validate, || "the configuration can be parsed".into());
-            self.pass(Phase::Reviewing, cx);
+            self.proceed_to(Phase::Reviewing, cx);
         } else {
             cx.fire(Rule::Approve, || "the reviewer has found no mistake".into());
-            self.pass(Phase::Installing, cx);
+            self.proceed_to(Phase::Installing, cx);
         }
     }
 
     fn reject(&mut self, by: Barrier, cx: &mut Cx<'_, Node>) {
-        let change = self.plan.new_build().change;
+        let change = self.rollout.new_build().change;
         cx.fire(Rule::Reject, || match by {
             Barrier::Operator => "an operator has stopped it, and no user has had it".into(),
             _ => format!("it has {}, and no user has had it", change.description()),
         });
-        self.clear_fault(self.plan.new_index(), cx);
+        self.clear_fault(self.rollout.new_server_index(), cx);
         // Until the router confirms the share, users may still be sent to that server.
-        self.enter(if self.is_confirmed { Phase::Stopped(by) } else { Phase::RollingBack(by) }, cx);
+        self.enter(
+            if self.is_share_confirmed { Phase::Stopped(by) } else { Phase::RollingBack(by) },
+            cx,
+        );
     }
 
     /// Starts a rollback by setting the new version's share to 0. This is fast because the old version is still
@@ -350,16 +359,16 @@ impl Release {
     fn finish_rollback(&mut self, by: Barrier, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::RolledBack, || "no user has the new version any more".into());
         cx.trust(self.new_server());
-        self.clear_fault(self.plan.new_index(), cx);
-        self.alarm = false;
+        self.clear_fault(self.rollout.new_server_index(), cx);
+        self.is_alarm_raised = false;
         self.enter(Phase::Stopped(by), cx);
     }
 
     pub fn on_installed(&mut self, server: NodeId, build: Build, cx: &mut Cx<'_, Node>) {
         self.installed[server_index(server)] = Some(build);
         cx.fire(Rule::HearInstalled, || format!("{server} runs version {}", build.version));
-        let is_ready = server == self.new_server() && build == self.plan.new_build();
-        if self.plan.phase == Phase::Installing && is_ready {
+        let is_ready = server == self.new_server() && build == self.rollout.new_build();
+        if self.rollout.phase == Phase::Installing && is_ready {
             let first = cx.config().next_share(0).unwrap_or(100);
             cx.fire(Rule::BeginCanary, || format!("{first} % of the users get the new version"));
             cx.trust(server);
@@ -368,25 +377,31 @@ impl Release {
         }
     }
 
-    pub fn on_counts(&mut self, order: u64, old: Count, new: Count, cx: &mut Cx<'_, Node>) {
-        if order != self.plan.share.order {
+    pub fn on_counts(
+        &mut self,
+        order: u64,
+        old: RequestCounts,
+        new: RequestCounts,
+        cx: &mut Cx<'_, Node>,
+    ) {
+        if order != self.rollout.share.sequence {
             cx.fire(Rule::OldCounts, || format!("they belong to order {order}"));
             // The router is ahead only if this service has lost its disk. Continue from the router's sequence number.
-            if order > self.plan.share.order {
-                self.plan.share.order = order;
-                self.set_share(self.plan.share.percent, cx);
+            if order > self.rollout.share.sequence {
+                self.rollout.share.sequence = order;
+                self.set_share(self.rollout.share.percent, cx);
             }
             return;
         }
-        (self.is_confirmed, self.old, self.new) = (true, old, new);
+        (self.is_share_confirmed, self.old_counts, self.new_counts) = (true, old, new);
         cx.fire(Rule::HearCounts, || {
-            format!("with the new version, {} of {} requests failed", new.bad, new.all)
+            format!("with the new version, {} of {} requests failed", new.failed, new.total)
         });
-        match self.plan.phase {
+        match self.rollout.phase {
             Phase::RollingBack(by) => self.finish_rollback(by, cx),
             Phase::Canary => self.evaluate_gate(false, cx),
-            Phase::Released => self.monitor(cx),
-            Phase::Installing => self.install(self.plan.new_index(), cx),
+            Phase::Released => self.monitor_release(cx),
+            Phase::Installing => self.install(self.rollout.new_server_index(), cx),
             Phase::Idle
             | Phase::Validating
             | Phase::Reviewing
@@ -397,30 +412,30 @@ impl Release {
 
     /// Evaluates the canary gate. `is_forced` is set when an operator wants to continue before the step is over.
     fn evaluate_gate(&mut self, is_forced: bool, cx: &mut Cx<'_, Node>) {
-        let (old, new, config) = (self.old, self.new, cx.config());
+        let (old, new, config) = (self.old_counts, self.new_counts, cx.config());
         let (needed, bake) = (config.samples, config.bake);
-        let next = config.next_share(self.plan.share.percent);
-        let is_enough = config.has(Flaw::IgnoresGate) || old.all.min(new.all) >= needed;
+        let next = config.next_share(self.rollout.share.percent);
+        let is_enough = config.has(Flaw::IgnoresGate) || old.total.min(new.total) >= needed;
         let fails = match config.flaw {
             Some(Flaw::IgnoresGate) => false,
-            Some(Flaw::TwoErrors) => new.bad >= 2,
+            Some(Flaw::TwoErrors) => new.failed >= 2,
             _ => is_worse(old, new),
         };
-        self.evaluated = (old, new);
+        self.evaluated_counts = (old, new);
         if fails {
             cx.fire(Rule::FailGate, || describe_counts(old, new));
             cx.suspect(self.new_server());
             return self.start_rollback(Barrier::Canary, cx);
         }
-        let is_over = cx.now().since(self.plan.since) >= bake;
+        let is_over = cx.now().since(self.rollout.since) >= bake;
         match (is_forced, is_over, is_enough) {
             (false, false, _) => return,
             (false, true, false) => {
-                return cx.fire(Rule::TooFew, || match old.all < new.all {
+                return cx.fire(Rule::TooFew, || match old.total < new.total {
                     true => {
-                        format!("the old version has answered {} of {needed} requests", old.all)
+                        format!("the old version has answered {} of {needed} requests", old.total)
                     }
-                    false => format!("the new version has had {} of {needed} requests", new.all),
+                    false => format!("the new version has had {} of {needed} requests", new.total),
                 });
             }
             (true, _, false) => {
@@ -428,7 +443,7 @@ impl Release {
             }
             (_, _, true) => cx.fire(Rule::PassGate, || describe_counts(old, new)),
         }
-        self.plan.baseline.add(old);
+        self.rollout.baseline.add(old);
         if next.is_none() {
             self.enter(Phase::Released, cx);
         }
@@ -436,18 +451,18 @@ impl Release {
     }
 
     /// Monitors a fully released version. If it is worse, this only raises an alarm: an operator decides what to do.
-    fn monitor(&mut self, cx: &mut Cx<'_, Node>) {
-        let (before, new) = (self.plan.baseline, self.new);
+    fn monitor_release(&mut self, cx: &mut Cx<'_, Node>) {
+        let (before, new) = (self.rollout.baseline, self.new_counts);
         let is_worse = is_worse(before, new);
-        if is_worse && !self.alarm {
+        if is_worse && !self.is_alarm_raised {
             cx.fire(Rule::Alarm, || describe_counts(before, new));
             cx.suspect(self.new_server());
-        } else if self.alarm && !is_worse {
+        } else if self.is_alarm_raised && !is_worse {
             cx.trust(self.new_server());
         }
-        self.alarm = is_worse;
+        self.is_alarm_raised = is_worse;
         // Reset the counts regularly, or a long good history would hide a recent regression.
-        if !is_worse && cx.now().since(self.plan.since) >= cx.config().bake {
+        if !is_worse && cx.now().since(self.rollout.since) >= cx.config().bake {
             self.set_share(100, cx);
         }
     }

@@ -3,7 +3,7 @@
 use faultline_sim::Cx;
 
 use super::change::Build;
-use super::gate::Count;
+use super::gate::RequestCounts;
 use super::message::Msg;
 use super::node::{Durable, Node, RELEASE, ROUTER};
 use super::rules::Rule;
@@ -12,7 +12,7 @@ use super::rules::Rule;
 pub struct Server {
     pub build: Build,
     /// Number of requests in the latest group that failed only because the version is bad.
-    pub excess: u64,
+    pub excess_failures: u64,
 }
 
 impl Server {
@@ -32,16 +32,20 @@ impl Server {
     /// Answers a group of requests, which covers 250 ms of traffic.
     pub fn on_requests(&mut self, group: u64, count: u64, cx: &mut Cx<'_, Node>) {
         let config = cx.config();
-        let share = config.noise + self.build.harm(config, 4 * count);
+        let share = config.noise + self.build.failure_percent(config, 4 * count);
         let (noise, mut bad) = (config.noise, 0);
-        self.excess = 0;
+        self.excess_failures = 0;
         for _ in 0..count {
             let drawn = cx.pick(100);
             bad += u64::from(drawn < share);
-            self.excess += u64::from((noise..share).contains(&drawn));
+            self.excess_failures += u64::from((noise..share).contains(&drawn));
         }
         cx.fire(Rule::Answer, || format!("{bad} of {count} requests fail"));
-        let answers = Msg::Answers { group, server: cx.me(), count: Count { all: count, bad } };
+        let answers = Msg::Answers {
+            group,
+            server: cx.me(),
+            count: RequestCounts { total: count, failed: bad },
+        };
         cx.send(ROUTER, answers);
     }
 }

@@ -10,10 +10,10 @@ use faultline_sim::{
 };
 
 use super::change::{Change, Flag};
-use super::gate::{Count, describe_counts, is_worse};
+use super::gate::{RequestCounts, describe_counts, is_worse};
 use super::message::Msg;
 use super::node::{Node, RELEASE, ROUTER, SERVERS, USERS, server_index};
-use super::release::{Phase, Release};
+use super::release::{Phase, ReleaseService};
 use super::router::Router;
 use super::rules::Rule;
 use super::server::Server;
@@ -67,19 +67,19 @@ pub struct PreventionSpec {
     /// Number of requests that have failed with a bad version.
     pub failed_requests: u64,
     /// Number of changes that were rejected or rolled back. `good_changes_stopped` counts those that had no fault.
-    stopped: u64,
+    changes_stopped: u64,
     good_changes_stopped: u64,
     /// For the latest answers, by group and server: how many requests failed only because the version is bad.
-    excess: VecDeque<(u64, NodeId, u64)>,
+    excess_failures: VecDeque<(u64, NodeId, u64)>,
 }
 
 impl Spec<Node> for PreventionSpec {
     fn new(_: &World<Node>) -> PreventionSpec {
         PreventionSpec {
             failed_requests: 0,
-            stopped: 0,
+            changes_stopped: 0,
             good_changes_stopped: 0,
-            excess: VecDeque::new(),
+            excess_failures: VecDeque::new(),
         }
     }
 
@@ -94,8 +94,8 @@ impl Spec<Node> for PreventionSpec {
             }
         }
         let (Some(release), Some(router)) = (release(world), router(world)) else { return Ok(()) };
-        let percent = router.share.of_servers()[release.plan.new_index()];
-        if matches!(release.plan.phase, Phase::Stopped(_)) && percent > 0 {
+        let percent = router.share.percent_per_server()[release.rollout.new_server_index()];
+        if matches!(release.rollout.phase, Phase::Stopped(_)) && percent > 0 {
             let why = format!("{percent} % of the users still have the new version");
             return Err(Broken { invariant: "nobody-after-rollback", why });
         }
@@ -121,16 +121,18 @@ impl Spec<Node> for PreventionSpec {
                     log.send(Request::new(group, REQUEST_TIMEOUT).count(count).gives_up());
                 }
                 (Msg::Answers { group, .. }, Some(server)) => {
-                    self.excess.push_front((group, flight.from, server.excess));
-                    self.excess.truncate(ANSWERS_MAX);
+                    self.excess_failures.push_front((group, flight.from, server.excess_failures));
+                    self.excess_failures.truncate(ANSWERS_MAX);
                 }
                 _ => {}
             }
         }
         let got_answers = world.fired().any(|rule| rule == Rule::GetAnswers);
-        let answered = users(world).and_then(|users| users.answered).filter(|_| got_answers);
-        let Some((group, from, Count { all, bad })) = answered else { return };
-        let known = self.excess.iter().find(|it| (it.0, it.1) == (group, from));
+        let answered = users(world).and_then(|users| users.last_answer).filter(|_| got_answers);
+        let Some((group, from, RequestCounts { total: all, failed: bad })) = answered else {
+            return;
+        };
+        let known = self.excess_failures.iter().find(|it| (it.0, it.1) == (group, from));
         let excess = known.map_or(0, |it| it.2).min(bad);
         log.answer_some(group, all - bad, Outcome::Correct);
         log.answer_some(group, excess, Outcome::Refused);
@@ -143,7 +145,7 @@ impl Spec<Node> for PreventionSpec {
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let plan = release(world).map(|release| release.plan);
+        let plan = release(world).map(|release| release.rollout);
         let phase = plan.map(|plan| plan.phase);
         Some(match Goal::named(goal)? {
             Goal::Served => users(world).is_some() && !fails_noticeably(world),
@@ -167,16 +169,17 @@ impl Spec<Node> for PreventionSpec {
     /// Compares the release service's assessment of the new version with the truth.
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let Some(release) = release(world).filter(|_| node == RELEASE) else { return Vec::new() };
-        if !matches!(release.plan.phase, Phase::Canary | Phase::Released) {
+        if !matches!(release.rollout.phase, Phase::Canary | Phase::Released) {
             return Vec::new();
         }
-        let build = release.plan.new_build();
-        let believes = if release.alarm { "it is worse" } else { "no worse, as far as measured" };
+        let build = release.rollout.new_build();
+        let believes =
+            if release.is_alarm_raised { "it is worse" } else { "no worse, as far as measured" };
         vec![Belief {
             about: "the new version",
             believes: believes.into(),
-            truth: if build.is_bad() { "it is worse" } else { "it is good" }.into(),
-            right: build.is_bad() == release.alarm,
+            truth: if build.has_enabled_fault() { "it is worse" } else { "it is good" }.into(),
+            right: build.has_enabled_fault() == release.is_alarm_raised,
             note: format!("it has {}", build.change.description()),
         }]
     }
@@ -188,7 +191,7 @@ impl Spec<Node> for PreventionSpec {
                 unit: "",
                 value: self.failed_requests,
             },
-            Metric { name: "changes stopped", unit: "", value: self.stopped },
+            Metric { name: "changes stopped", unit: "", value: self.changes_stopped },
             Metric { name: "sound changes stopped", unit: "", value: self.good_changes_stopped },
         ]
     }
@@ -200,11 +203,11 @@ impl Spec<Node> for PreventionSpec {
 
 impl PreventionSpec {
     fn count_stopped(&mut self, world: &World<Node>) {
-        let Some(plan) = release(world).map(|release| release.plan) else { return };
+        let Some(plan) = release(world).map(|release| release.rollout) else { return };
         // A rejected change counts as stopped only once no user is sent to its server.
         if matches!(plan.phase, Phase::Stopped(_)) {
-            self.stopped += 1;
-            self.good_changes_stopped += u64::from(plan.new_build().change == Change::Sound);
+            self.changes_stopped += 1;
+            self.good_changes_stopped += u64::from(plan.new_build().change == Change::Good);
         }
     }
 
@@ -212,9 +215,9 @@ impl PreventionSpec {
         for (_, msg) in world.last_sent() {
             if let Msg::Answers { server: node, count, .. } = msg
                 && let Some(server) = server(world, *node)
-                && server.build.harm(world.config(), 4 * count.all) > 0
+                && server.build.failure_percent(world.config(), 4 * count.total) > 0
             {
-                self.failed_requests += count.bad;
+                self.failed_requests += count.failed;
             }
         }
     }
@@ -222,14 +225,15 @@ impl PreventionSpec {
 
 /// Returns whether the recent failure rate is 5 percentage points above normal, allowing for random variation.
 fn fails_noticeably(world: &World<Node>) -> bool {
-    let Count { all, bad } = users(world).map(Users::recent).unwrap_or_default();
+    let RequestCounts { total: all, failed: bad } =
+        users(world).map(Users::recent_counts).unwrap_or_default();
     let usual = all * world.config().noise / 100;
     // Even in a small sample, three extra failures can occur by chance.
     bad > usual + (all / 20).max(3) + 3 * usual.isqrt()
 }
 
 fn check_split(world: &World<Node>) -> Result<(), Broken> {
-    let group = router(world).map_or(0, |router| router.group);
+    let group = router(world).map_or(0, |router| router.last_group_size);
     let count = |msg: &Msg| match msg {
         Msg::Requests { count, .. } => *count,
         _ => 0,
@@ -245,8 +249,8 @@ fn check_split(world: &World<Node>) -> Result<(), Broken> {
 }
 
 fn check_gate(world: &World<Node>, passed: bool) -> Result<(), Broken> {
-    let (old, new) = release(world).map(|release| release.evaluated).unwrap_or_default();
-    let (least, needed) = (old.all.min(new.all), world.config().samples);
+    let (old, new) = release(world).map(|release| release.evaluated_counts).unwrap_or_default();
+    let (least, needed) = (old.total.min(new.total), world.config().samples);
     let (invariant, why) = match (passed, is_worse(old, new)) {
         (true, false) if least < needed => {
             ("enough-requests", format!("a version has had only {least} of {needed} requests"))
@@ -260,10 +264,11 @@ fn check_gate(world: &World<Node>, passed: bool) -> Result<(), Broken> {
 
 /// Returns the server whose build is currently making requests fail, if any.
 fn failing_server(world: &World<Node>) -> Option<NodeId> {
-    let shares = router(world)?.share.of_servers();
+    let shares = router(world)?.share.percent_per_server();
     SERVERS.into_iter().find(|node| {
         let per_second = world.config().rate * shares[server_index(*node)] / 100;
-        server(world, *node).is_some_and(|it| it.build.harm(world.config(), per_second) > 0)
+        server(world, *node)
+            .is_some_and(|it| it.build.failure_percent(world.config(), per_second) > 0)
     })
 }
 
@@ -288,7 +293,7 @@ pub fn router(world: &World<Node>) -> Option<&Router> {
     }
 }
 
-pub fn release(world: &World<Node>) -> Option<&Release> {
+pub fn release(world: &World<Node>) -> Option<&ReleaseService> {
     match world.node(RELEASE)? {
         Node::Release(release) => Some(release),
         _ => None,

@@ -8,16 +8,16 @@ use faultline_sim::stage::{
 use faultline_sim::{Condition, Input, World};
 
 use super::change::{Barrier, Build, Change, Flag};
-use super::gate::Count;
+use super::gate::RequestCounts;
 use super::node::{Node, RELEASE, ROUTER, SERVERS, USERS};
-use super::release::{Phase, Release};
+use super::release::{Phase, ReleaseService};
 use super::spec::{release, router};
 
 /// Maximum of the failure-rate axis, in hundredths of a percent.
 const FAILURE_AXIS_MAX: u64 = 2_000;
 
 /// Maximum number of people drawn for a group on a phone, where more would push the statistics out of view.
-const PEOPLE_UPRIGHT: u64 = 20;
+const PEOPLE_MAX_PORTRAIT: u64 = 20;
 
 const VERSION: Key = Key("version", 0);
 const BARRIERS: [Key; 2] = [Key("validation", 0), Key("review", 0)];
@@ -34,9 +34,11 @@ pub fn stage(world: &World<Node>, failed_requests: u64) -> Stage {
         ];
         return Stage { parts, acts: suggested_actions(world, Phase::Idle), sayings: Vec::new() };
     };
-    let (phase, build, config) = (release.plan.phase, release.plan.new_build(), world.config());
-    let percent = router(world).map_or(0, |it| it.share.of_servers()[release.plan.new_index()]);
-    // The number of barriers that the version has passed, and whether the next one has stopped it.
+    let (phase, build, config) =
+        (release.rollout.phase, release.rollout.new_build(), world.config());
+    let percent = router(world)
+        .map_or(0, |it| it.share.percent_per_server()[release.rollout.new_server_index()]);
+    // The number of barriers that the version has passed, and whether the next barrier has stopped the version.
     let (passed, is_stopped) = match phase {
         Phase::Idle
         | Phase::Validating
@@ -47,8 +49,8 @@ pub fn stage(world: &World<Node>, failed_requests: u64) -> Stage {
         Phase::Released | Phase::Redeploying => (3, false),
         Phase::RollingBack(by) | Phase::Stopped(by) => (by as usize, true),
     };
-    let is_bad = build.change != Change::Sound && phase != Phase::Idle;
-    let mut row = vec![version(release, is_bad)];
+    let is_bad = build.change != Change::Good && phase != Phase::Idle;
+    let mut row = vec![version_tile(release, is_bad)];
     for (index, (title, param, is_on)) in
         [("Validation", "validation", config.validation), ("Review", "review", config.review)]
             .into_iter()
@@ -72,10 +74,10 @@ pub fn stage(world: &World<Node>, failed_requests: u64) -> Stage {
         );
         row.push(
             Part::new(BARRIERS[index], barrier)
-                .touch(ClickAction::Do(set(param, u64::from(!is_on)))),
+                .touch(ClickAction::Do(set_param(param, u64::from(!is_on)))),
         );
     }
-    row.extend(audience(world, release, percent, is_stopped && passed == 2));
+    row.extend(user_groups(world, release, percent, is_stopped && passed == 2));
     let mut parts = vec![Part::along(row)];
     let stops = [VERSION, BARRIERS[0], BARRIERS[1], CANARY];
     let reached = if phase == Phase::Idle { 0 } else { (passed + 1).min(3) };
@@ -94,11 +96,11 @@ pub fn stage(world: &World<Node>, failed_requests: u64) -> Stage {
     }
 }
 
-fn version(release: &Release, is_bad: bool) -> Part {
-    let build = release.plan.new_build();
+fn version_tile(release: &ReleaseService, is_bad: bool) -> Part {
+    let build = release.rollout.new_build();
     let note = match build.change {
-        _ if release.plan.phase == Phase::Idle => "is running",
-        Change::Sound => "is sound",
+        _ if release.rollout.phase == Phase::Idle => "is running",
+        Change::Good => "is sound",
         Change::Typo => "has a syntax error",
         Change::WrongValue => "has a wrong value",
         Change::Bug | Change::LoadBug => "has a bug",
@@ -132,13 +134,18 @@ fn barrier_part(
 }
 
 /// Returns the canary, the gate and the other users. `percent` of all users have the new version.
-fn audience(world: &World<Node>, release: &Release, percent: u64, has_stopped: bool) -> [Part; 3] {
-    let (phase, step) = (release.plan.phase, world.config().step.clamp(1, 99));
+fn user_groups(
+    world: &World<Node>,
+    release: &ReleaseService,
+    percent: u64,
+    has_stopped: bool,
+) -> [Part; 3] {
+    let (phase, step) = (release.rollout.phase, world.config().step.clamp(1, 99));
     let is_everywhere = matches!(phase, Phase::Released | Phase::Redeploying);
     let canary = if phase == Phase::Canary { percent.clamp(1, 99) } else { step };
     let is_failing = world.ledger().service().is_some_and(|service| service.failed);
     let group = |count: u64, has_it: bool, title: &str, note: String| {
-        let Count { all, bad } = release.new;
+        let RequestCounts { total: all, failed: bad } = release.new_counts;
         let people = |count: u64| {
             let failing = if has_it && is_failing { (count * bad).div_ceil(all.max(1)) } else { 0 };
             let each = (0..count)
@@ -151,7 +158,7 @@ fn audience(world: &World<Node>, release: &Release, percent: u64, has_stopped: b
         };
         let people = vec![
             people(count).only(When::Wide),
-            people(count.min(PEOPLE_UPRIGHT)).only(When::Upright),
+            people(count.min(PEOPLE_MAX_PORTRAIT)).only(When::Upright),
         ];
         let tone = if has_it { Tone::Doubt } else { Tone::Plain };
         Unit { title: title.into(), ..Unit::band(tone, people) }
@@ -181,25 +188,25 @@ fn audience(world: &World<Node>, release: &Release, percent: u64, has_stopped: b
 }
 
 /// Returns the bottom row: the failure rates of both versions, the feature flag, and the harm so far.
-fn statistics(release: &Release, failed_requests: u64) -> Vec<Part> {
-    let plan = &release.plan;
+fn statistics(release: &ReleaseService, failed_requests: u64) -> Vec<Part> {
+    let plan = &release.rollout;
     let Build { version, flag, .. } = plan.new_build();
-    let before = plan.builds[plan.share.old].version;
+    let before = plan.builds[plan.share.old_server_index].version;
     let counts = match plan.phase {
-        Phase::Canary => Some((release.old, release.new)),
-        Phase::Released | Phase::Redeploying => Some((plan.baseline, release.new)),
+        Phase::Canary => Some((release.old_counts, release.new_counts)),
+        Phase::Released | Phase::Redeploying => Some((plan.baseline, release.new_counts)),
         Phase::RollingBack(Barrier::Canary) | Phase::Stopped(Barrier::Canary) => {
-            Some(release.evaluated)
+            Some(release.evaluated_counts)
         }
         _ => None,
     };
-    let range = |version: u64, count: Count, tone| {
+    let range = |version: u64, count: RequestCounts, tone| {
         let (least, value, greatest) = count.confidence_interval();
-        let text = format!("Version {version}: {} of {} failed", count.bad, count.all);
+        let text = format!("Version {version}: {} of {} failed", count.failed, count.total);
         Range { least, value, greatest, text, tone }
     };
     let mut parts = Vec::new();
-    if let Some((old, new)) = counts.filter(|(old, new)| old.all > 0 && new.all > 0) {
+    if let Some((old, new)) = counts.filter(|(old, new)| old.total > 0 && new.total > 0) {
         let ranges = Ranges {
             ranges: vec![
                 range(before, old, Tone::Plain),
@@ -237,7 +244,7 @@ fn command(text: &str) -> Input {
     Input::Command(RELEASE, text.into())
 }
 
-fn set(param: &str, value: u64) -> Input {
+fn set_param(param: &str, value: u64) -> Input {
     Input::Set(param.into(), value)
 }
 
@@ -253,7 +260,7 @@ fn suggested_actions(world: &World<Node>, phase: Phase) -> Vec<SuggestedAction> 
     };
     let with_steps = |label: &str, percent: u64, fault: &str| {
         let mut action = change(label, fault);
-        action.inputs.insert(0, set("step_percent", percent));
+        action.inputs.insert(0, set_param("step_percent", percent));
         action
     };
     // With two steps of 25 %, the version reaches all users in half a minute.
@@ -285,7 +292,7 @@ fn suggested_actions(world: &World<Node>, phase: Phase) -> Vec<SuggestedAction> 
             ]
         }
         Phase::Released => {
-            let plan = release(world).map(|it| (it.alarm, it.plan.new_build().flag));
+            let plan = release(world).map(|it| (it.is_alarm_raised, it.rollout.new_build().flag));
             let flag = SuggestedAction::new("Turn the flag off", vec![command("flag-off")]);
             let back = format!("Reinstall the old version ({})", config.redeploy);
             let back = SuggestedAction::new(back, vec![command("roll-back")]);
@@ -305,11 +312,11 @@ fn suggested_actions(world: &World<Node>, phase: Phase) -> Vec<SuggestedAction> 
     }
 }
 
-fn headline(world: &World<Node>, release: &Release) -> Option<Headline> {
-    let plan = &release.plan;
+fn headline(world: &World<Node>, release: &ReleaseService) -> Option<Headline> {
+    let plan = &release.rollout;
     let version = plan.new_build().version;
-    let Count { all, bad } = release.new;
-    let (needed, evaluated) = (world.config().samples, release.evaluated.1);
+    let RequestCounts { total: all, failed: bad } = release.new_counts;
+    let (needed, evaluated) = (world.config().samples, release.evaluated_counts.1);
     let counted = format!("{bad} of {all} requests have failed with it");
     let redeploy = world.config().redeploy;
     let (priority, text, more) = match plan.phase {
@@ -330,7 +337,7 @@ fn headline(world: &World<Node>, release: &Release) -> Option<Headline> {
             ),
             format!(
                 "{} of {} requests failed with it: too many for bad luck.",
-                evaluated.bad, evaluated.all
+                evaluated.failed, evaluated.total
             ),
         ),
         Phase::Canary if bad > 0 && all < needed => (
@@ -348,7 +355,7 @@ fn headline(world: &World<Node>, release: &Release) -> Option<Headline> {
             format!("The new code of version {version} is turned off"),
             format!("That took only a moment. Reinstalling the old version takes {redeploy}."),
         ),
-        Phase::Released if release.alarm => (
+        Phase::Released if release.is_alarm_raised => (
             Priority::Point,
             format!("All users have version {version}, and only now does it prove to be worse"),
             format!("{counted}."),

@@ -1,7 +1,7 @@
 //! Tests of how long rollouts take, what each barrier detects, and how fast each kind of rollback is.
 
 use faultline_kit::{Run, Setup, run_until};
-use faultline_sim::faults::{FaultStage, Reached};
+use faultline_sim::faults::{FaultStage, HistoryEntry};
 use faultline_sim::{Input, NodeId, Span, Time};
 
 use super::LAB;
@@ -41,7 +41,7 @@ fn run_with_release(params: &[(&str, u64)], fault: &str) -> Box<dyn Run> {
 }
 
 /// Runs until the truth of `goal` equals `holds`, and returns the elapsed seconds. Panics after `at_most` seconds.
-fn wait(run: &mut dyn Run, goal: &str, holds: bool, at_most: u64) -> u64 {
+fn run_until_goal(run: &mut dyn Run, goal: &str, holds: bool, at_most: u64) -> u64 {
     let since = run.now();
     while run.holds(goal) != Some(holds) {
         assert!(run.now().since(since) < Span::from_secs(at_most), "{goal} after {at_most} s");
@@ -61,7 +61,7 @@ fn canary_steps_are_capped_at_the_maximum_share_and_then_reach_all_users() {
     assert_eq!(shares(20, 50), [20, 40, 50]);
     assert_eq!(shares(50, 10), [10]);
     let mut run = run_with_release(&[("step_percent", 20), ("bake_s", 60)], "");
-    let took = wait(run.as_mut(), "everybody", true, 260);
+    let took = run_until_goal(run.as_mut(), "everybody", true, 260);
     assert!((180..200).contains(&took), "{took} s");
 }
 
@@ -76,7 +76,7 @@ fn each_barrier_stops_only_the_faults_it_can_detect() {
     ] {
         let [validation, review] = barriers;
         let mut run = run_with_release(&[("validation", validation), ("review", review)], fault);
-        wait(run.as_mut(), "stopped", true, 60);
+        run_until_goal(run.as_mut(), "stopped", true, 60);
         assert_eq!(run.holds("unhurt"), Some(unhurt), "{fault} {barriers:?}");
         assert!(run.violations().is_empty(), "{fault} {barriers:?}");
     }
@@ -86,7 +86,7 @@ fn each_barrier_stops_only_the_faults_it_can_detect() {
 fn a_small_canary_misses_a_bug_that_a_larger_one_detects_within_a_minute() {
     for (step, stopped) in [(1, false), (20, true)] {
         let mut run = run_with_release(&[("step_percent", step), ("bug_percent", 6)], "bug");
-        wait(run.as_mut(), "canary", true, 20);
+        run_until_goal(run.as_mut(), "canary", true, 20);
         run_for(run.as_mut(), 60);
         assert_eq!(run.holds("stopped"), Some(stopped), "{step} %");
     }
@@ -109,9 +109,9 @@ fn a_version_that_is_too_slow_or_silent_is_stopped() {
         Input::Slow(SERVERS[1], Span::from_ms(1_500)),
     ] {
         let mut run = run_with_release(&[], "");
-        wait(run.as_mut(), "canary", true, 20);
+        run_until_goal(run.as_mut(), "canary", true, 20);
         apply(run.as_mut(), fault.clone());
-        wait(run.as_mut(), "stopped", true, 14);
+        run_until_goal(run.as_mut(), "stopped", true, 14);
         run_for(run.as_mut(), 8);
         assert_eq!(run.holds("served"), Some(true), "{fault}");
     }
@@ -121,27 +121,27 @@ fn a_version_that_is_too_slow_or_silent_is_stopped() {
 fn turning_a_flag_off_is_five_times_faster_than_redeploying() {
     let times = ["flag-off", "roll-back"].map(|method| {
         let mut run = run_with_release(&[("step_percent", 20)], "load-bug");
-        wait(run.as_mut(), "everybody", true, 90);
-        wait(run.as_mut(), "served", false, 30);
+        run_until_goal(run.as_mut(), "everybody", true, 90);
+        run_until_goal(run.as_mut(), "served", false, 30);
         send_command(run.as_mut(), method);
-        wait(run.as_mut(), "served", true, 200)
+        run_until_goal(run.as_mut(), "served", true, 200)
     });
     assert!(times[0] * 5 < times[1], "{times:?}");
 }
 
-/// The node that lost its disk learns the current sequence number from the other one.
+/// Whichever of the router and the release service loses its disk learns the current sequence number from the other.
 #[test]
 fn the_next_release_completes_after_a_disk_is_lost() {
     for lost in [RELEASE, ROUTER] {
         let mut run = run_with_release(&[("step_percent", 50)], "");
-        wait(run.as_mut(), "everybody", true, 60);
+        run_until_goal(run.as_mut(), "everybody", true, 60);
         for input in [Input::Crash(lost), Input::Wipe(lost), Input::Restart(lost)] {
             apply(run.as_mut(), input);
         }
         run_for(run.as_mut(), 2);
         send_command(run.as_mut(), "release");
-        wait(run.as_mut(), "canary", true, 5);
-        wait(run.as_mut(), "everybody", true, 60);
+        run_until_goal(run.as_mut(), "canary", true, 5);
+        run_until_goal(run.as_mut(), "everybody", true, 60);
         assert_eq!(run.find("bad"), None::<NodeId>, "{lost}");
         assert!(run.violations().is_empty(), "{lost}: {:?}", run.violations());
     }
@@ -151,7 +151,7 @@ fn the_next_release_completes_after_a_disk_is_lost() {
 #[test]
 fn a_rollback_ends_only_when_the_router_confirms_it() {
     let mut run = run_with_release(&[], "");
-    wait(run.as_mut(), "canary", true, 5);
+    run_until_goal(run.as_mut(), "canary", true, 5);
     apply(run.as_mut(), Input::Cut(RELEASE, ROUTER));
     for command in ["mend", "release", "roll-back"] {
         send_command(run.as_mut(), command);
@@ -159,18 +159,18 @@ fn a_rollback_ends_only_when_the_router_confirms_it() {
     run_for(run.as_mut(), 5);
     assert_eq!(run.holds("stopped"), Some(false));
     apply(run.as_mut(), Input::HealAll);
-    wait(run.as_mut(), "stopped", true, 2);
+    run_until_goal(run.as_mut(), "stopped", true, 2);
     assert!(run.violations().is_empty(), "{:?}", run.violations());
 }
 
 #[test]
 fn skipping_every_gate_raises_an_alarm_once_all_users_have_the_bad_version() {
     let mut run = run_with_release(&[("step_percent", 50), ("validation", 0)], "typo");
-    wait(run.as_mut(), "canary", true, 5);
+    run_until_goal(run.as_mut(), "canary", true, 5);
     send_command(run.as_mut(), "next");
     assert_eq!(run.holds("everybody"), Some(true));
     run_for(run.as_mut(), 3);
-    let is_detected = |it: &Reached| it.stage == FaultStage::Detected;
+    let is_detected = |it: &HistoryEntry| it.stage == FaultStage::Detected;
     let alarm = run.faults().iter().any(|fault| fault.history.iter().any(is_detected));
     assert!(alarm, "{:?}", run.faults());
 }

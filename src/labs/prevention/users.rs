@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
-use super::gate::Count;
+use super::gate::RequestCounts;
 use super::message::{Msg, Timer};
 use super::node::{Node, ROUTER, server_index};
 use super::rules::Rule;
@@ -25,7 +25,7 @@ pub struct Users {
     /// The latest groups, oldest first.
     groups: VecDeque<Group>,
     /// Group, server and results of the latest answer. `None` if that answer was a duplicate or too old.
-    pub answered: Option<(u64, NodeId, Count)>,
+    pub last_answer: Option<(u64, NodeId, RequestCounts)>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -57,22 +57,30 @@ impl Users {
         cx.send(ROUTER, Msg::Requests { group: number, first, count: size });
     }
 
-    pub fn on_answers(&mut self, group: u64, server: NodeId, count: Count, cx: &mut Cx<'_, Node>) {
-        self.answered = None;
+    pub fn on_answers(
+        &mut self,
+        group: u64,
+        server: NodeId,
+        count: RequestCounts,
+        cx: &mut Cx<'_, Node>,
+    ) {
+        self.last_answer = None;
         if let Some(known) = self.groups.iter_mut().find(|known| known.number == group) {
-            let before = known.served[server_index(server)].replace(count.all - count.bad);
-            self.answered = before.is_none().then_some((group, server, count));
+            let before = known.served[server_index(server)].replace(count.total - count.failed);
+            self.last_answer = before.is_none().then_some((group, server, count));
         }
-        cx.fire(Rule::GetAnswers, || format!("{} of {} requests failed", count.bad, count.all));
+        cx.fire(Rule::GetAnswers, || {
+            format!("{} of {} requests failed", count.failed, count.total)
+        });
     }
 
     /// Returns the results of the last five seconds of completed groups. An unanswered request counts as failed.
-    pub fn recent(&self) -> Count {
+    pub fn recent_counts(&self) -> RequestCounts {
         let completed = self.groups.len().saturating_sub(GROUPS_IN_FLIGHT);
-        let mut sum = Count::default();
+        let mut sum = RequestCounts::default();
         for group in self.groups.iter().take(completed) {
             let served: u64 = group.served.iter().flatten().sum();
-            sum.add(Count { all: group.size, bad: group.size.saturating_sub(served) });
+            sum.add(RequestCounts { total: group.size, failed: group.size.saturating_sub(served) });
         }
         sum
     }

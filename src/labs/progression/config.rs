@@ -8,7 +8,7 @@ use super::variants::Flaw;
 
 /// Visits per second at night, and on the day of a sale.
 const NIGHT_RATE: u64 = 4;
-pub const SALE: u64 = 40;
+pub const SALE_RATE: u64 = 40;
 
 params! {
     /// Settings shared by all nodes of a run.

@@ -10,7 +10,7 @@ pub enum Condition {
     /// Orders arrive faster than the service can clean up after them.
     ManyOrders,
     /// Two orders are in progress at the same time.
-    OrdersAtOnce,
+    ConcurrentOrders,
     /// An order has a very long name or is for a very old article.
     UnusualOrder,
     /// The service starts. Changed files are read only at startup.
@@ -32,7 +32,7 @@ pub enum Effect {
 
 /// The part of a fault that a restart of the service clears.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cleared {
+pub enum RestartClears {
     /// Only the damage. The fault is in the code, the files or the hardware, so it remains.
     Damage,
     /// The damage and the fault, which was only in memory.
@@ -43,68 +43,78 @@ pub enum Cleared {
 
 /// A kind of fault. Damage is counted in thousandths of its unit.
 #[derive(Debug)]
-pub struct Kind {
+pub struct FaultKind {
     /// The name used in scripts.
     pub name: &'static str,
     pub title: &'static str,
     /// One-sentence description of the defect.
-    pub what: &'static str,
+    pub description: &'static str,
     pub condition: Condition,
     pub effect: Effect,
-    pub restart: Cleared,
+    pub restart_clears: RestartClears,
     /// Damage added by each order that meets the condition.
     pub damage_per_order: u64,
     /// Damage cleaned up per second.
     pub cleanup_per_second: u64,
     /// Damage at which the service fails, in whole units.
-    pub limit: u64,
+    pub damage_limit: u64,
     /// Gauge reading without any damage.
-    pub usual: u64,
+    pub base_reading: u64,
     /// Template for the gauge's text, in which `#` is replaced by the reading.
-    pub gauge: &'static str,
+    pub gauge_template: &'static str,
 }
 
 /// An index into [`KINDS`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fault(usize);
 
-const fn cumulative(
-    [name, title, what, gauge]: [&'static str; 4],
+const fn cumulative_fault(
+    [name, title, description, gauge]: [&'static str; 4],
     condition: Condition,
     (damage_per_order, cleanup_per_second): (u64, u64),
     (usual, limit): (u64, u64),
-) -> Kind {
-    let (effect, restart) = (Effect::Hangs, Cleared::Damage);
-    Kind {
+) -> FaultKind {
+    let (effect, restart) = (Effect::Hangs, RestartClears::Damage);
+    FaultKind {
         name,
         title,
-        what,
+        description,
         condition,
         effect,
-        restart,
+        restart_clears: restart,
         damage_per_order,
         cleanup_per_second,
-        limit,
-        usual,
-        gauge,
+        damage_limit: limit,
+        base_reading: usual,
+        gauge_template: gauge,
     }
 }
 
 /// Returns a fault that damages one of the ten price lists with each unusual order.
-const fn rare(name: &'static str, title: &'static str, what: &'static str) -> Kind {
-    let texts = [name, title, what, "# of 10 price lists are damaged"];
-    cumulative(texts, Condition::UnusualOrder, (1_000, 0), (0, 10)).with(Effect::RefusesDamaged)
+const fn unusual_order_fault(
+    name: &'static str,
+    title: &'static str,
+    description: &'static str,
+) -> FaultKind {
+    let texts = [name, title, description, "# of 10 price lists are damaged"];
+    cumulative_fault(texts, Condition::UnusualOrder, (1_000, 0), (0, 10))
+        .with_effect(Effect::RefusesDamaged)
 }
 
 /// Returns a fault that is activated by the next start of the service.
-const fn read_at_start(name: &'static str, title: &'static str, what: &'static str) -> Kind {
-    let texts = [name, title, what, "the service has loaded it"];
-    cumulative(texts, Condition::Restart, (1_000, 0), (0, 1)).with(Effect::RefusesDamaged)
+const fn startup_fault(
+    name: &'static str,
+    title: &'static str,
+    description: &'static str,
+) -> FaultKind {
+    let texts = [name, title, description, "the service has loaded it"];
+    cumulative_fault(texts, Condition::Restart, (1_000, 0), (0, 1))
+        .with_effect(Effect::RefusesDamaged)
 }
 
 /// All kinds of fault, software faults first. The memory leak is the course's own example.
-pub static KINDS: [Kind; 12] = [
-    cumulative(
+pub static KINDS: [FaultKind; 12] = [
+    cumulative_fault(
         [
             "memory-leak",
             "Memory leak",
@@ -115,19 +125,19 @@ pub static KINDS: [Kind; 12] = [
         (1_000, 4_000),
         (112, 400),
     ),
-    cumulative(
+    cumulative_fault(
         [
             "race-condition",
             "Race condition",
             "Two simultaneous orders can sell the same article twice.",
             "# of the last 10 articles in stock are sold twice",
         ],
-        Condition::OrdersAtOnce,
+        Condition::ConcurrentOrders,
         (1_000, 0),
         (0, 10),
     )
-    .with(Effect::SellsTwice),
-    cumulative(
+    .with_effect(Effect::SellsTwice),
+    cumulative_fault(
         [
             "deadlock",
             "Deadlock",
@@ -135,12 +145,16 @@ pub static KINDS: [Kind; 12] = [
              never released.",
             "# of 100 locks are stuck",
         ],
-        Condition::OrdersAtOnce,
+        Condition::ConcurrentOrders,
         (1_000, 0),
         (0, 100),
     ),
-    rare("buffer-overflow", "Buffer overflow", "A very long name overwrites the memory behind it."),
-    cumulative(
+    unusual_order_fault(
+        "buffer-overflow",
+        "Buffer overflow",
+        "A very long name overwrites the memory behind it.",
+    ),
+    cumulative_fault(
         [
             "overheating",
             "Broken fan",
@@ -151,27 +165,35 @@ pub static KINDS: [Kind; 12] = [
         (125, 500),
         (45, 50),
     )
-    .after_restart(Cleared::Nothing),
-    rare("bad-sector", "Bad disk sector", "Old articles are stored on a broken part of the disk."),
-    rare("bit-flip", "Flipped bit", "A bit has flipped in memory, in a table that is rarely used.")
-        .after_restart(Cleared::Fault),
-    rare(
+    .with_restart_clears(RestartClears::Nothing),
+    unusual_order_fault(
+        "bad-sector",
+        "Bad disk sector",
+        "Old articles are stored on a broken part of the disk.",
+    ),
+    unusual_order_fault(
+        "bit-flip",
+        "Flipped bit",
+        "A bit has flipped in memory, in a table that is rarely used.",
+    )
+    .with_restart_clears(RestartClears::Fault),
+    unusual_order_fault(
         "packet-corruption",
         "Damaged packets",
         "The network card damages very long messages, and the service stores them.",
     ),
-    read_at_start(
+    startup_fault(
         "bad-config",
         "Wrong configuration",
         "The new configuration names a database that does not exist.",
     ),
-    read_at_start("bad-deployment", "Bad deployment", "A file is missing in the new version."),
-    read_at_start(
+    startup_fault("bad-deployment", "Bad deployment", "A file is missing in the new version."),
+    startup_fault(
         "wrong-command",
         "Operator error",
         "An operator has deleted a file that is needed at the start.",
     ),
-    cumulative(
+    cumulative_fault(
         [
             "design-flaw",
             "Design flaw",
@@ -182,7 +204,7 @@ pub static KINDS: [Kind; 12] = [
         (1_000, 5_000),
         (0, 300),
     )
-    .with(Effect::RefusesWhenFull),
+    .with_effect(Effect::RefusesWhenFull),
 ];
 
 /// Names and descriptions of the [`KINDS`], for the lab's list of faults.
@@ -190,7 +212,8 @@ pub static DEFINITIONS: [Definition; KINDS.len()] = {
     let mut definitions = [const { Definition { name: "", means: "" } }; KINDS.len()];
     let mut index = 0;
     while index < KINDS.len() {
-        definitions[index] = Definition { name: KINDS[index].name, means: KINDS[index].what };
+        definitions[index] =
+            Definition { name: KINDS[index].name, means: KINDS[index].description };
         index += 1;
     }
     definitions
@@ -208,11 +231,11 @@ pub static KEYWORDS: [&str; KINDS.len()] = {
 };
 
 /// Syntax of the command that removes a fault.
-pub const FIX: &str = "fix memory-leak|race-condition|deadlock|buffer-overflow|overheating|bad-sector|\
+pub const FIX_SYNTAX: &str = "fix memory-leak|race-condition|deadlock|buffer-overflow|overheating|bad-sector|\
                        bit-flip|packet-corruption|bad-config|bad-deployment|wrong-command|design-flaw";
 
 impl Fault {
-    pub fn kind(self) -> &'static Kind {
+    pub fn kind(self) -> &'static FaultKind {
         &KINDS[self.0]
     }
 }
@@ -227,43 +250,43 @@ impl FromStr for Fault {
     }
 }
 
-impl Kind {
-    const fn with(self, effect: Effect) -> Kind {
-        Kind { effect, ..self }
+impl FaultKind {
+    const fn with_effect(self, effect: Effect) -> FaultKind {
+        FaultKind { effect, ..self }
     }
 
-    const fn after_restart(self, restart: Cleared) -> Kind {
-        Kind { restart, ..self }
+    const fn with_restart_clears(self, restart: RestartClears) -> FaultKind {
+        FaultKind { restart_clears: restart, ..self }
     }
 
     /// Returns the damage at which the fault counts as active.
     pub fn activation_threshold(&self) -> u64 {
-        self.limit * 20
+        self.damage_limit * 20
     }
 
     /// Returns the damage at which the service's state counts as wrong.
     pub fn error_threshold(&self) -> u64 {
-        self.limit * 100
+        self.damage_limit * 100
     }
 
     /// Returns the damage at which the service fails.
     pub fn failure_threshold(&self) -> u64 {
-        self.limit * 1_000
+        self.damage_limit * 1_000
     }
 
     /// Formats `damage` for the gauge, for example `432 of 512 MB are used`.
-    pub fn reading(&self, damage: u64) -> String {
-        self.gauge.replace('#', &(self.usual + damage / 1_000).to_string())
+    pub fn gauge_text(&self, damage: u64) -> String {
+        self.gauge_template.replace('#', &(self.base_reading + damage / 1_000).to_string())
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{FIX, KINDS};
+    use super::{FIX_SYNTAX, KINDS};
 
     #[test]
     fn every_fault_can_be_fixed() {
         let names = KINDS.iter().map(|kind| kind.name).collect::<Vec<_>>().join("|");
-        assert_eq!(FIX, format!("fix {names}"));
+        assert_eq!(FIX_SYNTAX, format!("fix {names}"));
     }
 }

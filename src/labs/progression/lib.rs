@@ -109,8 +109,8 @@ pub static LAB: Lab = Lab {
         "looking-works",
     )
     .lasting(Span::from_secs(2))
-    .within(Span::from_secs(40))
-    .so_that("even people who only browse get no page")
+    .with_effect_delay(Span::from_secs(40))
+    .with_outcome("even people who only browse get no page")
     .with_actions(&[
         "memory-leak",
         "race-condition",
@@ -124,7 +124,7 @@ pub static LAB: Lab = Lab {
         Definition { name: "restart", means: "Restart the process, with empty memory." },
         Definition { name: "mend", means: "Fix every fault, and restart." },
         Definition {
-            name: faults::FIX,
+            name: faults::FIX_SYNTAX,
             means: "Fix this fault. Its damage remains until a restart.",
         },
     ],

@@ -16,16 +16,16 @@ pub struct Visit {
 }
 
 /// Number of simulated people.
-pub const PERSONS: usize = 10;
+pub const PERSON_COUNT: usize = 10;
 
 impl Visit {
     /// Returns the index of the person who makes this visit.
     pub fn person(self) -> usize {
-        self.number as usize % PERSONS
+        self.number as usize % PERSON_COUNT
     }
 
     /// Returns whether the visit includes an order. Every second person orders; the others only browse.
-    pub fn orders(self) -> bool {
+    pub fn has_order(self) -> bool {
         self.person() % 2 == 1
     }
 }

@@ -4,7 +4,7 @@ use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 
 use super::config::Config;
 use super::faults::Fault;
-use super::message::{Command, Msg, PERSONS, Timer};
+use super::message::{Command, Msg, PERSON_COUNT, Timer};
 use super::people::People;
 use super::rules::Rule;
 use super::service::{Defect, Service};
@@ -60,7 +60,7 @@ impl Protocol for Node {
         match (self, timer) {
             (Node::People(people), Timer::Visit) => people.visit(cx),
             (Node::Website(website), Timer::Wait) => website.check_timeouts(cx),
-            (Node::Service(service), Timer::Work) => service.work(cx),
+            (Node::Service(service), Timer::Work) => service.complete_next_order(cx),
             (_, timer) => panic!("{} has no timer {timer}", cx.me()),
         }
     }
@@ -104,7 +104,7 @@ impl Protocol for Node {
     }
 
     fn has_active_fault(&self) -> bool {
-        matches!(self, Node::Service(service) if service.stopped_by.is_some())
+        matches!(self, Node::Service(service) if service.hung_by.is_some())
     }
 
     fn can_harm(command: &Command) -> bool {
@@ -117,19 +117,19 @@ impl Protocol for Node {
                 role: "people",
                 look: Look::Client,
                 badge: "served",
-                fields: vec![Field::new("served", (PERSONS - people.failing()) as u64)],
+                fields: vec![Field::new("served", (PERSON_COUNT - people.unserved_count()) as u64)],
             },
             Node::Website(website) => NodeView {
                 role: "website",
                 look: Look::Relay,
                 badge: "threads taken",
                 fields: vec![
-                    Field::new("threads taken", website.waiting.len() as u64),
-                    Field::notable("suspects the order service", website.suspects),
+                    Field::new("threads taken", website.blocked_threads.len() as u64),
+                    Field::notable("suspects the order service", website.suspects_service),
                 ],
             },
             Node::Service(service) => NodeView {
-                role: match service.stopped_by {
+                role: match service.hung_by {
                     Some(_) => "order service, stands still",
                     None => "order service",
                 },
@@ -140,8 +140,8 @@ impl Protocol for Node {
                         "faults",
                         service.defects.iter().filter(|it| !it.fixed).count() as u64,
                     ),
-                    Field::notable("state is wrong", service.error().is_some()),
-                    Field::new("orders done", service.done),
+                    Field::notable("state is wrong", service.worst_error().is_some()),
+                    Field::new("orders done", service.orders_completed),
                 ],
             },
         }

@@ -2,7 +2,7 @@
 
 use faultline_sim::{Cx, Span, Time};
 
-use super::message::{Msg, PERSONS, Timer, Visit};
+use super::message::{Msg, PERSON_COUNT, Timer, Visit};
 use super::node::{Node, WEBSITE};
 use super::rules::Rule;
 
@@ -12,28 +12,34 @@ pub const PAGE_TIMEOUT: Span = Span::from_secs(1);
 #[derive(Clone, Debug)]
 pub struct People {
     /// Sequence number of the latest visit.
-    last: u64,
-    pub each: [Person; PERSONS],
+    last_visit_number: u64,
+    pub persons: [Person; PERSON_COUNT],
     /// The visit that most recently began or ended.
-    pub latest: Option<Visit>,
+    pub latest_visit: Option<Visit>,
     /// Position in the users' random stream.
-    drawn: u64,
+    rng_position: u64,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub struct Person {
     /// Number and start time of the visit that this person is waiting for.
-    waits: Option<(u64, Time)>,
+    pending_visit: Option<(u64, Time)>,
     /// Whether this person's last visit succeeded.
     pub served: bool,
 }
 
 impl People {
     pub fn start(cx: &mut Cx<'_, Node>) -> People {
-        // Visits average less than one per millisecond, so numbering from the clock avoids reuse after a restart.
+        // On average there is less than one visit per millisecond, so starting at the clock's milliseconds avoids
+        // reusing a visit number after a restart.
         let last = cx.now().0 / 1_000;
-        let each = [Person { waits: None, served: true }; PERSONS];
-        let people = People { last, each, latest: None, drawn: cx.now().0 };
+        let each = [Person { pending_visit: None, served: true }; PERSON_COUNT];
+        let people = People {
+            last_visit_number: last,
+            persons: each,
+            latest_visit: None,
+            rng_position: cx.now().0,
+        };
         people.schedule_visit(cx);
         people
     }
@@ -46,40 +52,40 @@ impl People {
     /// Expires overdue visits and sends the next one.
     pub fn visit(&mut self, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
-        for person in &mut self.each {
-            if person.waits.is_some_and(|(_, since)| now.since(since) >= PAGE_TIMEOUT) {
-                *person = Person { waits: None, served: false };
+        for person in &mut self.persons {
+            if person.pending_visit.is_some_and(|(_, since)| now.since(since) >= PAGE_TIMEOUT) {
+                *person = Person { pending_visit: None, served: false };
                 cx.fire(Rule::GiveUp, || format!("no page arrived within {PAGE_TIMEOUT}"));
             }
         }
-        self.last += 1;
-        let drawn = cx.pick_for_users(&mut self.drawn, 100);
-        let visit = Visit { number: self.last, unusual: drawn < cx.config().unusual };
-        let person = &mut self.each[visit.person()];
+        self.last_visit_number += 1;
+        let drawn = cx.pick_for_users(&mut self.rng_position, 100);
+        let visit = Visit { number: self.last_visit_number, unusual: drawn < cx.config().unusual };
+        let person = &mut self.persons[visit.person()];
         // A person who is still waiting sends a new request, but keeps the original deadline.
-        let since = person.waits.map_or(now, |(_, since)| since);
-        person.waits = Some((visit.number, since));
-        self.latest = Some(visit);
+        let since = person.pending_visit.map_or(now, |(_, since)| since);
+        person.pending_visit = Some((visit.number, since));
+        self.latest_visit = Some(visit);
         cx.fire(Rule::Visit, || format!("it is time for visit {}", visit.number));
         cx.send(WEBSITE, Msg::Visit(visit));
         self.schedule_visit(cx);
     }
 
     pub fn on_page(&mut self, visit: Visit, good: bool, cx: &mut Cx<'_, Node>) {
-        let person = &mut self.each[visit.person()];
-        if person.waits.is_none_or(|(number, _)| number != visit.number) {
+        let person = &mut self.persons[visit.person()];
+        if person.pending_visit.is_none_or(|(number, _)| number != visit.number) {
             return cx
                 .fire(Rule::LatePage, || format!("visit {} is no longer waiting", visit.number));
         }
-        *person = Person { waits: None, served: good };
-        self.latest = Some(visit);
+        *person = Person { pending_visit: None, served: good };
+        self.latest_visit = Some(visit);
         match good {
             true => cx.fire(Rule::GetPage, || format!("visit {} succeeded", visit.number)),
             false => cx.fire(Rule::GetNothing, || format!("visit {} failed", visit.number)),
         }
     }
 
-    pub fn failing(&self) -> usize {
-        self.each.iter().filter(|person| !person.served).count()
+    pub fn unserved_count(&self) -> usize {
+        self.persons.iter().filter(|person| !person.served).count()
     }
 }

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use faultline_sim::{Cx, NodeId, Span, StepIndex, Time, exactly};
 
-use super::faults::{Cleared, Condition, Effect, Fault, Kind};
+use super::faults::{Condition, Effect, Fault, FaultKind, RestartClears};
 use super::message::{Command, Msg, Timer, Visit};
 use super::node::Node;
 use super::rules::Rule;
@@ -18,13 +18,13 @@ pub struct Service {
     pub defects: Vec<Defect>,
     /// Orders in progress, oldest first, each with its sender and completion time.
     in_progress: VecDeque<(NodeId, Visit, Time)>,
-    last_order: Time,
+    last_order_at: Time,
     /// The fault that has made the service hang, if any.
-    pub stopped_by: Option<Fault>,
+    pub hung_by: Option<Fault>,
     /// Number of completed orders.
-    pub done: u64,
+    pub orders_completed: u64,
     /// The most recently accepted order.
-    pub last_taken: Option<Visit>,
+    pub last_accepted: Option<Visit>,
 }
 
 /// A fault in this service, with the damage that it has done since the service started.
@@ -41,7 +41,7 @@ pub struct Defect {
 }
 
 impl Defect {
-    fn kind(&self) -> &'static Kind {
+    fn kind(&self) -> &'static FaultKind {
         self.fault.kind()
     }
 
@@ -57,7 +57,7 @@ impl Defect {
             let kind = self.kind();
             cx.fire(Rule::TakeEffect, || match kind.condition {
                 Condition::ManyOrders => format!("{}: there are too many orders", kind.title),
-                Condition::OrdersAtOnce => {
+                Condition::ConcurrentOrders => {
                     format!("{}: two orders arrived at the same time", kind.title)
                 }
                 Condition::UnusualOrder => format!("{}: the order is unusual", kind.title),
@@ -80,10 +80,10 @@ impl Defect {
 impl Service {
     /// Starts the process with the faults that persist in its code, files and hardware.
     pub fn start(mut defects: Vec<Defect>, cx: &mut Cx<'_, Node>) -> Service {
-        let in_memory = |defect: &mut Defect| defect.kind().restart == Cleared::Fault;
+        let in_memory = |defect: &mut Defect| defect.kind().restart_clears == RestartClears::Fault;
         let cleared: Vec<Defect> = defects.extract_if(.., in_memory).collect();
         cleared.iter().for_each(|defect| cx.cure_dormant_fault(defect.injected_at));
-        let mut service = Service { defects, last_order: cx.now(), ..Service::default() };
+        let mut service = Service { defects, last_order_at: cx.now(), ..Service::default() };
         let count = service.defects.len();
         cx.fire(Rule::StartService, || {
             format!("its memory is cleared; it still has {count} faults")
@@ -92,7 +92,7 @@ impl Service {
             if defect.kind().condition == Condition::Restart && !defect.fixed {
                 defect.damage = defect.kind().failure_threshold();
                 defect.activate(cx);
-            } else if defect.kind().restart == Cleared::Nothing && defect.is_error() {
+            } else if defect.kind().restart_clears == RestartClears::Nothing && defect.is_error() {
                 defect.activate(cx);
             }
         }
@@ -103,7 +103,7 @@ impl Service {
     }
 
     /// Returns the defect that is closest to its limit, among those that have made the state wrong.
-    pub fn error(&self) -> Option<&Defect> {
+    pub fn worst_error(&self) -> Option<&Defect> {
         let wrong = self.defects.iter().filter(|defect| defect.is_error());
         wrong.max_by_key(|defect| 1_000 * defect.damage / defect.kind().failure_threshold())
     }
@@ -124,10 +124,12 @@ impl Service {
         defects.retain(|defect| !defect.fixed || keeps_memory);
         for defect in &mut defects {
             defect.is_active = false;
-            match defect.kind().restart {
+            match defect.kind().restart_clears {
                 _ if keeps_memory => {}
-                Cleared::Nothing => defect.accumulate(cx.now().since(self.last_order), false),
-                Cleared::Damage | Cleared::Fault => defect.damage = 0,
+                RestartClears::Nothing => {
+                    defect.accumulate(cx.now().since(self.last_order_at), false)
+                }
+                RestartClears::Damage | RestartClears::Fault => defect.damage = 0,
             }
         }
         cx.cancel_timer(Timer::Work);
@@ -175,7 +177,7 @@ impl Service {
         // An earlier, fixed fault of the same kind may have left damage behind.
         let damage = index.map_or(0, |index| self.defects.remove(index).damage);
         let mut defect = Defect { fault, injected_at, is_active: false, fixed: false, damage };
-        cx.fire(Rule::AddFault, || fault.kind().what.trim_end_matches('.').into());
+        cx.fire(Rule::AddFault, || fault.kind().description.trim_end_matches('.').into());
         if cx.config().has(Flaw::ActsAtOnce) {
             defect.activate(cx);
         }
@@ -184,20 +186,20 @@ impl Service {
     }
 
     pub fn on_order(&mut self, from: NodeId, visit: Visit, cx: &mut Cx<'_, Node>) {
-        if let Some(fault) = self.stopped_by {
+        if let Some(fault) = self.hung_by {
             return cx.fire(Rule::NoAnswer, || {
                 format!("it hangs because of a fault: {}", fault.kind().title)
             });
         }
-        let (since, busy) = (cx.now().since(self.last_order), !self.in_progress.is_empty());
-        (self.last_order, self.last_taken) = (cx.now(), Some(visit));
+        let (since, busy) = (cx.now().since(self.last_order_at), !self.in_progress.is_empty());
+        (self.last_order_at, self.last_accepted) = (cx.now(), Some(visit));
         for defect in &mut self.defects {
             let kind = defect.kind();
             defect.accumulate(
                 since,
                 match kind.condition {
                     Condition::ManyOrders => true,
-                    Condition::OrdersAtOnce => busy,
+                    Condition::ConcurrentOrders => busy,
                     Condition::UnusualOrder => visit.unusual,
                     Condition::Restart => false,
                 },
@@ -214,17 +216,17 @@ impl Service {
                 });
             }
             if kind.effect == Effect::Hangs && defect.damage >= kind.failure_threshold() {
-                self.stopped_by = Some(defect.fault);
+                self.hung_by = Some(defect.fault);
             }
         }
         if cx.config().has(Flaw::KeepsMemory) {
             self.save(cx);
         }
-        if let Some(fault) = self.stopped_by {
+        if let Some(fault) = self.hung_by {
             let kind = fault.kind();
             self.in_progress.clear();
             cx.cancel_timer(Timer::Work);
-            return cx.fire(Rule::StandStill, || kind.reading(kind.failure_threshold()));
+            return cx.fire(Rule::StandStill, || kind.gauge_text(kind.failure_threshold()));
         }
         if busy && cx.config().has(Flaw::RefusesWhenBusy) {
             cx.fire(Rule::RefuseOrder, || "it is processing another order".into());
@@ -238,7 +240,7 @@ impl Service {
     }
 
     /// Completes the oldest order in progress.
-    pub fn work(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn complete_next_order(&mut self, cx: &mut Cx<'_, Node>) {
         let Some((from, visit, _)) = self.in_progress.pop_front() else { return };
         match self.blocking_fault(visit) {
             Some(kind) => {
@@ -248,7 +250,7 @@ impl Service {
                 cx.send(from, Msg::Error(visit));
             }
             None => {
-                self.done += 1;
+                self.orders_completed += 1;
                 cx.fire(Rule::AnswerOrder, || format!("order {} is done", visit.number));
                 cx.send(from, Msg::Done(visit));
             }
@@ -259,7 +261,7 @@ impl Service {
     }
 
     /// Returns the kind of fault that prevents this order from succeeding, if any.
-    fn blocking_fault(&self, visit: Visit) -> Option<&'static Kind> {
+    fn blocking_fault(&self, visit: Visit) -> Option<&'static FaultKind> {
         let hits = |defect: &&Defect| match (defect.kind().effect, defect.kind().condition) {
             (Effect::RefusesDamaged, Condition::Restart) => defect.damage > 0,
             // Each person's article is in one of the ten price lists.

@@ -8,7 +8,7 @@ use faultline_sim::{
     Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, World,
 };
 
-use super::message::PERSONS;
+use super::message::PERSON_COUNT;
 use super::node::{Node, PEOPLE, SERVICE, SPARE, WEBSITE};
 use super::rules::Rule;
 use super::website::THREADS;
@@ -50,7 +50,7 @@ pub struct ProgressionSpec {
     served: u64,
     failed: u64,
     /// For each person, the last visit whose article was already sold.
-    oversold: [Option<u64>; PERSONS],
+    oversold: [Option<u64>; PERSON_COUNT],
     /// Number of confirmed orders whose article was already sold.
     sold_twice: u64,
 }
@@ -61,7 +61,7 @@ impl Spec<Node> for ProgressionSpec {
             activated: [false; 2],
             served: 0,
             failed: 0,
-            oversold: [None; PERSONS],
+            oversold: [None; PERSON_COUNT],
             sold_twice: 0,
         }
     }
@@ -88,7 +88,7 @@ impl Spec<Node> for ProgressionSpec {
         if injected && activated {
             return broken("condition-first", "got a fault that took effect at once");
         }
-        match service.error() {
+        match service.worst_error() {
             None if refused => broken("failure-has-an-error", "refused an order for no reason"),
             Some(_) if !self.activated[service_index(node)] => {
                 broken("error-has-a-fault", "is in a wrong state, but no fault has taken effect")
@@ -99,25 +99,25 @@ impl Spec<Node> for ProgressionSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let wrong = |node| {
-            let defect = *service(world, node)?.error()?;
+            let defect = *service(world, node)?.worst_error()?;
             Some(format!("{}: the state of {node} is wrong", defect.fault.kind().title).into())
         };
-        let full = || failure_spreads(world).then(|| "the website has no free thread".into());
+        let full = || all_threads_blocked(world).then(|| "the website has no free thread".into());
         wrong(SERVICE).or_else(|| wrong(SPARE)).or_else(full)
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
-        Audience::Clients("people", PERSONS)
+        Audience::Clients("people", PERSON_COUNT)
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         let Some(node) = world.last().node else { return };
         if node == PEOPLE && people(world).is_none() {
-            (0..PERSONS).for_each(|person| log.withdraw_all(person));
+            (0..PERSON_COUNT).for_each(|person| log.withdraw_all(person));
         }
         let visit = match service(world, node) {
-            Some(service) => service.last_taken,
-            None => people(world).and_then(|people| people.latest),
+            Some(service) => service.last_accepted,
+            None => people(world).and_then(|people| people.latest_visit),
         };
         let Some(visit) = visit else { return };
         let (person, id) = (visit.person(), visit.person() as u64);
@@ -146,21 +146,21 @@ impl Spec<Node> for ProgressionSpec {
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         let service = service(world, SERVICE);
         Some(match Goal::named(goal)? {
-            Goal::AllServed => people(world).is_some_and(|it| it.failing() == 0),
+            Goal::AllServed => people(world).is_some_and(|it| it.unserved_count() == 0),
             Goal::LookingWorks => {
-                let look = |it: &people::People| it.each.iter().step_by(2).all(|it| it.served);
+                let look = |it: &people::People| it.persons.iter().step_by(2).all(|it| it.served);
                 people(world).is_some_and(look)
             }
             Goal::Dormant => service.is_some_and(|it| {
                 !it.defects.is_empty() && it.defects.iter().all(|defect| !defect.is_active)
             }),
-            Goal::StateWrong => service.is_some_and(|it| it.error().is_some()),
-            Goal::Spreads => failure_spreads(world),
+            Goal::StateWrong => service.is_some_and(|it| it.worst_error().is_some()),
+            Goal::Spreads => all_threads_blocked(world),
         })
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        let hangs = |node: &NodeId| service(world, *node).is_some_and(|it| it.stopped_by.is_some());
+        let hangs = |node: &NodeId| service(world, *node).is_some_and(|it| it.hung_by.is_some());
         [SERVICE, SPARE].into_iter().find(hangs).filter(|_| selector == "failing")
     }
 
@@ -169,9 +169,9 @@ impl Spec<Node> for ProgressionSpec {
         let silent = world.is_silent(SERVICE, WEBSITE);
         vec![Belief {
             about: "the order service works",
-            believes: (!website.suspects).into(),
+            believes: (!website.suspects_service).into(),
             truth: (!silent).into(),
-            right: website.suspects == silent,
+            right: website.suspects_service == silent,
             note: format!("{SERVICE} {}", if silent { "cannot answer" } else { "can answer" }),
         }]
     }
@@ -207,13 +207,13 @@ pub fn service(world: &World<Node>, node: NodeId) -> Option<&service::Service> {
 }
 
 /// Returns the number of website threads that are waiting for the order service.
-pub fn waiting(world: &World<Node>) -> usize {
+pub fn blocked_threads(world: &World<Node>) -> usize {
     match world.node(WEBSITE) {
-        Some(Node::Website(website)) => website.waiting.len(),
+        Some(Node::Website(website)) => website.blocked_threads.len(),
         _ => 0,
     }
 }
 
-fn failure_spreads(world: &World<Node>) -> bool {
-    waiting(world) == THREADS
+fn all_threads_blocked(world: &World<Node>) -> bool {
+    blocked_threads(world) == THREADS
 }

@@ -8,11 +8,11 @@ use faultline_sim::stage::{
 };
 use faultline_sim::{Condition as Up, Input, World};
 
-use super::config::SALE;
-use super::faults::{Condition, Effect, KINDS, Kind};
+use super::config::SALE_RATE;
+use super::faults::{Condition, Effect, FaultKind, KINDS};
 use super::node::{Node, PEOPLE, SERVICE, SPARE, WEBSITE};
 use super::service::Defect;
-use super::spec::{people, service, waiting};
+use super::spec::{blocked_threads, people, service};
 use super::website::THREADS;
 
 const FAULT: Key = Key("fault", 0);
@@ -30,20 +30,20 @@ enum FaultProgress {
     Failure,
 }
 
-/// The state that the stage shows of the order service.
-struct View {
+/// A summary of the order service's state, for drawing the stage.
+struct ServiceView {
     defect: Option<Defect>,
-    reached: FaultProgress,
+    progress: FaultProgress,
     /// Number of people whose last visit failed.
-    failing: usize,
+    unserved_people: usize,
     /// Number of website threads blocked by a hung order service.
-    stuck: usize,
+    stuck_threads: usize,
     rate: u64,
-    unusual: u64,
+    unusual_percent: u64,
 }
 
-impl View {
-    fn of(world: &World<Node>) -> View {
+impl ServiceView {
+    fn new(world: &World<Node>) -> ServiceView {
         let (service, config) = (service(world, SERVICE), world.config());
         let progress =
             |defect: &Defect| (defect.is_error(), defect.is_active, defect.damage, !defect.fixed);
@@ -52,8 +52,8 @@ impl View {
         let relevant = all.iter().filter(|it| !it.fixed || it.damage > 0);
         let defect =
             relevant.reduce(|best, next| if progress(next) > progress(best) { next } else { best });
-        let failing = people(world).map_or(0, |people| people.failing());
-        let stops = service.is_some_and(|it| it.stopped_by.is_some());
+        let failing = people(world).map_or(0, |people| people.unserved_count());
+        let stops = service.is_some_and(|it| it.hung_by.is_some());
         let sells_twice = |defect: &Defect| defect.fault.kind().effect == Effect::SellsTwice;
         let reached = match defect {
             None => FaultProgress::Nothing,
@@ -64,42 +64,44 @@ impl View {
             Some(it) if it.is_active => FaultProgress::Activated,
             Some(_) => FaultProgress::Fault,
         };
-        View {
+        ServiceView {
             defect: defect.copied(),
-            reached,
-            failing,
-            stuck: if stops { waiting(world) } else { 0 },
+            progress: reached,
+            unserved_people: failing,
+            stuck_threads: if stops { blocked_threads(world) } else { 0 },
 
             rate: config.rate,
-            unusual: config.unusual,
+            unusual_percent: config.unusual,
         }
     }
 
     /// Returns whether users notice nothing. An order for an article that is sold twice looks successful.
     fn is_masked(&self) -> bool {
-        self.failing == 0 && self.kind().is_none_or(|kind| kind.effect != Effect::SellsTwice)
+        self.unserved_people == 0
+            && self.kind().is_none_or(|kind| kind.effect != Effect::SellsTwice)
     }
 
-    fn kind(&self) -> Option<&'static Kind> {
+    fn kind(&self) -> Option<&'static FaultKind> {
         self.defect.map(|defect| defect.fault.kind())
     }
 }
 
 pub fn stage(world: &World<Node>) -> Stage {
-    let view = View::of(world);
-    let users = Part::stacked(vec![website(world, &view), failure(&view), crowd(world, &view)]);
+    let view = ServiceView::new(world);
+    let users =
+        Part::stacked(vec![website(world, &view), failure_part(&view), crowd(world, &view)]);
     let mut parts = vec![Part::along(vec![order_service(world, &view), users])];
     let is_harming = view.defect.is_some_and(|it| it.is_active && !it.fixed)
-        && view.reached < FaultProgress::Failure;
+        && view.progress < FaultProgress::Failure;
     let drops = Wire::new(FAULT, TANK, Stroke::Track, Tone::Doubt)
         .stream(Look::Waits, if is_harming { 64 } else { 0 });
     parts.push(drops.route(Route::Level).part().only(When::Wide));
-    let orders = if view.stuck > 0 { 0 } else { view.rate / 2 };
+    let orders = if view.stuck_threads > 0 { 0 } else { view.rate / 2 };
     parts.push(
         Wire::track(SERVICE, WEBSITE, orders).link(SERVICE, WEBSITE).route(Route::Level).part(),
     );
-    if view.reached >= FaultProgress::Error {
-        let stroke = if view.reached == FaultProgress::Failure {
+    if view.progress >= FaultProgress::Error {
+        let stroke = if view.progress == FaultProgress::Failure {
             (Stroke::Arrow, Tone::Bad)
         } else {
             (Stroke::Dashed, Tone::Quiet)
@@ -111,7 +113,7 @@ pub fn stage(world: &World<Node>) -> Stage {
     Stage { parts, acts: suggested_actions(world, &view), sayings }
 }
 
-fn order_service(world: &World<Node>, view: &View) -> Part {
+fn order_service(world: &World<Node>, view: &ServiceView) -> Part {
     let orders = view.rate / 2;
     let lane = |look, a_second, text: String| {
         Part::of(PartKind::Lane(Lane {
@@ -120,25 +122,29 @@ fn order_service(world: &World<Node>, view: &View) -> Part {
             cut: false,
         }))
     };
-    let unusual =
-        if view.unusual > 0 { format!(", {} % unusual", view.unusual) } else { String::new() };
+    let unusual = if view.unusual_percent > 0 {
+        format!(", {} % unusual", view.unusual_percent)
+    } else {
+        String::new()
+    };
     let arriving = lane(Look::Waits, orders, format!("{orders} orders/s{unusual}"));
     let leaving = match view.kind().map(|kind| kind.effect) {
         _ if world.node(SERVICE).is_none() => lane(Look::Failed, 0, "No answers".into()),
-        Some(Effect::Hangs) if view.reached == FaultProgress::Failure => {
+        Some(Effect::Hangs) if view.progress == FaultProgress::Failure => {
             lane(Look::Failed, 0, "No answers".into())
         }
-        Some(Effect::SellsTwice) if view.reached == FaultProgress::Failure => {
+        Some(Effect::SellsTwice) if view.progress == FaultProgress::Failure => {
             lane(Look::Failed, orders, "Sold twice".into())
         }
-        Some(_) if view.reached == FaultProgress::Failure => {
+        Some(_) if view.progress == FaultProgress::Failure => {
             lane(Look::Failed, orders, "Orders refused".into())
         }
         _ => lane(Look::Served, orders, "All confirmed".into()),
     };
-    let (fault, error) = (fault(view), error(view));
+    let (fault, error) = (fault_figure(view), error_figure(view));
     let remark = Part::from(
-        Figure::label("", Tone::Plain).note(view.kind().map_or("", |kind| kind.what), Tone::Quiet),
+        Figure::label("", Tone::Plain)
+            .note(view.kind().map_or("", |kind| kind.description), Tone::Quiet),
     );
     let wide = [
         Part::along(vec![arriving, fault.clone().side(Side::Above).part(FAULT), leaving]),
@@ -154,9 +160,10 @@ fn order_service(world: &World<Node>, view: &View) -> Part {
     Unit::card("Order service").inside(inside.collect()).node(SERVICE)
 }
 
-/// Returns a link of the chain. It is dashed until it has been reached.
-fn link(
-    view: &View,
+/// Returns the figure for one link of the chain of fault, error and failure. It is dashed until the fault has
+/// progressed that far.
+fn chain_link(
+    view: &ServiceView,
     link: FaultProgress,
     (title, sign, tone): (&str, Sign, Tone),
     note: &str,
@@ -166,14 +173,14 @@ fn link(
         .scale(Scale::Large)
         .side(Side::Right)
         .note(note, Tone::Quiet);
-    if view.reached >= link {
+    if view.progress >= link {
         figure.title(title, tone)
     } else {
         figure.title(title, Tone::Quiet).tone(Tone::Pending)
     }
 }
 
-fn fault(view: &View) -> Figure {
+fn fault_figure(view: &ServiceView) -> Figure {
     let note = match (view.defect, view.kind()) {
         (Some(defect), Some(kind)) if defect.fixed => format!("{}, fixed", kind.title),
         (Some(defect), Some(kind)) => {
@@ -181,40 +188,41 @@ fn fault(view: &View) -> Figure {
         }
         _ => "None".into(),
     };
-    link(view, FaultProgress::Fault, ("Fault", Sign::Fault, Tone::Bad), &note)
+    chain_link(view, FaultProgress::Fault, ("Fault", Sign::Fault, Tone::Bad), &note)
 }
 
-fn error(view: &View) -> Figure {
-    let note = if view.reached >= FaultProgress::Error { "The state is wrong" } else { "None" };
-    link(view, FaultProgress::Error, ("Error", Sign::Alert, Tone::Doubt), note)
+fn error_figure(view: &ServiceView) -> Figure {
+    let note = if view.progress >= FaultProgress::Error { "The state is wrong" } else { "None" };
+    chain_link(view, FaultProgress::Error, ("Error", Sign::Alert, Tone::Doubt), note)
 }
 
-fn failure(view: &View) -> Part {
-    let note = match view.reached {
+fn failure_part(view: &ServiceView) -> Part {
+    let note = match view.progress {
         FaultProgress::Failure if view.is_masked() => "Masked by the second server",
         FaultProgress::Failure => "Users notice it",
         FaultProgress::Nothing => "None",
         _ => "Not yet",
     };
-    link(view, FaultProgress::Failure, ("Failure", Sign::Wrong, Tone::Bad), note).part(FAILURE)
+    chain_link(view, FaultProgress::Failure, ("Failure", Sign::Wrong, Tone::Bad), note)
+        .part(FAILURE)
 }
 
 /// Returns the tank that shows the damage relative to its limit.
-fn tank(view: &View) -> Part {
+fn tank(view: &ServiceView) -> Part {
     let (kind, damage) =
         view.kind().zip(view.defect.map(|defect| defect.damage)).unwrap_or((&KINDS[0], 0));
     let text = match kind.condition {
         Condition::Restart if damage > 0 => "Loaded at the last start".into(),
         Condition::Restart => "Harmless until the next restart".into(),
-        _ => kind.reading(damage),
+        _ => kind.gauge_text(damage),
     };
-    let tone = if view.reached >= FaultProgress::Error { Tone::Doubt } else { Tone::Plain };
-    let (value, max) = (kind.usual + damage / 1_000, kind.usual + kind.limit);
+    let tone = if view.progress >= FaultProgress::Error { Tone::Doubt } else { Tone::Plain };
+    let (value, max) = (kind.base_reading + damage / 1_000, kind.base_reading + kind.damage_limit);
     Part::new(TANK, PartKind::Tank(Tank { value, max, limit: None, text, tone, upright: true }))
 }
 
-fn website(world: &World<Node>, view: &View) -> Part {
-    let busy = waiting(world);
+fn website(world: &World<Node>, view: &ServiceView) -> Part {
+    let busy = blocked_threads(world);
     let dot = |place| Dot {
         key: Key("thread", place),
         look: Look::Waits,
@@ -222,7 +230,7 @@ fn website(world: &World<Node>, view: &View) -> Part {
         place: place as u32,
         touch: None,
     };
-    let (note, tone) = match view.stuck {
+    let (note, tone) = match view.stuck_threads {
         0 => (format!("{} of {THREADS} threads are free", THREADS - busy), Tone::Good),
         stuck => (format!("{stuck} of {THREADS} threads wait for the service"), Tone::Bad),
     };
@@ -234,17 +242,19 @@ fn website(world: &World<Node>, view: &View) -> Part {
         across: THREADS,
         ..dots
     };
-    let unit = Unit::card("Website").note(note, tone).sign((view.stuck > 0).then_some(Sign::Fault));
+    let unit = Unit::card("Website")
+        .note(note, tone)
+        .sign((view.stuck_threads > 0).then_some(Sign::Fault));
     unit.inside(vec![Part::new(Key("threads", 0), PartKind::Places(threads))]).node(WEBSITE)
 }
 
-fn crowd(world: &World<Node>, view: &View) -> Part {
+fn crowd(world: &World<Node>, view: &ServiceView) -> Part {
     let signs = people(world)
         .into_iter()
-        .flat_map(|people| people.each)
+        .flat_map(|people| people.persons)
         .map(|person| Some(if person.served { Sign::Right } else { Sign::Wrong }));
     let each: Vec<Option<Sign>> = signs.collect();
-    let caption = match view.failing {
+    let caption = match view.unserved_people {
         _ if each.is_empty() => {
             return Figure::new(Shape::Crowd).title("People", Tone::Plain).node(PEOPLE);
         }
@@ -258,7 +268,7 @@ fn crowd(world: &World<Node>, view: &View) -> Part {
     .for_node(PEOPLE)
 }
 
-fn set(param: &str, value: u64) -> Input {
+fn set_param(param: &str, value: u64) -> Input {
     Input::Set(param.into(), value)
 }
 
@@ -266,17 +276,17 @@ fn command(text: impl Into<String>) -> Input {
     Input::Command(SERVICE, text.into())
 }
 
-fn suggested_actions(world: &World<Node>, view: &View) -> Vec<SuggestedAction> {
+fn suggested_actions(world: &World<Node>, view: &ServiceView) -> Vec<SuggestedAction> {
     if let Some(down) = [SERVICE, WEBSITE, SPARE, PEOPLE]
         .into_iter()
         .find(|node| world.condition(*node) == Some(Up::Down))
     {
         return vec![SuggestedAction::new(format!("Restart {down}"), vec![Input::Restart(down)])];
     }
-    let put = |kind: &Kind| Input::Fault(SERVICE, kind.name.into());
+    let put = |kind: &FaultKind| Input::Fault(SERVICE, kind.name.into());
     let clean = || SuggestedAction::new("Fix everything and restart", vec![command("mend")]);
     let mut actions = Vec::new();
-    match (view.reached, view.kind().map(|kind| kind.condition)) {
+    match (view.progress, view.kind().map(|kind| kind.condition)) {
         (FaultProgress::Nothing, _) | (_, None) => {
             actions.push(SuggestedAction::new("Add a memory leak", vec![put(&KINDS[0])]));
             actions
@@ -284,13 +294,13 @@ fn suggested_actions(world: &World<Node>, view: &View) -> Vec<SuggestedAction> {
         }
         (FaultProgress::Fault, Some(condition)) => {
             actions.push(match condition {
-                Condition::ManyOrders | Condition::OrdersAtOnce => SuggestedAction::new(
+                Condition::ManyOrders | Condition::ConcurrentOrders => SuggestedAction::new(
                     "Begin the sale: 40 visits a second",
-                    vec![set("rate", SALE)],
+                    vec![set_param("rate", SALE_RATE)],
                 ),
                 Condition::UnusualOrder => SuggestedAction::new(
                     "Let unusual orders come",
-                    vec![set("unusual_percent", 10)],
+                    vec![set_param("unusual_percent", 10)],
                 ),
                 Condition::Restart => {
                     SuggestedAction::new("Restart the service", vec![command("restart")])
@@ -302,8 +312,8 @@ fn suggested_actions(world: &World<Node>, view: &View) -> Vec<SuggestedAction> {
         (FaultProgress::Activated | FaultProgress::Error | FaultProgress::Failure, Some(_)) => {
             actions.push(clean());
             actions.push(SuggestedAction::new("Restart the service", vec![command("restart")]));
-            if view.stuck > 0 && world.config().timeout.us() > 250_000 {
-                let wait = vec![set("timeout_ms", 250)];
+            if view.stuck_threads > 0 && world.config().timeout.us() > 250_000 {
+                let wait = vec![set_param("timeout_ms", 250)];
                 actions.push(SuggestedAction::new("Let the website wait only 0.25 s", wait));
             }
         }
@@ -311,12 +321,12 @@ fn suggested_actions(world: &World<Node>, view: &View) -> Vec<SuggestedAction> {
     actions
 }
 
-fn headline(view: &View) -> Option<Headline> {
+fn headline(view: &ServiceView) -> Option<Headline> {
     let kind = view.kind()?;
     let point = |text: &str, more: String| Some(Headline::new(Priority::Point, text, more));
-    match view.reached {
+    match view.progress {
         FaultProgress::Nothing => None,
-        FaultProgress::Fault if view.failing == 0 => point(
+        FaultProgress::Fault if view.unserved_people == 0 => point(
             "There is a fault, but it does no harm",
             match kind.condition {
                 Condition::ManyOrders
@@ -325,7 +335,7 @@ fn headline(view: &View) -> Option<Headline> {
                     "Orders now arrive too fast, and the damage begins to grow."
                 }
                 Condition::ManyOrders => "It is dormant until more orders come.",
-                Condition::OrdersAtOnce => {
+                Condition::ConcurrentOrders => {
                     "It is dormant until two orders arrive at the same time."
                 }
                 Condition::UnusualOrder => "It is dormant until an unusual order arrives.",
@@ -333,7 +343,7 @@ fn headline(view: &View) -> Option<Headline> {
             }
             .into(),
         ),
-        FaultProgress::Activated if view.failing == 0 => point(
+        FaultProgress::Activated if view.unserved_people == 0 => point(
             "The condition has occurred: the fault is active",
             "The state is still correct.".into(),
         ),
@@ -345,7 +355,7 @@ fn headline(view: &View) -> Option<Headline> {
             "The order service fails, but no user notices",
             "The second server answers instead.".into(),
         ),
-        FaultProgress::Failure if view.stuck == THREADS => point(
+        FaultProgress::Failure if view.stuck_threads == THREADS => point(
             "The failure of the order service is a fault of the website",
             "All of its threads wait for the order service, so no visitor gets a page.".into(),
         ),

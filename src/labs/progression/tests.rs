@@ -5,11 +5,11 @@ use faultline_sim::faults::FaultStage;
 use faultline_sim::{Input, NodeId, Span};
 
 use super::LAB;
-use super::config::SALE;
-use super::faults::{Condition, Effect, KINDS, Kind};
+use super::config::SALE_RATE;
+use super::faults::{Condition, Effect, FaultKind, KINDS};
 use super::node::SERVICE;
 
-fn start_with(kind: &Kind) -> Box<dyn Run> {
+fn start_with(kind: &FaultKind) -> Box<dyn Run> {
     let mut run = Setup::new(&LAB, 1).start().expect("the default setup is valid");
     run_for(run.as_mut(), 1);
     apply(run.as_mut(), Input::Fault(SERVICE, kind.name.into()));
@@ -34,10 +34,10 @@ fn command(text: &str) -> Input {
 }
 
 /// Turns the activation condition of a fault on or off.
-fn set_condition(run: &mut dyn Run, kind: &Kind, on: bool) {
+fn set_condition(run: &mut dyn Run, kind: &FaultKind, on: bool) {
     match kind.condition {
-        Condition::ManyOrders | Condition::OrdersAtOnce => {
-            apply(run, set("rate", if on { SALE } else { 4 }));
+        Condition::ManyOrders | Condition::ConcurrentOrders => {
+            apply(run, set("rate", if on { SALE_RATE } else { 4 }));
         }
         Condition::UnusualOrder => apply(run, set("unusual_percent", if on { 30 } else { 0 })),
         Condition::Restart if on => apply(run, command("restart")),
@@ -76,8 +76,9 @@ fn each_fault_is_dormant_until_activated_and_then_causes_an_error_and_a_failure(
 #[test]
 fn removing_the_condition_or_fixing_the_fault_prevents_the_failure() {
     // With a race condition, the first error is already a failure.
-    let has_time =
-        |kind: &&Kind| kind.condition != Condition::Restart && kind.effect != Effect::SellsTwice;
+    let has_time = |kind: &&FaultKind| {
+        kind.condition != Condition::Restart && kind.effect != Effect::SellsTwice
+    };
     for kind in KINDS.iter().filter(has_time) {
         for fixes in [false, true] {
             let mut run = start_with(kind);

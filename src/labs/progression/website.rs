@@ -21,13 +21,13 @@ const CHECK_INTERVAL: Span = Span::from_ms(50);
 #[derive(Clone, Debug, Default)]
 pub struct Website {
     /// The blocked threads, oldest first.
-    pub waiting: Vec<Waiting>,
-    pub suspects: bool,
+    pub blocked_threads: Vec<BlockedThread>,
+    pub suspects_service: bool,
 }
 
 /// A thread that waits for the order service.
 #[derive(Clone, Copy, Debug)]
-pub struct Waiting {
+pub struct BlockedThread {
     visit: Visit,
     since: Time,
     /// Whether the order has also been sent to the second server.
@@ -36,39 +36,39 @@ pub struct Waiting {
 
 impl Website {
     pub fn on_visit(&mut self, visit: Visit, cx: &mut Cx<'_, Node>) {
-        if self.waiting.len() == THREADS {
+        if self.blocked_threads.len() == THREADS {
             cx.fire(Rule::NoThread, || format!("all {THREADS} threads wait for the order service"));
             return cx.send(PEOPLE, Msg::Sorry(visit));
         }
-        if !visit.orders() {
+        if !visit.has_order() {
             cx.fire(Rule::ShowPage, || format!("visit {} has no order", visit.number));
             return cx.send(PEOPLE, Msg::Page(visit));
         }
         cx.fire(Rule::PassOrder, || format!("visit {} has an order", visit.number));
         cx.send(SERVICE, Msg::Order(visit));
-        if self.waiting.is_empty() {
+        if self.blocked_threads.is_empty() {
             cx.set_timer(Timer::Wait, exactly(CHECK_INTERVAL));
         }
-        self.waiting.push(Waiting { visit, since: cx.now(), is_retried: false });
+        self.blocked_threads.push(BlockedThread { visit, since: cx.now(), is_retried: false });
     }
 
     pub fn on_answer(&mut self, from: NodeId, visit: Visit, good: bool, cx: &mut Cx<'_, Node>) {
         cx.trust(from);
-        self.suspects &= from != SERVICE;
-        let Some(index) = self.waiting.iter().position(|it| it.visit == visit) else {
+        self.suspects_service &= from != SERVICE;
+        let Some(index) = self.blocked_threads.iter().position(|it| it.visit == visit) else {
             return cx.fire(Rule::LateAnswer, || {
                 format!("no thread is waiting for order {}", visit.number)
             });
         };
         if good {
-            self.waiting.remove(index);
+            self.blocked_threads.remove(index);
             cx.fire(Rule::ConfirmOrder, || format!("order {} is done", visit.number));
             return cx.send(PEOPLE, Msg::Page(visit));
         }
         if cx.config().spare && from == SERVICE {
-            return self.waiting[index].ask_spare(cx);
+            return self.blocked_threads[index].fail_over_to_spare(cx);
         }
-        self.waiting.remove(index);
+        self.blocked_threads.remove(index);
         cx.fire(Rule::OrderFailed, || format!("order {} was refused", visit.number));
         cx.send(PEOPLE, Msg::Sorry(visit));
     }
@@ -76,46 +76,46 @@ impl Website {
     /// Checks how long each thread has waited, and suspects the service, fails over or times out accordingly.
     pub fn check_timeouts(&mut self, cx: &mut Cx<'_, Node>) {
         let (now, timeout) = (cx.now(), cx.config().timeout);
-        let longest = self.waiting.first().map_or(Span::ZERO, |it| now.since(it.since));
+        let longest = self.blocked_threads.first().map_or(Span::ZERO, |it| now.since(it.since));
         if longest >= SUSPECT_AFTER.min(timeout) || cx.config().spare && longest >= FAILOVER_AFTER {
             cx.time_out(SERVICE, longest);
         }
-        if !self.suspects && longest >= SUSPECT_AFTER {
-            self.suspects = true;
+        if !self.suspects_service && longest >= SUSPECT_AFTER {
+            self.suspects_service = true;
             cx.fire(Rule::SuspectService, || format!("it has not answered for {SUSPECT_AFTER}"));
             cx.suspect(SERVICE);
         }
-        for waiting in &mut self.waiting {
+        for waiting in &mut self.blocked_threads {
             if cx.config().spare && now.since(waiting.since) >= FAILOVER_AFTER {
-                waiting.ask_spare(cx);
+                waiting.fail_over_to_spare(cx);
             }
         }
         if !cx.config().has(Flaw::WaitsForEver) {
-            let is_expired = |it: &Waiting| now.since(it.since) >= timeout;
-            for it in self.waiting.iter().filter(|it| is_expired(it)) {
+            let is_expired = |it: &BlockedThread| now.since(it.since) >= timeout;
+            for it in self.blocked_threads.iter().filter(|it| is_expired(it)) {
                 cx.fire(Rule::StopWaiting, || {
                     format!("order {} has reached the timeout of {timeout}", it.visit.number)
                 });
                 cx.send(PEOPLE, Msg::Sorry(it.visit));
             }
-            self.waiting.retain(|it| !is_expired(it));
+            self.blocked_threads.retain(|it| !is_expired(it));
         }
-        if !self.waiting.is_empty() {
+        if !self.blocked_threads.is_empty() {
             cx.set_timer(Timer::Wait, exactly(CHECK_INTERVAL));
         }
     }
 
     /// Restarts the process, which frees all threads.
     pub fn restart(&mut self, cx: &mut Cx<'_, Node>) {
-        let freed = self.waiting.len();
+        let freed = self.blocked_threads.len();
         cx.fire(Rule::FreeThreads, || format!("{freed} threads were waiting"));
         cx.cancel_timer(Timer::Wait);
-        self.waiting.clear();
+        self.blocked_threads.clear();
     }
 }
 
-impl Waiting {
-    fn ask_spare(&mut self, cx: &mut Cx<'_, Node>) {
+impl BlockedThread {
+    fn fail_over_to_spare(&mut self, cx: &mut Cx<'_, Node>) {
         if !self.is_retried {
             self.is_retried = true;
             cx.fire(Rule::AskSpare, || {

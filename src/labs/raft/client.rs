@@ -8,17 +8,17 @@ use std::collections::VecDeque;
 use faultline_sim::{Cx, NodeId, exactly, text};
 
 use super::config::Config;
-use super::kv::{Answer, Command, Key, Serial};
+use super::kv::{Answer, Command, Key, RequestNumber};
 use super::message::{ClientReply, ClientRequest, Msg, Outcome};
-use super::node::{Durable, Node, Servers, Timer};
-use super::order::{UserCommand, refuse_order};
+use super::node::{Durable, Node, ServerSet, Timer};
 use super::rules::Rule;
+use super::user_command::{UserCommand, refuse_admin_command};
 
 /// Maximum number of queued commands. Further commands are dropped.
 pub const QUEUE_MAX: usize = 8;
 
 /// The keys used by automatic requests.
-const KEYS: [Key; 3] = [Key::letter('x'), Key::letter('y'), Key::letter('z')];
+const KEYS: [Key; 3] = [Key::from_letter('x'), Key::from_letter('y'), Key::from_letter('z')];
 
 /// The state of one client.
 #[derive(Clone, Debug)]
@@ -31,33 +31,33 @@ pub struct Client {
     /// The server to try first: the last one that answered a request.
     pub leader: NodeId,
     /// Servers that timed out on the last request sent to them.
-    suspects: Servers,
+    suspects: ServerSet,
     /// The last completed request.
-    pub finished: Option<Finished>,
+    pub last_completed: Option<CompletedRequest>,
     /// Number of completed requests.
-    pub done: u64,
+    pub completed_count: u64,
 }
 
 /// A request that has not been answered yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PendingRequest {
     /// The request number, which is the same in every retry.
-    pub number: Serial,
+    pub number: RequestNumber,
     pub command: Command,
     /// The server to which the request was last sent.
     pub server: NodeId,
     /// Number of attempts, across all servers.
-    pub tries: u32,
+    pub attempts: u32,
     /// Number of consecutive redirects to another leader.
-    hints: u32,
+    redirects: u32,
     /// Whether the server has replied to the latest attempt, but without a result.
-    heard: bool,
+    got_reply: bool,
 }
 
 /// A request and its answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Finished {
-    pub number: Serial,
+pub struct CompletedRequest {
+    pub number: RequestNumber,
     pub command: Command,
     pub answer: Answer,
 }
@@ -71,24 +71,26 @@ impl Client {
             pending: None,
             queue: VecDeque::new(),
             leader,
-            suspects: Servers::default(),
-            finished: None,
-            done: 0,
+            suspects: ServerSet::default(),
+            last_completed: None,
+            completed_count: 0,
         };
-        client.think(cx);
+        client.schedule_next_request(cx);
         client
     }
 
     /// Returns the number of requests in the client's current session.
-    pub fn requests(&self) -> u32 {
+    pub fn request_count(&self) -> u32 {
         self.disk.last_request.count
     }
 
     pub(super) fn on_command(&mut self, user_command: UserCommand, cx: &mut Cx<'_, Node>) {
         let command = match user_command {
             UserCommand::Store(command) => command,
-            UserCommand::Order(_) => {
-                return refuse_order(cx, || "only the leader can change the cluster".into());
+            UserCommand::AdminCommand(_) => {
+                return refuse_admin_command(cx, || {
+                    "only the leader can change the cluster".into()
+                });
             }
         };
         if self.pending.is_none() {
@@ -165,12 +167,12 @@ impl Client {
             Outcome::NotLeader(Some(leader))
                 if leader != from
                     && !self.suspects.contains(leader)
-                    && request.hints < cx.all('n').len() as u32 =>
+                    && request.redirects < cx.all('n').len() as u32 =>
             {
                 cx.fire(Rule::ClientFollowHint, || {
                     format!("{from} says that {leader} is the leader")
                 });
-                request.hints += 1;
+                request.redirects += 1;
                 self.send(PendingRequest { server: leader, ..request }, cx);
             }
             Outcome::NotLeader(hint) => {
@@ -178,7 +180,7 @@ impl Client {
                     Some(leader) => format!("{from} names {leader}, which it has already tried"),
                     None => format!("{from} knows no leader"),
                 });
-                self.pending = Some(PendingRequest { heard: true, ..request });
+                self.pending = Some(PendingRequest { got_reply: true, ..request });
                 cx.set_timer(Timer::Reply, exactly(cx.config().heartbeat));
             }
         }
@@ -198,11 +200,11 @@ impl Client {
         cx.cancel_timer(Timer::Reply);
         self.pending = None;
         self.leader = from;
-        self.finished = Some(Finished { number, command, answer });
-        self.done += 1;
+        self.last_completed = Some(CompletedRequest { number, command, answer });
+        self.completed_count += 1;
         match self.queue.pop_front() {
             Some(next) => self.start_request(next, cx),
-            None => self.think(cx),
+            None => self.schedule_next_request(cx),
         }
     }
 
@@ -217,7 +219,8 @@ impl Client {
         let (number, server) = (*last, self.leader);
         cx.save(self.disk.clone());
         cx.fire(Rule::ClientAsk, || text!("#", number, " (", command, ") goes to ", server));
-        let fresh = PendingRequest { number, command, server, tries: 0, hints: 0, heard: false };
+        let fresh =
+            PendingRequest { number, command, server, attempts: 0, redirects: 0, got_reply: false };
         self.send(fresh, cx);
     }
 
@@ -226,7 +229,7 @@ impl Client {
     fn retry_next_server(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(request) = self.pending else { return };
         let silent = request.server;
-        if !request.heard {
+        if !request.got_reply {
             self.suspects.insert(silent);
             cx.suspect(silent);
         }
@@ -234,24 +237,24 @@ impl Client {
         let slot = usize::from(silent.number()) % servers.len();
         let server = servers[slot];
         cx.fire(Rule::ClientRetry, || {
-            let tries = match request.tries {
+            let tries = match request.attempts {
                 1 => "1 try".to_string(),
                 tries => format!("{tries} tries"),
             };
-            let why = if request.heard { "is not the leader" } else { "did not answer" };
+            let why = if request.got_reply { "is not the leader" } else { "did not answer" };
             format!("{silent} {why}; after {tries}, #{} goes to {server}", request.number)
         });
-        self.send(PendingRequest { server, hints: 0, ..request }, cx);
+        self.send(PendingRequest { server, redirects: 0, ..request }, cx);
     }
 
     fn send(&mut self, request: PendingRequest, cx: &mut Cx<'_, Node>) {
-        let PendingRequest { number, command, server, tries, .. } = request;
-        self.pending = Some(PendingRequest { tries: tries + 1, heard: false, ..request });
+        let PendingRequest { number, command, server, attempts: tries, .. } = request;
+        self.pending = Some(PendingRequest { attempts: tries + 1, got_reply: false, ..request });
         cx.send(server, Msg::ClientRequest(ClientRequest { number, command }));
         cx.set_timer(Timer::Reply, exactly(cx.config().client_timeout));
     }
 
-    fn think(&self, cx: &mut Cx<'_, Node>) {
+    fn schedule_next_request(&self, cx: &mut Cx<'_, Node>) {
         let config: &Config = cx.config();
         if config.load {
             cx.set_timer(Timer::Think, config.think_time_range());
@@ -265,7 +268,7 @@ impl Client {
         if cx.pick(100) < cx.config().reads_percent {
             return Command::Get { key };
         }
-        let value = u64::from(self.requests() + 1) * 10 + u64::from(cx.me().number());
+        let value = u64::from(self.request_count() + 1) * 10 + u64::from(cx.me().number());
         Command::Put { key, value }
     }
 }

@@ -10,7 +10,7 @@ use faultline_kit::params;
 use faultline_kit::{Param, SWITCH};
 use faultline_sim::Span;
 
-use super::node::Servers;
+use super::node::ServerSet;
 use super::variants::Flaw;
 
 params! {
@@ -124,12 +124,12 @@ choices! {
 
 impl Config {
     /// Returns the initial voters.
-    pub fn voters(&self) -> Servers {
-        Servers::first(usize::from(self.nodes - self.spares))
+    pub fn initial_voters(&self) -> ServerSet {
+        ServerSet::first(usize::from(self.nodes - self.spares))
     }
 
     /// Changes a live parameter, or returns an error message.
-    pub fn change(&mut self, name: &str, value: u64) -> Result<(), String> {
+    pub fn set_live_param(&mut self, name: &str, value: u64) -> Result<(), String> {
         if name == "election_ms_min" && self.reads == Reads::Lease {
             return Err(
                 "leases depend on `election_ms_min`; with reads=lease, set it at the start".into(),
@@ -160,12 +160,12 @@ impl Config {
     /// Returns the range from which a follower's timeout is drawn, given the heartbeats that it has received. An
     /// adaptive detector sets the lower bound. The width stays the same, because it prevents simultaneous candidates
     /// (§5.2).
-    pub fn follower_timeout(&self, heard: &Watch) -> Range<Span> {
+    pub fn follower_timeout(&self, watch: &Watch) -> Range<Span> {
         let own = self.election_timeout();
-        if self.detector == Detector::Timeout || heard.last().is_none() {
+        if self.detector == Detector::Timeout || watch.last().is_none() {
             return own;
         }
-        let timeout = heard.patience(self.detector, &self.thresholds());
+        let timeout = watch.timeout(self.detector, &self.thresholds());
         timeout..timeout + Span(own.end.us() - own.start.us())
     }
 
@@ -189,7 +189,7 @@ impl Config {
 
     /// Returns the duration of a lease from the start of its round, by the leader's clock. Even if that clock is slow
     /// and a follower's is fast, the lease expires before the follower may vote again (dissertation §6.4.1).
-    pub fn lease(&self) -> Span {
+    pub fn lease_duration(&self) -> Span {
         let drift = self.drift_percent;
         Span(self.election_min.us() * (100 - drift) / (100 + drift))
     }

@@ -5,7 +5,7 @@ use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::log::{Entry, Payload, Position, Term};
 use super::message::{Msg, RequestVote, RequestVoteReply};
-use super::node::{LeaderExtensions, Node, Progress, Role, Server, Servers, Timer};
+use super::node::{LeaderExtensions, Node, Progress, Role, Server, ServerSet, Timer};
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -13,11 +13,11 @@ use super::variants::Flaw;
 #[derive(Clone, Copy)]
 pub(super) enum ElectionCause {
     /// The election timeout elapsed. Contains the previous leader, if one was known.
-    Silence(Option<NodeId>),
+    Timeout(Option<NodeId>),
     /// These servers granted a pre-vote (dissertation §9.6).
-    PreVotes(Servers),
+    PreVotes(ServerSet),
     /// This leader is transferring its leadership (dissertation §3.10).
-    Ordered(NodeId),
+    Transfer(NodeId),
 }
 
 impl Server {
@@ -25,7 +25,7 @@ impl Server {
     /// all servers). The vote is cleared for the new term.
     pub(super) fn adopt_term(&mut self, term: Term, from: NodeId, cx: &mut Cx<'_, Node>) {
         let (me, old) = (cx.me(), self.disk.term);
-        let role = self.role.word();
+        let role = self.role.name();
         cx.fire(Rule::AdoptTerm, || match role {
             "follower" => format!("{from} is in term {term}, and {me} was in term {old}"),
             _ => format!("{from} is in term {term}, so {me} is no longer {role} of term {old}"),
@@ -39,7 +39,7 @@ impl Server {
 
     /// Becomes a follower, from any role.
     pub(super) fn step_down(&mut self, cx: &mut Cx<'_, Node>) {
-        if self.leads() {
+        if self.is_leader() {
             cx.cancel_timer(Timer::Heartbeat);
             self.reset_election_timer(cx);
         }
@@ -51,7 +51,7 @@ impl Server {
     pub(super) fn reset_election_timer(&self, cx: &mut Cx<'_, Node>) {
         let led = self.leader.is_some();
         let drawn = || match led {
-            true => cx.config().follower_timeout(&self.watch),
+            true => cx.config().follower_timeout(&self.heartbeat_watch),
             false => cx.config().election_timeout(),
         };
         let range = self.fixed_timeout.map_or_else(drawn, exactly);
@@ -63,8 +63,8 @@ impl Server {
     pub(super) fn record_heartbeat(&mut self, cx: &Cx<'_, Node>) {
         let (now, config) = (cx.now(), cx.config());
         let soon = |last| now.since(last) < Span(config.heartbeat.us() / 2);
-        if config.detector != Detector::Timeout && !self.watch.last().is_some_and(soon) {
-            self.watch.beat(now, false, &config.thresholds());
+        if config.detector != Detector::Timeout && !self.heartbeat_watch.last().is_some_and(soon) {
+            self.heartbeat_watch.beat(now, false, &config.thresholds());
         }
     }
 
@@ -72,7 +72,7 @@ impl Server {
     /// granting vote to candidate: convert to candidate" (Figure 2, followers), and "if election
     /// timeout elapses: start new election" (candidates).
     pub(super) fn on_election_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        if self.has_no_vote(cx.me(), cx) || self.wait_for_leader(cx) {
+        if self.report_if_non_voter(cx.me(), cx) || self.postpone_election_if_leader_alive(cx) {
             return;
         }
         let silent = self.leader.take();
@@ -83,7 +83,7 @@ impl Server {
         if cx.config().pre_vote {
             self.start_pre_vote(cx);
         } else {
-            self.start_election(ElectionCause::Silence(silent), cx);
+            self.start_election(ElectionCause::Timeout(silent), cx);
         }
     }
 
@@ -93,7 +93,7 @@ impl Server {
         let me = cx.me();
         let (old, term) = (self.disk.term, Term(self.disk.term.0 + 1));
         cx.fire(Rule::StartElection, || match (&self.role, election_cause) {
-            (_, ElectionCause::Ordered(leader)) => {
+            (_, ElectionCause::Transfer(leader)) => {
                 format!("{leader} hands over its leadership, so term {term} begins")
             }
             (_, ElectionCause::PreVotes(votes)) => format!("{votes} would vote for it in term {term}"),
@@ -101,12 +101,12 @@ impl Server {
                 let (votes, all) = (votes.len(), self.members.voters.len());
                 format!("{votes} of {all} votes did not win term {old}, so term {term} begins")
             }
-            (_, ElectionCause::Silence(Some(leader))) => {
+            (_, ElectionCause::Timeout(Some(leader))) => {
                 format!(
                     "it no longer hears from {leader}, the leader of term {old}, so term {term} begins"
                 )
             }
-            (_, ElectionCause::Silence(None)) => {
+            (_, ElectionCause::Timeout(None)) => {
                 format!("it knows no leader in term {old}, so term {term} begins")
             }
         });
@@ -114,16 +114,16 @@ impl Server {
         self.disk.term = term;
         self.disk.voted_for = Some(me);
         self.save(cx);
-        self.role = Role::Candidate { votes: Servers::only(me), refusals: Servers::default() };
+        self.role = Role::Candidate { votes: ServerSet::only(me), refusals: ServerSet::default() };
         self.reset_election_timer(cx);
         let last = self.disk.log.last();
-        let ordered = matches!(election_cause, ElectionCause::Ordered(_));
-        self.ask_voters(Msg::RequestVote(RequestVote { term, last, ordered }), cx);
+        let ordered = matches!(election_cause, ElectionCause::Transfer(_));
+        self.send_to_voters(Msg::RequestVote(RequestVote { term, last, is_transfer: ordered }), cx);
         self.count_votes(cx);
     }
 
     /// Sends a message to all other voters.
-    pub(super) fn ask_voters(&self, msg: Msg, cx: &mut Cx<'_, Node>) {
+    pub(super) fn send_to_voters(&self, msg: Msg, cx: &mut Cx<'_, Node>) {
         let me = cx.me();
         for voter in self.members.all_voters().iter().filter(|voter| *voter != me) {
             cx.send(voter, msg.clone());
@@ -137,7 +137,7 @@ impl Server {
         request: RequestVote,
         cx: &mut Cx<'_, Node>,
     ) -> bool {
-        if request.ordered {
+        if request.is_transfer {
             // "Servers … process a RequestVote request even if they believe a current cluster leader exists", if that
             // leader requested the election (dissertation §4.2.3).
             return false;
@@ -184,7 +184,7 @@ impl Server {
             return false;
         }
         let mine = self.disk.log.last();
-        if !up_to_date(request.last, mine) && !cx.config().has(Flaw::NoLogCheck) {
+        if !is_up_to_date(request.last, mine) && !cx.config().has(Flaw::NoLogCheck) {
             cx.fire(Rule::RefuseVoteLogBehind, || {
                 let (theirs, mine) = (request.last.describe_end(), mine.describe_end());
                 format!("{from}'s log is behind (it {theirs}, and {me}'s {mine})")
@@ -221,7 +221,7 @@ impl Server {
                 votes.insert(from);
                 let votes = *votes;
                 cx.fire(Rule::CountVote, || {
-                    format!("{votes} voted for it in term {term}; {}", members.needed())
+                    format!("{votes} voted for it in term {term}; {}", members.quorum_size())
                 });
                 self.count_votes(cx);
             }
@@ -236,7 +236,7 @@ impl Server {
                 cx.fire(Rule::IgnoreVote, || format!("{me} has already won term {term}"));
             }
             role => {
-                let role = role.word();
+                let role = role.name();
                 cx.fire(Rule::IgnoreVote, || {
                     format!("it is from term {}, and {me} is {role} in term {term}", reply.term)
                 });
@@ -257,7 +257,7 @@ impl Server {
         }
     }
 
-    fn become_leader(&mut self, votes: Servers, cx: &mut Cx<'_, Node>) {
+    fn become_leader(&mut self, votes: ServerSet, cx: &mut Cx<'_, Node>) {
         let term = self.disk.term;
         let members = self.members.voters.len();
         cx.fire(Rule::BecomeLeader, || {
@@ -267,7 +267,7 @@ impl Server {
         let now = cx.now();
         let me = cx.me();
         let others = self.members.all().iter().filter(|id| *id != me);
-        let followers = others.map(|id| Progress::fresh(id, last, now)).collect();
+        let followers = others.map(|id| Progress::new(id, last, now)).collect();
         self.role = Role::Leader { followers, leading: LeaderExtensions::default() };
         self.leader = Some(cx.me());
         cx.cancel_timer(Timer::Election);
@@ -288,6 +288,6 @@ impl Server {
 
 /// Returns whether a candidate's log is at least as up-to-date as the voter's. Compares the terms of the last entries
 /// first, then the lengths (§5.4.1).
-pub(super) fn up_to_date(candidate: Position, voter: Position) -> bool {
+pub(super) fn is_up_to_date(candidate: Position, voter: Position) -> bool {
     (candidate.term, candidate.index) >= (voter.term, voter.index)
 }

@@ -5,13 +5,13 @@ use faultline_sim::{Broken, NodeId};
 
 use super::log::{Index, Term};
 use super::node::Server;
-use super::spec::{OWN_TERM, ROLE_CHANGES, Standing, Verdict};
+use super::spec::{COMMITS_OWN_TERM, CheckResult, ROLE_CHANGES, RoleKind};
 
 /// A server's state in Figure 4.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct RoleState {
     pub term: Term,
-    pub standing: Standing,
+    pub standing: RoleKind,
     /// The leader known to the server, if any.
     pub leader: Option<NodeId>,
 }
@@ -20,20 +20,20 @@ pub(super) struct RoleState {
 #[derive(Clone, Copy, Default)]
 pub(super) struct ExtraTransitions {
     /// Whether the server is a majority by itself, so that it wins an election in a single step.
-    pub alone: bool,
+    pub is_sole_voter: bool,
     /// Whether a leader may step down without seeing a higher term (CheckQuorum or membership changes).
-    pub resigns: bool,
+    pub may_step_down: bool,
 }
 
 /// Checks one state transition of a running server. It may always become a follower in a higher term; every other
 /// transition must follow an arrow of Figure 4.
-pub(super) fn check_change(
+pub(super) fn check_transition(
     id: NodeId,
     from: RoleState,
     to: RoleState,
     extras: ExtraTransitions,
-) -> Verdict {
-    use Standing::{Candidate, Follower, Leader, PreCandidate};
+) -> CheckResult {
+    use RoleKind::{Candidate, Follower, Leader, PreCandidate};
     let next_term = to.term == Term(from.term.0 + 1);
     let same_term = to.term == from.term;
     let led = to.leader.is_some_and(|leader| leader != id);
@@ -41,7 +41,7 @@ pub(super) fn check_change(
         (Follower | PreCandidate | Candidate | Leader, Follower) if to.term > from.term => true,
         // "Discovers current leader".
         (Candidate | PreCandidate, Follower) => same_term && led,
-        (Leader, Follower) => same_term && extras.resigns,
+        (Leader, Follower) => same_term && extras.may_step_down,
         // A pre-vote precedes each election and does not change the term (dissertation §9.6).
         (Follower | PreCandidate | Candidate, PreCandidate) => same_term,
         (Follower, Follower) | (Leader, Leader) => same_term,
@@ -50,7 +50,7 @@ pub(super) fn check_change(
         (Candidate, Candidate) => next_term || same_term,
         // "Receives votes from majority of servers".
         (Candidate, Leader) if same_term => true,
-        (Follower | PreCandidate | Candidate, Leader) => next_term && extras.alone,
+        (Follower | PreCandidate | Candidate, Leader) => next_term && extras.is_sole_voter,
         (Leader, Candidate | PreCandidate) => false,
     };
     if legal {
@@ -61,40 +61,40 @@ pub(super) fn check_change(
 }
 
 /// Checks that a leader that advanced its commit index from `before` has committed an entry of its own term.
-pub(super) fn check_own_term(id: NodeId, server: &Server, before: Index) -> Verdict {
+pub(super) fn check_commit_in_own_term(id: NodeId, server: &Server, before: Index) -> CheckResult {
     let (commit, own) = (server.commit, server.term());
     let term = server.log().term(commit).unwrap_or_default();
-    if !server.leads() || commit <= before || term == own {
+    if !server.is_leader() || commit <= before || term == own {
         return Ok(());
     }
     let why =
         format!("{id} leads term {own} and commits entry {commit} of term {term} by counting");
-    Err(Broken { invariant: OWN_TERM, why })
+    Err(Broken { invariant: COMMITS_OWN_TERM, why })
 }
 
 impl RoleState {
     fn describe(self) -> String {
         let RoleState { term, standing, leader } = self;
         let of = match leader {
-            Some(leader) if standing == Standing::Follower => format!(" of {leader}"),
+            Some(leader) if standing == RoleKind::Follower => format!(" of {leader}"),
             _ => String::new(),
         };
-        format!("{}{of} in term {term}", standing.word())
+        format!("{}{of} in term {term}", standing.name())
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use Standing::{Candidate, Follower, Leader};
+    use RoleKind::{Candidate, Follower, Leader};
 
-    fn is_legal(from: (Standing, u64), to: (Standing, u64), leader: Option<u8>) -> bool {
+    fn is_legal(from: (RoleKind, u64), to: (RoleKind, u64), leader: Option<u8>) -> bool {
         let state = |(standing, term), leader: Option<u8>| RoleState {
             term: Term(term),
             standing,
             leader: leader.map(NodeId::server),
         };
-        check_change(
+        check_transition(
             NodeId::server(1),
             state(from, None),
             state(to, leader),

@@ -6,7 +6,7 @@ use super::node::{Node, Role, Server};
 use super::spec::RaftSpec;
 
 /// Returns the live servers in id order. Paused servers are excluded.
-pub(super) fn live(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Server)> {
+pub(super) fn live_servers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Server)> {
     world
         .nodes()
         .filter(|(_, condition, _)| *condition == Condition::Up)
@@ -14,23 +14,24 @@ pub(super) fn live(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Server
 }
 
 pub(super) fn holds(spec: &RaftSpec, goal: &str, world: &World<Node>) -> Option<bool> {
-    let leaders = || live(world).filter(|(_, server)| server.leads()).count();
+    let leaders = || live_servers(world).filter(|(_, server)| server.is_leader()).count();
     Some(match goal {
-        "agreed" => spec.agreed(),
+        "agreed" => spec.has_agreed_leader(),
         "one-leader" => leaders() == 1,
         "no-leader" => leaders() == 0,
         "two-believe" => leaders() > 1,
-        "split-vote" => split_vote(world),
-        "same-term" => same_term(world),
-        "patient" => spec.is_patient(world.now()),
+        "split-vote" => is_split_vote(world),
+        "same-term" => have_same_term(world),
+        "patient" => spec.has_no_recent_early_election(world.now()),
         "first-leader" => spec.first_leader().is_some_and(|(term, first)| {
-            live(world).any(|(id, server)| id == first && server.leads() && server.term() == term)
+            live_servers(world)
+                .any(|(id, server)| id == first && server.is_leader() && server.term() == term)
         }),
-        "same-logs" => same_logs(spec, world),
+        "same-logs" => have_same_logs(spec, world),
         "all-committed" => {
             let committed = |server: &Server| server.commit == server.log().last_index();
-            same_logs(spec, world)
-                && live(world).all(|(id, it)| !spec.is_member(id) || committed(it))
+            have_same_logs(spec, world)
+                && live_servers(world).all(|(id, it)| !spec.is_member(id) || committed(it))
         }
         "nobody-waits" => !world.living().any(|(_, part)| match part {
             Node::Client(client) => client.pending.is_some(),
@@ -40,24 +41,24 @@ pub(super) fn holds(spec: &RaftSpec, goal: &str, world: &World<Node>) -> Option<
     })
 }
 
-fn split_vote(world: &World<Node>) -> bool {
-    let Some(term) = live(world).map(|(_, server)| server.term()).max() else {
+fn is_split_vote(world: &World<Node>) -> bool {
+    let Some(term) = live_servers(world).map(|(_, server)| server.term()).max() else {
         return false;
     };
-    let of_term = || live(world).filter(|(_, server)| server.term() == term);
+    let of_term = || live_servers(world).filter(|(_, server)| server.term() == term);
     let candidate = |server: &Server| matches!(server.role, Role::Candidate { .. });
     of_term().filter(|(_, server)| candidate(server)).count() > 1
-        && !of_term().any(|(_, server)| server.leads())
+        && !of_term().any(|(_, server)| server.is_leader())
 }
 
-fn same_term(world: &World<Node>) -> bool {
-    let mut terms = live(world).map(|(_, server)| server.term());
+fn have_same_term(world: &World<Node>) -> bool {
+    let mut terms = live_servers(world).map(|(_, server)| server.term());
     let Some(first) = terms.next() else { return true };
     terms.all(|term| term == first)
 }
 
-fn same_logs(spec: &RaftSpec, world: &World<Node>) -> bool {
-    let members = live(world).filter(|(id, _)| spec.is_member(*id));
+fn have_same_logs(spec: &RaftSpec, world: &World<Node>) -> bool {
+    let members = live_servers(world).filter(|(id, _)| spec.is_member(*id));
     let mut logs = members.map(|(_, server)| server.log());
     let Some(first) = logs.next() else { return true };
     logs.all(|log| log == first)
@@ -70,16 +71,18 @@ pub(super) fn find(spec: &RaftSpec, selector: &str, world: &World<Node>) -> Opti
     match selector {
         "leader" => spec.leader(),
         "old-leader" => {
-            let leaders = || live(world).filter(|(_, server)| server.leads());
+            let leaders = || live_servers(world).filter(|(_, server)| server.is_leader());
             let oldest = leaders().min_by_key(|(_, server)| server.term())?;
             (leaders().count() > 1).then_some(oldest.0)
         }
-        "follower" => first(live(world).find(follower)),
-        "other-follower" => first(live(world).filter(follower).nth(1)),
-        "candidate" => first(live(world).filter(candidate).max_by_key(|(_, server)| server.term())),
-        "lowest-live" => first(live(world).next()),
-        "highest-live" => first(live(world).last()),
-        "behind" => first(live(world).min_by_key(|(_, server)| server.log().last_index())),
+        "follower" => first(live_servers(world).find(follower)),
+        "other-follower" => first(live_servers(world).filter(follower).nth(1)),
+        "candidate" => {
+            first(live_servers(world).filter(candidate).max_by_key(|(_, server)| server.term()))
+        }
+        "lowest-live" => first(live_servers(world).next()),
+        "highest-live" => first(live_servers(world).last()),
+        "behind" => first(live_servers(world).min_by_key(|(_, server)| server.log().last_index())),
         _ => None,
     }
 }

@@ -4,23 +4,23 @@ use faultline_kit::words::listed;
 use faultline_sim::stage::{Headline, Priority};
 use faultline_sim::{NodeId, World};
 
-use super::goals::live;
-use super::node::{Node, Role, Server, Servers};
+use super::goals::live_servers;
+use super::node::{Node, Role, Server, ServerSet};
 
 /// Returns a headline if the vote in the highest term is split: no candidate can win, even with all remaining votes.
-pub(super) fn split_vote(world: &World<Node>) -> Option<Headline> {
-    let term = live(world).map(|(_, server)| server.term()).max()?;
+pub(super) fn split_vote_headline(world: &World<Node>) -> Option<Headline> {
+    let term = live_servers(world).map(|(_, server)| server.term()).max()?;
     let votes = |server: &Server| match server.role {
         Role::Candidate { votes, .. } if server.term() == term => Some(votes),
         _ => None,
     };
     let has_voted = |server: &Server| server.term() == term && server.disk.voted_for.is_some();
-    let free: Servers =
-        live(world).filter(|(_, server)| !has_voted(server)).map(|(id, _)| id).collect();
-    let candidates: Vec<(NodeId, &Server, Servers)> =
-        live(world).filter_map(|(id, server)| Some((id, server, votes(server)?))).collect();
+    let free: ServerSet =
+        live_servers(world).filter(|(_, server)| !has_voted(server)).map(|(id, _)| id).collect();
+    let candidates: Vec<(NodeId, &Server, ServerSet)> =
+        live_servers(world).filter_map(|(id, server)| Some((id, server, votes(server)?))).collect();
     let [(_, first, _), _, ..] = candidates[..] else { return None };
-    if candidates.iter().any(|(_, server, votes)| server.members.is_quorum(votes.or(free))) {
+    if candidates.iter().any(|(_, server, votes)| server.members.is_quorum(votes.union(free))) {
         return None;
     }
     let names: Vec<NodeId> = candidates.iter().map(|(id, ..)| *id).collect();
@@ -32,7 +32,7 @@ pub(super) fn split_vote(world: &World<Node>) -> Option<Headline> {
     let more = format!(
         "{}; {}. The first server whose election timer fires starts a new term.",
         listed(&votes.collect::<Vec<_>>()),
-        first.members.needed()
+        first.members.quorum_size()
     );
     Some(Headline::new(Priority::Failing, text, more))
 }

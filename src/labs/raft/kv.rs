@@ -25,12 +25,12 @@ pub enum Command {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct RequestId {
     pub client: NodeId,
-    pub number: Serial,
+    pub number: RequestNumber,
 }
 
 /// A client's request number. Later requests compare greater, also across sessions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Serial {
+pub struct RequestNumber {
     /// The session id. A client that has lost its state starts a new session, so that no number is reused.
     pub session: u64,
     /// Position within the session, starting at 1. Only this part is displayed.
@@ -54,9 +54,9 @@ pub struct Store {
     /// Sorted by client.
     sessions: Vec<Session>,
     /// The leader's latest job decision for each subject.
-    records: BTreeMap<(u8, u32), Record>,
+    job_records: BTreeMap<(u8, u32), Record>,
     /// Number of client commands that have taken effect.
-    effects: u64,
+    executed_count: u64,
 }
 
 /// The store's record of one client.
@@ -70,7 +70,7 @@ pub struct Session {
 
 /// One item of a store, as transferred in a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Item {
+pub enum SnapshotItem {
     Value {
         key: Key,
         value: u64,
@@ -79,7 +79,7 @@ pub enum Item {
     /// A job decision by the leader.
     Record(Record),
     /// Number of client commands that have taken effect.
-    Effects(u64),
+    ExecutedCount(u64),
 }
 
 /// The status of a request according to the sessions.
@@ -90,7 +90,7 @@ pub enum RequestStatus {
     /// The request has been applied, with this result.
     Done(Answer),
     /// A later request of the same client has been applied, so the client no longer waits for this one.
-    Outdated { newest: Serial },
+    Outdated { newest: RequestNumber },
 }
 
 impl Store {
@@ -104,7 +104,7 @@ impl Store {
             Command::Get { key } => Answer::Value(self.get(key)),
         };
         if let Some(request) = request {
-            self.effects += 1;
+            self.executed_count += 1;
             let session = Session { newest: request, answer };
             match self.session_slot(request.client) {
                 Ok(slot) => self.sessions[slot] = session,
@@ -116,19 +116,19 @@ impl Store {
 
     /// Stores a job decision, unless a newer one for the same subject is already stored.
     pub fn insert_record(&mut self, record: Record) {
-        let known = self.records.get(&record.subject());
+        let known = self.job_records.get(&record.subject());
         if !known.is_some_and(|known| record.is_outdated_by(*known)) {
-            self.records.insert(record.subject(), record);
+            self.job_records.insert(record.subject(), record);
         }
     }
 
     /// Returns the latest job decision for each subject.
-    pub fn records(&self) -> impl Iterator<Item = Record> {
-        self.records.values().copied()
+    pub fn job_records(&self) -> impl Iterator<Item = Record> {
+        self.job_records.values().copied()
     }
 
     /// Returns the status of a request.
-    pub fn known(&self, request: RequestId) -> RequestStatus {
+    pub fn request_status(&self, request: RequestId) -> RequestStatus {
         let Ok(slot) = self.session_slot(request.client) else {
             return RequestStatus::New;
         };
@@ -156,27 +156,31 @@ impl Store {
     }
 
     /// Returns the number of client commands that have taken effect.
-    pub fn effects(&self) -> u64 {
-        self.effects
+    pub fn executed_count(&self) -> u64 {
+        self.executed_count
     }
 
     /// Returns the store's entire contents as snapshot items.
-    pub fn items(&self) -> Vec<Item> {
-        let values = self.values.iter().map(|&(key, value)| Item::Value { key, value });
-        let sessions = self.sessions.iter().copied().map(Item::Session);
-        let records = self.records().map(Item::Record);
-        values.chain(sessions).chain(records).chain([Item::Effects(self.effects)]).collect()
+    pub fn items(&self) -> Vec<SnapshotItem> {
+        let values = self.values.iter().map(|&(key, value)| SnapshotItem::Value { key, value });
+        let sessions = self.sessions.iter().copied().map(SnapshotItem::Session);
+        let records = self.job_records().map(SnapshotItem::Record);
+        values
+            .chain(sessions)
+            .chain(records)
+            .chain([SnapshotItem::ExecutedCount(self.executed_count)])
+            .collect()
     }
 
     /// Rebuilds a store from snapshot items.
-    pub fn from_items(items: &[Item]) -> Store {
+    pub fn from_items(items: &[SnapshotItem]) -> Store {
         let mut store = Store::default();
         for item in items {
             match *item {
-                Item::Value { key, value } => store.put(key, value),
-                Item::Session(session) => store.sessions.push(session),
-                Item::Record(record) => store.insert_record(record),
-                Item::Effects(effects) => store.effects = effects,
+                SnapshotItem::Value { key, value } => store.put(key, value),
+                SnapshotItem::Session(session) => store.sessions.push(session),
+                SnapshotItem::Record(record) => store.insert_record(record),
+                SnapshotItem::ExecutedCount(effects) => store.executed_count = effects,
             }
         }
         store
@@ -201,48 +205,48 @@ impl Store {
     }
 }
 
-impl Item {
+impl SnapshotItem {
     /// Returns whether the item is a client session.
     pub fn is_session(&self) -> bool {
-        matches!(self, Item::Session(_))
+        matches!(self, SnapshotItem::Session(_))
     }
 }
 
 /// Formats an item as `x=5` or `c1#7 done`.
-impl fmt::Display for Item {
+impl fmt::Display for SnapshotItem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Item::Value { key, value } => write!(f, "{key}={value}"),
-            Item::Session(Session { newest, answer }) => write!(f, "{newest} {answer}"),
-            Item::Record(record) => write!(f, "{record}"),
-            Item::Effects(effects) => write!(f, "({effects} effects)"),
+            SnapshotItem::Value { key, value } => write!(f, "{key}={value}"),
+            SnapshotItem::Session(Session { newest, answer }) => write!(f, "{newest} {answer}"),
+            SnapshotItem::Record(record) => write!(f, "{record}"),
+            SnapshotItem::ExecutedCount(effects) => write!(f, "({effects} effects)"),
         }
     }
 }
 
 impl Key {
     /// Returns a one-letter key, as used by automatic requests.
-    pub const fn letter(letter: char) -> Key {
+    pub const fn from_letter(letter: char) -> Key {
         assert!(letter.is_ascii_lowercase());
         Key([letter as u8, 0, 0, 0, 0, 0, 0, 0])
     }
 
     /// Packs the key's bytes into one number.
-    pub(super) fn bits(self) -> u64 {
+    pub(super) fn to_bits(self) -> u64 {
         u64::from_le_bytes(self.0)
     }
 }
 
 impl RequestId {
     /// Packs the id into one nonzero number, for fingerprints.
-    pub(super) fn key(self) -> u64 {
-        self.number.key() ^ u64::from(self.client.number()) << 56
+    pub(super) fn to_bits(self) -> u64 {
+        self.number.to_bits() ^ u64::from(self.client.number()) << 56
     }
 }
 
-impl Serial {
+impl RequestNumber {
     /// Packs the session and the count into one number.
-    pub(super) fn key(self) -> u64 {
+    pub(super) fn to_bits(self) -> u64 {
         self.session << 32 | u64::from(self.count)
     }
 }
@@ -299,30 +303,31 @@ mod tests {
     use super::*;
 
     fn put(key: char, value: u64) -> Command {
-        Command::Put { key: Key::letter(key), value }
+        Command::Put { key: Key::from_letter(key), value }
     }
 
     fn request(client: u8, count: u32) -> RequestId {
-        RequestId { client: NodeId::client(client), number: Serial { session: 7, count } }
+        RequestId { client: NodeId::client(client), number: RequestNumber { session: 7, count } }
     }
 
     #[test]
     fn sessions_record_applied_requests() {
         let mut store = Store::default();
-        assert_eq!(store.known(request(1, 1)), RequestStatus::New);
+        assert_eq!(store.request_status(request(1, 1)), RequestStatus::New);
         store.execute(put('x', 5), Some(request(1, 1)));
-        let answer = store.execute(Command::Get { key: Key::letter('x') }, Some(request(1, 2)));
+        let answer =
+            store.execute(Command::Get { key: Key::from_letter('x') }, Some(request(1, 2)));
         assert_eq!(answer, Answer::Value(Some(5)));
-        assert_eq!(store.known(request(1, 2)), RequestStatus::Done(answer));
+        assert_eq!(store.request_status(request(1, 2)), RequestStatus::Done(answer));
         let newest = request(1, 2).number;
-        assert_eq!(store.known(request(1, 1)), RequestStatus::Outdated { newest });
-        let new_session = Serial { session: 8, count: 1 };
+        assert_eq!(store.request_status(request(1, 1)), RequestStatus::Outdated { newest });
+        let new_session = RequestNumber { session: 8, count: 1 };
         assert_eq!(
-            store.known(RequestId { number: new_session, ..request(1, 1) }),
+            store.request_status(RequestId { number: new_session, ..request(1, 1) }),
             RequestStatus::New
         );
-        assert_eq!(store.known(request(2, 1)), RequestStatus::New);
-        assert_eq!(store.effects(), 2);
+        assert_eq!(store.request_status(request(2, 1)), RequestStatus::New);
+        assert_eq!(store.executed_count(), 2);
     }
 
     #[test]
@@ -345,14 +350,14 @@ mod tests {
         for record in [row(1), grant(w1, 2), row(2), grant(w2, 5)].into_iter().chain(late) {
             store.insert_record(record);
         }
-        assert_eq!(store.records().collect::<Vec<_>>(), [row(2), grant(w2, 5)]);
+        assert_eq!(store.job_records().collect::<Vec<_>>(), [row(2), grant(w2, 5)]);
         assert_eq!(Store::from_items(&store.items()), store);
         assert_eq!(store.values(), [], "job records do not appear as keys");
     }
 
     #[test]
     fn a_key_that_was_never_written_has_no_value() {
-        assert_eq!(Store::default().get(Key::letter('x')), None);
+        assert_eq!(Store::default().get(Key::from_letter('x')), None);
     }
 
     #[test]

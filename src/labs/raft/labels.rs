@@ -6,27 +6,27 @@ use faultline_sim::{Condition, MessageLabel, NodeCaption, Topic, World, text};
 use super::client::Client;
 use super::kv::Command;
 use super::log::Payload;
-use super::message::{Appended, Msg, Outcome};
+use super::message::{AppendOutcome, Msg, Outcome};
 use super::node::{Node, Role, Server};
 
-pub(super) fn message(message: &Msg) -> Option<MessageLabel> {
+pub(super) fn message_label(message: &Msg) -> Option<MessageLabel> {
     use Topic::{Election, Routine, Work};
     Some(match message {
         Msg::RequestVote(_) => MessageLabel::request(Election, "Vote for me?"),
-        Msg::RequestVoteReply(reply) => vote(reply.granted),
+        Msg::RequestVoteReply(reply) => vote_label(reply.granted),
         Msg::PreVote(_) => MessageLabel::request(Election, "Would you vote?"),
-        Msg::PreVoteReply(reply) => vote(reply.granted),
+        Msg::PreVoteReply(reply) => vote_label(reply.granted),
         Msg::TimeoutNow(_) => MessageLabel::request(Election, "Take over"),
         Msg::AppendEntries(request) => match request.entries.iter().next() {
             None => MessageLabel::request(Routine, "Heartbeat"),
             Some((_, entry)) => {
-                MessageLabel::request(Work, store(request.entries.len(), &entry.payload))
+                MessageLabel::request(Work, entries_label(request.entries.len(), &entry.payload))
             }
         },
         Msg::AppendEntriesReply(reply) => match reply.outcome {
-            Appended::Matches(_) => MessageLabel::reply(Routine, "OK"),
-            Appended::Conflict(_) => MessageLabel::reply(Work, "My log differs"),
-            Appended::Stale => MessageLabel::reply(Election, "You are outdated"),
+            AppendOutcome::Matches(_) => MessageLabel::reply(Routine, "OK"),
+            AppendOutcome::Conflict(_) => MessageLabel::reply(Work, "My log differs"),
+            AppendOutcome::Stale => MessageLabel::reply(Election, "You are outdated"),
         },
         Msg::InstallSnapshot(_) => MessageLabel::request(Work, "Snapshot"),
         Msg::InstallSnapshotReply(_) => MessageLabel::reply(Work, "Received"),
@@ -46,11 +46,11 @@ pub(super) fn message(message: &Msg) -> Option<MessageLabel> {
     })
 }
 
-pub(super) fn vote(granted: bool) -> MessageLabel {
+pub(super) fn vote_label(granted: bool) -> MessageLabel {
     MessageLabel::reply(Topic::Election, if granted { "Yes" } else { "No" })
 }
 
-fn store(count: u64, first: &Payload) -> String {
+fn entries_label(count: u64, first: &Payload) -> String {
     match (count, first) {
         (1, Payload::Command { command: Command::Put { key, value }, .. }) => {
             text!("Store ", key, "=", value)
@@ -62,16 +62,16 @@ fn store(count: u64, first: &Payload) -> String {
     }
 }
 
-pub(super) fn node(world: &World<Node>, node: &SceneNode) -> Option<NodeCaption> {
+pub(super) fn node_caption(world: &World<Node>, node: &SceneNode) -> Option<NodeCaption> {
     let part = world.node(node.id).filter(|_| node.condition == Condition::Up)?;
     match part {
-        Node::Server(it) => Some(server(world, it, node)),
-        Node::Client(it) => Some(client(it)),
+        Node::Server(it) => Some(server_caption(world, it, node)),
+        Node::Client(it) => Some(client_caption(it)),
         _ => None,
     }
 }
 
-fn server(world: &World<Node>, server: &Server, node: &SceneNode) -> NodeCaption {
+fn server_caption(world: &World<Node>, server: &Server, node: &SceneNode) -> NodeCaption {
     let term = format!("term {}", server.term());
     match server.role {
         Role::Leader { .. } => NodeCaption::new(term),
@@ -113,15 +113,15 @@ fn server(world: &World<Node>, server: &Server, node: &SceneNode) -> NodeCaption
     }
 }
 
-fn client(client: &Client) -> NodeCaption {
+fn client_caption(client: &Client) -> NodeCaption {
     let Some(request) = client.pending else {
-        return match client.finished {
+        return match client.last_completed {
             Some(_) => NodeCaption { peer: Some(client.leader), ..NodeCaption::new("served") },
             None => NodeCaption::new("idle"),
         };
     };
     // The second attempt is often just a redirect to the leader.
-    let is_trouble = request.tries > 2;
+    let is_trouble = request.attempts > 2;
     let text = if is_trouble { "no answer" } else { "waiting" };
     NodeCaption { is_trouble, peer: Some(request.server), ..NodeCaption::new(text) }
 }

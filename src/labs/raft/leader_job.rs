@@ -30,13 +30,13 @@ impl Server {
     }
 
     fn on_job_request(&mut self, from: NodeId, request: Request, cx: &mut Cx<'_, Node>) {
-        if !self.leads() && request != Request::Read {
+        if !self.is_leader() && request != Request::Read {
             let (leader, term) = (self.leader, self.disk.term);
             cx.fire(Rule::Job(JobRule::Refuse), || match leader {
                 Some(leader) => format!("{leader} leads term {term}"),
                 None => format!("it knows no leader in term {term}"),
             });
-            return answer(from, Answer::NotLeader(leader), cx);
+            return send_answer(from, Answer::NotLeader(leader), cx);
         }
         let (me, now, next) = (cx.me(), cx.now(), self.disk.log.last_index().next());
         let decision = self.job_state.decide((me, from), request, (now, next.0), &cx.config().jobs);
@@ -45,21 +45,21 @@ impl Server {
                 cx.fire(Rule::Job(JobRule::AnswerAtOnce), || {
                     format!("nothing has to be recorded for {from}: {reply}")
                 });
-                answer(from, reply, cx);
+                send_answer(from, reply, cx);
             }
             Decision::Record { .. } if self.rejects_during_transfer(cx) => {
-                // Reply as if there were no leader, so that the client retries until one can record the decision.
+                // Reply as if there were no leader, so that the client retries until a leader can record the decision.
                 cx.fire(Rule::Job(JobRule::AnswerAtOnce), || {
                     "it is handing over its leadership".into()
                 });
-                answer(from, Answer::NotLeader(None), cx);
+                send_answer(from, Answer::NotLeader(None), cx);
             }
             // The decision could depend on entries that are not applied yet.
             Decision::Record { .. } if !is_independent(request) && self.applied.next() != next => {
                 cx.fire(Rule::Job(JobRule::AnswerAtOnce), || {
                     format!("the entries after {} are not applied yet", self.applied)
                 });
-                answer(from, Answer::Busy, cx);
+                send_answer(from, Answer::Busy, cx);
             }
             Decision::Record { record, again } => {
                 if again {
@@ -78,22 +78,22 @@ impl Server {
 
     /// Rebuilds the job state after the store was restored from a snapshot. Leases are counted from `now`, which is
     /// later than they were granted.
-    pub(super) fn job_restored(&mut self, now: Time) {
+    pub(super) fn restore_job_state(&mut self, now: Time) {
         self.job_state = LeaderState::default();
-        for record in self.store.records() {
+        for record in self.store.job_records() {
             self.job_state.record(record, now);
             self.job_state.fill_rows(record);
         }
     }
 
     /// Records an applied job decision. The leader also replies to the client.
-    pub(super) fn job_applied(&mut self, record: Record, cx: &mut Cx<'_, Node>) {
+    pub(super) fn apply_job_record(&mut self, record: Record, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
         self.job_state.record(record, now);
-        if self.leads() {
+        if self.is_leader() {
             let left = self.job_state.left(now, cx.config().jobs.lease);
             let (from, done) = record.answer(left);
-            answer(from, done, cx);
+            send_answer(from, done, cx);
         }
     }
 }
@@ -106,7 +106,7 @@ fn is_independent(request: Request) -> bool {
     }
 }
 
-fn answer(to: NodeId, answer: Answer, cx: &mut Cx<'_, Node>) {
+fn send_answer(to: NodeId, answer: Answer, cx: &mut Cx<'_, Node>) {
     cx.send(to, JobMsg::Answer(answer).into());
 }
 
@@ -119,7 +119,8 @@ impl JobView for Node {
     fn in_charge(&self) -> Option<(u64, &LeaderState)> {
         match self {
             Node::Server(server)
-                if server.leads() && server.log().term(server.commit) == Some(server.term()) =>
+                if server.is_leader()
+                    && server.log().term(server.commit) == Some(server.term()) =>
             {
                 Some((server.term().0, &server.job_state))
             }
@@ -151,26 +152,26 @@ mod tests {
     use std::rc::Rc;
 
     use super::*;
-    use crate::kv::Item;
+    use crate::kv::SnapshotItem;
     use crate::log::{Index, Position, Term};
     use crate::membership::Membership;
-    use crate::node::{Durable, Servers};
+    use crate::node::{Durable, ServerSet};
     use crate::snapshot::Snapshot;
 
     /// A follower was down while the lock changed hands and was released. The snapshot records only that the lock is
     /// free.
     #[test]
     fn a_snapshot_replaces_the_whole_job_state() {
-        let (w1, voters) = (NodeId::new('w', 1), Servers::first(3));
+        let (w1, voters) = (NodeId::new('w', 1), ServerSet::first(3));
         let free = Record::Free { holder: w1, token: 9 };
         let last = Position { index: Index(9), term: Term(1) };
-        let (members, items) = (Membership::of(voters), vec![Item::Record(free)]);
-        let mut server = Server::with(Durable::default(), voters);
+        let (members, items) = (Membership::from_voters(voters), vec![SnapshotItem::Record(free)]);
+        let mut server = Server::new(Durable::default(), voters);
         server
             .job_state
             .record(Record::Grant { holder: w1, token: 5, asked: Time::ZERO }, Time::ZERO);
         server.disk.snapshot = Some(Rc::new(Snapshot { last, fingerprint: 0, members, items }));
-        server.restore(Time::ZERO);
+        server.restore_from_snapshot(Time::ZERO);
         assert_eq!(server.job_state, LeaderState::default());
     }
 }

@@ -15,22 +15,22 @@ use super::variants::Flaw;
 /// The reason why a server assumes that a leader is alive.
 pub(super) enum LeaderEvidence {
     /// The server is the leader itself.
-    Itself,
+    IsLeader,
     /// The server heard from a leader `since` ago, which is less than the minimum election timeout.
-    Lately { since: Span, min_timeout: Span },
+    RecentContact { since: Span, min_timeout: Span },
     /// The server restarted `since` ago, and may have acknowledged a leader just before it crashed.
-    Started { since: Span, min_timeout: Span },
+    RecentRestart { since: Span, min_timeout: Span },
 }
 
 impl LeaderEvidence {
     /// Explains why `me` needs no new leader.
     pub(super) fn describe(&self, me: NodeId) -> String {
         match self {
-            LeaderEvidence::Itself => format!("{me} is the leader itself"),
-            LeaderEvidence::Lately { since, min_timeout } => format!(
+            LeaderEvidence::IsLeader => format!("{me} is the leader itself"),
+            LeaderEvidence::RecentContact { since, min_timeout } => format!(
                 "{me} heard from a leader {since} ago, and the shortest election timeout is {min_timeout}"
             ),
-            LeaderEvidence::Started { since, min_timeout } => format!(
+            LeaderEvidence::RecentRestart { since, min_timeout } => format!(
                 "{me} started {since} ago and waits {min_timeout}, as it may have heard from a leader before"
             ),
         }
@@ -41,37 +41,37 @@ impl Server {
     /// Returns evidence of a current leader, if there is any: "if a server receives a RequestVote request within the
     /// minimum election timeout of hearing from a current leader, it does not update its term or grant its vote"
     /// (dissertation §4.2.3).
-    pub(super) fn has_recent_leader(&self, cx: &Cx<'_, Node>) -> Option<LeaderEvidence> {
-        if self.leads() {
-            return Some(LeaderEvidence::Itself);
+    pub(super) fn recent_leader_evidence(&self, cx: &Cx<'_, Node>) -> Option<LeaderEvidence> {
+        if self.is_leader() {
+            return Some(LeaderEvidence::IsLeader);
         }
         let min_timeout = cx.config().election_min;
         let within = |at: Option<Time>| {
             let since = cx.now().since(at?);
             (since < min_timeout).then_some(since)
         };
-        if let Some(since) = within(self.leader_heard) {
-            return Some(LeaderEvidence::Lately { since, min_timeout });
+        if let Some(since) = within(self.last_leader_contact) {
+            return Some(LeaderEvidence::RecentContact { since, min_timeout });
         }
         // A restarted server does not know which leader it acknowledged just before the crash. A server that starts in
         // term 0 has acknowledged none.
-        let since = within(self.started.filter(|_| cx.config().check_quorum))?;
-        Some(LeaderEvidence::Started { since, min_timeout })
+        let since = within(self.restarted_at.filter(|_| cx.config().check_quorum))?;
+        Some(LeaderEvidence::RecentRestart { since, min_timeout })
     }
 
     /// Returns the reason why CheckQuorum forbids this server to start an election or to vote, if it does.
     pub(super) fn check_quorum_objection(&self, cx: &Cx<'_, Node>) -> Option<LeaderEvidence> {
         let withholds = cx.config().check_quorum && !cx.config().has(Flaw::VoteWhileLed);
-        if withholds { self.has_recent_leader(cx) } else { None }
+        if withholds { self.recent_leader_evidence(cx) } else { None }
     }
 
     /// Steps down, and returns true, if no majority has replied for an election timeout (dissertation §6.2). The term
     /// does not change.
-    pub(super) fn resign_if_alone(&mut self, cx: &mut Cx<'_, Node>) -> bool {
+    pub(super) fn step_down_if_quorum_lost(&mut self, cx: &mut Cx<'_, Node>) -> bool {
         if !cx.config().check_quorum || cx.config().has(Flaw::NeverResigns) {
             return false;
         }
-        let heard = self.reached(cx, cx.now(), |follower| follower.heard);
+        let heard = self.quorum_value(cx, cx.now(), |follower| follower.last_reply_at);
         let silent = cx.now().since(heard);
         let timeout = cx.config().election_max;
         if silent <= timeout {
@@ -94,9 +94,9 @@ impl Server {
         let Some(follower) = followers.iter_mut().find(|follower| follower.id == from) else {
             return;
         };
-        follower.heard = now;
-        let is_newer = stamp > follower.answered;
-        follower.answered = follower.answered.max(stamp);
+        follower.last_reply_at = now;
+        let is_newer = stamp > follower.acked_stamp;
+        follower.acked_stamp = follower.acked_stamp.max(stamp);
         if is_newer && cx.config().reads != Reads::Log {
             self.renew_lease(cx);
             self.answer_reads(cx);
@@ -104,8 +104,8 @@ impl Server {
     }
 
     /// Returns the stamp of the latest round that a majority has acknowledged.
-    pub(super) fn confirmed(&self, cx: &Cx<'_, Node>) -> Time {
-        self.reached(cx, Time(u64::MAX), |follower| follower.answered)
+    pub(super) fn quorum_acked_stamp(&self, cx: &Cx<'_, Node>) -> Time {
+        self.quorum_value(cx, Time(u64::MAX), |follower| follower.acked_stamp)
     }
 
     /// "The leader's lease is extended to start + election timeout / clock drift bound" once a majority has
@@ -115,10 +115,10 @@ impl Server {
             return;
         }
         let start = match cx.config().has(Flaw::LeaseFromAnswer) {
-            false => self.confirmed(cx).min(cx.now()),
-            true => self.reached(cx, cx.now(), |follower| follower.heard),
+            false => self.quorum_acked_stamp(cx).min(cx.now()),
+            true => self.quorum_value(cx, cx.now(), |follower| follower.last_reply_at),
         };
-        let until = start + cx.config().lease();
+        let until = start + cx.config().lease_duration();
         let Role::Leader { leading, .. } = &mut self.role else { return };
         // No round has been acknowledged yet if `start` is zero.
         if start > Time::ZERO {
@@ -137,23 +137,26 @@ impl Server {
         }
     }
 
-    /// Returns the highest value that a majority has reached. `own` is the leader's value, and `of` extracts a
-    /// follower's.
-    pub(super) fn reached<T: Copy + Ord + Default>(
+    /// Returns the highest value that a majority has reached. `leader_value` is the leader's own value, and
+    /// `follower_value` extracts a follower's.
+    pub(super) fn quorum_value<T: Copy + Ord + Default>(
         &self,
         cx: &Cx<'_, Node>,
-        own: T,
-        of: impl Fn(&Progress) -> T,
+        leader_value: T,
+        follower_value: impl Fn(&Progress) -> T,
     ) -> T {
         let Role::Leader { followers, .. } = &self.role else { return T::default() };
         let me = cx.me();
         let value = |id: NodeId| {
             if id == me {
-                return own;
+                return leader_value;
             }
-            followers.iter().find(|follower| follower.id == id).map_or(T::default(), &of)
+            followers
+                .iter()
+                .find(|follower| follower.id == id)
+                .map_or(T::default(), &follower_value)
         };
-        self.members.reached(value).unwrap_or_default()
+        self.members.quorum_value(value).unwrap_or_default()
     }
 
     /// Starts a round: later messages carry a higher stamp than all earlier ones.
@@ -165,7 +168,7 @@ impl Server {
 
     /// Postpones an election, and returns true, if the timer fired too early for CheckQuorum, for example because the
     /// user fired it. A server that campaigned right after acknowledging a leader would invalidate that leader's lease.
-    pub(super) fn wait_for_leader(&self, cx: &mut Cx<'_, Node>) -> bool {
+    pub(super) fn postpone_election_if_leader_alive(&self, cx: &mut Cx<'_, Node>) -> bool {
         let Some(why) = self.check_quorum_objection(cx) else { return false };
         let me = cx.me();
         cx.fire(Rule::HoldElection, || why.describe(me));

@@ -193,13 +193,12 @@
 //!
 //! `node.rs` (the state of Figure 2), `election.rs`, `replication.rs`, `service.rs`, `client.rs`; then
 //! `spec/`. The extensions: `prevote.rs`, `lease.rs`, `reads.rs`, `transfer.rs`, `snapshot.rs`,
-//! `membership.rs` and `change.rs`. `log.rs` explains why copying a log is cheap. `printed/` is the course's
+//! `membership.rs` and `membership_change.rs`. `log.rs` explains why copying a log is cheap. `printed/` is the course's
 //! own version.
 
-mod change;
-mod claims;
 mod client;
 mod config;
+mod definitions;
 mod election;
 mod figure4;
 mod goals;
@@ -210,9 +209,9 @@ mod leader_job;
 mod lease;
 mod log;
 mod membership;
+mod membership_change;
 mod message;
 mod node;
-mod order;
 mod prevote;
 mod printed;
 mod reads;
@@ -224,6 +223,7 @@ mod snapshot;
 mod spec;
 mod text;
 mod transfer;
+mod user_command;
 mod variants;
 mod view;
 
@@ -253,20 +253,20 @@ pub static LAB: Lab = Lab {
         include_str!("printed/rules.txt"),
         faultline_kit::jobs::RULES
     ),
-    invariants: claims::INVARIANTS,
-    goals: claims::GOALS,
+    invariants: definitions::INVARIANTS,
+    goals: definitions::GOALS,
     recovers_to: "agreed",
     promises: &[
         Promise::new("Make two servers commit different values", "state-machine-safety")
-            .so_that("two servers commit different entries")
-            .within(Span::from_secs(2))
+            .with_outcome("two servers commit different entries")
+            .with_effect_delay(Span::from_secs(2))
             .relying_on(Assumption::DisksSurvive),
         Promise::new("Make two servers believe that they lead", "not two-believe")
             .lasting(Span::from_secs(1)),
         Promise::new("Leave the cluster without a leader", "not no-leader")
             .lasting(Span::from_secs(2)),
     ],
-    selectors: claims::SELECTORS,
+    selectors: definitions::SELECTORS,
     commands: &[
         Definition { name: "put KEY VALUE", means: "Write a number to a key: `put x 1`." },
         Definition { name: "get KEY", means: "Read a key: `get x`." },

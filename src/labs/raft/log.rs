@@ -75,7 +75,7 @@ struct Arena {
     origin: Position,
     /// The fingerprint of all entries up to `origin`.
     fingerprint: u64,
-    entries: Vec<Stored>,
+    entries: Vec<StoredEntry>,
 }
 
 /// A range of consecutive log entries, as sent to a follower.
@@ -83,11 +83,11 @@ struct Arena {
 pub struct Entries {
     log: Log,
     /// Index of the entry before the range.
-    after: Index,
+    prev_index: Index,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Stored {
+struct StoredEntry {
     entry: Entry,
     /// The fingerprint of this entry and all before it.
     fingerprint: u64,
@@ -100,7 +100,7 @@ impl Index {
     }
 
     /// Returns the previous index, saturating at 0.
-    pub fn before(self) -> Index {
+    pub fn prev(self) -> Index {
         Index(self.0.saturating_sub(1))
     }
 }
@@ -118,7 +118,7 @@ impl Log {
 
     /// Returns the entry at `index`, unless it is compacted or beyond the end.
     pub fn get(&self, index: Index) -> Option<Entry> {
-        self.stored(index).map(|stored| stored.entry)
+        self.stored_entry(index).map(|stored| stored.entry)
     }
 
     /// Returns the term of the entry at `index`: 0 at index 0, and `None` beyond the end or before the compaction base.
@@ -129,7 +129,7 @@ impl Log {
         if index == Index(0) && self.base == Index(0) {
             return Some(Term(0));
         }
-        self.known(index).map(|(term, _)| term)
+        self.term_and_fingerprint(index).map(|(term, _)| term)
     }
 
     /// Returns a hash of the entries up to `index`. Different prefixes collide with a probability of 2⁻⁶⁴. Returns
@@ -138,7 +138,7 @@ impl Log {
         if index == Index(0) && self.base == Index(0) {
             return Some(0);
         }
-        self.known(index).map(|(_, fingerprint)| fingerprint)
+        self.term_and_fingerprint(index).map(|(_, fingerprint)| fingerprint)
     }
 
     /// Returns the index of the last compacted entry, or 0 if there is none.
@@ -158,14 +158,14 @@ impl Log {
     }
 
     /// Returns an empty log that continues after a snapshot.
-    pub fn after(last: Position, fingerprint: u64) -> Log {
+    pub fn after_snapshot(last: Position, fingerprint: u64) -> Log {
         let arena = Arena { origin: last, fingerprint, entries: Vec::new() };
         Log { arena: Rc::new(RefCell::new(arena)), last, base: last.index }
     }
 
-    /// Returns whether this log and the uncompacted log `whole` are equal up to `index`. If `index` is compacted here,
-    /// compares up to the compaction base instead.
-    pub fn agrees(&self, whole: &Log, index: Index) -> bool {
+    /// Returns whether this log and the uncompacted log `whole` are equal up to `index`. If this log has compacted
+    /// `index`, compares up to its compaction base instead.
+    pub fn agrees_up_to(&self, whole: &Log, index: Index) -> bool {
         let at = index.max(self.base);
         self.fingerprint(at) == whole.fingerprint(at)
     }
@@ -179,13 +179,13 @@ impl Log {
         match arena.entries.get(at) {
             Some(stored) if stored.entry == entry => {}
             None => {
-                let stored = arena.stored_after(at, entry);
+                let stored = arena.with_fingerprint(at, entry);
                 arena.entries.push(stored);
             }
             Some(_) => {
                 let mut own = Vec::with_capacity(at + 8);
                 own.extend_from_slice(&arena.entries[..at]);
-                own.push(arena.stored_after(at, entry));
+                own.push(arena.with_fingerprint(at, entry));
                 let Arena { origin, fingerprint, .. } = *arena;
                 drop(arena);
                 let own = Arena { origin, fingerprint, entries: own };
@@ -204,16 +204,16 @@ impl Log {
     /// Returns at most `count` entries, starting at `first`.
     pub fn entries(&self, first: Index, count: u64) -> Entries {
         let mut log = self.clone();
-        log.truncate(Index((first.before().0).saturating_add(count)));
-        Entries { log, after: first.before().min(self.last.index) }
+        log.truncate(Index((first.prev().0).saturating_add(count)));
+        Entries { log, prev_index: first.prev().min(self.last.index) }
     }
 
     /// Returns the first available index that has the same term as `index`.
     pub fn first_of_term(&self, index: Index) -> Index {
         let term = self.term(index);
         let mut first = index;
-        while first > Index(1) && self.term(first.before()) == term {
-            first = first.before();
+        while first > Index(1) && self.term(first.prev()) == term {
+            first = first.prev();
         }
         first
     }
@@ -222,7 +222,7 @@ impl Log {
     pub fn last_of_term(&self, term: Term, index: Index) -> Option<Index> {
         let mut at = index.min(self.last.index);
         while at > Index(0) && self.term(at)? > term {
-            at = at.before();
+            at = at.prev();
         }
         (at > Index(0) && self.term(at) == Some(term)).then_some(at)
     }
@@ -242,7 +242,7 @@ impl Log {
     }
 
     #[inline(always)]
-    fn stored(&self, index: Index) -> Option<Stored> {
+    fn stored_entry(&self, index: Index) -> Option<StoredEntry> {
         if index > self.last.index || index <= self.base {
             return None;
         }
@@ -253,7 +253,7 @@ impl Log {
 
     /// Returns the term and fingerprint of a stored entry or of the last compacted one.
     #[inline(always)]
-    fn known(&self, index: Index) -> Option<(Term, u64)> {
+    fn term_and_fingerprint(&self, index: Index) -> Option<(Term, u64)> {
         if index > self.last.index || index < self.base {
             return None;
         }
@@ -262,34 +262,34 @@ impl Log {
             return Some((arena.origin.term, arena.fingerprint));
         }
         let slot = index.0.checked_sub(arena.origin.index.0 + 1)?;
-        let Stored { entry, fingerprint } = arena.entries[slot as usize];
+        let StoredEntry { entry, fingerprint } = arena.entries[slot as usize];
         Some((entry.term, fingerprint))
     }
 }
 
 impl Arena {
     /// Returns `entry` with the fingerprint that it has at arena offset `at`.
-    fn stored_after(&self, at: usize, entry: Entry) -> Stored {
+    fn with_fingerprint(&self, at: usize, entry: Entry) -> StoredEntry {
         let before =
             at.checked_sub(1).map_or(self.fingerprint, |last| self.entries[last].fingerprint);
-        Stored { entry, fingerprint: entry.fingerprint_after(before) }
+        StoredEntry { entry, fingerprint: entry.fingerprint_after(before) }
     }
 }
 
 impl Entries {
     /// Returns whether there are no entries, as in a heartbeat.
     pub fn is_empty(&self) -> bool {
-        self.log.last.index == self.after
+        self.log.last.index == self.prev_index
     }
 
     /// Returns the number of entries.
     pub fn len(&self) -> u64 {
-        self.log.last.index.0 - self.after.0
+        self.log.last.index.0 - self.prev_index.0
     }
 
     /// Returns the entries with their indexes, in order.
     pub fn iter(&self) -> impl Iterator<Item = (Index, Entry)> + '_ {
-        (self.after.0 + 1..=self.log.last.index.0).map(|at| {
+        (self.prev_index.0 + 1..=self.log.last.index.0).map(|at| {
             let entry = self.log.get(Index(at)).expect("a log has every entry up to its last");
             (Index(at), entry)
         })
@@ -309,10 +309,10 @@ impl Entry {
                 (4, digest.value(), 0, 0)
             }
             Payload::Command { command, request } => {
-                let request = request.map_or(0, RequestId::key);
+                let request = request.map_or(0, RequestId::to_bits);
                 match command {
-                    Command::Put { key, value } => (1, key.bits(), value, request),
-                    Command::Get { key } => (2, key.bits(), 0, request),
+                    Command::Put { key, value } => (1, key.to_bits(), value, request),
+                    Command::Get { key } => (2, key.to_bits(), 0, request),
                 }
             }
         };
@@ -330,7 +330,7 @@ impl PartialEq for Log {
 
 impl PartialEq for Entries {
     fn eq(&self, other: &Entries) -> bool {
-        self.after == other.after && self.log.last == other.log.last && {
+        self.prev_index == other.prev_index && self.log.last == other.log.last && {
             let mut both = self.iter().zip(other.iter());
             Rc::ptr_eq(&self.log.arena, &other.log.arena)
                 || both.all(|(mine, theirs)| mine == theirs)
@@ -341,7 +341,7 @@ impl PartialEq for Entries {
 /// Hashes only the bounds and the fingerprint, which takes constant time.
 impl Hash for Entries {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        state.write_u64(self.after.0);
+        state.write_u64(self.prev_index.0);
         if !self.is_empty() {
             let last = self.log.last.index;
             state.write_u64(last.0);
@@ -441,7 +441,7 @@ mod tests {
         assert_eq!((compacted.get(Index(3)), compacted.term(Index(3))), (None, Some(Term(2))));
         assert_eq!((compacted.term(Index(2)), compacted.fingerprint(Index(0))), (None, None));
         assert_eq!(compacted.get(Index(4)), Some(entry(3)));
-        assert!(compacted.agrees(&whole, Index(1)) && !compacted.is_unchanged(&whole));
+        assert!(compacted.agrees_up_to(&whole, Index(1)) && !compacted.is_unchanged(&whole));
         assert_eq!(whole.get(Index(3)), Some(entry(2)), "other copies keep theirs");
     }
 
@@ -449,14 +449,14 @@ mod tests {
     fn a_log_after_a_snapshot_behaves_like_the_whole_log() {
         let whole = log(&[1, 1, 2, 3]);
         let last = Position { index: Index(2), term: Term(1) };
-        let mut after = Log::after(last, whole.fingerprint(Index(2)).unwrap());
+        let mut after = Log::after_snapshot(last, whole.fingerprint(Index(2)).unwrap());
         assert_eq!((after.last_index(), after.term(Index(2))), (Index(2), Some(Term(1))));
         after.push(entry(2));
         after.push(entry(3));
-        assert!(after.agrees(&whole, Index(4)) && after == whole);
+        assert!(after.agrees_up_to(&whole, Index(4)) && after == whole);
         after.truncate(Index(3));
         after.push(entry(4));
-        assert!(!after.agrees(&whole, Index(4)) && after.agrees(&whole, Index(3)));
+        assert!(!after.agrees_up_to(&whole, Index(4)) && after.agrees_up_to(&whole, Index(3)));
     }
 
     #[test]

@@ -5,23 +5,23 @@ use std::fmt;
 use faultline_sim::{NodeId, Standing};
 
 use super::log::{Index, Payload};
-use super::node::{Server, Servers};
+use super::node::{Server, ServerSet};
 use super::text::QuorumSize;
 
 /// A cluster configuration. A server uses the latest one in its log, whether or not it is committed (Raft §6).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Membership {
     /// Servers that vote and count towards a majority.
-    pub voters: Servers,
+    pub voters: ServerSet,
     /// The previous voters, in a joint configuration. Decisions then need a majority of both sets (Raft §6).
-    pub outgoing: Servers,
+    pub outgoing: ServerSet,
     /// Servers that receive the log but do not vote (dissertation §4.2.1).
-    pub learners: Servers,
+    pub learners: ServerSet,
 }
 
 impl Membership {
     /// Returns a configuration with only these voters.
-    pub fn of(voters: Servers) -> Membership {
+    pub fn from_voters(voters: ServerSet) -> Membership {
         Membership { voters, ..Membership::default() }
     }
 
@@ -31,13 +31,13 @@ impl Membership {
     }
 
     /// Returns all voters, from both halves of a joint configuration.
-    pub fn all_voters(self) -> Servers {
-        self.voters.or(self.outgoing)
+    pub fn all_voters(self) -> ServerSet {
+        self.voters.union(self.outgoing)
     }
 
     /// Returns all servers that receive the log.
-    pub fn all(self) -> Servers {
-        self.all_voters().or(self.learners)
+    pub fn all(self) -> ServerSet {
+        self.all_voters().union(self.learners)
     }
 
     /// Returns a server's status in this configuration.
@@ -53,14 +53,14 @@ impl Membership {
     }
 
     /// Describes the quorum, such as `3 are needed`. Names both majorities of a joint configuration.
-    pub(super) fn needed(self) -> QuorumSize {
+    pub(super) fn quorum_size(self) -> QuorumSize {
         QuorumSize(self)
     }
 
     /// Returns whether `set` contains a majority of all voters, alive or not. A joint configuration requires a majority
     /// of both halves.
-    pub fn is_quorum(self, set: Servers) -> bool {
-        let majority = |voters: Servers| set.and(voters).len() > voters.len() / 2;
+    pub fn is_quorum(self, set: ServerSet) -> bool {
+        let majority = |voters: ServerSet| set.intersection(voters).len() > voters.len() / 2;
         majority(self.voters) && (!self.is_joint() || majority(self.outgoing))
     }
 
@@ -72,10 +72,14 @@ impl Membership {
         halves(self).iter().any(|a| halves(other).iter().any(|b| majorities_overlap(*a, *b)))
     }
 
-    /// Returns the highest value that a majority has reached. `of` returns each voter's value.
-    pub fn reached<T: Copy + Ord>(self, of: impl Fn(NodeId) -> T) -> Option<T> {
-        let new = reached_by(self.voters, &of)?;
-        if self.is_joint() { Some(new.min(reached_by(self.outgoing, &of)?)) } else { Some(new) }
+    /// Returns the highest value that a majority has reached. `value_of` returns each voter's value.
+    pub fn quorum_value<T: Copy + Ord>(self, value_of: impl Fn(NodeId) -> T) -> Option<T> {
+        let new = majority_value(self.voters, &value_of)?;
+        if self.is_joint() {
+            Some(new.min(majority_value(self.outgoing, &value_of)?))
+        } else {
+            Some(new)
+        }
     }
 
     /// Returns the size of a majority. In a joint configuration, this refers to the new voters.
@@ -84,12 +88,12 @@ impl Membership {
     }
 }
 
-fn reached_by<T: Copy + Ord>(voters: Servers, of: &impl Fn(NodeId) -> T) -> Option<T> {
+fn majority_value<T: Copy + Ord>(voters: ServerSet, value_of: &impl Fn(NodeId) -> T) -> Option<T> {
     // Insertion sort, in ascending order.
-    let mut values = [None; Servers::MAX as usize];
+    let mut values = [None; ServerSet::MAX as usize];
     let mut count = 0;
     for voter in voters.iter() {
-        let value = Some(of(voter));
+        let value = Some(value_of(voter));
         let mut at = count;
         while at > 0 && values[at - 1] > value {
             values[at] = values[at - 1];
@@ -103,10 +107,10 @@ fn reached_by<T: Copy + Ord>(voters: Servers, of: &impl Fn(NodeId) -> T) -> Opti
 }
 
 /// Returns whether every majority of `a` shares a server with every majority of `b`.
-fn majorities_overlap(a: Servers, b: Servers) -> bool {
-    let common = a.and(b).len();
+fn majorities_overlap(a: ServerSet, b: ServerSet) -> bool {
+    let common = a.intersection(b).len();
     // Count the common servers that a majority still needs after using all servers exclusive to its set.
-    let of_common = |set: Servers| (set.len() / 2 + 1).saturating_sub(set.len() - common);
+    let of_common = |set: ServerSet| (set.len() / 2 + 1).saturating_sub(set.len() - common);
     of_common(a) + of_common(b) > common
 }
 
@@ -117,7 +121,7 @@ impl Server {
     }
 
     /// Reloads the configuration from the log or the snapshot, for example after a truncation.
-    pub(super) fn find_members(&mut self) {
+    pub(super) fn reload_members(&mut self) {
         (self.members_index, self.members) = self.newest_members(self.disk.log.last_index());
     }
 
@@ -137,11 +141,11 @@ impl Server {
             if let Payload::Members(members) = entry.payload {
                 return (at, members);
             }
-            at = at.before();
+            at = at.prev();
         }
         match &self.disk.snapshot {
             Some(snapshot) => (snapshot.last.index, snapshot.members),
-            None => (Index(0), self.first_members),
+            None => (Index(0), self.initial_members),
         }
     }
 
@@ -150,7 +154,7 @@ impl Server {
     pub(super) fn may_campaign(&self, me: NodeId) -> bool {
         self.members.all_voters().contains(me)
             || self.members_index > self.commit
-                && self.members_at(self.members_index.before()).all_voters().contains(me)
+                && self.members_at(self.members_index.prev()).all_voters().contains(me)
     }
 }
 
@@ -172,23 +176,23 @@ impl fmt::Display for Membership {
 mod tests {
     use super::*;
 
-    fn set(numbers: &[u8]) -> Servers {
+    fn set(numbers: &[u8]) -> ServerSet {
         numbers.iter().map(|number| NodeId::server(*number)).collect()
     }
 
     #[test]
     fn a_majority_is_more_than_half_of_all_voters() {
-        let four = Membership::of(set(&[1, 2, 3, 4]));
+        let four = Membership::from_voters(set(&[1, 2, 3, 4]));
         assert!(!four.is_quorum(set(&[1, 2])) && four.is_quorum(set(&[1, 2, 3])));
         assert!(!four.is_quorum(set(&[1, 2, 5, 6])), "others do not count");
-        assert_eq!(four.reached(|id| 10 * id.number()), Some(20));
+        assert_eq!(four.quorum_value(|id| 10 * id.number()), Some(20));
     }
 
-    /// This is why adding or removing one server at a time is safe (dissertation §4.1). Every quorum of a joint
-    /// configuration contains a majority of each half.
+    /// Adding or removing one server at a time is safe because the old and new majorities overlap (dissertation §4.1).
+    /// Every quorum of a joint configuration contains a majority of each half.
     #[test]
     fn majorities_of_clusters_that_differ_by_one_server_overlap() {
-        let cluster = |numbers: &[u8]| Membership::of(set(numbers));
+        let cluster = |numbers: &[u8]| Membership::from_voters(set(numbers));
         assert!(cluster(&[1, 2, 3, 4]).overlaps(cluster(&[1, 2, 3])));
         assert!(cluster(&[1, 2, 3]).overlaps(cluster(&[1, 2, 3, 4])));
         assert!(!cluster(&[1, 2, 3]).overlaps(cluster(&[1, 2, 3, 4, 5])));
@@ -204,10 +208,10 @@ mod tests {
         let joint = Membership {
             voters: set(&[3, 4, 5]),
             outgoing: set(&[1, 2, 3]),
-            learners: Servers::default(),
+            learners: ServerSet::default(),
         };
         assert!(!joint.is_quorum(set(&[3, 4, 5])) && !joint.is_quorum(set(&[1, 2, 3])));
         assert!(joint.is_quorum(set(&[2, 3, 4])));
-        assert_eq!(joint.reached(|id| id.number()), Some(2));
+        assert_eq!(joint.quorum_value(|id| id.number()), Some(2));
     }
 }

@@ -9,7 +9,7 @@ use faultline_kit::jobs::{JobMsg, JobTimer};
 use faultline_sim::text::append_display;
 use faultline_sim::{Message, MessageLabel, NodeId, Time, append};
 
-use super::kv::{Answer, Command, Item, Serial};
+use super::kv::{Answer, Command, RequestNumber, SnapshotItem};
 use super::log::{Entries, Index, Position, Term};
 use super::membership::Membership;
 use super::node::Timer;
@@ -43,7 +43,7 @@ pub struct RequestVote {
     /// The last entry of the candidate's log.
     pub last: Position,
     /// Whether the leader requested this election for a transfer (dissertation §3.10, §4.2.3).
-    pub ordered: bool,
+    pub is_transfer: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
@@ -58,7 +58,7 @@ pub struct RequestVoteReply {
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
 pub struct PreVote {
     /// The term of the prospective election. Receivers do not adopt it.
-    pub next: Term,
+    pub next_term: Term,
     /// The last entry of the sender's log.
     pub last: Position,
 }
@@ -68,7 +68,7 @@ pub struct PreVoteReply {
     /// The replying server's current term.
     pub term: Term,
     /// The term that the request asked about.
-    pub next: Term,
+    pub next_term: Term,
     /// Whether the server would grant its vote. This is not binding.
     pub granted: bool,
 }
@@ -92,14 +92,14 @@ pub struct AppendEntries {
 pub struct AppendEntriesReply {
     /// The follower's term, for the leader to update itself.
     pub term: Term,
-    pub outcome: Appended,
+    pub outcome: AppendOutcome,
     /// The stamp of the request.
     pub stamp: Time,
 }
 
 /// The result of an AppendEntries. The paper uses a boolean, and takes the indexes from the pending call.
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
-pub enum Appended {
+pub enum AppendOutcome {
     /// The follower's log matches the leader's up to this index.
     Matches(Index),
     /// The follower lacks the entry before the new ones, or has a different entry at that index.
@@ -114,13 +114,13 @@ pub struct Conflict {
     /// The index that was checked (`prevLogIndex`).
     pub prev: Index,
     /// Describes the follower's log at that index. Only set with `conflict_hint`.
-    pub hint: Option<Hint>,
+    pub hint: Option<ConflictHint>,
 }
 
 /// Describes a follower's conflicting entries, so that the leader can skip back a whole term at a time (Raft §5.3, "if
 /// desired").
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
-pub struct Hint {
+pub struct ConflictHint {
     /// The term of the conflicting entry, or `None` if the log is too short.
     pub term: Option<Term>,
     /// The first index of that term, or the index after the end of the log.
@@ -143,7 +143,7 @@ pub struct InstallSnapshot {
     /// Total number of items. The chunk that reaches it is the last one (`done` in the paper).
     pub total: u32,
     /// The chunk's items. The paper uses bytes.
-    pub data: Vec<Item>,
+    pub data: Vec<SnapshotItem>,
     /// Start of this round by the leader's clock, echoed in the reply.
     pub stamp: Time,
 }
@@ -154,14 +154,14 @@ pub struct InstallSnapshotReply {
     pub term: Term,
     /// The last index of the snapshot that this reply refers to.
     pub last: Index,
-    pub received: Received,
+    pub received: SnapshotProgress,
     /// The stamp of the chunk.
     pub stamp: Time,
 }
 
 /// A follower's progress in receiving a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
-pub enum Received {
+pub enum SnapshotProgress {
     /// This number of items, counted from the start.
     Items(u32),
     /// The whole snapshot, or all entries that it replaces.
@@ -172,14 +172,14 @@ pub enum Received {
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
 pub struct ClientRequest {
     /// The request number, which is the same in every retry (Raft §8).
-    pub number: Serial,
+    pub number: RequestNumber,
     pub command: Command,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
 pub struct ClientReply {
     /// The number of the request being answered.
-    pub number: Serial,
+    pub number: RequestNumber,
     pub outcome: Outcome,
 }
 
@@ -211,7 +211,7 @@ impl Msg {
     }
 
     /// Unwraps a job message. Panics on any other message, because job clients and the storage never receive one.
-    pub fn of_job(self) -> JobMsg {
+    pub fn into_job_msg(self) -> JobMsg {
         match self {
             Msg::Job(job) => job,
             other => panic!("{} is not about a job", other.kind()),
@@ -284,7 +284,7 @@ impl Message for Msg {
     }
 
     fn label(&self) -> Option<MessageLabel> {
-        super::labels::message(self)
+        super::labels::message_label(self)
     }
 
     fn part(&self) -> Option<(u32, u32)> {
@@ -312,15 +312,17 @@ impl Message for Msg {
 impl fmt::Display for Msg {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Msg::RequestVote(RequestVote { term, last, ordered }) => {
+            Msg::RequestVote(RequestVote { term, last, is_transfer: ordered }) => {
                 let why = if *ordered { "; the leader hands over to me" } else { "" };
                 write!(f, "term {term}, and my log {}{why}", last.describe_end())
             }
             Msg::InstallSnapshot(chunk) => fmt::Display::fmt(chunk, f),
             Msg::InstallSnapshotReply(InstallSnapshotReply { term, last, received, .. }) => {
                 match received {
-                    Received::All => write!(f, "term {term}, I have everything up to entry {last}"),
-                    Received::Items(count) => {
+                    SnapshotProgress::All => {
+                        write!(f, "term {term}, I have everything up to entry {last}")
+                    }
+                    SnapshotProgress::Items(count) => {
                         write!(f, "term {term}, I have {count} items of the snapshot up to {last}")
                     }
                 }
@@ -332,10 +334,10 @@ impl fmt::Display for Msg {
             Msg::RequestVoteReply(RequestVoteReply { term, granted: false }) => {
                 write!(f, "term {term}, refused")
             }
-            Msg::PreVote(PreVote { next, last }) => {
+            Msg::PreVote(PreVote { next_term: next, last }) => {
                 write!(f, "would you vote for me in term {next}? My log {}", last.describe_end())
             }
-            Msg::PreVoteReply(PreVoteReply { term, next, granted }) => {
+            Msg::PreVoteReply(PreVoteReply { term, next_term: next, granted }) => {
                 let would = if *granted { "would" } else { "would not" };
                 write!(f, "term {term}, I {would} vote for you in term {next}")
             }

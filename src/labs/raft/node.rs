@@ -11,19 +11,19 @@ use faultline_kit::detection::watch::Watch;
 use faultline_kit::jobs::{JobClient, JobTimer, LeaderState, Storage};
 use faultline_sim::{Cx, NodeId, NodeView, Panel, Protocol, Span, Time};
 
-use super::change::PendingChange;
 use super::client::Client;
 use super::config::Config;
-use super::kv::{Serial, Store};
+use super::kv::{RequestNumber, Store};
 use super::log::{Index, Log, Term};
 use super::membership::Membership;
+use super::membership_change::PendingChange;
 use super::message::Msg;
-use super::order::UserCommand;
-use super::printed::Printed;
-use super::reads::Read;
+use super::printed::PrintedServer;
+use super::reads::PendingRead;
 use super::rules::Rule;
 use super::snapshot::{IncomingSnapshot, OutgoingSnapshot, Snapshot};
 use super::transfer::Transfer;
+use super::user_command::UserCommand;
 use super::variants::Flaw;
 
 /// A node of the lab: `n1`, `n2`, … are servers, and `c1`, `c2`, … are clients.
@@ -31,7 +31,7 @@ use super::variants::Flaw;
 pub enum Node {
     Server(Server),
     /// A server as printed in the course.
-    Printed(Printed),
+    Printed(PrintedServer),
     Client(Client),
     /// A client of the leader's job.
     JobClient(JobClient),
@@ -55,25 +55,25 @@ pub struct Server {
     /// The state machine, as of `applied`.
     pub store: Store,
     /// Leaders that were silent for an election timeout and have sent nothing since.
-    pub suspects: Servers,
+    pub suspects: ServerSet,
     /// The election timeout of a server that draws it only once ([`Flaw::NeverRedrawn`]).
     pub fixed_timeout: Option<Span>,
     /// Time of the last message from each peer. Only tracked for [`Flaw::MajorityOfTheLiving`].
-    pub heard: Vec<(NodeId, Time)>,
+    pub last_contact: Vec<(NodeId, Time)>,
     /// The current cluster configuration.
     pub members: Membership,
     /// Index of the entry that contains `members`, or 0 for the initial configuration.
     pub members_index: Index,
     /// The initial cluster configuration.
-    pub first_members: Membership,
+    pub initial_members: Membership,
     /// Local time of the last message from a current leader.
-    pub leader_heard: Option<Time>,
+    pub last_leader_contact: Option<Time>,
     /// Arrival times of the leader's heartbeats. Only tracked for adaptive failure detectors.
-    pub watch: Watch,
+    pub heartbeat_watch: Watch,
     /// Local time of the restart after a crash, if there was one.
-    pub started: Option<Time>,
+    pub restarted_at: Option<Time>,
     /// The snapshot being received, if any.
-    pub incoming: Option<IncomingSnapshot>,
+    pub incoming_snapshot: Option<IncomingSnapshot>,
     /// Number of reads served under a lease since the server started.
     pub lease_reads: u64,
     /// State of the leader's job: the decisions in the store, with the times at which they were applied.
@@ -92,7 +92,7 @@ pub struct Durable {
     /// The latest snapshot, which replaces the compacted entries (Raft §7).
     pub snapshot: Option<Rc<Snapshot>>,
     /// Clients only: the last request number, persisted so that no number is reused.
-    pub last_request: Serial,
+    pub last_request: RequestNumber,
 }
 
 /// A server's current role (Raft, Figure 4).
@@ -102,13 +102,13 @@ pub enum Role {
     /// Asks whether it could win an election, without starting a new term (dissertation §9.6).
     PreCandidate {
         /// Servers that granted a pre-vote, including this one.
-        votes: Servers,
+        votes: ServerSet,
     },
     Candidate {
         /// Servers that granted their vote, including this one.
-        votes: Servers,
+        votes: ServerSet,
         /// Servers that refused their vote.
-        refusals: Servers,
+        refusals: ServerSet,
     },
     Leader {
         /// Replication progress of each peer, in id order.
@@ -124,7 +124,7 @@ pub struct LeaderExtensions {
     /// Start of the latest round of messages, by the leader's clock. It increases with each round.
     pub stamp: Time,
     /// Reads that are waiting for a reply.
-    pub reads: Vec<Read>,
+    pub reads: Vec<PendingRead>,
     /// Local time until which no other leader can be elected.
     pub lease_until: Option<Time>,
     /// Whether the leader has sent TimeoutNow in this term, which invalidates its lease.
@@ -145,29 +145,29 @@ pub struct Progress {
     /// Highest index at which the follower's log is known to match the leader's (`matchIndex`). It only increases.
     pub matched: Index,
     /// The last entry sent. Later entries wait for a reply or a new command.
-    pub sent: Index,
+    pub last_sent: Index,
     /// Time of the follower's last reply, by the leader's clock. Initially the time of the election.
-    pub heard: Time,
+    pub last_reply_at: Time,
     /// Stamp of the latest round that the follower has acknowledged.
-    pub answered: Time,
+    pub acked_stamp: Time,
     /// The snapshot being sent to the follower, if any.
-    pub outgoing: Option<OutgoingSnapshot>,
+    pub outgoing_snapshot: Option<OutgoingSnapshot>,
     /// Whether the follower's log is not yet known to match. Pipelining is suspended until it is.
     pub probing: bool,
 }
 
 impl Progress {
     /// Returns a follower's initial progress after an election (Figure 2, "Volatile state on leaders").
-    pub fn fresh(id: NodeId, last: Index, now: Time) -> Progress {
+    pub fn new(id: NodeId, last: Index, now: Time) -> Progress {
         let (matched, answered) = (Index(0), Time::ZERO);
         Progress {
             id,
             next: last.next(),
             matched,
-            sent: last,
-            heard: now,
-            answered,
-            outgoing: None,
+            last_sent: last,
+            last_reply_at: now,
+            acked_stamp: answered,
+            outgoing_snapshot: None,
             probing: true,
         }
     }
@@ -175,7 +175,7 @@ impl Progress {
 
 /// A set of servers.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
-pub struct Servers(u32);
+pub struct ServerSet(u32);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
@@ -216,11 +216,11 @@ impl Server {
         let came_back = durable.term > Term(0);
         let mut server = Server {
             fixed_timeout,
-            started: came_back.then(|| cx.now()),
-            ..Server::with(durable, cx.config().voters())
+            restarted_at: came_back.then(|| cx.now()),
+            ..Server::new(durable, cx.config().initial_voters())
         };
-        server.restore(cx.now());
-        server.find_members();
+        server.restore_from_snapshot(cx.now());
+        server.reload_members();
         cx.fire(Rule::BeginAsFollower, || {
             let Durable { term, voted_for, log, .. } = &server.disk;
             let vote = voted_for.map_or("no vote".into(), |id| format!("a vote for {id}"));
@@ -233,7 +233,7 @@ impl Server {
     }
 
     /// Returns a follower with the given persistent state and empty volatile state.
-    pub(super) fn with(disk: Durable, voters: Servers) -> Server {
+    pub(super) fn new(disk: Durable, voters: ServerSet) -> Server {
         Server {
             disk,
             commit: Index(0),
@@ -241,16 +241,16 @@ impl Server {
             role: Role::Follower,
             leader: None,
             store: Store::default(),
-            suspects: Servers::default(),
+            suspects: ServerSet::default(),
             fixed_timeout: None,
-            heard: Vec::new(),
-            members: Membership::of(voters),
+            last_contact: Vec::new(),
+            members: Membership::from_voters(voters),
             members_index: Index(0),
-            first_members: Membership::of(voters),
-            leader_heard: None,
-            watch: Watch::default(),
-            started: None,
-            incoming: None,
+            initial_members: Membership::from_voters(voters),
+            last_leader_contact: None,
+            heartbeat_watch: Watch::default(),
+            restarted_at: None,
+            incoming_snapshot: None,
             lease_reads: 0,
             job_state: LeaderState::default(),
         }
@@ -267,7 +267,7 @@ impl Server {
     }
 
     /// Returns whether this server considers itself the leader.
-    pub fn leads(&self) -> bool {
+    pub fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader { .. })
     }
 
@@ -334,8 +334,8 @@ impl Server {
             cx.trust(from);
         }
         if cx.config().has(Flaw::MajorityOfTheLiving) && from.letter() == 'n' {
-            self.heard.retain(|(id, _)| *id != from);
-            self.heard.push((from, cx.now()));
+            self.last_contact.retain(|(id, _)| *id != from);
+            self.last_contact.push((from, cx.now()));
         }
     }
 
@@ -351,7 +351,7 @@ impl Server {
             return self.quorum();
         }
         let (now, timeout) = (cx.now(), cx.config().election_max);
-        let living = self.heard.iter().filter(|(_, at)| now.since(*at) <= timeout);
+        let living = self.last_contact.iter().filter(|(_, at)| now.since(*at) <= timeout);
         majority(living.count() as u32 + 1)
     }
 }
@@ -371,7 +371,7 @@ impl Protocol for Node {
 
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Node {
         match cx.me().letter() {
-            'n' if cx.config().is_printed() => Node::Printed(Printed::start(cx)),
+            'n' if cx.config().is_printed() => Node::Printed(PrintedServer::start(cx)),
             'n' => Node::Server(Server::start(durable, cx)),
             'w' => Node::JobClient(JobClient::start(cx)),
             's' => Node::Storage(Storage::default()),
@@ -384,8 +384,8 @@ impl Protocol for Node {
             Node::Server(server) => server.on_message(from, msg, cx),
             Node::Printed(printed) => printed.on_message(from, msg, cx),
             Node::Client(client) => client.on_message(from, msg, cx),
-            Node::JobClient(job_client) => job_client.on_message(from, msg.of_job(), cx),
-            Node::Storage(storage) => storage.on_message(from, msg.of_job(), cx),
+            Node::JobClient(job_client) => job_client.on_message(from, msg.into_job_msg(), cx),
+            Node::Storage(storage) => storage.on_message(from, msg.into_job_msg(), cx),
         }
     }
 
@@ -422,7 +422,7 @@ impl Protocol for Node {
     }
 
     fn can_harm(command: &UserCommand) -> bool {
-        matches!(command, UserCommand::Order(_))
+        matches!(command, UserCommand::AdminCommand(_))
     }
 
     fn view(&self) -> NodeView {
@@ -445,27 +445,27 @@ impl Protocol for Node {
     }
 
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {
-        config.change(name, value)
+        config.set_live_param(name, value)
     }
 }
 
-impl Servers {
+impl ServerSet {
     /// Maximum number of servers in a set.
     pub const MAX: u32 = 31;
 
     /// Returns the first `count` servers, starting at `n1`.
-    pub fn first(count: usize) -> Servers {
+    pub fn first(count: usize) -> ServerSet {
         (1..=count as u8).map(NodeId::server).collect()
     }
 
     /// Returns the union of two sets.
-    pub fn or(self, other: Servers) -> Servers {
-        Servers(self.0 | other.0)
+    pub fn union(self, other: ServerSet) -> ServerSet {
+        ServerSet(self.0 | other.0)
     }
 
     /// Returns the servers in this set that are not in `other`.
-    pub fn without(self, other: Servers) -> Servers {
-        Servers(self.0 & !other.0)
+    pub fn without(self, other: ServerSet) -> ServerSet {
+        ServerSet(self.0 & !other.0)
     }
 
     /// Returns the set as a bit mask.
@@ -474,13 +474,13 @@ impl Servers {
     }
 
     /// Returns the intersection of two sets.
-    pub fn and(self, other: Servers) -> Servers {
-        Servers(self.0 & other.0)
+    pub fn intersection(self, other: ServerSet) -> ServerSet {
+        ServerSet(self.0 & other.0)
     }
 
     /// Returns a set with one server.
-    pub fn only(server: NodeId) -> Servers {
-        let mut servers = Servers::default();
+    pub fn only(server: NodeId) -> ServerSet {
+        let mut servers = ServerSet::default();
         servers.insert(server);
         servers
     }
@@ -528,16 +528,16 @@ fn bit(server: NodeId) -> u32 {
     if server.letter() == 'n' { 1 << server.number() } else { 0 }
 }
 
-impl FromIterator<NodeId> for Servers {
-    fn from_iter<T: IntoIterator<Item = NodeId>>(servers: T) -> Servers {
-        let mut set = Servers::default();
+impl FromIterator<NodeId> for ServerSet {
+    fn from_iter<T: IntoIterator<Item = NodeId>>(servers: T) -> ServerSet {
+        let mut set = ServerSet::default();
         servers.into_iter().for_each(|server| set.insert(server));
         set
     }
 }
 
 /// Formats a set as `n1, n3`.
-impl fmt::Display for Servers {
+impl fmt::Display for ServerSet {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.is_empty() {
             return f.write_str("nobody");
@@ -549,7 +549,7 @@ impl fmt::Display for Servers {
     }
 }
 
-impl fmt::Debug for Servers {
+impl fmt::Debug for ServerSet {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)
     }

@@ -2,10 +2,10 @@
 
 use faultline_sim::{Cx, NodeId};
 
-use super::election::{ElectionCause, up_to_date};
+use super::election::{ElectionCause, is_up_to_date};
 use super::log::Term;
 use super::message::{Msg, PreVote, PreVoteReply};
-use super::node::{Node, Role, Server, Servers};
+use super::node::{Node, Role, Server, ServerSet};
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -19,37 +19,37 @@ impl Server {
                 "it hears no leader in term {term} and wants to know if it could win term {next}"
             )
         });
-        self.role = Role::PreCandidate { votes: Servers::only(cx.me()) };
+        self.role = Role::PreCandidate { votes: ServerSet::only(cx.me()) };
         self.reset_election_timer(cx);
         let last = self.disk.log.last();
-        self.ask_voters(Msg::PreVote(PreVote { next, last }), cx);
+        self.send_to_voters(Msg::PreVote(PreVote { next_term: next, last }), cx);
         self.count_pre_votes(cx);
     }
 
     pub(super) fn on_pre_vote(&mut self, from: NodeId, request: PreVote, cx: &mut Cx<'_, Node>) {
         let granted = self.should_grant_pre_vote(from, request, cx);
-        let PreVote { next, .. } = request;
-        let reply = PreVoteReply { term: self.disk.term, next, granted };
+        let PreVote { next_term: next, .. } = request;
+        let reply = PreVoteReply { term: self.disk.term, next_term: next, granted };
         cx.send(from, Msg::PreVoteReply(reply));
     }
 
     /// Returns whether to grant a pre-vote. Unlike a vote it is not binding, so several servers may get one.
     fn should_grant_pre_vote(&self, from: NodeId, request: PreVote, cx: &mut Cx<'_, Node>) -> bool {
         let (me, own) = (cx.me(), self.disk.term);
-        if request.next <= own {
+        if request.next_term <= own {
             cx.fire(Rule::RefusePreVoteStale, || {
-                format!("{from} asks about term {}, this is term {own}", request.next)
+                format!("{from} asks about term {}, this is term {own}", request.next_term)
             });
             return false;
         }
-        if let Some(why) = self.has_recent_leader(cx)
+        if let Some(why) = self.recent_leader_evidence(cx)
             && !cx.config().has(Flaw::PreVoteWhileLed)
         {
             cx.fire(Rule::RefusePreVoteLed, || why.describe(me));
             return false;
         }
         let mine = self.disk.log.last();
-        if !up_to_date(request.last, mine) {
+        if !is_up_to_date(request.last, mine) {
             cx.fire(Rule::RefusePreVoteLogBehind, || {
                 let (theirs, mine) = (request.last.describe_end(), mine.describe_end());
                 format!("{from}'s log is behind (it {theirs}, and {me}'s {mine})")
@@ -71,20 +71,20 @@ impl Server {
     ) {
         let (me, next) = (cx.me(), Term(self.disk.term.0 + 1));
         match &mut self.role {
-            Role::PreCandidate { votes } if reply.granted && reply.next == next => {
+            Role::PreCandidate { votes } if reply.granted && reply.next_term == next => {
                 votes.insert(from);
                 let votes = *votes;
                 cx.fire(Rule::CountPreVote, || format!("{votes} would vote for it in term {next}"));
                 self.count_pre_votes(cx);
             }
             role => {
-                let role = role.word();
+                let role = role.name();
                 cx.fire(Rule::IgnorePreVote, || match reply.granted {
                     true => format!(
                         "the answer is about term {}, and {me} is {role}; its next term is {next}",
-                        reply.next
+                        reply.next_term
                     ),
-                    false => format!("{from} would not vote for it in term {}", reply.next),
+                    false => format!("{from} would not vote for it in term {}", reply.next_term),
                 });
             }
         }

@@ -16,32 +16,32 @@ use super::variants::Flaw;
 
 /// A read that is waiting for its reply.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Read {
+pub struct PendingRead {
     /// The client's request. Each client has at most one waiting read.
     pub request: RequestId,
     pub key: Key,
-    /// The index that must be applied first, and the stamp after which a majority must acknowledge a round. `None`
-    /// until the leader has committed an entry of its term.
-    pub after: Option<(Index, Time)>,
+    /// The conditions for replying: this index must be applied, and a majority must acknowledge a round with a later
+    /// stamp than this one. `None` until the leader has committed an entry of its term.
+    pub barrier: Option<(Index, Time)>,
 }
 
 impl Server {
     /// Handles a client's read.
-    pub(super) fn read(&mut self, request: RequestId, key: Key, cx: &mut Cx<'_, Node>) {
+    pub(super) fn on_read(&mut self, request: RequestId, key: Key, cx: &mut Cx<'_, Node>) {
         let Role::Leader { leading, .. } = &mut self.role else { return };
         leading.reads.retain(|read| read.request.client != request.client);
-        if !self.knows_commit(cx) {
+        if !self.knows_commit_index(cx) {
             let term = self.disk.term;
             cx.fire(Rule::ReadWaits, || {
                 format!("no entry of term {term} is committed yet, so the store may be behind ({request})")
             });
-            return self.defer_read(Read { request, key, after: None });
+            return self.defer_read(PendingRead { request, key, barrier: None });
         }
-        self.begin_read(Read { request, key, after: None }, cx);
+        self.begin_read(PendingRead { request, key, barrier: None }, cx);
     }
 
     /// Replies immediately under a valid lease. Otherwise starts a round to confirm leadership.
-    fn begin_read(&mut self, read: Read, cx: &mut Cx<'_, Node>) {
+    fn begin_read(&mut self, read: PendingRead, cx: &mut Cx<'_, Node>) {
         if cx.config().reads == Reads::Lease {
             let now = cx.now();
             match self.lease_until() {
@@ -64,32 +64,32 @@ impl Server {
         cx.fire(Rule::ReadIndex, || {
             format!("another leader may exist by now; {} reads as of entry {index}", read.request)
         });
-        self.defer_read(Read { after: Some((index, stamp)), ..read });
+        self.defer_read(PendingRead { barrier: Some((index, stamp)), ..read });
         self.send_to_all(cx);
         self.answer_reads(cx);
     }
 
-    fn defer_read(&mut self, read: Read) {
+    fn defer_read(&mut self, read: PendingRead) {
         if let Role::Leader { leading, .. } = &mut self.role {
             leading.reads.push(read);
         }
     }
 
     /// Returns whether the leader knows the true commit index, because it has committed an entry of its own term.
-    fn knows_commit(&self, cx: &Cx<'_, Node>) -> bool {
+    fn knows_commit_index(&self, cx: &Cx<'_, Node>) -> bool {
         cx.config().has(Flaw::ReadTooEarly)
             || self.disk.log.term(self.commit) == Some(self.disk.term)
     }
 
     /// Starts the reads that were waiting for the leader's first commit.
-    pub(super) fn begin_reads(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(super) fn begin_deferred_reads(&mut self, cx: &mut Cx<'_, Node>) {
         let Role::Leader { leading, .. } = &mut self.role else { return };
-        if leading.reads.iter().all(|read| read.after.is_some()) {
+        if leading.reads.iter().all(|read| read.barrier.is_some()) {
             return;
         }
-        let waiting: Vec<Read> =
-            leading.reads.iter().filter(|read| read.after.is_none()).copied().collect();
-        if !self.knows_commit(cx) {
+        let waiting: Vec<PendingRead> =
+            leading.reads.iter().filter(|read| read.barrier.is_none()).copied().collect();
+        if !self.knows_commit_index(cx) {
             return;
         }
         for read in waiting {
@@ -105,11 +105,12 @@ impl Server {
         if leading.reads.is_empty() {
             return;
         }
-        let (confirmed, applied) = (self.confirmed(cx), self.applied);
-        let ready = |read: &Read| {
-            read.after.is_some_and(|(index, stamp)| confirmed > stamp && applied >= index)
+        let (confirmed, applied) = (self.quorum_acked_stamp(cx), self.applied);
+        let ready = |read: &PendingRead| {
+            read.barrier.is_some_and(|(index, stamp)| confirmed > stamp && applied >= index)
         };
-        let answered: Vec<Read> = leading.reads.iter().filter(|it| ready(it)).copied().collect();
+        let answered: Vec<PendingRead> =
+            leading.reads.iter().filter(|it| ready(it)).copied().collect();
         if answered.is_empty() {
             return;
         }
@@ -123,7 +124,7 @@ impl Server {
         }
     }
 
-    fn answer_read(&self, Read { request, key, .. }: Read, cx: &mut Cx<'_, Node>) {
+    fn answer_read(&self, PendingRead { request, key, .. }: PendingRead, cx: &mut Cx<'_, Node>) {
         let outcome = Outcome::Done(Answer::Value(self.store.get(key)));
         let reply = ClientReply { number: request.number, outcome };
         cx.send(request.client, Msg::ClientReply(reply));

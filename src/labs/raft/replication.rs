@@ -4,8 +4,10 @@ use faultline_kit::detection::watch::Watch;
 use faultline_sim::{Cx, NodeId, append, exactly, text};
 
 use super::log::{Entry, Index, Log, Payload, Position, Term};
-use super::message::{AppendEntries, AppendEntriesReply, Appended, Conflict, Hint, Msg};
-use super::node::{Durable, LeaderExtensions, Node, Progress, Role, Server, Servers, Timer};
+use super::message::{
+    AppendEntries, AppendEntriesReply, AppendOutcome, Conflict, ConflictHint, Msg,
+};
+use super::node::{Durable, LeaderExtensions, Node, Progress, Role, Server, ServerSet, Timer};
 use super::rules::Rule;
 use super::text::EntryRange;
 use super::variants::Flaw;
@@ -17,9 +19,9 @@ impl Server {
     /// that the follower has not acknowledged, which also retransmits lost messages: "servers retry RPCs if they do not
     /// receive a response in a timely manner" (§5.1).
     pub(super) fn on_heartbeat_due(&mut self, cx: &mut Cx<'_, Node>) {
-        if !self.resign_if_alone(cx) {
+        if !self.step_down_if_quorum_lost(cx) {
             self.abort_late_transfer(cx);
-            self.give_up_late_change(cx);
+            self.abort_overdue_change(cx);
             self.send_heartbeats(cx);
         }
     }
@@ -41,7 +43,7 @@ impl Server {
             && is_command(&entry)
             && self.disk.log.get(last).is_some_and(|old| is_command(&old))
         {
-            self.disk.log.truncate(last.before());
+            self.disk.log.truncate(last.prev());
         }
         self.disk.log.push(entry);
         self.save(cx);
@@ -50,7 +52,7 @@ impl Server {
         self.begin_round(cx);
         let Role::Leader { followers, leading } = &mut self.role else { return };
         for follower in followers {
-            if lacks_compacted(follower, &self.disk) {
+            if needs_snapshot(follower, &self.disk) {
                 // A snapshot chunk is in flight, or will be sent with the next heartbeat.
             } else if has_window_space(follower, cx) {
                 send_append(follower, leading, &self.disk, self.commit, cx);
@@ -64,10 +66,10 @@ impl Server {
     /// Sends a round of messages to all followers.
     pub(super) fn send_to_all(&mut self, cx: &mut Cx<'_, Node>) {
         self.begin_round(cx);
-        let mut behind = Servers::default();
+        let mut behind = ServerSet::default();
         let Role::Leader { followers, leading } = &mut self.role else { return };
         for follower in followers {
-            if lacks_compacted(follower, &self.disk) {
+            if needs_snapshot(follower, &self.disk) {
                 behind.insert(follower.id);
             } else {
                 send_append(follower, leading, &self.disk, self.commit, cx);
@@ -88,7 +90,7 @@ impl Server {
         if reply.term == term {
             self.record_reply(from, reply.stamp, cx);
         }
-        let role = self.role.word();
+        let role = self.role.name();
         let progress = match &mut self.role {
             Role::Leader { followers, .. } if reply.term == term => {
                 followers.iter_mut().find(|follower| follower.id == from)
@@ -99,12 +101,12 @@ impl Server {
             | Role::Follower => None,
         };
         match (progress, reply.outcome) {
-            (Some(progress), Appended::Matches(index)) if index > progress.matched => {
+            (Some(progress), AppendOutcome::Matches(index)) if index > progress.matched => {
                 progress.matched = index;
                 progress.probing = false;
                 progress.next = progress.next.max(index.next());
                 if progress.next > self.disk.log.base() {
-                    progress.outgoing = None;
+                    progress.outgoing_snapshot = None;
                 }
                 cx.fire(Rule::AdvanceMatch, || text!(from, "'s log matches up to entry ", index));
                 self.send_remaining(from, cx);
@@ -112,25 +114,25 @@ impl Server {
                 self.advance_transfer(cx);
                 self.advance_change(cx);
             }
-            (Some(progress), Appended::Matches(_)) => {
+            (Some(progress), AppendOutcome::Matches(_)) => {
                 progress.probing = false;
                 let matched = progress.matched;
                 cx.fire(Rule::ConfirmMatch, || {
                     text!(from, "'s log was already known to match up to entry ", matched)
                 });
             }
-            (Some(progress), Appended::Conflict(conflict))
-                if is_current(progress, conflict, cx) =>
+            (Some(progress), AppendOutcome::Conflict(conflict))
+                if is_current_rejection(progress, conflict, cx) =>
             {
                 self.decrement_next_index(from, conflict, cx);
             }
-            (Some(progress), Appended::Conflict(Conflict { prev, .. })) => {
+            (Some(progress), AppendOutcome::Conflict(Conflict { prev, .. })) => {
                 let next = progress.next;
                 cx.fire(Rule::IgnoreReply, || {
                     format!("it is about entry {prev}, and the next entry for {from} is {next} now")
                 });
             }
-            (None, _) | (Some(_), Appended::Stale) => cx.fire(Rule::IgnoreReply, || {
+            (None, _) | (Some(_), AppendOutcome::Stale) => cx.fire(Rule::IgnoreReply, || {
                 format!("it is from term {}, and {me} is {role} in term {term}", reply.term)
             }),
         }
@@ -145,12 +147,12 @@ impl Server {
             return;
         };
         let (log, prev, old) = (&self.disk.log, conflict.prev, progress.next);
-        let hinted = conflict.hint.map(|Hint { term, first }| {
+        let hinted = conflict.hint.map(|ConflictHint { term, first }| {
             let shared = term.and_then(|term| log.last_of_term(term, prev));
             shared.map_or(first, Index::next)
         });
         if let (Some(first), true) = (hinted, cx.config().has(Flaw::HintForMatch)) {
-            progress.matched = progress.matched.max(first.before());
+            progress.matched = progress.matched.max(first.prev());
         }
         progress.next = hinted.unwrap_or(prev).min(prev).max(progress.matched.next());
         progress.probing = true;
@@ -159,7 +161,7 @@ impl Server {
             None => cx.fire(Rule::BackUp, || {
                 format!("{from} does not have the leader's entry {prev}: next index {old} → {next}")
             }),
-            Some(Hint { term, first }) => cx.fire(Rule::FollowHint, || match term {
+            Some(ConflictHint { term, first }) => cx.fire(Rule::FollowHint, || match term {
                 None => {
                     format!("{from}'s log ends before entry {first}: next index {old} → {next}")
                 }
@@ -168,7 +170,7 @@ impl Server {
                 }
             }),
         }
-        if lacks_compacted(progress, &self.disk) {
+        if needs_snapshot(progress, &self.disk) {
             return self.send_chunk(from, cx);
         }
         send_append(progress, leading, &self.disk, self.commit, cx);
@@ -181,17 +183,18 @@ impl Server {
         let Some(progress) = followers.iter_mut().find(|follower| follower.id == to) else {
             return;
         };
-        if lacks_compacted(progress, &self.disk) {
+        if needs_snapshot(progress, &self.disk) {
             return self.send_chunk(to, cx);
         }
-        if progress.sent.max(progress.matched) >= last {
+        if progress.last_sent.max(progress.matched) >= last {
             return;
         }
         let next = progress.next;
         cx.fire(Rule::SendEntries, || text!(to, " lacks ", EntryRange(next, last)));
         send_append(progress, leading, &self.disk, self.commit, cx);
         // With pipelining, send as many messages as the window allows.
-        while pipelines(progress, cx) && progress.next <= last && has_window_space(progress, cx) {
+        while is_pipelining(progress, cx) && progress.next <= last && has_window_space(progress, cx)
+        {
             send_append(progress, leading, &self.disk, self.commit, cx);
         }
     }
@@ -203,14 +206,14 @@ impl Server {
             return;
         }
         let quorum = self.commit_quorum(cx);
-        let replicated = self.held_by_majority(quorum, cx);
+        let replicated = self.majority_match_index(quorum, cx);
         let term = self.disk.term;
         if replicated <= self.commit {
             cx.fire(Rule::WaitForMajority, || {
                 let (holders, all) = (self.count_replicas(acked), self.members.all_voters().len());
                 let mut why = text!("entry ", acked, " is on ", holders, " of ", all, " servers");
                 match self.members.is_joint() {
-                    true => append!(&mut why, "; ", self.members.needed()),
+                    true => append!(&mut why, "; ", self.members.quorum_size()),
                     false => append!(&mut why, " and needs ", quorum),
                 }
                 why
@@ -243,7 +246,7 @@ impl Server {
             )
         });
         self.commit_to(replicated, cx);
-        self.begin_reads(cx);
+        self.begin_deferred_reads(cx);
         self.after_members_committed(cx);
     }
 
@@ -257,10 +260,10 @@ impl Server {
 
     /// Returns the highest index stored on a majority. For mutations that miscount, returns the highest index stored on
     /// `quorum` servers.
-    fn held_by_majority(&self, quorum: u32, cx: &Cx<'_, Node>) -> Index {
+    fn majority_match_index(&self, quorum: u32, cx: &Cx<'_, Node>) -> Index {
         let last = self.disk.log.last_index();
         if !matches!(cx.config().flaw, Some(Flaw::MajorityOfTheLiving | Flaw::LearnersCount)) {
-            return self.reached(cx, last, |follower| follower.matched);
+            return self.quorum_value(cx, last, |follower| follower.matched);
         }
         let Role::Leader { followers, .. } = &self.role else { return Index(0) };
         let mut held: Vec<Index> = followers.iter().map(|follower| follower.matched).collect();
@@ -270,7 +273,7 @@ impl Server {
     }
 
     /// Returns a follower's match index.
-    pub(super) fn matched(&self, id: NodeId) -> Index {
+    pub(super) fn match_index(&self, id: NodeId) -> Index {
         let Role::Leader { followers, .. } = &self.role else { return Index(0) };
         let follower = followers.iter().find(|follower| follower.id == id);
         follower.map_or(Index(0), |follower| follower.matched)
@@ -280,14 +283,14 @@ impl Server {
     pub(super) fn count_replicas(&self, index: Index) -> usize {
         let Role::Leader { followers, .. } = &self.role else { return 0 };
         let holding = followers.iter().filter(|follower| follower.matched >= index);
-        let holders: Servers = holding.map(|follower| follower.id).chain(self.leader).collect();
-        holders.and(self.members.all_voters()).len() as usize
+        let holders: ServerSet = holding.map(|follower| follower.id).chain(self.leader).collect();
+        holders.intersection(self.members.all_voters()).len() as usize
     }
 }
 
 /// Returns whether a follower needs entries that the leader has compacted.
-fn lacks_compacted(to: &Progress, disk: &Durable) -> bool {
-    to.outgoing.is_some() || to.next <= disk.log.base()
+fn needs_snapshot(to: &Progress, disk: &Durable) -> bool {
+    to.outgoing_snapshot.is_some() || to.next <= disk.log.base()
 }
 
 /// "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex"
@@ -299,14 +302,14 @@ fn send_append(
     commit: Index,
     cx: &mut Cx<'_, Node>,
 ) {
-    let index = to.next.before();
+    let index = to.next.prev();
     let term = disk.log.term(index).expect("nextIndex is at most one beyond the leader's log");
-    let pipelines = pipelines(to, cx);
+    let pipelines = is_pipelining(to, cx);
     let count = if pipelines { window_space(to, cx) } else { u64::MAX };
     let entries = disk.log.entries(to.next, count.min(cx.config().batch_max));
-    to.sent = Index(index.0 + entries.len());
+    to.last_sent = Index(index.0 + entries.len());
     if pipelines {
-        to.next = to.sent.next();
+        to.next = to.last_sent.next();
     }
     let prev = Position { index, term };
     let (term, stamp) = (disk.term, leading.stamp);
@@ -316,18 +319,18 @@ fn send_append(
 // ---- pipelining (dissertation §10.2.2) ----
 
 /// Returns whether entries are sent to a follower without waiting for its earlier replies.
-fn pipelines(to: &Progress, cx: &Cx<'_, Node>) -> bool {
+fn is_pipelining(to: &Progress, cx: &Cx<'_, Node>) -> bool {
     cx.config().pipeline && !to.probing
 }
 
 /// Returns the number of additional entries that may be in flight to a follower.
 fn window_space(to: &Progress, cx: &Cx<'_, Node>) -> u64 {
-    (to.matched.0 + cx.config().window).saturating_sub(to.next.before().0)
+    (to.matched.0 + cx.config().window).saturating_sub(to.next.prev().0)
 }
 
 /// Returns whether new entries may be sent now. Always true without pipelining.
 fn has_window_space(to: &Progress, cx: &Cx<'_, Node>) -> bool {
-    !pipelines(to, cx) || window_space(to, cx) > 0
+    !is_pipelining(to, cx) || window_space(to, cx) > 0
 }
 
 fn report_full_window(to: &Progress, cx: &mut Cx<'_, Node>) {
@@ -340,11 +343,11 @@ fn report_full_window(to: &Progress, cx: &mut Cx<'_, Node>) {
 
 /// Returns whether a rejection is current: it refers to the last message sent or, with pipelining, to any message in
 /// flight.
-fn is_current(to: &Progress, conflict: Conflict, cx: &Cx<'_, Node>) -> bool {
-    if to.outgoing.is_some() {
+fn is_current_rejection(to: &Progress, conflict: Conflict, cx: &Cx<'_, Node>) -> bool {
+    if to.outgoing_snapshot.is_some() {
         return false;
     }
-    if pipelines(to, cx) {
+    if is_pipelining(to, cx) {
         return conflict.prev > to.matched && !cx.config().has(Flaw::PipelineNeverBacksUp);
     }
     conflict.prev.next() == to.next
@@ -354,11 +357,11 @@ fn is_current(to: &Progress, conflict: Conflict, cx: &Cx<'_, Node>) -> bool {
 
 /// A server's reaction to a message from a leader.
 pub(super) enum LeaderMessageReaction {
-    Yes,
+    Follow,
     /// The sender's term is outdated.
     Stale,
     /// The receiver is itself the leader of that term.
-    Rival,
+    RivalLeader,
 }
 
 impl Server {
@@ -369,28 +372,28 @@ impl Server {
         request: &AppendEntries,
         cx: &mut Cx<'_, Node>,
     ) {
-        match self.follow(from, request.term, cx) {
-            LeaderMessageReaction::Yes => {}
+        match self.follow_leader(from, request.term, cx) {
+            LeaderMessageReaction::Follow => {}
             LeaderMessageReaction::Stale => {
-                return self.reply_append(from, request, Appended::Stale, cx);
+                return self.reply_append(from, request, AppendOutcome::Stale, cx);
             }
-            LeaderMessageReaction::Rival => return,
+            LeaderMessageReaction::RivalLeader => return,
         }
         let outcome = match self.conflict_with(request.prev, cx) {
             Some(conflict) => {
                 if cx.config().has(Flaw::CommitBeyondMatch) {
                     self.follow_commit(request.commit, self.disk.log.last_index(), cx);
                 }
-                Appended::Conflict(conflict)
+                AppendOutcome::Conflict(conflict)
             }
-            None => Appended::Matches(self.accept_entries(from, request, cx)),
+            None => AppendOutcome::Matches(self.accept_entries(from, request, cx)),
         };
         self.reply_append(from, request, outcome, cx);
     }
 
     /// Follows the sender if it is the leader of the current term (Figure 2, AppendEntries 1, and candidates; Figure
     /// 13, InstallSnapshot 1).
-    pub(super) fn follow(
+    pub(super) fn follow_leader(
         &mut self,
         from: NodeId,
         term: Term,
@@ -413,25 +416,25 @@ impl Server {
                 // This is impossible with at most one leader per term (§5.2, Election Safety), so report the message
                 // and ignore it.
                 cx.fire(Rule::SecondLeader, || format!("{from} leads term {own}, too"));
-                return LeaderMessageReaction::Rival;
+                return LeaderMessageReaction::RivalLeader;
             }
         }
         if self.leader != Some(from) {
             cx.fire(Rule::FollowLeader, || format!("{from} leads term {own}"));
             self.leader = Some(from);
-            self.watch = Watch::default();
+            self.heartbeat_watch = Watch::default();
         }
-        self.leader_heard = Some(cx.now());
+        self.last_leader_contact = Some(cx.now());
         self.record_heartbeat(cx);
         self.reset_election_timer(cx);
-        LeaderMessageReaction::Yes
+        LeaderMessageReaction::Follow
     }
 
     fn reply_append(
         &self,
         to: NodeId,
         request: &AppendEntries,
-        outcome: Appended,
+        outcome: AppendOutcome,
         cx: &mut Cx<'_, Node>,
     ) {
         let (term, stamp) = (self.disk.term, request.stamp);
@@ -455,7 +458,7 @@ impl Server {
             None => format!("its log lacks entry {prev}; it {}", log.last().describe_end()),
             Some(term) => format!("its entry {} is of term {term}, not {}", prev.index, prev.term),
         });
-        let hint = cx.config().conflict_hint.then(|| Hint {
+        let hint = cx.config().conflict_hint.then(|| ConflictHint {
             term,
             first: term.map_or(log.last_index().next(), |_| log.first_of_term(prev.index)),
         });
@@ -502,10 +505,10 @@ impl Server {
                 Some(term) if term == entry.term => continue,
                 Some(term) => {
                     cx.fire(Rule::TruncateConflict, || {
-                        let (lost, new) = (listed(log, index), entry.term);
+                        let (lost, new) = (describe_entries(log, index), entry.term);
                         format!("the leader does not have {lost}; its entry {index} is of term {new}, not {term}")
                     });
-                    log.truncate(index.before());
+                    log.truncate(index.prev());
                 }
                 None => {}
             }
@@ -518,7 +521,7 @@ impl Server {
             || last < self.members_index
             || first_new.is_some_and(|it| it <= self.members_index)
         {
-            self.find_members();
+            self.reload_members();
         }
         match first_new {
             Some(first) => {
@@ -555,7 +558,7 @@ impl Server {
 }
 
 /// Describes the entries from `first` on, with the contents of the first three: `entries 2 to 3 (put x 2, put x 3)`.
-fn listed(log: &Log, first: Index) -> String {
+fn describe_entries(log: &Log, first: Index) -> String {
     let last = log.last_index();
     let shown: Vec<String> =
         log.entries(first, 3).iter().map(|(_, entry)| entry.payload.to_string()).collect();

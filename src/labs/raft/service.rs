@@ -35,18 +35,18 @@ impl Server {
             }
             (Admission::Drop, _) => {}
             (Admission::Process, Command::Get { key }) if cx.config().reads != Reads::Log => {
-                self.read(request, key, cx);
+                self.on_read(request, key, cx);
             }
-            (Admission::Process, _) => self.accept(command, Some(request), cx),
+            (Admission::Process, _) => self.accept_command(command, Some(request), cx),
         }
     }
 
     /// Handles a read or write given directly to this server, outside any client session.
     pub(super) fn on_store_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        if !self.leads() {
+        if !self.is_leader() {
             self.refuse_not_leader(cx);
         } else if !self.rejects_during_transfer(cx) {
-            self.accept(command, None, cx);
+            self.accept_command(command, None, cx);
         }
     }
 
@@ -57,7 +57,7 @@ impl Server {
         command: Command,
         cx: &mut Cx<'_, Node>,
     ) -> Admission {
-        if !self.leads() {
+        if !self.is_leader() {
             self.refuse_not_leader(cx);
             return Admission::Answer(Outcome::NotLeader(self.leader));
         }
@@ -75,7 +75,7 @@ impl Server {
             return Admission::Process;
         }
         // Sessions contain only committed requests, so they are valid even on a deposed leader.
-        match self.store.known(request) {
+        match self.store.request_status(request) {
             RequestStatus::New => Admission::Process,
             RequestStatus::Done(answer) => {
                 cx.fire(Rule::AnswerRepeat, || format!("{request} has already taken effect"));
@@ -103,14 +103,14 @@ impl Server {
     }
 
     pub(super) fn refuse_not_leader(&self, cx: &mut Cx<'_, Node>) {
-        let (role, term) = (self.role.word(), self.disk.term);
+        let (role, term) = (self.role.name(), self.disk.term);
         cx.fire(Rule::RefuseNotLeader, || match self.leader {
             Some(leader) => format!("it is {role} in term {term}, and {leader} leads"),
             None => format!("it is {role} in term {term} and knows no leader"),
         });
     }
 
-    pub(super) fn accept(
+    pub(super) fn accept_command(
         &mut self,
         command: Command,
         request: Option<RequestId>,
@@ -133,7 +133,7 @@ impl Server {
             self.applied = self.applied.next();
             self.apply(entry, cx);
         }
-        self.compact_if_long(cx);
+        self.compact_if_due(cx);
     }
 
     fn apply(&mut self, entry: Entry, cx: &mut Cx<'_, Node>) {
@@ -148,14 +148,16 @@ impl Server {
             Payload::Record(record) => {
                 cx.fire(Rule::Apply, || format!("entry {index} is committed: {record}"));
                 self.store.insert_record(record);
-                return self.job_applied(record, cx);
+                return self.apply_job_record(record, cx);
             }
             Payload::NoOp => {
                 return cx.fire(Rule::Apply, || format!("entry {index} is committed: no-op"));
             }
         };
         let known = match request {
-            Some(request) if !cx.config().has(Flaw::NoDeduplication) => self.store.known(request),
+            Some(request) if !cx.config().has(Flaw::NoDeduplication) => {
+                self.store.request_status(request)
+            }
             Some(_) | None => RequestStatus::New,
         };
         let outcome = match known {
@@ -178,7 +180,7 @@ impl Server {
                 });
             }
         };
-        if let (Some(RequestId { client, number }), true) = (request, self.leads()) {
+        if let (Some(RequestId { client, number }), true) = (request, self.is_leader()) {
             cx.fire(Rule::AnswerClient, || text!("it leads, and ", client, " waits for #", number));
             cx.send(client, Msg::ClientReply(ClientReply { number, outcome }));
         }

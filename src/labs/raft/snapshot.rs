@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use faultline_sim::{Cx, NodeId, Time};
 
-use super::kv::{Item, Store};
+use super::kv::{SnapshotItem, Store};
 use super::log::{Log, Position, Term};
 use super::membership::Membership;
-use super::message::{InstallSnapshot, InstallSnapshotReply, Msg, Received};
+use super::message::{InstallSnapshot, InstallSnapshotReply, Msg, SnapshotProgress};
 use super::node::{Node, Role, Server};
 use super::replication::LeaderMessageReaction;
 use super::rules::Rule;
@@ -25,7 +25,7 @@ pub struct Snapshot {
     /// The configuration in effect at `last`.
     pub members: Membership,
     /// The contents of the store.
-    pub items: Vec<Item>,
+    pub items: Vec<SnapshotItem>,
 }
 
 /// A snapshot being sent to a follower.
@@ -44,7 +44,7 @@ pub struct IncomingSnapshot {
     /// The last entry that the snapshot replaces, which identifies it.
     pub last: Position,
     /// The items received so far, in order.
-    pub items: Vec<Item>,
+    pub items: Vec<SnapshotItem>,
     /// Total number of items.
     pub total: u32,
 }
@@ -54,7 +54,7 @@ pub struct IncomingSnapshot {
 impl Server {
     /// "Once a server completes writing a snapshot, it may delete all log entries up through the last
     /// included index" (§7).
-    pub(super) fn compact_if_long(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(super) fn compact_if_due(&mut self, cx: &mut Cx<'_, Node>) {
         let config = cx.config();
         let due = self.disk.log.base().0 + config.snapshot_every;
         if !config.snapshots || self.applied.0 < due {
@@ -81,10 +81,10 @@ impl Server {
     }
 
     /// Restores the state machine from the snapshot on disk, if there is one.
-    pub(super) fn restore(&mut self, now: Time) {
+    pub(super) fn restore_from_snapshot(&mut self, now: Time) {
         let Some(snapshot) = self.disk.snapshot.clone() else { return };
         self.store = Store::from_items(&snapshot.items);
-        self.job_restored(now);
+        self.restore_job_state(now);
         self.commit = snapshot.last.index;
         self.applied = snapshot.last.index;
     }
@@ -99,14 +99,15 @@ impl Server {
         let Role::Leader { followers, leading } = &mut self.role else { return };
         let follower = followers.iter_mut().find(|follower| follower.id == to);
         let (Some(follower), Some(newest)) = (follower, &self.disk.snapshot) else { return };
-        // Finish the snapshot in progress even if there is a newer one, or the follower might never get a complete
-        // one.
+        // Finish sending the current snapshot even if a newer one exists. Otherwise the follower might never receive a
+        // complete snapshot.
         let begun = || OutgoingSnapshot { snapshot: Rc::clone(newest), acked_items: 0 };
         let OutgoingSnapshot { snapshot, acked_items } =
-            follower.outgoing.get_or_insert_with(begun);
+            follower.outgoing_snapshot.get_or_insert_with(begun);
         let (offset, stamp) = (*acked_items, leading.stamp);
         let items = snapshot.items.iter().skip(offset as usize);
-        let data: Vec<Item> = items.take(cx.config().chunk_items as usize).copied().collect();
+        let data: Vec<SnapshotItem> =
+            items.take(cx.config().chunk_items as usize).copied().collect();
         let (last, total) = (snapshot.last, snapshot.items.len() as u32);
         cx.fire(Rule::SendChunk, || {
             let end = offset + data.len() as u32;
@@ -130,7 +131,7 @@ impl Server {
         if reply.term == term {
             self.record_reply(from, reply.stamp, cx);
         }
-        let role = self.role.word();
+        let role = self.role.name();
         let Role::Leader { followers, .. } = &mut self.role else {
             return cx.fire(Rule::IgnoreReply, || format!("it is {role} in term {term}"));
         };
@@ -138,36 +139,38 @@ impl Server {
         let Some(follower) = follower.filter(|_| reply.term == term) else {
             return cx.fire(Rule::IgnoreReply, || format!("it is from term {}", reply.term));
         };
-        let known = follower.outgoing.as_ref().filter(|it| it.snapshot.last.index == reply.last);
+        let known =
+            follower.outgoing_snapshot.as_ref().filter(|it| it.snapshot.last.index == reply.last);
         match (reply.received, known.map(|it| it.acked_items)) {
-            (Received::All, known) => {
+            (SnapshotProgress::All, known) => {
                 follower.matched = follower.matched.max(reply.last);
                 follower.next = follower.next.max(follower.matched.next());
                 follower.probing = false;
                 if known.is_some() {
                     // The entries sent before the snapshot were rejected.
-                    follower.sent = follower.matched;
-                    follower.outgoing = None;
+                    follower.last_sent = follower.matched;
+                    follower.outgoing_snapshot = None;
                 }
-                follower.sent = follower.sent.max(follower.matched);
+                follower.last_sent = follower.last_sent.max(follower.matched);
                 let matched = follower.matched;
                 cx.fire(Rule::SnapshotArrived, || {
                     format!("{from}'s log matches up to entry {matched}")
                 });
                 self.send_remaining(from, cx);
-                self.advance_commit(self.matched(from), cx);
+                self.advance_commit(self.match_index(from), cx);
                 self.advance_transfer(cx);
                 self.advance_change(cx);
             }
-            (Received::Items(count), Some(known)) if count != known => {
+            (SnapshotProgress::Items(count), Some(known)) if count != known => {
                 // If the follower has no items yet, switch to the newest snapshot.
-                follower.outgoing = follower.outgoing.take().filter(|_| count > 0);
-                if let Some(outgoing) = &mut follower.outgoing {
+                follower.outgoing_snapshot =
+                    follower.outgoing_snapshot.take().filter(|_| count > 0);
+                if let Some(outgoing) = &mut follower.outgoing_snapshot {
                     outgoing.acked_items = count;
                 }
                 self.send_chunk(from, cx);
             }
-            (Received::Items(count), known) => cx.fire(Rule::IgnoreReply, || match known {
+            (SnapshotProgress::Items(count), known) => cx.fire(Rule::IgnoreReply, || match known {
                 Some(_) => format!("{from} was already known to have {count} items"),
                 None => format!("{from} is no longer being sent that snapshot"),
             }),
@@ -185,10 +188,10 @@ impl Server {
         chunk: &InstallSnapshot,
         cx: &mut Cx<'_, Node>,
     ) {
-        let received = match self.follow(from, chunk.term, cx) {
-            LeaderMessageReaction::Yes => self.accept_chunk(chunk, cx),
-            LeaderMessageReaction::Stale => Received::Items(0),
-            LeaderMessageReaction::Rival => return,
+        let received = match self.follow_leader(from, chunk.term, cx) {
+            LeaderMessageReaction::Follow => self.accept_chunk(chunk, cx),
+            LeaderMessageReaction::Stale => SnapshotProgress::Items(0),
+            LeaderMessageReaction::RivalLeader => return,
         };
         self.reply_chunk(from, chunk, received, cx);
     }
@@ -197,7 +200,7 @@ impl Server {
         &self,
         to: NodeId,
         chunk: &InstallSnapshot,
-        received: Received,
+        received: SnapshotProgress,
         cx: &mut Cx<'_, Node>,
     ) {
         let (term, last, stamp) = (self.disk.term, chunk.last.index, chunk.stamp);
@@ -206,34 +209,37 @@ impl Server {
     }
 
     /// Stores a chunk if it is the next one, and returns how much of the snapshot has arrived.
-    fn accept_chunk(&mut self, chunk: &InstallSnapshot, cx: &mut Cx<'_, Node>) -> Received {
+    fn accept_chunk(&mut self, chunk: &InstallSnapshot, cx: &mut Cx<'_, Node>) -> SnapshotProgress {
         let InstallSnapshot { term, last, offset, total, .. } = *chunk;
         if last.index <= self.commit {
             let commit = self.commit;
             cx.fire(Rule::SnapshotKnown, || {
                 format!("it ends with entry {last}, and everything up to {commit} is committed")
             });
-            return Received::All;
+            return SnapshotProgress::All;
         }
         // "Create new snapshot file if first chunk (offset is 0)", unless it already exists. Compare terms first: one
         // leader's snapshots only get newer, but the next leader's may end earlier.
         let is_newer = |old: &IncomingSnapshot| (term, last.index) > (old.term, old.last.index);
-        let old = self.incoming.as_ref();
+        let old = self.incoming_snapshot.as_ref();
         if offset == 0 && old.is_none_or(|old| old.last != last && is_newer(old)) {
-            self.incoming = Some(IncomingSnapshot { term, last, items: Vec::new(), total });
+            self.incoming_snapshot =
+                Some(IncomingSnapshot { term, last, items: Vec::new(), total });
         }
-        let Some(incoming) = self.incoming.as_mut().filter(|incoming| incoming.last == last) else {
+        let Some(incoming) =
+            self.incoming_snapshot.as_mut().filter(|incoming| incoming.last == last)
+        else {
             cx.fire(Rule::RefuseChunk, || {
                 format!("the beginning of the snapshot up to {last} is missing")
             });
-            return Received::Items(0);
+            return SnapshotProgress::Items(0);
         };
         let count = incoming.items.len() as u32;
         if offset != count && !cx.config().has(Flaw::ChunksInAnyOrder) {
             cx.fire(Rule::RefuseChunk, || {
                 format!("it begins with item {}, and {count} have arrived", offset + 1)
             });
-            return Received::Items(count);
+            return SnapshotProgress::Items(count);
         }
         incoming.items.extend_from_slice(&chunk.data);
         let count = incoming.items.len() as u32;
@@ -241,18 +247,18 @@ impl Server {
             format!("{count} of {total} items have arrived of the snapshot up to {last}")
         });
         if count < total {
-            return Received::Items(count);
+            return SnapshotProgress::Items(count);
         }
-        self.install(chunk, cx);
-        Received::All
+        self.install_snapshot(chunk, cx);
+        SnapshotProgress::All
     }
 
     /// "If existing log entry has same index and term as snapshot's last included entry, retain log
     /// entries following it", else "discard the entire log"; "reset state machine using snapshot contents
     /// (and load snapshot's cluster configuration)".
-    fn install(&mut self, chunk: &InstallSnapshot, cx: &mut Cx<'_, Node>) {
+    fn install_snapshot(&mut self, chunk: &InstallSnapshot, cx: &mut Cx<'_, Node>) {
         let InstallSnapshot { last, fingerprint, members, .. } = *chunk;
-        let Some(IncomingSnapshot { items, .. }) = self.incoming.take() else { return };
+        let Some(IncomingSnapshot { items, .. }) = self.incoming_snapshot.take() else { return };
         let keeps = self.disk.log.term(last.index) == Some(last.term);
         let end = self.disk.log.last_index();
         cx.fire(Rule::InstallSnapshot, || match keeps {
@@ -264,11 +270,11 @@ impl Server {
         if keeps {
             self.disk.log.compact(last.index);
         } else {
-            self.disk.log = Log::after(last, fingerprint);
+            self.disk.log = Log::after_snapshot(last, fingerprint);
         }
         self.disk.snapshot = Some(Rc::new(Snapshot { last, fingerprint, members, items }));
-        self.restore(cx.now());
-        self.find_members();
+        self.restore_from_snapshot(cx.now());
+        self.reload_members();
         self.save(cx);
     }
 }

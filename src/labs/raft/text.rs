@@ -1,14 +1,14 @@
-//! The text of the values that most recorded steps mention.
+//! Text formatting for the values that appear in most recorded steps.
 
 use std::fmt;
 
 use faultline_sim::text::{Text, append_display};
 use faultline_sim::{append, text};
 
-use super::kv::{Answer, Command, Key, Serial};
+use super::kv::{Answer, Command, Key, RequestNumber};
 use super::log::{Index, Payload, Position, Term};
 use super::membership::Membership;
-use super::message::{AppendEntries, Appended, Conflict, Hint, Outcome};
+use super::message::{AppendEntries, AppendOutcome, Conflict, ConflictHint, Outcome};
 
 /// Implements `Display` with [`Text`].
 macro_rules! display {
@@ -24,7 +24,7 @@ macro_rules! display {
 display!(
     Term,
     Index,
-    Serial,
+    RequestNumber,
     Key,
     Position,
     Command,
@@ -54,7 +54,7 @@ impl Text for Index {
 }
 
 /// Shows only the count: `7`.
-impl Text for Serial {
+impl Text for RequestNumber {
     fn append_to(&self, out: &mut String) {
         self.count.append_to(out);
     }
@@ -63,7 +63,7 @@ impl Text for Serial {
 impl Text for Key {
     #[inline(never)]
     fn append_to(&self, out: &mut String) {
-        let letters = self.bits().to_le_bytes().into_iter().take_while(|byte| *byte != 0);
+        let letters = self.to_bits().to_le_bytes().into_iter().take_while(|byte| *byte != 0);
         letters.for_each(|byte| out.push(char::from(byte)));
     }
 }
@@ -146,20 +146,20 @@ impl Text for AppendEntries {
     }
 }
 
-impl Text for Appended {
+impl Text for AppendOutcome {
     fn append_to(&self, out: &mut String) {
         match self {
-            Appended::Matches(index) => append!(out, "matches up to ", index),
-            Appended::Conflict(Conflict { prev, hint }) => out.push_str(&match hint {
+            AppendOutcome::Matches(index) => append!(out, "matches up to ", index),
+            AppendOutcome::Conflict(Conflict { prev, hint }) => out.push_str(&match hint {
                 None => format!("no match at {prev}"),
-                Some(Hint { term: None, first }) => {
+                Some(ConflictHint { term: None, first }) => {
                     format!("I have no entry {prev}: my log ends before {first}")
                 }
-                Some(Hint { term: Some(term), first }) => {
+                Some(ConflictHint { term: Some(term), first }) => {
                     format!("my entry {prev} is of term {term}, which begins at entry {first}")
                 }
             }),
-            Appended::Stale => append!(out, "your term is over"),
+            AppendOutcome::Stale => append!(out, "your term is over"),
         }
     }
 }

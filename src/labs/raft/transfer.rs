@@ -6,8 +6,8 @@ use super::election::ElectionCause;
 use super::log::Term;
 use super::message::Msg;
 use super::node::{Node, Role, Server};
-use super::order::refuse_order;
 use super::rules::Rule;
+use super::user_command::refuse_admin_command;
 use super::variants::Flaw;
 
 /// A leadership transfer in progress.
@@ -26,13 +26,13 @@ impl Server {
         let me = cx.me();
         let Role::Leader { leading, .. } = &self.role else { return };
         if !cx.config().transfer {
-            return refuse_order(cx, || "leadership transfer is switched off".into());
+            return refuse_admin_command(cx, || "leadership transfer is switched off".into());
         }
         if let Some(Transfer { target, .. }) = leading.transfer {
-            return refuse_order(cx, || format!("it is already handing over to {target}"));
+            return refuse_admin_command(cx, || format!("it is already handing over to {target}"));
         }
         if target == me || !self.members.voters.contains(target) {
-            return refuse_order(cx, || match target == me {
+            return refuse_admin_command(cx, || match target == me {
                 true => "it already leads".into(),
                 false => format!("{target} has no vote"),
             });
@@ -40,7 +40,9 @@ impl Server {
         // The target must have the leader's final entry. A configuration appended later would reach only other
         // servers, which would then refuse to vote for the target.
         if self.is_changing() {
-            return refuse_order(cx, || "a membership change must be committed first".into());
+            return refuse_admin_command(cx, || {
+                "a membership change must be committed first".into()
+            });
         }
         let deadline = cx.now() + cx.config().election_max;
         cx.fire(Rule::StartTransfer, || {
@@ -98,15 +100,15 @@ impl Server {
     /// pre-vote.
     pub(super) fn on_timeout_now(&mut self, from: NodeId, term: Term, cx: &mut Cx<'_, Node>) {
         let (me, own) = (cx.me(), self.disk.term);
-        let role = self.role.word();
+        let role = self.role.name();
         let has_vote = self.members.voters.contains(cx.me());
-        if term < own || self.leads() || !has_vote {
+        if term < own || self.is_leader() || !has_vote {
             return cx.fire(Rule::IgnoreTimeoutNow, || match has_vote {
                 true => format!("it is from term {term}, and {me} is {role} in term {own}"),
                 false => format!("{me} has no vote"),
             });
         }
         cx.fire(Rule::TakeOver, || format!("{from}, the leader of term {term}, hands over to it"));
-        self.start_election(ElectionCause::Ordered(from), cx);
+        self.start_election(ElectionCause::Transfer(from), cx);
     }
 }

@@ -37,7 +37,7 @@ variants! {
             what: "Entries are acknowledged, but not saved to disk.",
             shows: "A committed write is on no disk, and a power failure erases it.",
             script: include_str!("witnesses/log-not-saved.txt"),
-            breaks: spec::ON_A_MAJORITY,
+            breaks: spec::COMMITTED_ON_MAJORITY,
             flaw: "log-not-saved-primary",
             shows: "After a power failure of all servers, the database has lost writes that it had accepted.",
             script: include_str!("witnesses/log-not-saved-primary.txt"),
@@ -53,7 +53,7 @@ variants! {
             what: "A follower deletes everything after the new entries, even without a conflict.",
             shows: "An old message arrives late and deletes a committed write.",
             script: include_str!("witnesses/truncate-always.txt"),
-            breaks: spec::ON_A_MAJORITY,
+            breaks: spec::COMMITTED_ON_MAJORITY,
         }
         CountOldTerms {
             what: "A leader commits entries of earlier terms by counting copies.",
@@ -155,7 +155,7 @@ variants! {
             what: "With snapshots: a follower accepts chunks in any order.",
             shows: "A chunk arrives twice, and the follower considers the snapshot complete although a part is missing.",
             script: include_str!("witnesses/chunks-in-any-order.txt"),
-            breaks: spec::SNAPSHOT,
+            breaks: spec::SNAPSHOT_IS_PREFIX,
         }
         ChangeAtOnce {
             what: "With membership=joint: the leader switches to the new cluster without a joint configuration.",
@@ -173,7 +173,7 @@ variants! {
             what: "With membership: a learner's copy counts towards a majority.",
             shows: "A leader that is cut off with two learners commits a write that no other voter has.",
             script: include_str!("witnesses/change-at-once.txt"),
-            breaks: spec::ON_A_MAJORITY,
+            breaks: spec::COMMITTED_ON_MAJORITY,
         }
         TransferNeverGivenUp {
             what: "With transfer: a leader that hands over waits for its successor forever.",

@@ -7,7 +7,7 @@ use faultline_sim::{Field, Look, NodeId, NodeView, Panel, Value, append, text};
 use super::client::Client;
 use super::log::{Index, Log};
 use super::node::{Progress, Role, Server};
-use super::reads::Read;
+use super::reads::PendingRead;
 use super::snapshot::IncomingSnapshot;
 
 /// Maximum number of recent entries shown in a log panel.
@@ -31,7 +31,7 @@ fn log_panel(title: &'static str, log: &Log, commit: Index, applied: Index) -> P
 
 impl Role {
     /// Returns the role's name as used in the paper.
-    pub fn word(&self) -> &'static str {
+    pub fn name(&self) -> &'static str {
         match self {
             Role::Follower => "follower",
             Role::PreCandidate { .. } => "pre-candidate",
@@ -59,7 +59,7 @@ impl Server {
             Role::Follower | Role::Leader { .. } => Value::None,
         };
         NodeView {
-            role: self.role.word(),
+            role: self.role.name(),
             look: self.role.look(),
             badge: "term",
             fields: vec![
@@ -71,15 +71,15 @@ impl Server {
                 Field::new("last term", last.term.0),
                 Field::new("committed", self.commit.0),
                 Field::new("applied", self.applied.0),
-                Field::new("next to commit", self.next_to_commit()),
+                Field::new("next to commit", self.describe_next_commit()),
             ],
         }
     }
 
     /// Describes what the leader still needs in order to commit its first uncommitted entry.
-    fn next_to_commit(&self) -> Value {
+    fn describe_next_commit(&self) -> Value {
         let next = self.commit.next();
-        if !self.leads() || next > self.log().last_index() {
+        if !self.is_leader() || next > self.log().last_index() {
             return Value::None;
         }
         let (holders, all) = (self.count_replicas(next), self.members.all_voters().len());
@@ -89,7 +89,7 @@ impl Server {
             text +=
                 &format!(", but of an older term: an entry of term {} must follow", self.term());
         } else {
-            append!(&mut text, ": ", self.members.needed());
+            append!(&mut text, ": ", self.members.quorum_size());
         }
         Value::Text(text)
     }
@@ -102,7 +102,7 @@ impl Server {
                 panels.push(reads_panel(&leading.reads));
             }
         }
-        if let Some(incoming) = &self.incoming {
+        if let Some(incoming) = &self.incoming_snapshot {
             panels.push(incoming_panel(incoming));
         }
         panels.push(self.store_panel());
@@ -119,7 +119,7 @@ impl Server {
         let values = values.map(|(key, value)| vec![key.to_string().into(), (*value).into()]);
         let of_job =
             |record: Record| -> Vec<Value> { vec!["job".into(), record.to_string().into()] };
-        let rows = values.chain(self.store.records().map(of_job));
+        let rows = values.chain(self.store.job_records().map(of_job));
         Panel::Table { title: "store", columns: vec!["key", "value"], rows: rows.collect() }
     }
 
@@ -138,8 +138,8 @@ impl Server {
 
 fn followers_panel(followers: &[Progress]) -> Panel {
     let row = |follower: &Progress| -> Vec<Value> {
-        let in_flight = follower.sent.0.saturating_sub(follower.matched.0);
-        let gets = match (&follower.outgoing, follower.probing) {
+        let in_flight = follower.last_sent.0.saturating_sub(follower.matched.0);
+        let gets = match (&follower.outgoing_snapshot, follower.probing) {
             (Some(outgoing), _) => {
                 format!("snapshot ({} items received)", outgoing.acked_items).into()
             }
@@ -163,9 +163,9 @@ fn incoming_panel(incoming: &IncomingSnapshot) -> Panel {
     Panel::Gauge { title: "incoming snapshot", scale, value, max, marks: Vec::new() }
 }
 
-fn reads_panel(reads: &[Read]) -> Panel {
+fn reads_panel(reads: &[PendingRead]) -> Panel {
     let rows = reads.iter().map(|read| {
-        let (index, waits): (Value, &'static str) = match read.after {
+        let (index, waits): (Value, &'static str) = match read.barrier {
             Some((index, _)) => (index.0.into(), "a majority to answer"),
             None => (Value::None, "the first commit of the term"),
         };
@@ -182,21 +182,22 @@ impl Client {
     pub(super) fn view(&self) -> NodeView {
         let (asks, server, tries): (Value, Option<NodeId>, u64) = match self.pending {
             Some(request) => {
-                (text!(request.command).into(), Some(request.server), u64::from(request.tries))
+                (text!(request.command).into(), Some(request.server), u64::from(request.attempts))
             }
             None => (Value::None, None, 0),
         };
         let last_answer = self
-            .finished
+            .last_completed
             .map_or(Value::None, |finished| text!(finished.command, " → ", finished.answer).into());
         NodeView {
-            // The role is constant, because every change of role counts as a turning point of the run.
+            // The displayed role never changes, because a change of role would be marked as a turning point of the
+            // run.
             role: "client",
             look: Look::Client,
             badge: "answered",
             fields: vec![
-                Field::new("answered", self.done),
-                Field::new("request", u64::from(self.requests())),
+                Field::new("answered", self.completed_count),
+                Field::new("request", u64::from(self.request_count())),
                 Field::new("asks", asks),
                 Field::new("of", server),
                 Field::new("tries", tries),

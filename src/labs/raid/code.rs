@@ -21,20 +21,20 @@ pub type Equation = Vec<(usize, u8)>;
 
 impl Code {
     /// Returns the code without redundancy (RAID-0).
-    pub fn stripes(data: usize) -> Code {
+    pub fn striped(data: usize) -> Code {
         let row = |block| (0..data).map(|column| u8::from(column == block)).collect();
         Code { rows: (0..data).map(row).collect() }
     }
 
     /// Returns the code that stores each block `copies` times (RAID-1, RAID-10).
-    pub fn copies(data: usize, copies: usize) -> Code {
-        let Code { rows } = Code::stripes(data);
+    pub fn mirrored(data: usize, copies: usize) -> Code {
+        let Code { rows } = Code::striped(data);
         Code { rows: rows.iter().cycle().take(data * copies).cloned().collect() }
     }
 
     /// Returns the code with one parity chunk, the sum of all blocks (RAID-5).
     pub fn parity(data: usize) -> Code {
-        let Code { mut rows } = Code::stripes(data);
+        let Code { mut rows } = Code::striped(data);
         rows.push(vec![1; data]);
         Code { rows }
     }
@@ -61,7 +61,7 @@ impl Code {
     }
 
     /// Returns the number of data blocks per stripe.
-    pub fn data(&self) -> usize {
+    pub fn data_blocks(&self) -> usize {
         self.rows[0].len()
     }
 
@@ -71,29 +71,29 @@ impl Code {
     }
 
     /// Returns the number of chunks per stripe.
-    pub fn chunks(&self) -> usize {
+    pub fn chunk_count(&self) -> usize {
         self.rows.len()
     }
 
     /// Returns whether `block` contributes to `chunk`.
-    pub fn depends(&self, chunk: usize, block: usize) -> bool {
+    pub fn depends_on(&self, chunk: usize, block: usize) -> bool {
         self.rows[chunk][block] != 0
     }
 
     /// Returns whether `chunk` is parity or coded, rather than a plain copy of a block.
-    pub fn is_computed(&self, chunk: usize) -> bool {
+    pub fn is_parity(&self, chunk: usize) -> bool {
         self.rows[chunk].iter().map(|factor| usize::from(*factor)).sum::<usize>() != 1
     }
 
     /// Returns whether all data blocks can be recovered from the `available` chunks.
     pub fn is_readable(&self, available: &[usize]) -> bool {
-        (0..self.data()).all(|block| self.equation(block, available).is_some())
+        (0..self.data_blocks()).all(|block| self.equation(block, available).is_some())
     }
 
     /// Encodes one chunk of the stripe that holds `data`.
-    pub fn chunk(&self, chunk: usize, data: &[Chunk]) -> Chunk {
+    pub fn encode_chunk(&self, chunk: usize, data: &[Chunk]) -> Chunk {
         let terms = self.rows[chunk].iter().zip(data);
-        sum(terms.map(|(&factor, &block)| (factor, block)))
+        weighted_sum(terms.map(|(&factor, &block)| (factor, block)))
     }
 
     /// Expresses chunk `wanted` in terms of the `available` chunks, by Gaussian elimination. Returns `None` if that is
@@ -105,7 +105,7 @@ impl Code {
             let chunks = available.iter().chain([&wanted]);
             chunks.map(|&chunk| self.rows[chunk][block]).collect::<Vec<u8>>()
         };
-        let mut lines: Vec<Vec<u8>> = (0..self.data()).map(line).collect();
+        let mut lines: Vec<Vec<u8>> = (0..self.data_blocks()).map(line).collect();
         let mut pivots = Vec::new();
         for column in 0..available.len() {
             let done = pivots.len();
@@ -133,11 +133,11 @@ impl Code {
 
     /// Evaluates an equation, looking up each term's content with `chunks`.
     pub fn solve(equation: &Equation, chunks: impl Fn(usize) -> Chunk) -> Chunk {
-        sum(equation.iter().map(|&(chunk, factor)| (factor, chunks(chunk))))
+        weighted_sum(equation.iter().map(|&(chunk, factor)| (factor, chunks(chunk))))
     }
 }
 
-fn sum(terms: impl Iterator<Item = (u8, Chunk)>) -> Chunk {
+fn weighted_sum(terms: impl Iterator<Item = (u8, Chunk)>) -> Chunk {
     terms.fold([0; 2], |sum, (factor, chunk)| {
         std::array::from_fn(|byte| sum[byte] ^ mul(factor, chunk[byte]))
     })
@@ -160,16 +160,16 @@ mod tests {
 
     #[test]
     fn parity_matches_known_values() {
-        assert_eq!(Code::parity(4).chunk(4, &DATA)[0], 0x22);
+        assert_eq!(Code::parity(4).encode_chunk(4, &DATA)[0], 0x22);
         let data = [[0xde, 0], [0x11, 0], [0xbe, 0], [0xef, 0]];
-        assert_eq!(Code::parity(4).chunk(4, &data)[0], 0x9e);
+        assert_eq!(Code::parity(4).encode_chunk(4, &data)[0], 0x9e);
     }
 
     #[test]
     fn two_plus_two_encoding_matches_well_known_libraries() {
         let code = Code::reed_solomon(2, 2);
         let data = [*b"AB", *b"CD"];
-        let chunks: Vec<Chunk> = (0..4).map(|chunk| code.chunk(chunk, &data)).collect();
+        let chunks: Vec<Chunk> = (0..4).map(|chunk| code.encode_chunk(chunk, &data)).collect();
         assert_eq!(chunks, [*b"AB", *b"CD", [0x45, 0x4e], [0x47, 0x48]]);
     }
 
@@ -183,7 +183,7 @@ mod tests {
             library.encode(&mut chunks).unwrap();
             let code = Code::reed_solomon(data, coded);
             let own: Vec<Vec<u8>> =
-                (0..data + coded).map(|chunk| code.chunk(chunk, &DATA).to_vec()).collect();
+                (0..data + coded).map(|chunk| code.encode_chunk(chunk, &DATA).to_vec()).collect();
             assert_eq!(own, chunks, "{data} + {coded}");
         }
     }
@@ -196,12 +196,12 @@ mod tests {
 
     /// Returns a predicate for whether a set of chunks recovers the whole stripe. It asserts that each recovered chunk
     /// is correct.
-    fn check(code: &Code) -> impl Fn(&[usize]) -> bool {
+    fn recovery_checker(code: &Code) -> impl Fn(&[usize]) -> bool {
         move |available| {
-            (0..code.chunks()).all(|wanted| {
+            (0..code.chunk_count()).all(|wanted| {
                 let Some(equation) = code.equation(wanted, available) else { return false };
-                let found = Code::solve(&equation, |chunk| code.chunk(chunk, &DATA));
-                assert_eq!(found, code.chunk(wanted, &DATA), "{wanted} from {available:?}");
+                let found = Code::solve(&equation, |chunk| code.encode_chunk(chunk, &DATA));
+                assert_eq!(found, code.encode_chunk(wanted, &DATA), "{wanted} from {available:?}");
                 true
             })
         }
@@ -212,12 +212,12 @@ mod tests {
         let reed_solomon =
             [(2, 2), (3, 2), (4, 2), (6, 3)].map(|(data, coded)| Code::reed_solomon(data, coded));
         let raid =
-            [Code::parity(3), Code::double_parity(4), Code::double_parity(6), Code::stripes(3)];
+            [Code::parity(3), Code::double_parity(4), Code::double_parity(6), Code::striped(3)];
         for code in reed_solomon.iter().chain(&raid) {
-            for available in subsets(code.chunks()) {
+            for available in subsets(code.chunk_count()) {
                 assert_eq!(
-                    check(code)(&available),
-                    available.len() >= code.data(),
+                    recovery_checker(code)(&available),
+                    available.len() >= code.data_blocks(),
                     "{available:?}"
                 );
             }
@@ -225,13 +225,12 @@ mod tests {
     }
 
     #[test]
-    fn two_copies_of_two_blocks_survive_four_of_six_double_failures_and_two_plus_two_survives_all()
-    {
+    fn mirroring_survives_four_of_six_double_failures_and_reed_solomon_survives_all() {
         let survived = |code: Code| {
             let pairs = subsets(4).filter(|available| available.len() == 2);
-            pairs.filter(|available| check(&code)(available)).count()
+            pairs.filter(|available| recovery_checker(&code)(available)).count()
         };
-        assert_eq!(survived(Code::copies(2, 2)), 4);
+        assert_eq!(survived(Code::mirrored(2, 2)), 4);
         assert_eq!(survived(Code::reed_solomon(2, 2)), 6);
     }
 }

@@ -3,7 +3,7 @@
 use faultline_kit::choices;
 use faultline_kit::detection::network::Network;
 use faultline_kit::params;
-use faultline_kit::records::Pace;
+use faultline_kit::records::ClientSettings;
 use faultline_kit::{Param, Setup};
 use faultline_sim::{NodeId, Span};
 
@@ -59,13 +59,13 @@ params! {
 
 impl Config {
     /// Reads the configuration from `setup` and builds its code. Fails if the minimum latency exceeds the maximum.
-    pub fn checked(setup: &Setup) -> Result<Config, String> {
+    pub fn try_from_setup(setup: &Setup) -> Result<Config, String> {
         setup.check_order("latency_ms_min", "latency_ms_max")?;
         let mut config = Config::new(setup);
         let data = usize::from(config.data);
         config.code = Some(match config.scheme {
-            Scheme::Raid0 => Code::stripes(data),
-            Scheme::Raid10 => Code::copies(data, 2),
+            Scheme::Raid0 => Code::striped(data),
+            Scheme::Raid10 => Code::mirrored(data, 2),
             Scheme::Raid5 => Code::parity(data),
             Scheme::Raid6 => Code::double_parity(data),
             Scheme::ReedSolomon => Code::reed_solomon(data, config.coded.into()),
@@ -92,32 +92,33 @@ impl Config {
     }
 
     /// Returns the number of disks, one for each chunk of a stripe.
-    pub fn disks(&self) -> u8 {
-        self.code().chunks() as u8
+    pub fn disk_count(&self) -> u8 {
+        self.code().chunk_count() as u8
     }
 
     /// Returns the disk that stores a chunk. The placement rotates by one disk per stripe, so that parity is spread
     /// over all disks.
-    pub fn disk(&self, stripe: Stripe, chunk: usize) -> NodeId {
-        NodeId::new('d', ((chunk + usize::from(stripe)) % self.code().chunks()) as u8 + 1)
+    pub fn disk_for_chunk(&self, stripe: Stripe, chunk: usize) -> NodeId {
+        NodeId::new('d', ((chunk + usize::from(stripe)) % self.code().chunk_count()) as u8 + 1)
     }
 
     /// Returns the number of the rack that holds `disk`, starting at 1.
     pub fn rack(&self, disk: NodeId) -> u8 {
-        (disk.number() - 1) * self.racks / self.disks() + 1
+        (disk.number() - 1) * self.racks / self.disk_count() + 1
     }
 
     /// Returns whether every record can be read without the `lost` disks, assuming no other faults.
     pub fn survives(&self, code: &Code, lost: &[NodeId]) -> bool {
         (0..self.stripes).all(|stripe| {
-            let available = (0..code.chunks()).filter(|it| !lost.contains(&self.disk(stripe, *it)));
+            let available = (0..code.chunk_count())
+                .filter(|it| !lost.contains(&self.disk_for_chunk(stripe, *it)));
             code.is_readable(&available.collect::<Vec<usize>>())
         })
     }
 
     /// Returns the index of the chunk of `stripe` that `disk` stores.
-    pub fn chunk(&self, stripe: Stripe, disk: NodeId) -> usize {
-        let chunks = self.code().chunks();
+    pub fn chunk_index(&self, stripe: Stripe, disk: NodeId) -> usize {
+        let chunks = self.code().chunk_count();
         (usize::from(disk.number()) - 1 + chunks - usize::from(stripe) % chunks) % chunks
     }
 
@@ -127,11 +128,11 @@ impl Config {
     }
 
     /// Returns the record that is stored in this block of `stripe`.
-    pub fn record(&self, stripe: Stripe, block: usize) -> u8 {
+    pub fn record_at(&self, stripe: Stripe, block: usize) -> u8 {
         stripe * self.data + block as u8 + 1
     }
 
-    pub fn records(&self) -> u8 {
+    pub fn record_count(&self) -> u8 {
         self.stripes * self.data
     }
 
@@ -145,15 +146,15 @@ impl Config {
                 rest << 1 ^ if rest & 0x8000 == 0 { 0 } else { 0x1021 }
             })
         });
-        Sector { chunk, sum }
+        Sector { chunk, checksum: sum }
     }
 
     /// Returns the client's workload and timeout.
-    pub fn pace(&self) -> Pace {
+    pub fn pace(&self) -> ClientSettings {
         let (_, longest) = self.network.latency;
-        Pace {
+        ClientSettings {
             keeper: ARRAY,
-            records: self.records(),
+            records: self.record_count(),
             greatest: u16::MAX.into(),
             read: self.read,
             write: self.write,

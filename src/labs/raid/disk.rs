@@ -51,16 +51,16 @@ impl Disk {
             damaged_stripes: vec![false; stripes],
         };
         if !new {
-            cx.fire(Rule::DiskIsBack, || match disk.is_whole() {
+            cx.fire(Rule::DiskIsBack, || match disk.has_all_sectors() {
                 true => "it has all of its sectors".into(),
                 false => "it is empty, or some of its sectors are unreadable".into(),
             });
-            cx.send(ARRAY, Msg::Hello { whole: disk.is_whole() });
+            cx.send(ARRAY, Msg::Hello { whole: disk.has_all_sectors() });
         }
         disk
     }
 
-    fn is_whole(&self) -> bool {
+    fn has_all_sectors(&self) -> bool {
         self.slots.iter().all(|slot| slot.sector.is_some())
     }
 
@@ -84,7 +84,7 @@ impl Disk {
     }
 
     /// Completes the request at the head of the queue.
-    pub fn done(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn complete_request(&mut self, cx: &mut Cx<'_, Node>) {
         let request =
             self.queue.pop_front().expect("the timer is set only while a request is queued");
         if !self.queue.is_empty() {
@@ -128,7 +128,7 @@ impl Disk {
             }
             Msg::Ping => {
                 cx.fire(Rule::AnswerPing, || "it is up and can be used".into());
-                Msg::Hello { whole: self.is_whole() }
+                Msg::Hello { whole: self.has_all_sectors() }
             }
             Msg::Ask(_)
             | Msg::Answer(_)

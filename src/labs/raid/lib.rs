@@ -107,7 +107,7 @@ pub static LAB: Lab = Lab {
     recovers_to: "all-there",
     promises: &[Promise::new("Lose a record for good", "all-there")
         .with_actions(&["lose-sector", "flip", "lie", "crash"])
-        .so_that("too few chunks are left to compute a record")],
+        .with_outcome("too few chunks are left to compute a record")],
     selectors: spec::SELECTORS,
     commands: &[
         Definition { name: "read RECORD", means: "Read this record now." },
@@ -248,14 +248,14 @@ static SCENARIOS: &[Scenario] = &[
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
-    Ok(Box::new(running(setup)?))
+    Ok(Box::new(new_run(setup)?))
 }
 
-fn running(setup: &Setup) -> Result<Running<Node, RaidSpec>, String> {
-    let config = Config::checked(setup)?;
+fn new_run(setup: &Setup) -> Result<Running<Node, RaidSpec>, String> {
+    let config = Config::try_from_setup(setup)?;
     let link = config.network.link();
     // Start the disks first, then the array, then the client.
-    let roster = Roster::new(&[('d', config.disks()), ('a', 1), ('c', 1)]);
+    let roster = Roster::new(&[('d', config.disk_count()), ('a', 1), ('c', 1)]);
     let warning = config.timeout_warning();
     Ok(Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning)))
 }

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use faultline_kit::records::{Answer, Request, Wait, parse_request};
+use faultline_kit::records::{Answer, ClientTimer, Request, parse_request};
 use faultline_sim::{Message, NodeId};
 
 use super::code::Chunk;
@@ -15,7 +15,7 @@ pub type Stripe = u8;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Sector {
     pub chunk: Chunk,
-    pub sum: u16,
+    pub checksum: u16,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -55,7 +55,7 @@ pub enum Msg {
 }
 
 /// Formats a chunk as two hexadecimal bytes, for example `de 01`.
-pub fn bytes(chunk: Chunk) -> String {
+pub fn format_chunk(chunk: Chunk) -> String {
     format!("{:02x} {:02x}", chunk[0], chunk[1])
 }
 
@@ -70,7 +70,7 @@ impl fmt::Display for Msg {
             }
             Msg::Put { stripe: of, sector, .. }
             | Msg::Chunk { stripe: of, sector: Some(sector), .. } => {
-                write!(f, "stripe {}: {}", stripe(of), bytes(sector.chunk))
+                write!(f, "stripe {}: {}", stripe(of), format_chunk(sector.chunk))
             }
             Msg::Chunk { stripe: of, sector: None, .. } => {
                 write!(f, "stripe {} cannot be read", stripe(of))
@@ -110,7 +110,7 @@ impl From<Request> for Msg {
 /// The timers of all node types.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    Client(Wait),
+    Client(ClientTimer),
     /// The array's timeout for the disk requests of this stripe expires.
     DiskTimeout(Stripe),
     /// The array rebuilds the next chunk.
@@ -133,8 +133,8 @@ impl fmt::Display for Timer {
     }
 }
 
-impl From<Wait> for Timer {
-    fn from(wait: Wait) -> Timer {
+impl From<ClientTimer> for Timer {
+    fn from(wait: ClientTimer) -> Timer {
         Timer::Client(wait)
     }
 }

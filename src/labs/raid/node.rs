@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_kit::records::{Client, Memory, Pace, RecordProtocol};
+use faultline_kit::records::{Client, ClientSettings, Memory, RecordProtocol};
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol};
 
 use super::array::{Array, ArrayDurable};
@@ -36,7 +36,7 @@ impl From<Memory> for Durable {
 }
 
 impl RecordProtocol for Node {
-    fn pace(config: &Config) -> Pace {
+    fn pace(config: &Config) -> ClientSettings {
         config.pace()
     }
 }
@@ -64,7 +64,7 @@ impl Protocol for Node {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         match (self, msg) {
             (Node::Array(array), Msg::Ask(request)) => array.on_request(from, request, cx),
-            (Node::Array(array), msg) => array.on_disk(from, msg, cx),
+            (Node::Array(array), msg) => array.on_disk_message(from, msg, cx),
             (Node::Disk(disk), msg) => disk.on_message(msg, cx),
             (Node::Client(client), Msg::Answer(answer)) => client.on_answer(answer, cx),
             (Node::Client(_), _) => panic!("a client gets answers only"),
@@ -77,7 +77,7 @@ impl Protocol for Node {
             (Node::Array(array), Timer::DiskTimeout(stripe)) => array.on_timeout(stripe, cx),
             (Node::Array(array), Timer::Rebuild) => array.rebuild(cx),
             (Node::Array(array), Timer::Ping) => array.ping_failed_disks(cx),
-            (Node::Disk(disk), Timer::Work) => disk.done(cx),
+            (Node::Disk(disk), Timer::Work) => disk.complete_request(cx),
             (
                 Node::Array(_) | Node::Disk(_) | Node::Client(_),
                 Timer::Client(_)

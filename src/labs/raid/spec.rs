@@ -15,7 +15,7 @@ use faultline_sim::world::StepKind;
 
 use super::array::{Array, ArrayDurable, Reconstruction, RecordEvent};
 use super::code::Chunk;
-use super::message::{ARRAY, Stripe, bytes};
+use super::message::{ARRAY, Stripe, format_chunk};
 use super::node::{Durable, Node};
 use super::stage;
 
@@ -48,26 +48,27 @@ const CLIENT: NodeId = NodeId::client(1);
 #[derive(Clone)]
 pub struct RaidSpec {
     truth: Truth,
-    /// For each record, whether the array has ever given it up. Writing it again does not bring the old value back.
+    /// For each record, whether the array has ever marked it as lost. Writing the record again does not bring its old
+    /// value back.
     was_lost: Vec<bool>,
     /// The array's durable state before its latest step.
-    previous: Option<Rc<ArrayDurable>>,
+    previous_durable: Option<Rc<ArrayDurable>>,
     /// Number of reconstructions so far, with the time and the equation of the latest one.
-    pub solved: (u64, Time, Option<Reconstruction>),
-    /// Start time of the client's pending request. `took` is the duration of its last completed one.
-    asked: Option<Time>,
-    pub took: Option<Span>,
+    pub last_reconstruction: (u64, Time, Option<Reconstruction>),
+    /// Start time of the client's pending request. `last_latency` is the duration of its last completed request.
+    request_started_at: Option<Time>,
+    pub last_latency: Option<Span>,
 }
 
 impl Spec<Node> for RaidSpec {
     fn new(world: &World<Node>) -> RaidSpec {
         RaidSpec {
-            truth: Truth::new(world.config().records().into()),
-            was_lost: vec![false; world.config().records().into()],
-            previous: None,
-            solved: (0, Time::ZERO, None),
-            asked: None,
-            took: None,
+            truth: Truth::new(world.config().record_count().into()),
+            was_lost: vec![false; world.config().record_count().into()],
+            previous_durable: None,
+            last_reconstruction: (0, Time::ZERO, None),
+            request_started_at: None,
+            last_latency: None,
         }
     }
 
@@ -77,10 +78,11 @@ impl Spec<Node> for RaidSpec {
             Some(CLIENT) => {
                 let waits = client(world).is_some_and(Client::waits);
                 self.truth.client_waits(waits, world.now());
-                match (self.asked, waits) {
-                    (None, true) => self.asked = Some(world.now()),
+                match (self.request_started_at, waits) {
+                    (None, true) => self.request_started_at = Some(world.now()),
                     (Some(asked), false) => {
-                        (self.asked, self.took) = (None, Some(world.now().since(asked)));
+                        (self.request_started_at, self.last_latency) =
+                            (None, Some(world.now().since(asked)));
                     }
                     (None, false) | (Some(_), true) => {}
                 }
@@ -132,7 +134,7 @@ impl Spec<Node> for RaidSpec {
             Goal::BearsARack => {
                 let (config, disks) = (world.config(), world.roster().all('d'));
                 let available: Vec<NodeId> =
-                    disks.iter().copied().filter(|it| is_whole(world, *it)).collect();
+                    disks.iter().copied().filter(|it| is_up_and_rebuilt(world, *it)).collect();
                 let survives = |rack| {
                     let gone =
                         |disk: &NodeId| config.rack(*disk) == rack || !available.contains(disk);
@@ -156,7 +158,8 @@ impl Spec<Node> for RaidSpec {
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
-        let Some((record, value)) = client(world).and_then(Client::got).filter(|_| node == CLIENT)
+        let Some((record, value)) =
+            client(world).and_then(Client::last_read_result).filter(|_| node == CLIENT)
         else {
             return Vec::new();
         };
@@ -178,7 +181,7 @@ impl Spec<Node> for RaidSpec {
         vec![
             metric("records lost", count(&array.durable.lost)),
             metric("chunks to rebuild", behind),
-            metric("chunks computed", array.computed),
+            metric("chunks computed", array.reconstruction_count),
         ]
     }
 
@@ -195,16 +198,16 @@ impl Spec<Node> for RaidSpec {
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
         let config = world.config();
         let row = |stripe: Stripe| {
-            let chunks = (0..config.code().chunks()).map(|chunk| {
-                let found = self.chunk(world, stripe, chunk);
-                found.map_or(Value::Word("gone"), |chunk| bytes(chunk).into())
+            let chunks = (0..config.code().chunk_count()).map(|chunk| {
+                let found = self.intact_chunk(world, stripe, chunk);
+                found.map_or(Value::Word("gone"), |chunk| format_chunk(chunk).into())
             });
             [Value::from(u64::from(stripe) + 1)].into_iter().chain(chunks).collect()
         };
         let data = usize::from(config.data);
         let names = ["block 1", "block 2", "block 3", "block 4", "block 5", "block 6"];
         let coded = ["coded 1", "coded 2", "coded 3", "coded 4", "coded 5", "coded 6"];
-        let heads = names[..data].iter().chain(&coded[..config.code().chunks() - data]);
+        let heads = names[..data].iter().chain(&coded[..config.code().chunk_count() - data]);
         vec![Panel::Table {
             title: "Chunks on disk",
             columns: ["stripe"].into_iter().chain(heads.copied()).collect(),
@@ -223,23 +226,24 @@ impl RaidSpec {
         let mut result = Ok(());
         for &event in &array.events {
             let found = match event {
-                RecordEvent::Writes(record, value) => {
+                RecordEvent::WriteStarted(record, value) => {
                     self.truth.writes(record, value);
                     Ok(())
                 }
-                RecordEvent::Wrote(record, value) => {
+                RecordEvent::WriteCompleted(record, value) => {
                     self.truth.wrote(record, value);
                     Ok(())
                 }
-                RecordEvent::Answered(record, value) => self.check_answer(record, value),
-                RecordEvent::GaveUp(record) => self.check_loss(world, record),
+                RecordEvent::ReadAnswered(record, value) => self.check_answer(record, value),
+                RecordEvent::Lost(record) => self.check_loss(world, record),
             };
             result = result.and(found);
         }
-        if array.computed != self.solved.0 {
-            self.solved = (array.computed, world.now(), array.solved.clone());
+        if array.reconstruction_count != self.last_reconstruction.0 {
+            self.last_reconstruction =
+                (array.reconstruction_count, world.now(), array.last_reconstruction.clone());
         }
-        self.previous = Some(array.durable.clone());
+        self.previous_durable = Some(array.durable.clone());
         result
     }
 
@@ -255,20 +259,20 @@ impl RaidSpec {
         Err(Broken { invariant: "never-wrong", why })
     }
 
-    /// Checks that a record that was given up really cannot be reconstructed from the intact chunks.
+    /// Checks that a record that the array marked as lost really cannot be reconstructed from the intact chunks.
     fn check_loss(&self, world: &World<Node>, record: u8) -> Result<(), Broken> {
         let config = world.config();
         let (stripe, block) = config.locate(record);
-        let blocks = (0..usize::from(config.data)).map(|block| config.record(stripe, block));
+        let blocks = (0..usize::from(config.data)).map(|block| config.record_at(stripe, block));
         let data: Option<Vec<Chunk>> = blocks
             .map(|record| self.truth.value(record).map(|value| (value as u16).to_be_bytes()))
             .collect();
         // While a write is in progress, the correct contents of the stripe are undefined.
         let Some(data) = data else { return Ok(()) };
         let code = config.code();
-        let intact = (0..code.chunks()).filter(|&chunk| {
+        let intact = (0..code.chunk_count()).filter(|&chunk| {
             self.is_newest(world, stripe, chunk)
-                && self.chunk(world, stripe, chunk) == Some(code.chunk(chunk, &data))
+                && self.intact_chunk(world, stripe, chunk) == Some(code.encode_chunk(chunk, &data))
         });
         let intact: Vec<usize> = intact.collect();
         match code.equation(block, &intact) {
@@ -286,17 +290,19 @@ impl RaidSpec {
     /// Returns whether a disk has the newest version of a chunk. An older version may have the same content, but the
     /// array cannot know that.
     fn is_newest(&self, world: &World<Node>, stripe: Stripe, chunk: usize) -> bool {
-        let (disk, index) = (world.config().disk(stripe, chunk), usize::from(stripe));
+        let (disk, index) = (world.config().disk_for_chunk(stripe, chunk), usize::from(stripe));
         let newest = |previous: &Rc<ArrayDurable>| {
-            previous.disks[usize::from(disk.number()) - 1].newest[index]
+            previous.disks[usize::from(disk.number()) - 1].newest_versions[index]
         };
         let Some(Node::Disk(state)) = world.node(disk) else { return false };
-        self.previous.as_ref().is_none_or(|previous| state.slots[index].version >= newest(previous))
+        self.previous_durable
+            .as_ref()
+            .is_none_or(|previous| state.slots[index].version >= newest(previous))
     }
 
     /// Returns a chunk as stored on its disk, even an unreachable one, provided that it matches its checksum.
-    fn chunk(&self, world: &World<Node>, stripe: Stripe, chunk: usize) -> Option<Chunk> {
-        let disk = world.config().disk(stripe, chunk);
+    fn intact_chunk(&self, world: &World<Node>, stripe: Stripe, chunk: usize) -> Option<Chunk> {
+        let disk = world.config().disk_for_chunk(stripe, chunk);
         let Some(Node::Disk(state)) = world.node(disk) else { return None };
         let sector = state.slots[usize::from(stripe)].sector?;
         let is_intact = world.config().sector(stripe, disk, sector.chunk) == sector;
@@ -305,7 +311,7 @@ impl RaidSpec {
 }
 
 /// Returns whether a disk is up, and the array considers it up and fully rebuilt.
-fn is_whole(world: &World<Node>, disk: NodeId) -> bool {
+fn is_up_and_rebuilt(world: &World<Node>, disk: NodeId) -> bool {
     let known = array(world).map(|array| &array.durable.disks[usize::from(disk.number()) - 1]);
     let up = world.condition(disk) == Some(Condition::Up);
     up && known.is_some_and(|known| known.up && !known.stale.contains(&true))

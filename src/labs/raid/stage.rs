@@ -24,11 +24,11 @@ const HIGHLIGHT_FOR: Span = Span::from_ms(800);
 const PAIR_TABLE_DISKS_MAX: usize = 4;
 
 pub fn stage(spec: &RaidSpec, world: &World<Node>, durable: &ArrayDurable) -> Stage {
-    let view = View { spec, world, durable, disks: world.roster().all('d') };
+    let view = StageBuilder { spec, world, durable, disks: world.roster().all('d') };
     let client = NodeId::client(1);
     let reader =
         Part::beside(vec![view.array(), Part::space().only(When::Wide), view.client(client)]);
-    let pairs = view.pairs().map(|pairs| pairs.only(When::Wide).only(When::Revealed));
+    let pairs = view.failure_pairs_table().map(|pairs| pairs.only(When::Wide).only(When::Revealed));
     let beside = Part::stacked([reader].into_iter().chain(pairs).collect());
     let mut parts = vec![Part::along(vec![Part::new(DISKS, PartKind::Grid(view.grid())), beside])];
     parts.push(
@@ -40,11 +40,13 @@ pub fn stage(spec: &RaidSpec, world: &World<Node>, durable: &ArrayDurable) -> St
     let read = |solved: &Reconstruction| {
         Wire::new(Grid::row_key(DISKS, solved.stripe.into()), ARRAY, Stroke::Arrow, Tone::Special)
     };
-    parts.extend(view.lit().map(|solved| read(solved).part().only(When::Wide)));
+    parts.extend(
+        view.highlighted_reconstruction().map(|solved| read(solved).part().only(When::Wide)),
+    );
     Stage { parts, acts: view.suggested_actions(), sayings: view.headlines() }
 }
 
-struct View<'a> {
+struct StageBuilder<'a> {
     spec: &'a RaidSpec,
     world: &'a World<Node>,
     durable: &'a ArrayDurable,
@@ -62,7 +64,7 @@ enum Safety {
     Unreadable,
 }
 
-impl View<'_> {
+impl StageBuilder<'_> {
     fn condition(&self, disk: NodeId) -> Condition {
         self.world.condition(disk).unwrap_or(Condition::Down)
     }
@@ -79,11 +81,11 @@ impl View<'_> {
     fn is_behind(&self, disk: NodeId, stripe: Stripe) -> bool {
         let known = &self.durable.disks[usize::from(disk.number()) - 1];
         let version = self.slot(disk, stripe).map_or(0, |slot| slot.version);
-        known.stale[usize::from(stripe)] || version < known.newest[usize::from(stripe)]
+        known.stale[usize::from(stripe)] || version < known.newest_versions[usize::from(stripe)]
     }
 
     /// Returns whether a chunk is available, up to date and undamaged.
-    fn is_good(&self, disk: NodeId, stripe: Stripe) -> bool {
+    fn is_usable(&self, disk: NodeId, stripe: Stripe) -> bool {
         let sector = self.slot(disk, stripe).and_then(|slot| slot.sector);
         let is_intact =
             sector.is_some_and(|it| self.world.config().sector(stripe, disk, it.chunk) == it);
@@ -92,8 +94,8 @@ impl View<'_> {
 
     fn safety(&self, stripe: Stripe) -> Safety {
         let (config, code) = (self.world.config(), self.world.config().code());
-        let good = |chunk: &usize| self.is_good(config.disk(stripe, *chunk), stripe);
-        let available: Vec<usize> = (0..code.chunks()).filter(good).collect();
+        let good = |chunk: &usize| self.is_usable(config.disk_for_chunk(stripe, *chunk), stripe);
+        let available: Vec<usize> = (0..code.chunk_count()).filter(good).collect();
         if !code.is_readable(&available) {
             return Safety::Unreadable;
         }
@@ -106,7 +108,7 @@ impl View<'_> {
         }
     }
 
-    fn worst(&self) -> Safety {
+    fn worst_safety(&self) -> Safety {
         let all: Vec<Safety> = (0..self.world.config().stripes).map(|it| self.safety(it)).collect();
         let has = |safety| all.contains(&safety);
         match (has(Safety::Unreadable), has(Safety::AtRisk)) {
@@ -139,11 +141,12 @@ impl View<'_> {
     }
 
     /// Returns the name of a block: a letter, or a letter and its stripe if there are too few letters.
-    fn block(&self, stripe: Stripe, block: usize) -> String {
+    fn block_name(&self, stripe: Stripe, block: usize) -> String {
         let config = self.world.config();
-        match config.records() {
+        match config.record_count() {
             ..=26 => {
-                char::from(b'A' + (usize::from(stripe) * config.code().data() + block) as u8).into()
+                char::from(b'A' + (usize::from(stripe) * config.code().data_blocks() + block) as u8)
+                    .into()
             }
             _ => format!("{}{}", char::from(b'A' + block as u8), stripe + 1),
         }
@@ -151,20 +154,21 @@ impl View<'_> {
 
     /// Returns the formula of a disk's chunk: `A`, `3A+2B`, or `P1` for a longer sum.
     fn formula(&self, stripe: Stripe, disk: NodeId) -> String {
-        let (code, chunk) = (self.world.config().code(), self.world.config().chunk(stripe, disk));
+        let (code, chunk) =
+            (self.world.config().code(), self.world.config().chunk_index(stripe, disk));
         let term = |(block, factor): (usize, &u8)| match factor {
             0 => None,
-            1 => Some(self.block(stripe, block)),
-            _ => Some(format!("{factor}{}", self.block(stripe, block))),
+            1 => Some(self.block_name(stripe, block)),
+            _ => Some(format!("{factor}{}", self.block_name(stripe, block))),
         };
         let sum =
             code.factors(chunk).iter().enumerate().filter_map(term).collect::<Vec<_>>().join("+");
-        if sum.len() > 5 { format!("P{}", chunk + 1 - code.data()) } else { sum }
+        if sum.len() > 5 { format!("P{}", chunk + 1 - code.data_blocks()) } else { sum }
     }
 
     /// Returns the latest reconstruction, for [`HIGHLIGHT_FOR`] after it happened.
-    fn lit(&self) -> Option<&Reconstruction> {
-        let (_, at, solved) = &self.spec.solved;
+    fn highlighted_reconstruction(&self) -> Option<&Reconstruction> {
+        let (_, at, solved) = &self.spec.last_reconstruction;
         solved.as_ref().filter(|_| self.world.now().since(*at) < HIGHLIGHT_FOR)
     }
 
@@ -180,7 +184,7 @@ impl View<'_> {
             does: format!("Flip a bit of stripe {} on", stripe + 1),
             note: note.into(),
             sign: Some(sign),
-            lit: self.lit().is_some_and(|solved| solved.stripe == stripe),
+            lit: self.highlighted_reconstruction().is_some_and(|solved| solved.stripe == stripe),
         }
     }
 
@@ -195,7 +199,7 @@ impl View<'_> {
             None => (Tone::Bad, Some(Sign::Fault)),
             Some(_) if !is_intact => (Tone::Bad, Some(Sign::Fault)),
             Some(_)
-                if self.lit().is_some_and(|it| {
+                if self.highlighted_reconstruction().is_some_and(|it| {
                     it.stripe == stripe && it.terms.iter().any(|term| term.1 == disk)
                 }) =>
             {
@@ -207,7 +211,7 @@ impl View<'_> {
         Cell {
             key: Key("chunk", u64::from(disk.number()) << 8 | u64::from(stripe)),
             value: self.formula(stripe, disk),
-            computed: config.code().is_computed(config.chunk(stripe, disk)),
+            computed: config.code().is_parity(config.chunk_index(stripe, disk)),
             tone,
             sign,
             touch: (up && sector.is_some()).then_some(ClickAction::Do(input)),
@@ -215,7 +219,7 @@ impl View<'_> {
     }
 
     fn array(&self) -> Part {
-        let (note, tone, cell) = match self.lit() {
+        let (note, tone, cell) = match self.highlighted_reconstruction() {
             Some(solved) => {
                 let sources: Vec<NodeId> = solved.terms.iter().map(|term| term.1).collect();
                 let cell = Cell::new(
@@ -232,7 +236,7 @@ impl View<'_> {
                     cell,
                 )
             }
-            None if self.worst() == Safety::Unreadable => (
+            None if self.worst_safety() == Safety::Unreadable => (
                 "Too few chunks are left".into(),
                 Tone::Bad,
                 Cell::new(Key("solved", 0), "?", Tone::Gone),
@@ -250,7 +254,7 @@ impl View<'_> {
 
     fn client(&self, client: NodeId) -> Part {
         let (note, tone, sign) =
-            match (self.world.ledger().service().filter(|it| it.failed), self.spec.took) {
+            match (self.world.ledger().service().filter(|it| it.failed), self.spec.last_latency) {
                 (Some(service), _) => (
                     format!("{} of {} records fail", service.failing, service.total),
                     Tone::Bad,
@@ -266,7 +270,7 @@ impl View<'_> {
 
     /// Returns a table of which pairs of disk failures this code survives, compared with two copies on the same number
     /// of disks.
-    fn pairs(&self) -> Option<Part> {
+    fn failure_pairs_table(&self) -> Option<Part> {
         let config = self.world.config();
         let code = config.code();
         if self.disks.len() > PAIR_TABLE_DISKS_MAX || self.disks.len() < 3 {
@@ -292,8 +296,8 @@ impl View<'_> {
             [Part::note("Disks", Tone::Quiet)].into_iter().chain(names).collect(),
             row("This code", code),
         ];
-        let copies = Code::copies(code.data(), 2);
-        if config.scheme != Scheme::Raid10 && copies.chunks() == code.chunks() {
+        let copies = Code::mirrored(code.data_blocks(), 2);
+        if config.scheme != Scheme::Raid10 && copies.chunk_count() == code.chunk_count() {
             rows.push(row("Two copies", &copies));
         }
         Some(Part::stacked(vec![
@@ -374,7 +378,7 @@ impl View<'_> {
         let names = disks(&dead);
         let died = if dead.len() == 1 { "has" } else { "have" };
         let lost = self.durable.lost.iter().filter(|lost| **lost).count();
-        let headline = match (self.worst(), behind) {
+        let headline = match (self.worst_safety(), behind) {
             _ if lost > 0 => return Vec::new(),
             (Safety::Unreadable, _) if !dead.is_empty() => {
                 let text = format!("{names} {died} failed, and some records can no longer be read");
@@ -388,7 +392,7 @@ impl View<'_> {
             }
             (Safety::Safe | Safety::AtRisk, None) if !dead.is_empty() => {
                 let text = format!("{names} {died} failed, but every record can still be read");
-                let more = match self.worst() {
+                let more = match self.worst_safety() {
                     Safety::AtRisk => "The next failure may lose data.",
                     Safety::Safe | Safety::Unreadable => "One more disk may fail.",
                 };

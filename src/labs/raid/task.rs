@@ -22,12 +22,12 @@ pub enum Job {
     /// Reconstructs the chunk that this disk has missed.
     Rebuild(NodeId),
     /// Replays a journal entry whose write was interrupted.
-    Finish(Entry),
+    Replay(JournalEntry),
 }
 
 /// A journal entry: a client's write, and the chunks that must be updated together for it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Entry {
+pub struct JournalEntry {
     pub stripe: Stripe,
     pub record: u8,
     pub number: Number,
@@ -39,13 +39,13 @@ pub struct Entry {
 
 /// The status of a chunk while a task runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Found {
-    Nothing,
+pub enum ChunkStatus {
+    NotRequested,
     /// The chunk's disk has not answered yet.
-    Asked,
+    Requested,
     /// The chunk's disk timed out, or returned an unreadable, damaged or outdated sector.
     Missing,
-    Here(Chunk),
+    Received(Chunk),
 }
 
 #[derive(Clone, Debug)]
@@ -54,11 +54,11 @@ pub struct Task {
     pub number: u64,
     pub job: Job,
     /// The status of each chunk of the stripe.
-    pub found: Vec<Found>,
+    pub chunk_status: Vec<ChunkStatus>,
     /// Indices of the chunks whose writes have not been confirmed yet.
-    pub writing: Vec<usize>,
+    pub unconfirmed_writes: Vec<usize>,
     /// Whether all chunks have been requested.
-    pub whole: bool,
+    pub requested_all: bool,
     /// Whether the missing chunks have been requested a second time.
     pub is_retried: bool,
 }
@@ -68,24 +68,24 @@ impl Task {
         Task {
             number,
             job,
-            found: vec![Found::Nothing; chunks],
-            writing: Vec::new(),
-            whole: false,
+            chunk_status: vec![ChunkStatus::NotRequested; chunks],
+            unconfirmed_writes: Vec::new(),
+            requested_all: false,
             is_retried: false,
         }
     }
 
     /// Returns the indices of the chunks that have arrived.
     pub fn arrived_chunks(&self) -> Vec<usize> {
-        let is_here = |chunk: &usize| matches!(self.found[*chunk], Found::Here(_));
-        (0..self.found.len()).filter(is_here).collect()
+        let is_here = |chunk: &usize| matches!(self.chunk_status[*chunk], ChunkStatus::Received(_));
+        (0..self.chunk_status.len()).filter(is_here).collect()
     }
 
     /// Returns a chunk's content. Panics if it has not arrived.
     pub fn chunk(&self, index: usize) -> Chunk {
-        match self.found[index] {
-            Found::Here(chunk) => chunk,
-            Found::Nothing | Found::Asked | Found::Missing => {
+        match self.chunk_status[index] {
+            ChunkStatus::Received(chunk) => chunk,
+            ChunkStatus::NotRequested | ChunkStatus::Requested | ChunkStatus::Missing => {
                 panic!("equations use only chunks that have arrived")
             }
         }

@@ -5,7 +5,7 @@ use faultline_sim::{Input, NodeId, Time};
 
 use super::node::Node;
 use super::spec::RaidSpec;
-use super::{LAB, running};
+use super::{LAB, new_run};
 
 fn start_with(params: &[(&str, &str)]) -> Running<Node, RaidSpec> {
     let mut setup = Setup::new(&LAB, 1);
@@ -13,7 +13,7 @@ fn start_with(params: &[(&str, &str)]) -> Running<Node, RaidSpec> {
         let value = LAB.param(name).unwrap().read(word).unwrap();
         setup.set_param(name, value).unwrap();
     }
-    let mut run = running(&setup).unwrap();
+    let mut run = new_run(&setup).unwrap();
     run_for(&mut run, 2_000);
     run
 }

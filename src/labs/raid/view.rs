@@ -5,7 +5,7 @@ use faultline_sim::{Field, Look, NodeView, Panel, Value};
 
 use super::array::Array;
 use super::disk::Disk;
-use super::message::bytes;
+use super::message::format_chunk;
 use super::node::Node;
 
 /// Returns a node's fields. It is called at every step, so it uses only numbers and static strings.
@@ -27,7 +27,7 @@ fn array_view(array: &Array) -> NodeView {
         fields: vec![
             Field::notable("disks out", out),
             Field::notable("records lost", lost),
-            Field::new("computed", array.computed),
+            Field::new("computed", array.reconstruction_count),
         ],
     }
 }
@@ -46,7 +46,7 @@ fn disk_view(disk: &Disk) -> NodeView {
 }
 
 fn client_view(client: &Client) -> NodeView {
-    let (record, value) = match client.got() {
+    let (record, value) = match client.last_read_result() {
         None => (Value::None, Value::None),
         Some((record, value)) => {
             (Value::Number(record.into()), value.map_or(Value::Word("lost"), Value::Number))
@@ -63,14 +63,14 @@ fn client_view(client: &Client) -> NodeView {
 /// Returns a node's panels. Only a disk has one, with its sectors.
 pub fn panels(node: &Node) -> Vec<Panel> {
     match node {
-        Node::Disk(disk) => vec![sectors(disk)],
+        Node::Disk(disk) => vec![sectors_panel(disk)],
         Node::Array(_) | Node::Client(_) => Vec::new(),
     }
 }
 
-fn sectors(disk: &Disk) -> Panel {
+fn sectors_panel(disk: &Disk) -> Panel {
     let rows = disk.slots.iter().zip(1_u64..).map(|(slot, stripe)| {
-        let chunk = slot.sector.map(|sector| bytes(sector.chunk));
+        let chunk = slot.sector.map(|sector| format_chunk(sector.chunk));
         vec![stripe.into(), chunk.map_or(Value::Word("unreadable"), Value::Text)]
     });
     Panel::Table { title: "Sectors", columns: vec!["stripe", "chunk"], rows: rows.collect() }

@@ -2,7 +2,7 @@
 
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
-use super::message::{Group, Msg, Timer};
+use super::message::{Msg, RequestGroup, Timer};
 use super::node::{Node, SERVERS_MAX, USERS, server, server_index};
 use super::rules::Rule;
 use super::variants::Flaw;
@@ -11,7 +11,7 @@ use super::variants::Flaw;
 const CHECK_INTERVAL: Span = Span::from_ms(250);
 
 /// Number of consecutive unanswered health checks after which a server is removed.
-const MISSED_MAX: u8 = 2;
+const MISSED_CHECKS_MAX: u8 = 2;
 
 #[derive(Clone, Debug, Default)]
 pub struct Balancer {
@@ -24,7 +24,7 @@ pub struct Balancer {
 #[derive(Clone, Copy, Debug, Default)]
 struct Health {
     /// Number of consecutive unanswered checks.
-    missed: u8,
+    missed_checks: u8,
     is_removed: bool,
     wants_requests: bool,
 }
@@ -37,25 +37,27 @@ impl Balancer {
     }
 
     /// Returns whether `node` currently gets requests.
-    pub fn uses(&self, node: NodeId) -> bool {
+    pub fn is_in_rotation(&self, node: NodeId) -> bool {
         let health = self.health[server_index(node)];
         health.wants_requests && !health.is_removed
     }
 
     pub fn check_servers(&mut self, cx: &mut Cx<'_, Node>) {
         cx.set_timer(Timer::Check, exactly(CHECK_INTERVAL));
-        for number in 1..=cx.config().size() {
+        for number in 1..=cx.config().server_count() {
             let node = server(number);
             let health = &mut self.health[server_index(node)];
-            if health.missed == MISSED_MAX
+            if health.missed_checks == MISSED_CHECKS_MAX
                 && !health.is_removed
                 && !cx.config().has(Flaw::KeepsTheDead)
             {
                 health.is_removed = true;
-                cx.fire(Rule::TakeOut, || format!("{node} has not answered {MISSED_MAX} checks"));
+                cx.fire(Rule::TakeOut, || {
+                    format!("{node} has not answered {MISSED_CHECKS_MAX} checks")
+                });
                 cx.suspect(node);
             }
-            health.missed = (health.missed + 1).min(MISSED_MAX);
+            health.missed_checks = (health.missed_checks + 1).min(MISSED_CHECKS_MAX);
             cx.send(node, Msg::Check);
         }
     }
@@ -66,12 +68,12 @@ impl Balancer {
             cx.fire(Rule::PutBack, || format!("{from} answers again"));
             cx.trust(from);
         }
-        *health = Health { missed: 0, is_removed: false, wants_requests };
+        *health = Health { missed_checks: 0, is_removed: false, wants_requests };
     }
 
-    pub fn on_requests(&mut self, group: Group, cx: &mut Cx<'_, Node>) {
-        let mut used: Vec<NodeId> = (1..=cx.config().size()).map(server).collect();
-        used.retain(|node| self.uses(*node));
+    pub fn on_requests(&mut self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
+        let mut used: Vec<NodeId> = (1..=cx.config().server_count()).map(server).collect();
+        used.retain(|node| self.is_in_rotation(*node));
         if used.is_empty() {
             return cx.fire(Rule::NobodyThere, || "no server is ready".into());
         }
@@ -85,13 +87,13 @@ impl Balancer {
             let before = |sent: u64| (sent + servers - 1 - turn) / servers;
             let count = before(self.sent + group.count) - before(self.sent);
             if count > 0 {
-                cx.send(node, Msg::Requests(Group { count, ..group }));
+                cx.send(node, Msg::Requests(RequestGroup { count, ..group }));
             }
         }
         self.sent += group.count;
     }
 
-    pub fn on_answers(&mut self, server: NodeId, group: Group, cx: &mut Cx<'_, Node>) {
+    pub fn on_answers(&mut self, server: NodeId, group: RequestGroup, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::PassOn, || format!("{server} has answered {}", group.count));
         cx.send(USERS, Msg::Answers { server, group });
     }

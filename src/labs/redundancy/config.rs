@@ -18,7 +18,7 @@ choices! {
 }
 
 /// Minimum and maximum load, in requests per second.
-pub const RATES: (u64, u64) = (20, 1_000);
+pub const RATE_RANGE: (u64, u64) = (20, 1_000);
 
 params! {
     /// Settings shared by all nodes of a run.
@@ -26,7 +26,7 @@ params! {
         /// Whether all servers work at the same time, or one works and a second one waits until it is needed.
         arrangement: Arrangement = Param::words("arrangement", "Arrangement", Arrangement::WORDS, 0);
         /// How many requests the users send per second.
-        rate: u64 = Param::of("rate", "Load", "requests/s", RATES, 240).live();
+        rate: u64 = Param::of("rate", "Load", "requests/s", RATE_RANGE, 240).live();
         /// Active-active: how many requests one server can answer per second. In active-passive, one server can handle
         /// any load.
         capacity: u64 =
@@ -46,13 +46,13 @@ params! {
 }
 
 impl Config {
-    pub fn is_pair(&self) -> bool {
+    pub fn is_active_passive(&self) -> bool {
         self.arrangement == Arrangement::ActivePassive
     }
 
     /// Returns the number of servers.
-    pub fn size(&self) -> u8 {
-        if self.is_pair() { 2 } else { self.servers }
+    pub fn server_count(&self) -> u8 {
+        if self.is_active_passive() { 2 } else { self.servers }
     }
 
     /// Returns the time without a heartbeat after which the primary is considered dead.
@@ -68,7 +68,7 @@ impl Config {
     /// Returns a warning if the load exceeds the total capacity even without a fault.
     pub fn overload_warning(&self) -> Option<String> {
         let all = self.capacity * u64::from(self.servers);
-        let too_many = !self.is_pair() && self.rate > all;
+        let too_many = !self.is_active_passive() && self.rate > all;
         too_many.then(|| {
             format!("{} requests a second, but the servers can answer only {all}", self.rate)
         })

@@ -104,9 +104,9 @@ pub static LAB: Lab = Lab {
     recovers_to: "all-served",
     promises: &[
         Promise::new("Bring all servers down", "not all-down")
-            .within(Span::from_secs(30))
+            .with_effect_delay(Span::from_secs(30))
             .with_actions(&["crash", "half-speed"])
-            .so_that("no server is working any more"),
+            .with_outcome("no server is working any more"),
         Promise::new("Make two servers act as the primary", "not two-primaries")
             .lasting(Span::from_secs(1)),
     ],
@@ -207,8 +207,9 @@ static SCENARIOS: &[Scenario] = &[
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let config = Config::new(setup);
-    let (pair, warning) = (config.is_pair(), config.overload_warning());
-    let roster = Roster::new(&[('d', u8::from(pair)), ('s', config.size()), ('b', 1), ('c', 1)]);
+    let (pair, warning) = (config.is_active_passive(), config.overload_warning());
+    let roster =
+        Roster::new(&[('d', u8::from(pair)), ('s', config.server_count()), ('b', 1), ('c', 1)]);
     let link = LinkSettings::reliable(Latency::Constant(Span::from_ms(2)));
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, RedundancySpec>::new(world)))

@@ -3,31 +3,31 @@
 
 use faultline_sim::{Cx, NodeId, exactly};
 
-use super::message::{Group, Msg, Timer, Write};
+use super::message::{Msg, RequestGroup, Timer, Write};
 use super::node::{BALANCER, Node, STORAGE, server};
 use super::rules::Rule;
 use super::variants::Flaw;
 
 #[derive(Clone, Debug, Default)]
-pub struct Member {
+pub struct PairMember {
     /// Whether this server believes that it is the primary.
     pub is_primary: bool,
     /// For a primary, its own epoch. For a standby, the newest epoch that it has seen.
     pub epoch: u64,
     /// Position of the last record that this server wrote as primary.
-    last: u64,
-    /// Number of its pending request for an epoch, if any.
-    claim: Option<u64>,
-    /// Whether it was the primary until the storage reported a newer epoch.
-    replaced: bool,
+    last_position: u64,
+    /// Id of this server's pending request for an epoch, if any.
+    pending_claim: Option<u64>,
+    /// Whether this server was the primary until the storage reported a newer epoch.
+    was_replaced: bool,
 }
 
-impl Member {
-    pub fn start(cx: &mut Cx<'_, Node>) -> Member {
-        let mut member = Member::default();
+impl PairMember {
+    pub fn start(cx: &mut Cx<'_, Node>) -> PairMember {
+        let mut member = PairMember::default();
         // At the start of a run there is no primary to wait for, so s1 claims the role immediately.
         if cx.now().0 == 0 && cx.me() == server(1) {
-            member.claim(cx);
+            member.claim_epoch(cx);
         } else {
             cx.set_timer(Timer::Silence, exactly(cx.config().failover_timeout()));
         }
@@ -35,34 +35,40 @@ impl Member {
     }
 
     /// Returns the other server of the pair.
-    fn other(cx: &Cx<'_, Node>) -> NodeId {
+    fn peer(cx: &Cx<'_, Node>) -> NodeId {
         cx.peers()[0]
     }
 
-    fn claim(&mut self, cx: &mut Cx<'_, Node>) {
+    fn claim_epoch(&mut self, cx: &mut Cx<'_, Node>) {
         let number = cx.unique();
-        self.claim = Some(number);
+        self.pending_claim = Some(number);
         cx.fire(Rule::ClaimLead, || match self.epoch {
             0 => "it knows of no primary".into(),
             epoch => format!("the last epoch that it knows is {epoch}"),
         });
-        cx.send(STORAGE, Msg::Claim { number, replaced: self.replaced });
+        cx.send(STORAGE, Msg::Claim { number, replaced: self.was_replaced });
         // Retry if the storage does not answer.
         cx.set_timer(Timer::Silence, exactly(cx.config().failover_timeout()));
     }
 
-    pub fn on_silence(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn on_heartbeat_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let silence = cx.config().failover_timeout();
         cx.fire(Rule::SuspectPrimary, || format!("no heartbeat for {silence}"));
-        cx.suspect(Member::other(cx));
-        self.claim(cx);
+        cx.suspect(PairMember::peer(cx));
+        self.claim_epoch(cx);
     }
 
     pub fn on_epoch(&mut self, claim: u64, epoch: u64, last: u64, cx: &mut Cx<'_, Node>) {
-        if self.claim != Some(claim) {
+        if self.pending_claim != Some(claim) {
             return cx.fire(Rule::OldGrant, || format!("epoch {epoch} was for an earlier claim"));
         }
-        *self = Member { is_primary: true, epoch, last, claim: None, replaced: false };
+        *self = PairMember {
+            is_primary: true,
+            epoch,
+            last_position: last,
+            pending_claim: None,
+            was_replaced: false,
+        };
         cx.fire(Rule::Lead, || format!("epoch {epoch}, after record {last}"));
         cx.cancel_timer(Timer::Silence);
         cx.send(BALANCER, Msg::Ready(true));
@@ -70,14 +76,14 @@ impl Member {
     }
 
     pub fn on_busy(&mut self, cx: &mut Cx<'_, Node>) {
-        self.claim = None;
+        self.pending_claim = None;
         cx.fire(Rule::GoOnWaiting, || "the storage still gets writes from the primary".into());
     }
 
     /// Sends a heartbeat to the other server and schedules the next one.
     pub fn send_heartbeat(&self, cx: &mut Cx<'_, Node>) {
         cx.set_timer(Timer::Heartbeat, exactly(cx.config().heartbeat));
-        cx.send(Member::other(cx), Msg::Heartbeat { epoch: self.epoch });
+        cx.send(PairMember::peer(cx), Msg::Heartbeat { epoch: self.epoch });
     }
 
     pub fn on_heartbeat(&mut self, from: NodeId, epoch: u64, cx: &mut Cx<'_, Node>) {
@@ -92,25 +98,25 @@ impl Member {
             return self.step_down(epoch, false, cx);
         }
         self.epoch = self.epoch.max(epoch);
-        self.replaced = false;
+        self.was_replaced = false;
         cx.set_timer(Timer::Silence, exactly(cx.config().failover_timeout()));
     }
 
     fn step_down(&mut self, newer: u64, replaced: bool, cx: &mut Cx<'_, Node>) {
         let own = self.epoch;
         cx.fire(Rule::StepDown, || format!("epoch {newer} is newer than its own, {own}"));
-        *self = Member { epoch: newer, replaced, ..Member::default() };
+        *self = PairMember { epoch: newer, was_replaced: replaced, ..PairMember::default() };
         cx.cancel_timer(Timer::Heartbeat);
         cx.set_timer(Timer::Silence, exactly(cx.config().failover_timeout()));
         cx.send(BALANCER, Msg::Ready(false));
     }
 
-    pub fn on_requests(&mut self, group: Group, cx: &mut Cx<'_, Node>) {
+    pub fn on_requests(&mut self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
         if !self.is_primary {
             return cx.fire(Rule::NotThePrimary, || "it is a standby".into());
         }
-        self.last += 1;
-        let write = Write { epoch: self.epoch, position: self.last, group };
+        self.last_position += 1;
+        let write = Write { epoch: self.epoch, position: self.last_position, group };
         cx.fire(Rule::WriteRecord, || format!("record {}, epoch {}", write.position, write.epoch));
         cx.send(STORAGE, Msg::Write(write));
         if cx.config().has(Flaw::ConfirmsFirst) {
@@ -122,7 +128,7 @@ impl Member {
         self.confirm(write.group, cx);
     }
 
-    fn confirm(&self, group: Group, cx: &mut Cx<'_, Node>) {
+    fn confirm(&self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::Confirm, || format!("{} requests", group.count));
         cx.send(BALANCER, Msg::Answers { server: cx.me(), group });
     }

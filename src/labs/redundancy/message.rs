@@ -8,7 +8,7 @@ use faultline_sim::NodeId;
 
 /// The requests of a 100 ms interval, which travel together. Group numbers increase over time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Group {
+pub struct RequestGroup {
     pub number: u64,
     /// Number of the group's requests that this message covers.
     pub count: u64,
@@ -20,16 +20,16 @@ pub struct Write {
     pub epoch: u64,
     /// Position of the record. A second write to the same position overwrites the first.
     pub position: u64,
-    pub group: Group,
+    pub group: RequestGroup,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Msg {
     /// Sent by the users through the balancer to a server. `Answers` returns along the same path.
-    Requests(Group),
+    Requests(RequestGroup),
     Answers {
         server: NodeId,
-        group: Group,
+        group: RequestGroup,
     },
     /// A health check from the balancer. The server replies with `Ready`, stating whether it accepts requests.
     Check,

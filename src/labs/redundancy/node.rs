@@ -4,7 +4,7 @@ use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 
 use super::balancer::Balancer;
 use super::config::Config;
-use super::member::Member;
+use super::member::PairMember;
 use super::message::{HalfSpeed, Msg, Repair, Timer};
 use super::rules::Rule;
 use super::storage::{Disk, Storage};
@@ -36,7 +36,7 @@ pub enum Node {
     /// A server in the active-active arrangement.
     Worker(Worker),
     /// A server in the active-passive arrangement.
-    Member(Member),
+    Member(PairMember),
     Storage(Storage),
 }
 
@@ -55,7 +55,7 @@ impl Protocol for Node {
             USERS => Node::Users(Users::start(cx)),
             BALANCER => Node::Balancer(Balancer::start(cx)),
             STORAGE => Node::Storage(Storage::start(disk)),
-            _ if cx.config().is_pair() => Node::Member(Member::start(cx)),
+            _ if cx.config().is_active_passive() => Node::Member(PairMember::start(cx)),
             _ => Node::Worker(Worker::default()),
         }
     }
@@ -95,10 +95,10 @@ impl Protocol for Node {
         match (self, timer) {
             (Node::Users(users), Timer::Send) => users.send(cx),
             (Node::Balancer(balancer), Timer::Check) => balancer.check_servers(cx),
-            (Node::Worker(worker), Timer::Work) => worker.work(cx),
+            (Node::Worker(worker), Timer::Work) => worker.finish_group(cx),
             (Node::Worker(worker), Timer::Start) => worker.finish_restart(cx),
             (Node::Member(member), Timer::Heartbeat) => member.send_heartbeat(cx),
-            (Node::Member(member), Timer::Silence) => member.on_silence(cx),
+            (Node::Member(member), Timer::Silence) => member.on_heartbeat_timeout(cx),
             (_, timer) => panic!("{} has no timer {timer}", cx.me()),
         }
     }
@@ -121,11 +121,11 @@ impl Protocol for Node {
     }
 
     fn accepts_command(me: NodeId, _command: &Repair) -> Result<(), String> {
-        is_server(me)
+        require_server(me)
     }
 
     fn accepts_fault(me: NodeId, _fault: &HalfSpeed) -> Result<(), String> {
-        is_server(me)
+        require_server(me)
     }
 
     fn accepts_fault_now(&self, _fault: &HalfSpeed) -> Result<(), String> {
@@ -153,18 +153,20 @@ impl Protocol for Node {
         let view = |role, look, badge, fields| NodeView { role, look, badge, fields };
         match self {
             Node::Users(users) => {
-                let failed = Field::new("not answered", users.outcome().failed);
+                let failed = Field::new("not answered", users.recent_counts().failed);
                 view("users", Look::Client, "not answered", vec![failed])
             }
             Node::Balancer(balancer) => {
-                let used = (1..=SERVERS_MAX as u8).filter(|it| balancer.uses(server(*it))).count();
+                let used = (1..=SERVERS_MAX as u8)
+                    .filter(|it| balancer.is_in_rotation(server(*it)))
+                    .count();
                 let used = Field::notable("servers in use", used as u64);
                 view("load balancer", Look::Relay, "servers in use", vec![used])
             }
             Node::Worker(worker) => {
                 let role = if worker.is_restarting { "server, starting" } else { "server" };
                 let fields = vec![
-                    Field::new("requests that wait", worker.waiting),
+                    Field::new("requests that wait", worker.queued_requests),
                     Field::notable("out of memory", worker.is_restarting),
                     Field::notable("at half speed", worker.half_speed),
                 ];
@@ -181,7 +183,7 @@ impl Protocol for Node {
             Node::Storage(storage) => {
                 let epoch = Field::notable("newest epoch", storage.disk.epoch);
                 let refused =
-                    Field::notable("refused", storage.refused.map(|refusal| refusal.from));
+                    Field::notable("refused", storage.last_refusal.map(|refusal| refusal.from));
                 view("storage", Look::Store, "newest epoch", vec![epoch, refused])
             }
         }
@@ -203,7 +205,7 @@ impl Protocol for Node {
     }
 }
 
-fn is_server(me: NodeId) -> Result<(), String> {
+fn require_server(me: NodeId) -> Result<(), String> {
     match me.letter() {
         's' => Ok(()),
         _ => Err(format!("{me} is not a server; choose one such as {}", server(1))),

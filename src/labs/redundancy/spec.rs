@@ -11,13 +11,13 @@ use faultline_sim::{
 };
 
 use super::balancer::Balancer;
-use super::member::Member;
-use super::message::{Group, Msg, Write};
+use super::member::PairMember;
+use super::message::{Msg, RequestGroup, Write};
 use super::node::{BALANCER, Node, STORAGE, USERS};
 use super::rules::Rule;
 use super::stage;
 use super::storage::Storage;
-use super::users::{Outcome, REQUEST_TIMEOUT, Users};
+use super::users::{REQUEST_TIMEOUT, RequestCounts, Users};
 use super::worker::Worker;
 
 pub static INVARIANTS: &[Definition] = &[
@@ -79,13 +79,13 @@ pub struct RedundancySpec {
     /// Writer and group number of each write that the storage has accepted.
     accepted: VecDeque<(NodeId, u64)>,
     /// Whether the storage has ever accepted a write without checking its epoch.
-    unchecked: bool,
+    was_ever_unfenced: bool,
     /// Number of requests that were stored and then overwritten.
-    lost: u64,
+    overwritten_requests: u64,
 }
 
 /// Appends `new`, dropping the oldest entry if the history is full.
-fn remember<T>(known: &mut VecDeque<T>, new: T) {
+fn push_bounded<T>(known: &mut VecDeque<T>, new: T) {
     if known.len() == HISTORY_MAX {
         known.pop_front();
     }
@@ -106,7 +106,7 @@ impl Spec<Node> for RedundancySpec {
                 Msg::Write(write) => self.check_writer(flight.from, write.epoch)?,
                 Msg::Stored(write) => self.check_stored(flight.to, write, world)?,
                 Msg::Answers { server, group }
-                    if server == flight.from && world.config().is_pair() =>
+                    if server == flight.from && world.config().is_active_passive() =>
                 {
                     self.check_confirmed(server, group)?;
                 }
@@ -117,7 +117,7 @@ impl Spec<Node> for RedundancySpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        if world.config().is_pair() {
+        if world.config().is_active_passive() {
             return match primaries(world).count() {
                 0 => Some("no server is primary".into()),
                 1 => None,
@@ -127,7 +127,7 @@ impl Spec<Node> for RedundancySpec {
         if let Some((node, _)) = workers(world).find(|(_, worker)| worker.is_restarting) {
             return Some(format!("{node} has run out of memory").into());
         }
-        let (node, _) = workers(world).find(|(_, worker)| worker.behind)?;
+        let (node, _) = workers(world).find(|(_, worker)| worker.is_falling_behind)?;
         Some(format!("{node} is overloaded").into())
     }
 
@@ -136,24 +136,27 @@ impl Spec<Node> for RedundancySpec {
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
-        log.set_damage(self.lost, || format!("{} confirmed requests were overwritten", self.lost));
+        log.set_damage(self.overwritten_requests, || {
+            format!("{} confirmed requests were overwritten", self.overwritten_requests)
+        });
         if world.last().node != Some(USERS) {
             return;
         }
         let Some(users) = users(world) else { return log.withdraw_all(0) };
         for (_, msg) in world.last_sent() {
-            if let Msg::Requests(Group { number, count }) = *msg {
+            if let Msg::Requests(RequestGroup { number, count }) = *msg {
                 log.send(Request::new(number, REQUEST_TIMEOUT).count(count).gives_up());
             }
         }
-        if let Some(group) = users.answered
+        if let Some(group) = users.newly_answered
             && world.fired().any(|rule| rule == Rule::GetAnswers)
         {
             log.answer_some(group.number, group.count, faultline_sim::Outcome::Correct);
         }
     }
 
-    /// Allows for the queue to fill before a server crashes, and for the standby's timeout before it takes over.
+    /// Returns enough time for an overloaded server to fill its queue and crash, and for a standby to time out and take
+    /// over.
     fn settle(&self, world: &World<Node>) -> Span {
         Span::from_secs(8) + world.config().failover_timeout()
     }
@@ -161,12 +164,12 @@ impl Spec<Node> for RedundancySpec {
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         Some(match Goal::named(goal)? {
             Goal::AllServed => {
-                let Outcome { all, failed } = outcome(world);
+                let RequestCounts { total: all, failed } = recent_counts(world);
                 all > 0 && failed == 0
             }
-            Goal::OneMayFail => one_may_fail(world),
+            Goal::OneMayFail => tolerates_one_failure(world),
             Goal::Overloaded => {
-                workers(world).any(|(_, worker)| worker.is_restarting || worker.behind)
+                workers(world).any(|(_, worker)| worker.is_restarting || worker.is_falling_behind)
             }
             Goal::WellUsed => {
                 let remaining = capacity_without_one(world);
@@ -177,12 +180,12 @@ impl Spec<Node> for RedundancySpec {
                     && workers(world).all(|(_, worker)| worker.is_restarting)
             }
             Goal::TwoPrimaries => primaries(world).count() == 2,
-            Goal::NothingLost => self.lost == 0,
+            Goal::NothingLost => self.overwritten_requests == 0,
         })
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        let by_epoch = |(_, member): &(NodeId, &Member)| member.epoch;
+        let by_epoch = |(_, member): &(NodeId, &PairMember)| member.epoch;
         let found = match selector {
             "primary" => primaries(world).max_by_key(by_epoch)?.0,
             "old-primary" if primaries(world).count() == 2 => {
@@ -215,12 +218,12 @@ impl Spec<Node> for RedundancySpec {
         let failed = users(world).map_or(0, |users| users.failed);
         vec![
             Metric { name: "requests not answered", unit: "", value: failed },
-            Metric { name: "requests overwritten", unit: "", value: self.lost },
+            Metric { name: "requests overwritten", unit: "", value: self.overwritten_requests },
         ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        stage::stage(world, self.lost)
+        stage::stage(world, self.overwritten_requests)
     }
 }
 
@@ -232,7 +235,7 @@ impl RedundancySpec {
                 return Err(Broken { invariant: "one-writer-an-epoch", why });
             }
             Some(_) => {}
-            None => remember(&mut self.writers, (epoch, node)),
+            None => push_bounded(&mut self.writers, (epoch, node)),
         }
         Ok(())
     }
@@ -244,15 +247,15 @@ impl RedundancySpec {
         write: Write,
         world: &World<Node>,
     ) -> Result<(), Broken> {
-        remember(&mut self.accepted, (from, write.group.number));
-        let (checks, lost) = (world.config().is_fenced(), self.lost);
-        self.unchecked |= !checks;
+        push_bounded(&mut self.accepted, (from, write.group.number));
+        let (checks, lost) = (world.config().is_fenced(), self.overwritten_requests);
+        self.was_ever_unfenced |= !checks;
         match self.records.iter_mut().rfind(|(_, record)| record.position == write.position) {
-            None => remember(&mut self.records, (from, write)),
+            None => push_bounded(&mut self.records, (from, write)),
             // The network has duplicated the write.
             Some(record) if *record == (from, write) => {}
             Some(record) => {
-                self.lost += record.1.group.count;
+                self.overwritten_requests += record.1.group.count;
                 *record = (from, write);
             }
         }
@@ -264,14 +267,14 @@ impl RedundancySpec {
             );
             return Err(Broken { invariant: "old-epoch-refused", why });
         }
-        if self.lost > lost && !self.unchecked {
+        if self.overwritten_requests > lost && !self.was_ever_unfenced {
             let why = format!("{from} has overwritten record {position}");
             return Err(Broken { invariant: "checked-is-kept", why });
         }
         Ok(())
     }
 
-    fn check_confirmed(&self, server: NodeId, group: Group) -> Result<(), Broken> {
+    fn check_confirmed(&self, server: NodeId, group: RequestGroup) -> Result<(), Broken> {
         // A group that is older than the whole history cannot be checked.
         let is_old = self.accepted.len() == HISTORY_MAX && self.accepted[0].1 > group.number;
         if is_old || self.accepted.contains(&(server, group.number)) {
@@ -286,7 +289,7 @@ impl RedundancySpec {
 /// Checks that the balancer divided a group equally. `shares` omits the servers that got no requests.
 fn check_shares(shares: &[u64], world: &World<Node>) -> Result<(), Broken> {
     let Some(balancer) = balancer(world) else { return Ok(()) };
-    let used = servers(world).filter(|(node, _)| balancer.uses(*node)).count();
+    let used = servers(world).filter(|(node, _)| balancer.is_in_rotation(*node)).count();
     let most = shares.iter().copied().max().unwrap_or_default();
     let least =
         if shares.len() < used { 0 } else { shares.iter().copied().min().unwrap_or_default() };
@@ -313,7 +316,7 @@ pub fn workers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Worker)> {
 }
 
 /// Returns the running servers of the active-passive arrangement.
-pub fn members(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Member)> {
+pub fn members(world: &World<Node>) -> impl Iterator<Item = (NodeId, &PairMember)> {
     servers(world).filter_map(|(node, state)| match state {
         Node::Member(member) => Some((node, member)),
         _ => None,
@@ -321,7 +324,7 @@ pub fn members(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Member)> {
 }
 
 /// Returns the servers that believe they are primary.
-pub fn primaries(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Member)> {
+pub fn primaries(world: &World<Node>) -> impl Iterator<Item = (NodeId, &PairMember)> {
     members(world).filter(|(_, member)| member.is_primary)
 }
 
@@ -346,8 +349,8 @@ pub fn storage(world: &World<Node>) -> Option<&Storage> {
     }
 }
 
-pub fn outcome(world: &World<Node>) -> Outcome {
-    users(world).map(Users::outcome).unwrap_or_default()
+pub fn recent_counts(world: &World<Node>) -> RequestCounts {
+    users(world).map(Users::recent_counts).unwrap_or_default()
 }
 
 /// Returns the requests per second that the remaining servers could handle if one failed, or 0 if none would remain.
@@ -361,8 +364,8 @@ fn capacity_without_one(world: &World<Node>) -> u64 {
     if count > 1 { slowest * (count - 1) } else { 0 }
 }
 
-pub fn one_may_fail(world: &World<Node>) -> bool {
-    if !world.config().is_pair() {
+pub fn tolerates_one_failure(world: &World<Node>) -> bool {
+    if !world.config().is_active_passive() {
         return world.config().rate <= capacity_without_one(world);
     }
     let (mut primaries, all) = (primaries(world), members(world).count());

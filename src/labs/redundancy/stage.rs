@@ -7,30 +7,32 @@ use faultline_sim::stage::{
 };
 use faultline_sim::{Condition, Input, NodeId, Span, World};
 
-use super::config::RATES;
+use super::config::RATE_RANGE;
 use super::node::{BALANCER, Node, STORAGE, USERS, server};
-use super::spec::{balancer, members, one_may_fail, outcome, primaries, storage, workers};
+use super::spec::{
+    balancer, members, primaries, recent_counts, storage, tolerates_one_failure, workers,
+};
 use super::storage::Refusal;
-use super::users::Outcome;
+use super::users::RequestCounts;
 
 /// How long the headline explains a refused write.
 const REFUSAL_SHOWN_FOR: Span = Span::from_secs(10);
 
 /// Builds the stage. `lost` is the number of requests that were stored and then overwritten.
 pub fn stage(world: &World<Node>, lost: u64) -> Stage {
-    match world.config().is_pair() {
+    match world.config().is_active_passive() {
         true => active_passive(world, lost),
         false => active_active(world),
     }
 }
 
-fn set(param: &str, value: u64) -> Input {
+fn set_param(param: &str, value: u64) -> Input {
     Input::Set(param.into(), value)
 }
 
 /// Returns the users, the balancer and the lane between them.
 fn users_and_balancer(world: &World<Node>, note: String) -> ([Part; 3], Part) {
-    let (Outcome { all, failed }, rate) = (outcome(world), world.config().rate);
+    let (RequestCounts { total: all, failed }, rate) = (recent_counts(world), world.config().rate);
     let users = Figure::new(Shape::Crowd).title("Users", Tone::Plain);
     let users = match failed {
         0 => users.note(format!("{rate} requests/s"), Tone::Quiet),
@@ -60,21 +62,21 @@ fn revive_action(world: &World<Node>, nodes: &[NodeId]) -> Option<SuggestedActio
 
 /// Returns the number of servers that get requests.
 fn servers_in_use(world: &World<Node>) -> u64 {
-    let used = |number: &u8| balancer(world).is_some_and(|it| it.uses(server(*number)));
-    (1..=world.config().size()).filter(used).count() as u64
+    let used = |number: &u8| balancer(world).is_some_and(|it| it.is_in_rotation(server(*number)));
+    (1..=world.config().server_count()).filter(used).count() as u64
 }
 
 fn active_active(world: &World<Node>) -> Stage {
-    let servers = || (1..=world.config().size()).map(server);
+    let servers = || (1..=world.config().server_count()).map(server);
     let (entrance, lane) = users_and_balancer(
         world,
-        format!("Uses {} of {}", servers_in_use(world), world.config().size()),
+        format!("Uses {} of {}", servers_in_use(world), world.config().server_count()),
     );
-    let cards = Part::across(servers().map(|node| worker(world, node)).collect());
+    let cards = Part::across(servers().map(|node| worker_card(world, node)).collect());
     let lanes = servers()
         .map(|node| Wire::track(BALANCER, node, load(world, node)).link(BALANCER, node).part());
     let (mut row, mut wires) = (Vec::from(entrance), vec![lane]);
-    if world.config().size() > 3 {
+    if world.config().server_count() > 3 {
         // On a phone the cards wrap, and a lane to the second row would cross the first.
         let pool = Key("servers", 0);
         let band = Unit { title: "Servers".into(), ..Unit::band(Tone::Plain, vec![cards.clone()]) };
@@ -95,18 +97,19 @@ fn active_active(world: &World<Node>) -> Stage {
 
 /// Returns the requests per second that the balancer sends to a server.
 fn load(world: &World<Node>, node: NodeId) -> u64 {
-    let is_used = balancer(world).is_some_and(|it| it.uses(node));
+    let is_used = balancer(world).is_some_and(|it| it.is_in_rotation(node));
     world.config().rate.checked_div(servers_in_use(world)).filter(|_| is_used).unwrap_or(0)
 }
 
-fn worker(world: &World<Node>, node: NodeId) -> Part {
+fn worker_card(world: &World<Node>, node: NodeId) -> Part {
     const DOTS_MAX: u64 = 60;
-    let (capacity, is_crowded) = (world.config().capacity, world.config().size() > 3);
+    let (capacity, is_crowded) = (world.config().capacity, world.config().server_count() > 3);
     let unit = Unit::card(format!("Server {node}"));
     let Some((_, worker)) = workers(world).find(|(id, _)| *id == node) else {
         return unit.note("Is down", Tone::Bad).node(node);
     };
-    let (value, speed, waiting) = (load(world, node), worker.speed(capacity), worker.waiting);
+    let (value, speed, waiting) =
+        (load(world, node), worker.speed(capacity), worker.queued_requests);
     let meter = |value, max, limit, text, tone| {
         Part::of(PartKind::Tank(Tank {
             value,
@@ -163,7 +166,11 @@ fn worker(world: &World<Node>, node: NodeId) -> Part {
             unit.note("Out of memory", Tone::Bad).tone(Tone::Bad).sign(Sign::Wrong)
         }
         () if worker.half_speed => unit.note("Half speed", Tone::Bad).sign(Sign::Fault),
-        () => unit.sign(if value > speed || worker.behind { Sign::Alert } else { Sign::Right }),
+        () => unit.sign(if value > speed || worker.is_falling_behind {
+            Sign::Alert
+        } else {
+            Sign::Right
+        }),
     };
     match is_crowded {
         true => unit.corner(Part::beside(wide).only(When::Wide)).inside(vec![upright]),
@@ -175,17 +182,20 @@ fn worker(world: &World<Node>, node: NodeId) -> Part {
 fn active_active_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     let config = world.config();
     let load = |rate: u64| {
-        let rate = rate.clamp(RATES.0, RATES.1);
-        SuggestedAction::new(format!("Send {rate} requests a second"), vec![set("rate", rate)])
+        let rate = rate.clamp(RATE_RANGE.0, RATE_RANGE.1);
+        SuggestedAction::new(
+            format!("Send {rate} requests a second"),
+            vec![set_param("rate", rate)],
+        )
     };
     // The highest load that survives the loss of one server.
-    let safe = config.capacity * (u64::from(config.size()) - 1);
+    let safe = config.capacity * (u64::from(config.server_count()) - 1);
     let mut nodes = vec![BALANCER, USERS];
-    nodes.extend((1..=config.size()).map(server));
+    nodes.extend((1..=config.server_count()).map(server));
     let mut actions = Vec::new();
     if let Some(revive) = revive_action(world, &nodes) {
         // Lower the load first, because a server that restarts alone gets all of it.
-        if workers(world).any(|(_, worker)| worker.is_restarting || worker.behind) {
+        if workers(world).any(|(_, worker)| worker.is_restarting || worker.is_falling_behind) {
             actions.push(load(config.capacity));
         }
         actions.push(revive);
@@ -202,7 +212,7 @@ fn active_active_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         ));
         return actions;
     }
-    let last = server(config.size());
+    let last = server(config.server_count());
     actions.push(SuggestedAction::new(format!("Kill server {last}"), vec![Input::Crash(last)]));
     actions.push(load(if config.rate == safe { safe + config.capacity * 2 / 5 } else { safe }));
     actions.push(SuggestedAction::new(
@@ -215,7 +225,7 @@ fn active_active_actions(world: &World<Node>) -> Vec<SuggestedAction> {
 fn active_active_headline(world: &World<Node>) -> Option<Headline> {
     let config = world.config();
     let point = |text: String, more: String| Some(Headline::new(Priority::Point, text, more));
-    let size = u64::from(config.size());
+    let size = u64::from(config.server_count());
     let dead = size - workers(world).count() as u64;
     let starting = workers(world).filter(|(_, worker)| worker.is_restarting).count() as u64;
     let all = config.capacity * (size - dead);
@@ -223,11 +233,11 @@ fn active_active_headline(world: &World<Node>) -> Option<Headline> {
         "The load is {} requests/s, and the remaining servers can answer {all}",
         config.rate
     );
-    let fails = outcome(world).failed > 0;
+    let fails = recent_counts(world).failed > 0;
     let Some(slow) = workers(world).find(|(_, worker)| worker.half_speed) else {
         return match (dead, starting) {
             (0, 0) if fails || config.rate > all => None,
-            (0, 0) if one_may_fail(world) => None,
+            (0, 0) if tolerates_one_failure(world) => None,
             (0, 0) => Some(Headline::new(
                 Priority::Notable,
                 "Everybody is served, and no server can be spared",
@@ -250,7 +260,7 @@ fn active_active_headline(world: &World<Node>) -> Option<Headline> {
     };
     let more = "The balancer sends it as many requests as the others.";
     slow.1
-        .behind
+        .is_falling_behind
         .then(|| Headline::new(Priority::Point, "A slow server is worse than a crashed one", more))
 }
 
@@ -264,16 +274,16 @@ fn is_cut(world: &World<Node>) -> bool {
     world.is_cut(one, other) || world.is_cut(other, one)
 }
 
-fn cut() -> Input {
+fn cut_input() -> Input {
     Input::Partition(PAIR.map(|node| vec![node]).to_vec())
 }
 
 fn active_passive(world: &World<Node>, lost: u64) -> Stage {
-    let [one, other] = PAIR.map(|node| member(world, node));
+    let [one, other] = PAIR.map(|node| member_figure(world, node));
     let (entrance, lane) = users_and_balancer(world, String::new());
     let servers = Part::across(vec![one, Part::space(), other]);
-    let row = entrance.into_iter().chain([servers, Part::space(), store(world, lost)]);
-    let mut parts = vec![Part::along(row.collect()), lane, heartbeats(world)];
+    let row = entrance.into_iter().chain([servers, Part::space(), storage_figure(world, lost)]);
+    let mut parts = vec![Part::along(row.collect()), lane, heartbeat_wire(world)];
     for node in PAIR {
         let leader = primaries(world).find(|(id, _)| *id == node).map(|(_, member)| member);
         let rate = leader.map_or(0, |_| world.config().rate / primaries(world).count() as u64);
@@ -299,7 +309,7 @@ fn active_passive(world: &World<Node>, lost: u64) -> Stage {
         let toggle = |number, on, text: &str, param| {
             let what = PartKind::Toggle { on, text: text.into(), note: String::new() };
             Part::new(Key("toggle", number), what)
-                .touch(ClickAction::Do(set(param, u64::from(!on))))
+                .touch(ClickAction::Do(set_param(param, u64::from(!on))))
         };
         parts.push(Part::beside(vec![
             toggle(0, world.config().fencing, "Storage checks the epoch", "fencing"),
@@ -313,7 +323,7 @@ fn active_passive(world: &World<Node>, lost: u64) -> Stage {
     }
 }
 
-fn member(world: &World<Node>, node: NodeId) -> Part {
+fn member_figure(world: &World<Node>, node: NodeId) -> Part {
     let disc = Figure::process(node).side(if node == PAIR[0] { Side::Above } else { Side::Below });
     match members(world).find(|(id, _)| *id == node).map(|(_, member)| member) {
         None => disc.title(format!("{node} is down"), Tone::Bad),
@@ -326,7 +336,7 @@ fn member(world: &World<Node>, node: NodeId) -> Part {
 }
 
 /// Returns the link on which the primary sends its heartbeats.
-fn heartbeats(world: &World<Node>) -> Part {
+fn heartbeat_wire(world: &World<Node>) -> Part {
     let sender = primaries(world)
         .map(|(node, _)| node)
         .find(|node| world.condition(*node) == Some(Condition::Up));
@@ -336,12 +346,12 @@ fn heartbeats(world: &World<Node>) -> Part {
     Wire::between(from, to).route(Route::Straight).stream(Look::Waits, per_second).part()
 }
 
-fn store(world: &World<Node>, lost: u64) -> Part {
+fn storage_figure(world: &World<Node>, lost: u64) -> Part {
     let storage = storage(world);
     let name = storage.map_or(String::new(), |storage| format!("Epoch {}", storage.disk.epoch));
     let drum =
         Figure::new(Shape::Drum).scale(Scale::Large).name(name).title("Storage", Tone::Plain);
-    match storage.and_then(|storage| storage.refused) {
+    match storage.and_then(|storage| storage.last_refusal) {
         _ if lost > 0 => {
             drum.note(format!("{lost} requests overwritten"), Tone::Bad).sign(Sign::Wrong)
         }
@@ -360,14 +370,15 @@ fn active_passive_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     let unchecked = !world.config().is_printed() && !world.config().fencing;
     let mut actions = Vec::new();
     if unchecked {
-        actions.push(SuggestedAction::new("Check the epoch again", vec![set("fencing", 1)]));
+        actions.push(SuggestedAction::new("Check the epoch again", vec![set_param("fencing", 1)]));
     }
     if is_cut(world) {
         actions.push(SuggestedAction::new("Repair the link", vec![Input::HealAll]));
     } else {
-        actions.insert(0, SuggestedAction::new("Cut the link between the servers", vec![cut()]));
+        actions
+            .insert(0, SuggestedAction::new("Cut the link between the servers", vec![cut_input()]));
         if world.config().is_fenced() {
-            let inputs = vec![set("fencing", 0), cut()];
+            let inputs = vec![set_param("fencing", 0), cut_input()];
             actions.push(SuggestedAction::new("Cut it without the epoch check", inputs));
         }
     }
@@ -411,12 +422,12 @@ fn active_passive_headline(world: &World<Node>, lost: u64) -> Option<Headline> {
         )),
         (Some(leader), None, Some(dead), None) => {
             let text = format!("{dead} has crashed, and {leader} is the primary");
-            (outcome(world).failed == 0)
+            (recent_counts(world).failed == 0)
                 .then(|| Headline::new(Priority::Point, text, "Now there is no standby."))
         }
         (Some(leader), None, None, None) => {
             let now = world.clock(STORAGE)?;
-            match storage(world)?.refused {
+            match storage(world)?.last_refusal {
                 Some(it) if cut_off || now.since(it.at) < REFUSAL_SHOWN_FOR => point(
                     format!(
                         "{leader} has taken over, and the storage rejects the writes of {}",

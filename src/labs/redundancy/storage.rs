@@ -11,9 +11,9 @@ use super::variants::Flaw;
 pub struct Storage {
     pub disk: Disk,
     /// Sender and time of the latest accepted write.
-    writer: Option<(NodeId, Time)>,
+    last_writer: Option<(NodeId, Time)>,
     /// The latest refused write since the current epoch began.
-    pub refused: Option<Refusal>,
+    pub last_refusal: Option<Refusal>,
 }
 
 /// A write that was refused because of its old epoch.
@@ -30,19 +30,19 @@ pub struct Disk {
     /// The newest epoch issued.
     pub epoch: u64,
     /// Position of the last record.
-    last: u64,
+    last_position: u64,
 }
 
 impl Default for Disk {
     /// Starts at epoch 32, as if the pair had been running for a while.
     fn default() -> Disk {
-        Disk { epoch: 32, last: 0 }
+        Disk { epoch: 32, last_position: 0 }
     }
 }
 
 impl Storage {
     pub fn start(disk: Disk) -> Storage {
-        Storage { disk, writer: None, refused: None }
+        Storage { disk, last_writer: None, last_refusal: None }
     }
 
     fn save(&self, cx: &mut Cx<'_, Node>) {
@@ -53,7 +53,8 @@ impl Storage {
 
     pub fn on_claim(&mut self, from: NodeId, number: u64, replaced: bool, cx: &mut Cx<'_, Node>) {
         let (now, silence) = (cx.now(), cx.config().failover_timeout());
-        let other = self.writer.filter(|(writer, at)| *writer != from && now.since(*at) < silence);
+        let other =
+            self.last_writer.filter(|(writer, at)| *writer != from && now.since(*at) < silence);
         // A replaced primary may take over only if its successor has stopped writing. Otherwise the two would replace
         // each other forever.
         if let Some((writer, _)) = other.filter(|_| replaced || cx.config().vote) {
@@ -63,8 +64,8 @@ impl Storage {
         if !cx.config().has(Flaw::GivesEpochTwice) {
             self.disk.epoch += 1;
         }
-        let Disk { epoch, last } = self.disk;
-        self.refused = None;
+        let Disk { epoch, last_position: last } = self.disk;
+        self.last_refusal = None;
         self.save(cx);
         cx.fire(Rule::GiveEpoch, || format!("{from} gets epoch {epoch}"));
         cx.send(from, Msg::Epoch { claim: number, epoch, last });
@@ -73,14 +74,14 @@ impl Storage {
     pub fn on_write(&mut self, from: NodeId, write: Write, cx: &mut Cx<'_, Node>) {
         let seen = self.disk.epoch;
         if write.epoch < seen && cx.config().is_fenced() {
-            self.refused = Some(Refusal { from, epoch: write.epoch, at: cx.now() });
+            self.last_refusal = Some(Refusal { from, epoch: write.epoch, at: cx.now() });
             cx.fire(Rule::RefuseWrite, || {
                 format!("epoch {} is older than the current epoch {seen}", write.epoch)
             });
             return cx.send(from, Msg::Refused { seen });
         }
-        self.writer = Some((from, cx.now()));
-        self.disk.last = self.disk.last.max(write.position);
+        self.last_writer = Some((from, cx.now()));
+        self.disk.last_position = self.disk.last_position.max(write.position);
         self.save(cx);
         cx.fire(Rule::TakeWrite, || format!("record {} of {from}", write.position));
         cx.send(from, Msg::Stored(write));

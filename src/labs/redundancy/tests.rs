@@ -15,7 +15,7 @@ fn start_with(settings: &[(&str, u64)], seed: u64) -> Box<dyn Run> {
     run
 }
 
-const PAIR: (&str, u64) = ("arrangement", 1);
+const ACTIVE_PASSIVE: (&str, u64) = ("arrangement", 1);
 
 fn run_for(run: &mut dyn Run, seconds: u64) {
     let end = run.now() + Span::from_secs(seconds);
@@ -80,7 +80,7 @@ fn at_80_percent_load_one_crash_takes_down_all_servers() {
 
 #[test]
 fn a_cut_link_makes_a_second_primary_and_the_storage_refuses_the_first() {
-    let mut run = start_with(&[PAIR], 1);
+    let mut run = start_with(&[ACTIVE_PASSIVE], 1);
     cut_the_link(run.as_mut());
     run_for(run.as_mut(), 3);
     let storage = NodeId::new('d', 1);
@@ -96,7 +96,7 @@ fn a_cut_link_makes_a_second_primary_and_the_storage_refuses_the_first() {
 #[test]
 fn a_cut_link_loses_records_only_without_fencing_and_without_a_vote() {
     for (fencing, vote, lost) in [(1, 0, false), (0, 0, true), (0, 1, false)] {
-        let mut run = start_with(&[PAIR, ("fencing", fencing), ("vote", vote)], 1);
+        let mut run = start_with(&[ACTIVE_PASSIVE, ("fencing", fencing), ("vote", vote)], 1);
         cut_the_link(run.as_mut());
         run_for(run.as_mut(), 10);
         assert_eq!(run.holds("nothing-lost"), Some(!lost), "fencing {fencing}, vote {vote}");

@@ -7,7 +7,7 @@ variants! {
     corrected: "Each primary has its own epoch, and steps down when it learns of a newer one.",
     as_printed: "The course's diagram: the standby takes over when heartbeats stop. There are no \
                  epochs, and no primary ever steps down.",
-    witnesses: PRINTED,
+    witnesses: PRINTED_WITNESSES,
     mutations: {
         KeepsTheDead {
             what: "The balancer keeps sending requests to a server that does not answer.",
@@ -44,7 +44,7 @@ variants! {
     }
 }
 
-const PRINTED: &[Witness] = &[Witness {
+const PRINTED_WITNESSES: &[Witness] = &[Witness {
     flaw: "no-fencing",
     shows: "The link between the two servers is cut. Both are primary, and each overwrites what the other has stored.",
     script: include_str!("witnesses/no-fencing.txt"),

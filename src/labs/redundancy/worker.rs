@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use faultline_sim::{Cx, Span, exactly};
 
-use super::message::{Group, Msg, Timer};
+use super::message::{Msg, RequestGroup, Timer};
 use super::node::{BALANCER, Node};
 use super::rules::Rule;
 
@@ -14,12 +14,12 @@ const RESTART_TIME: std::ops::Range<Span> = Span::from_secs(2)..Span::from_secs(
 #[derive(Clone, Debug, Default)]
 pub struct Worker {
     /// Queued groups, oldest first.
-    groups: VecDeque<Group>,
+    groups: VecDeque<RequestGroup>,
     /// Total number of requests in `groups`.
-    pub waiting: u64,
+    pub queued_requests: u64,
     /// Whether the server is falling behind. Set when the queue is more than half full, and cleared when it is down to
     /// a quarter.
-    pub behind: bool,
+    pub is_falling_behind: bool,
     /// Whether the process has run out of memory and is restarting.
     pub is_restarting: bool,
     pub half_speed: bool,
@@ -38,14 +38,14 @@ impl Worker {
         }
     }
 
-    pub fn on_requests(&mut self, group: Group, cx: &mut Cx<'_, Node>) {
+    pub fn on_requests(&mut self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
         if self.is_restarting {
             return cx.fire(Rule::NoProcess, || "its process is still restarting".into());
         }
         // The queue holds one second of work for a healthy server.
         let queue_max = cx.config().capacity;
-        if self.waiting + group.count > queue_max {
-            let waiting = self.waiting;
+        if self.queued_requests + group.count > queue_max {
+            let waiting = self.queued_requests;
             *self =
                 Worker { is_restarting: true, half_speed: self.half_speed, ..Worker::default() };
             cx.cancel_timer(Timer::Work);
@@ -54,30 +54,30 @@ impl Worker {
                 format!("{waiting} requests are waiting, and the queue holds {queue_max}")
             });
         }
-        cx.fire(Rule::TakeRequests, || format!("{} are ahead in the queue", self.waiting));
+        cx.fire(Rule::TakeRequests, || format!("{} are ahead in the queue", self.queued_requests));
         self.groups.push_back(group);
-        self.waiting += group.count;
-        self.behind |= self.waiting * 2 > queue_max;
+        self.queued_requests += group.count;
+        self.is_falling_behind |= self.queued_requests * 2 > queue_max;
         if self.groups.len() == 1 {
-            self.begin(group, cx);
+            self.start_group(group, cx);
         }
     }
 
-    fn begin(&self, group: Group, cx: &mut Cx<'_, Node>) {
+    fn start_group(&self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
         let speed = self.speed(cx.config().capacity);
         cx.activate_fault("half-speed");
         cx.set_timer(Timer::Work, exactly(Span(group.count * 1_000_000 / speed)));
     }
 
     /// Answers the oldest group and starts on the next.
-    pub fn work(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn finish_group(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(group) = self.groups.pop_front() else { return };
-        self.waiting -= group.count;
-        self.behind &= self.waiting * 4 > cx.config().capacity;
-        cx.fire(Rule::AnswerRequests, || format!("{} are still waiting", self.waiting));
+        self.queued_requests -= group.count;
+        self.is_falling_behind &= self.queued_requests * 4 > cx.config().capacity;
+        cx.fire(Rule::AnswerRequests, || format!("{} are still waiting", self.queued_requests));
         cx.send(BALANCER, Msg::Answers { server: cx.me(), group });
         if let Some(next) = self.groups.front() {
-            self.begin(*next, cx);
+            self.start_group(*next, cx);
         }
     }
 

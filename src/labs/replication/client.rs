@@ -13,37 +13,37 @@ use super::variants::Flaw;
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct ClientDurable {
     /// The newest version that the client has written or read. With sessions, it accepts nothing older.
-    pub known: Version,
+    pub newest_seen: Version,
     /// The client's newest confirmed write.
-    pub written: Version,
+    pub last_written: Version,
 }
 
 #[derive(Clone, Debug)]
 pub struct Client {
     pub durable: ClientDurable,
     /// Number of user writes that have not been sent yet.
-    queued: u64,
-    pub write: Option<Write>,
-    pub read: Option<Read>,
+    queued_writes: u64,
+    pub write: Option<WriteAttempt>,
+    pub read: Option<ReadAttempt>,
     /// The replica that last confirmed a write, which is presumably the primary.
     primary: NodeId,
     /// The highest write number that the client has seen.
-    newest: u64,
+    highest_write_number: u64,
     /// Whether the latest write has yet to be sent to the replicas outside its quorum.
-    is_spread_pending: bool,
+    is_propagation_pending: bool,
     /// Position in the users' random stream.
-    draws: u64,
+    rng_position: u64,
 }
 
 /// The latest batch of writes.
 #[derive(Clone, Debug)]
-pub struct Write {
+pub struct WriteAttempt {
     request: RequestId,
     pub count: u64,
     /// The version that the batch creates. If there is a primary, the primary assigns it.
     pub version: Version,
     /// The replicas that have acknowledged it.
-    pub has: Vec<NodeId>,
+    pub acked_by: Vec<NodeId>,
     pub confirmed: bool,
     /// Number of retries so far.
     retries: u64,
@@ -51,10 +51,10 @@ pub struct Write {
 
 /// The latest read.
 #[derive(Clone, Debug)]
-pub struct Read {
+pub struct ReadAttempt {
     request: RequestId,
     /// Number of answers required.
-    needs: usize,
+    required_answers: usize,
     pub answers: Vec<(NodeId, Version)>,
     /// The newest version among the answers, once the read is complete.
     pub result: Option<Version>,
@@ -75,13 +75,13 @@ impl Client {
         cx.set_timer(Timer::Read, exactly(Span(read.0 * me / (cx.all('c').len() as u64 + 1))));
         Client {
             durable,
-            queued: 0,
+            queued_writes: 0,
             write: None,
             read: None,
             primary: NodeId::server(1),
-            newest: durable.known.number,
-            is_spread_pending: false,
-            draws: 0,
+            highest_write_number: durable.newest_seen.number,
+            is_propagation_pending: false,
+            rng_position: 0,
         }
     }
 
@@ -97,8 +97,8 @@ impl Client {
     pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         match command {
             Command::Write => {
-                self.queued += cx.config().batch;
-                self.write(cx);
+                self.queued_writes += cx.config().batch;
+                self.send_queued_writes(cx);
             }
             Command::Read(named) => {
                 let existing: Vec<NodeId> =
@@ -109,7 +109,7 @@ impl Client {
                         .fire(Rule::NoSuchReplica, || format!("the replicas are n1 to n{last}"));
                 }
                 self.read = None;
-                self.read(existing, cx);
+                self.start_read(existing, cx);
             }
         }
     }
@@ -118,16 +118,16 @@ impl Client {
         match timer {
             Timer::Write => {
                 cx.set_timer(Timer::Write, exactly(cx.config().write));
-                self.queued += cx.config().batch;
-                self.write(cx);
+                self.queued_writes += cx.config().batch;
+                self.send_queued_writes(cx);
             }
             Timer::Read => {
                 cx.set_timer(Timer::Read, exactly(cx.config().read));
-                self.read(Vec::new(), cx);
+                self.start_read(Vec::new(), cx);
             }
             Timer::WriteAgain => self.retry_write(cx),
             Timer::ReadAgain => self.retry_read(cx),
-            Timer::Spread => self.send_to_replicas(cx),
+            Timer::Spread => self.propagate_write(cx),
             Timer::Ship | Timer::ShipAgain | Timer::Beat | Timer::Silence | Timer::Collect => {
                 panic!("a client sets no such timer")
             }
@@ -137,21 +137,21 @@ impl Client {
     // ---- Writing ----
 
     /// Sends the queued writes, unless the previous batch is still unconfirmed.
-    fn write(&mut self, cx: &mut Cx<'_, Node>) {
-        let queued = self.queued;
+    fn send_queued_writes(&mut self, cx: &mut Cx<'_, Node>) {
+        let queued = self.queued_writes;
         if self.write.as_ref().is_some_and(|write| !write.confirmed) {
             return cx.fire(Rule::OneAtATime, || {
                 format!("{queued} writes will be sent with the next message")
             });
         }
-        self.queued = 0;
+        self.queued_writes = 0;
         let request = cx.unique();
         let version = Version::default();
-        let write = Write {
+        let write = WriteAttempt {
             request,
             count: queued,
             version,
-            has: Vec::new(),
+            acked_by: Vec::new(),
             confirmed: false,
             retries: 0,
         };
@@ -160,30 +160,31 @@ impl Client {
             cx.fire(Rule::AskPrimary, || format!("{queued} writes"));
             cx.send(self.primary, Msg::Write { request, count: queued });
         } else {
-            self.put(cx);
+            self.send_quorum_write(cx);
         }
         cx.set_timer(Timer::WriteAgain, exactly(cx.config().write_retry_timeout()));
     }
 
     /// Assigns the next number to the write and sends it to W replicas. Used when there is no primary.
-    fn put(&mut self, cx: &mut Cx<'_, Node>) {
+    fn send_quorum_write(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(write) = &mut self.write else { return };
-        let version = Version::written_by(cx.me(), self.newest + write.count);
-        (write.version, self.newest) = (version, version.number);
-        write.has.clear();
-        let some = random_replicas(cx.config().writes_to(), &mut self.draws, cx);
+        let version = Version::written_by(cx.me(), self.highest_write_number + write.count);
+        (write.version, self.highest_write_number) = (version, version.number);
+        write.acked_by.clear();
+        let some =
+            random_replicas(cx.config().effective_write_quorum(), &mut self.rng_position, cx);
         cx.fire(Rule::PutToSome, || format!("write {version} needs {} of them", some.len()));
         some.into_iter().for_each(|replica| cx.send(replica, Msg::Put(version)));
-        if !self.is_spread_pending {
-            self.is_spread_pending = true;
+        if !self.is_propagation_pending {
+            self.is_propagation_pending = true;
             cx.set_timer(Timer::Spread, exactly(cx.config().lag));
         }
     }
 
     /// Sends the latest write to the replicas that have not acknowledged it.
-    fn send_to_replicas(&mut self, cx: &mut Cx<'_, Node>) {
-        self.is_spread_pending = false;
-        let Some(Write { version, has, .. }) = &self.write else { return };
+    fn propagate_write(&mut self, cx: &mut Cx<'_, Node>) {
+        self.is_propagation_pending = false;
+        let Some(WriteAttempt { version, acked_by: has, .. }) = &self.write else { return };
         let (version, has) = (*version, has.clone());
         cx.fire(Rule::PutToRest, || format!("{} of them have write {version} so far", has.len()));
         let others: Vec<NodeId> =
@@ -206,16 +207,16 @@ impl Client {
     }
 
     /// Handles a replica's report of its newest version, which acknowledges a write or a read repair.
-    pub fn on_has(&mut self, from: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
-        self.newest = self.newest.max(version.number);
-        self.count_repair(from, version, cx);
+    pub fn on_put_ack(&mut self, from: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
+        self.highest_write_number = self.highest_write_number.max(version.number);
+        self.record_repair_ack(from, version, cx);
         let Some(write) = &mut self.write else { return };
-        let needs = cx.config().writes_to();
+        let needs = cx.config().effective_write_quorum();
         if version == write.version {
-            if !write.has.contains(&from) || cx.config().has(Flaw::CountsTwice) {
-                write.has.push(from);
+            if !write.acked_by.contains(&from) || cx.config().has(Flaw::CountsTwice) {
+                write.acked_by.push(from);
             }
-            let has = write.has.len();
+            let has = write.acked_by.len();
             match write.confirmed {
                 true => {}
                 false if has < needs => {
@@ -226,7 +227,7 @@ impl Client {
         } else if !write.confirmed && version.number >= write.version.number {
             let own = write.version;
             cx.fire(Rule::NumberAnew, || format!("{from} has {version}, so {own} is taken"));
-            self.put(cx);
+            self.send_quorum_write(cx);
         }
     }
 
@@ -238,8 +239,8 @@ impl Client {
         version: Version,
         cx: &mut Cx<'_, Node>,
     ) {
-        let waits = |write: &Write| write.request == request && !write.confirmed;
-        let epoch = self.durable.known.epoch;
+        let waits = |write: &WriteAttempt| write.request == request && !write.confirmed;
+        let epoch = self.durable.newest_seen.epoch;
         if !self.write.as_ref().is_some_and(waits) || version.epoch < epoch {
             let of = version.epoch;
             return cx.fire(Rule::IgnoreOldAnswer, || match of < epoch {
@@ -255,34 +256,34 @@ impl Client {
         if let Some(write) = &mut self.write {
             (write.confirmed, write.version) = (true, version);
         }
-        self.durable.written = version;
+        self.durable.last_written = version;
         if !cx.config().has(Flaw::ForgetsOwnWrites) {
-            self.durable.known = self.durable.known.max(version);
+            self.durable.newest_seen = self.durable.newest_seen.max(version);
         }
         cx.save(Durable::Client(self.durable));
         cx.cancel_timer(Timer::WriteAgain);
         cx.fire(Rule::HearWritten, || format!("write {version} is confirmed"));
-        if self.queued > 0 {
-            self.write(cx);
+        if self.queued_writes > 0 {
+            self.send_queued_writes(cx);
         }
     }
 
     // ---- Reading ----
 
     /// Starts a read from the `named` replicas, or from R random ones if the list is empty.
-    fn read(&mut self, named: Vec<NodeId>, cx: &mut Cx<'_, Node>) {
+    fn start_read(&mut self, named: Vec<NodeId>, cx: &mut Cx<'_, Node>) {
         if self.read.as_ref().is_some_and(|read| read.result.is_none()) {
             return cx.fire(Rule::OneAtATime, || "the last read has no answer yet".into());
         }
         let asked = match named[..] {
-            [] => random_replicas(cx.config().reads_from(), &mut self.draws, cx),
+            [] => random_replicas(cx.config().effective_read_quorum(), &mut self.rng_position, cx),
             _ => named,
         };
         let request = cx.unique();
         let needs = asked.len();
-        self.read = Some(Read {
+        self.read = Some(ReadAttempt {
             request,
-            needs,
+            required_answers: needs,
             answers: Vec::new(),
             result: None,
             repair: None,
@@ -300,7 +301,7 @@ impl Client {
             Some((version, has)) => (Msg::Put(*version), has.len()),
             None => (Msg::Read(read.request), read.answers.len()),
         };
-        let needs = read.needs;
+        let needs = read.required_answers;
         let waited = cx.config().retry;
         cx.fire(Rule::AskAll, || format!("{has} of {needs} have answered after {waited}"));
         send_to_all(&message, cx);
@@ -314,8 +315,8 @@ impl Client {
         version: Version,
         cx: &mut Cx<'_, Node>,
     ) {
-        self.newest = self.newest.max(version.number);
-        let waits = |read: &&mut Read| {
+        self.highest_write_number = self.highest_write_number.max(version.number);
+        let waits = |read: &&mut ReadAttempt| {
             read.request == request && read.result.is_none() && read.repair.is_none()
         };
         let Some(read) = self.read.as_mut().filter(waits) else {
@@ -323,13 +324,13 @@ impl Client {
         };
         read.answers.retain(|(replica, _)| *replica != from);
         read.answers.push((from, version));
-        let (has, needs) = (read.answers.len(), read.needs);
+        let (has, needs) = (read.answers.len(), read.required_answers);
         if has < needs {
             return cx.fire(Rule::WaitForMore, || format!("{has} of {needs} have answered"));
         }
         let newest = read.answers.iter().map(|(_, version)| *version).max().unwrap_or_default();
-        let known = self.durable.known;
-        if cx.config().session && newest.rank() < known.rank() {
+        let known = self.durable.newest_seen;
+        if cx.config().session && newest.order_key() < known.order_key() {
             cx.fire(Rule::TooOld, || {
                 format!(
                     "{newest} is older than {known}, which it has \
@@ -357,21 +358,21 @@ impl Client {
         read.repair = Some((newest, current.into_iter().map(|(replica, _)| *replica).collect()));
     }
 
-    /// Counts an acknowledgement of a read repair. The read completes once as many replicas have its result as it
-    /// asked, so that no later read can miss that result.
-    fn count_repair(&mut self, from: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
+    /// Counts an acknowledgement of a read repair. The read completes once its result is on as many replicas as the
+    /// read queried, so that no later read can miss that result.
+    fn record_repair_ack(&mut self, from: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
         let Some(read) = &mut self.read else { return };
         let Some((newest, has)) = &mut read.repair else { return };
         if version.number >= newest.number && !has.contains(&from) {
             has.push(from);
         }
-        if has.len() < read.needs {
+        if has.len() < read.required_answers {
             return;
         }
         let newest = *newest;
         read.repair = None;
         // If the client's own newer write was confirmed meanwhile, the retry timer repeats the read.
-        if !cx.config().session || newest.rank() >= self.durable.known.rank() {
+        if !cx.config().session || newest.order_key() >= self.durable.newest_seen.order_key() {
             self.finish_read(newest, cx);
         }
     }
@@ -380,7 +381,7 @@ impl Client {
         let Some(read) = &mut self.read else { return };
         let has = read.answers.len();
         read.result = Some(newest);
-        self.durable.known = self.durable.known.max(newest);
+        self.durable.newest_seen = self.durable.newest_seen.max(newest);
         cx.save(Durable::Client(self.durable));
         cx.cancel_timer(Timer::ReadAgain);
         cx.fire(Rule::TakeNewest, || format!("the newest of {has} answers is {newest}"));

@@ -50,7 +50,7 @@ const BEATS_PER_TIMEOUT: u64 = 4;
 
 impl Config {
     /// Reads the configuration from `setup`. Fails if the minimum latency exceeds the maximum.
-    pub fn checked(setup: &Setup) -> Result<Config, String> {
+    pub fn try_from_setup(setup: &Setup) -> Result<Config, String> {
         setup.check_order("latency_ms_min", "latency_ms_max")?;
         Ok(Config::new(setup))
     }
@@ -76,19 +76,23 @@ impl Config {
     }
 
     /// Returns W, capped at the number of replicas.
-    pub fn writes_to(&self) -> usize {
+    pub fn effective_write_quorum(&self) -> usize {
         self.write_quorum.min(self.replicas.into())
     }
 
     /// Returns R, capped at the number of replicas.
-    pub fn reads_from(&self) -> usize {
+    pub fn effective_read_quorum(&self) -> usize {
         self.read_quorum.min(self.replicas.into())
     }
 
     /// Returns how long a client waits before it retries a write. This includes the lag if the primary must wait for
     /// other replicas.
     pub fn write_retry_timeout(&self) -> Span {
-        if self.primary && self.writes_to() > 1 { self.retry + self.lag } else { self.retry }
+        if self.primary && self.effective_write_quorum() > 1 {
+            self.retry + self.lag
+        } else {
+            self.retry
+        }
     }
 
     /// Returns the interval between the manager's heartbeats to the primary.

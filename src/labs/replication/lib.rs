@@ -108,7 +108,8 @@ pub static LAB: Lab = Lab {
     goals: spec::GOALS,
     recovers_to: "served",
     promises: &[
-        Promise::new("Make a client read a stale value", "fresh").within(Span::from_secs(10)),
+        Promise::new("Make a client read a stale value", "fresh")
+            .with_effect_delay(Span::from_secs(10)),
         Promise::new("Lose a confirmed write", "nothing-lost").relying_on(Assumption::DisksSurvive),
     ],
     selectors: spec::SELECTORS,
@@ -232,11 +233,11 @@ static SCENARIOS: &[Scenario] = &[
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
-    Ok(Box::new(running(setup)?))
+    Ok(Box::new(new_run(setup)?))
 }
 
-fn running(setup: &Setup) -> Result<Running<Node, ReplicationSpec>, String> {
-    let config = Config::checked(setup)?;
+fn new_run(setup: &Setup) -> Result<Running<Node, ReplicationSpec>, String> {
+    let config = Config::try_from_setup(setup)?;
     let link = config.network.link();
     // Start the replicas first, then the failover manager, then the clients.
     let roster = Roster::new(&[('n', config.replicas), ('m', config.primary.into()), ('c', 2)]);

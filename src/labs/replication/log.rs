@@ -13,25 +13,25 @@ pub struct Version {
     /// Sequence number: the count of writes up to and including this one.
     pub number: u64,
     /// Number of the writing client if there is no primary, and 0 otherwise.
-    pub by: u8,
+    pub client: u8,
 }
 
 impl Version {
     /// Returns a key that orders versions while ignoring which client wrote them.
-    pub fn rank(self) -> (u64, u64) {
+    pub fn order_key(self) -> (u64, u64) {
         (self.epoch, self.number)
     }
 
     /// Returns the version of a write that `client` sends directly to the replicas.
     pub fn written_by(client: NodeId, number: u64) -> Version {
-        Version { epoch: 0, number, by: client.number() }
+        Version { epoch: 0, number, client: client.number() }
     }
 }
 
 /// Formats as `7`, or as `7 of c2` if the second client wrote it.
 impl fmt::Display for Version {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.by {
+        match self.client {
             0 | 1 => write!(f, "{}", self.number),
             by => write!(f, "{} of c{by}", self.number),
         }
@@ -45,7 +45,7 @@ impl fmt::Display for Version {
 pub struct Log(Rc<Vec<Version>>);
 
 impl Log {
-    pub fn of(version: Version) -> Log {
+    pub fn from_version(version: Version) -> Log {
         Log(Rc::new(vec![version]))
     }
 
@@ -54,14 +54,14 @@ impl Log {
     }
 
     /// Returns the number of writes in the log.
-    pub fn number(&self) -> u64 {
+    pub fn write_count(&self) -> u64 {
         self.newest().number
     }
 
     /// Starts a new epoch at the current end of the log.
-    pub fn begin(&mut self, epoch: u64) {
-        let number = self.number();
-        Rc::make_mut(&mut self.0).push(Version { epoch, number, by: 0 });
+    pub fn begin_epoch(&mut self, epoch: u64) {
+        let number = self.write_count();
+        Rc::make_mut(&mut self.0).push(Version { epoch, number, client: 0 });
     }
 
     /// Appends `count` writes to the last epoch.
@@ -71,7 +71,7 @@ impl Log {
     }
 
     /// Returns the log truncated after write `number`, which must belong to the last epoch.
-    pub fn until(&self, number: u64) -> Log {
+    pub fn truncated_to(&self, number: u64) -> Log {
         let mut log = self.clone();
         if let Some(last) = Rc::make_mut(&mut log.0).last_mut() {
             last.number = number;
@@ -80,7 +80,7 @@ impl Log {
     }
 
     /// Returns whether the log contains `version`.
-    pub fn has(&self, version: Version) -> bool {
+    pub fn contains(&self, version: Version) -> bool {
         let epoch = self.0.iter().find(|last| last.number >= version.number);
         version.number == 0 || epoch.is_some_and(|last| last.epoch == version.epoch)
     }
@@ -107,7 +107,7 @@ impl Log {
 
     /// Returns whether `other` starts with all writes of this log.
     pub fn is_prefix_of(&self, other: &Log) -> bool {
-        self.common_prefix(other) == self.number()
+        self.common_prefix(other) == self.write_count()
     }
 }
 
@@ -117,7 +117,7 @@ mod tests {
 
     /// Builds a log from pairs of an epoch and its last write number.
     fn log(ends: &[(u64, u64)]) -> Log {
-        let version = |&(epoch, number): &(u64, u64)| Version { epoch, number, by: 0 };
+        let version = |&(epoch, number): &(u64, u64)| Version { epoch, number, client: 0 };
         Log(Rc::new(ends.iter().map(version).collect()))
     }
 
@@ -130,7 +130,7 @@ mod tests {
         assert!(log(&[(1, 400), (2, 600)]).is_prefix_of(&new));
         assert!(log(&[(1, 300)]).is_prefix_of(&new));
         assert!(Log::default().is_prefix_of(&new));
-        let written = |epoch, number| new.has(Version { epoch, number, by: 0 });
+        let written = |epoch, number| new.contains(Version { epoch, number, client: 0 });
         assert!(written(1, 400) && written(2, 401) && !written(1, 401) && !written(2, 701));
     }
 }

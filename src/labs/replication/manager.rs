@@ -10,7 +10,7 @@ use super::variants::Flaw;
 
 /// The manager's current decision, which survives a crash.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Decision {
+pub struct Appointment {
     pub epoch: u64,
     /// The primary of this epoch, or `None` while the manager is still collecting the replicas' states.
     pub primary: Option<NodeId>,
@@ -18,35 +18,35 @@ pub struct Decision {
 
 #[derive(Clone, Debug)]
 pub struct Manager {
-    pub decision: Decision,
+    pub appointment: Appointment,
     /// The newest version of each replica that has answered in this epoch.
     pub answers: Vec<(NodeId, Version)>,
 }
 
 impl Manager {
-    pub fn start(saved: Option<Decision>, cx: &mut Cx<'_, Node>) -> Manager {
-        let first = Decision { epoch: 1, primary: Some(NodeId::server(1)) };
-        let mut manager = Manager { decision: saved.unwrap_or(first), answers: Vec::new() };
-        cx.save(Durable::Manager(manager.decision));
-        match manager.decision.primary {
-            Some(_) => manager.follow(cx),
-            None => manager.ask(cx),
+    pub fn start(saved: Option<Appointment>, cx: &mut Cx<'_, Node>) -> Manager {
+        let first = Appointment { epoch: 1, primary: Some(NodeId::server(1)) };
+        let mut manager = Manager { appointment: saved.unwrap_or(first), answers: Vec::new() };
+        cx.save(Durable::Manager(manager.appointment));
+        match manager.appointment.primary {
+            Some(_) => manager.monitor_primary(cx),
+            None => manager.request_states(cx),
         }
         manager
     }
 
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match timer {
-            Timer::Beat => self.beat(cx),
+            Timer::Beat => self.send_heartbeat(cx),
             Timer::Silence => {
-                let Some(primary) = self.decision.primary else { return };
+                let Some(primary) = self.appointment.primary else { return };
                 let waited = cx.config().detect;
                 cx.fire(Rule::SuspectPrimary, || format!("{primary} has been silent for {waited}"));
                 cx.suspect(primary);
                 self.fail_over(cx);
             }
-            Timer::Collect if self.answers.is_empty() => self.ask(cx),
-            Timer::Collect => self.choose(cx),
+            Timer::Collect if self.answers.is_empty() => self.request_states(cx),
+            Timer::Collect => self.choose_primary(cx),
             Timer::Write
             | Timer::Read
             | Timer::WriteAgain
@@ -59,7 +59,7 @@ impl Manager {
 
     /// Handles a primary's report that it has lost its log.
     pub fn on_resign(&mut self, from: NodeId, epoch: u64, cx: &mut Cx<'_, Node>) {
-        if self.decision == (Decision { epoch, primary: Some(from) }) {
+        if self.appointment == (Appointment { epoch, primary: Some(from) }) {
             cx.cancel_timer(Timer::Silence);
             cx.doubt(from);
             self.fail_over(cx);
@@ -67,19 +67,19 @@ impl Manager {
     }
 
     fn fail_over(&mut self, cx: &mut Cx<'_, Node>) {
-        self.decision.primary = None;
+        self.appointment.primary = None;
         if !cx.config().has(Flaw::SameEpoch) {
-            self.decision.epoch += 1;
+            self.appointment.epoch += 1;
         }
-        cx.save(Durable::Manager(self.decision));
+        cx.save(Durable::Manager(self.appointment));
         cx.cancel_timer(Timer::Beat);
-        self.ask(cx);
+        self.request_states(cx);
     }
 
     /// Asks all replicas for their newest version. A replica that answers rejects older primaries from then on.
-    fn ask(&mut self, cx: &mut Cx<'_, Node>) {
+    fn request_states(&mut self, cx: &mut Cx<'_, Node>) {
         self.answers.clear();
-        let epoch = self.decision.epoch;
+        let epoch = self.appointment.epoch;
         cx.fire(Rule::BeginEpoch, || format!("epoch {epoch} begins without a primary"));
         for replica in cx.all('n').to_vec() {
             cx.send(replica, Msg::Fence { epoch });
@@ -90,8 +90,8 @@ impl Manager {
     pub fn on_state(&mut self, from: NodeId, epoch: u64, newest: Version, cx: &mut Cx<'_, Node>) {
         cx.trust(from);
         let is_new = !self.answers.iter().any(|(replica, _)| *replica == from);
-        if epoch != self.decision.epoch || self.decision.primary.is_some() || !is_new {
-            return cx.fire(Rule::IgnoreLateState, || match self.decision.primary {
+        if epoch != self.appointment.epoch || self.appointment.primary.is_some() || !is_new {
+            return cx.fire(Rule::IgnoreLateState, || match self.appointment.primary {
                 Some(primary) => format!("{primary} has already been chosen"),
                 None => "it is from another epoch, or was already counted".into(),
             });
@@ -102,17 +102,17 @@ impl Manager {
             format!("{from} has {newest}; {has} of {all} have answered")
         });
         if has == all || cx.config().has(Flaw::TakesTheFirst) {
-            self.choose(cx);
+            self.choose_primary(cx);
         }
     }
 
     /// Promotes the replica with the newest version.
-    fn choose(&mut self, cx: &mut Cx<'_, Node>) {
+    fn choose_primary(&mut self, cx: &mut Cx<'_, Node>) {
         // Ties go to the replica that answered first.
-        let newest = self.answers.iter().rev().max_by_key(|(_, version)| version.rank());
+        let newest = self.answers.iter().rev().max_by_key(|(_, version)| version.order_key());
         let Some(&(primary, version)) = newest else { return };
-        self.decision.primary = Some(primary);
-        cx.save(Durable::Manager(self.decision));
+        self.appointment.primary = Some(primary);
+        cx.save(Durable::Manager(self.appointment));
         cx.cancel_timer(Timer::Collect);
         let reports = self.answers.len();
         cx.fire(Rule::ChoosePrimary, || {
@@ -121,23 +121,23 @@ impl Manager {
                                                  answers"
             )
         });
-        self.follow(cx);
+        self.monitor_primary(cx);
     }
 
     /// Starts monitoring the chosen primary.
-    fn follow(&mut self, cx: &mut Cx<'_, Node>) {
+    fn monitor_primary(&mut self, cx: &mut Cx<'_, Node>) {
         cx.set_timer(Timer::Silence, exactly(cx.config().detect));
-        self.beat(cx);
+        self.send_heartbeat(cx);
     }
 
-    fn beat(&mut self, cx: &mut Cx<'_, Node>) {
-        let Decision { epoch, primary: Some(primary) } = self.decision else { return };
+    fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
+        let Appointment { epoch, primary: Some(primary) } = self.appointment else { return };
         cx.send(primary, Msg::Lead { epoch });
         cx.set_timer(Timer::Beat, exactly(cx.config().heartbeat_interval()));
     }
 
     pub fn on_alive(&mut self, from: NodeId, epoch: u64, cx: &mut Cx<'_, Node>) {
-        if self.decision == (Decision { epoch, primary: Some(from) }) {
+        if self.appointment == (Appointment { epoch, primary: Some(from) }) {
             cx.trust(from);
             cx.set_timer(Timer::Silence, exactly(cx.config().detect));
         }

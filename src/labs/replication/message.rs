@@ -71,7 +71,7 @@ impl fmt::Display for Msg {
             Msg::Written { version, .. } => write!(f, "up to {version}"),
             Msg::Put(version) | Msg::Has(version) | Msg::Value { version, .. } => version.fmt(f),
             Msg::Read(_) => f.write_str("what is the newest?"),
-            Msg::Log { epoch, log } => write!(f, "epoch {epoch}: up to {}", log.number()),
+            Msg::Log { epoch, log } => write!(f, "epoch {epoch}: up to {}", log.write_count()),
             Msg::Ack { epoch, number } => write!(f, "epoch {epoch}: has {number}"),
             Msg::Fence { epoch } => write!(f, "epoch {epoch} begins"),
             Msg::State { newest, .. } => write!(f, "has {newest} of epoch {}", newest.epoch),

@@ -5,7 +5,7 @@ use faultline_sim::{Cx, Field, LinkSettings, Look, NodeId, NodeView, Protocol, V
 
 use super::client::{Client, ClientDurable};
 use super::config::Config;
-use super::manager::{Decision, Manager};
+use super::manager::{Appointment, Manager};
 use super::message::{Command, Msg, Timer};
 use super::replica::{Replica, ReplicaDurable};
 use super::rules::Rule;
@@ -23,7 +23,7 @@ pub enum Durable {
     #[default]
     Nothing,
     Replica(ReplicaDurable),
-    Manager(Decision),
+    Manager(Appointment),
     Client(ClientDurable),
 }
 
@@ -69,7 +69,7 @@ impl Protocol for Node {
             }
             (Node::Manager(manager), Msg::Alive { epoch }) => manager.on_alive(from, epoch, cx),
             (Node::Manager(manager), Msg::Resign { epoch }) => manager.on_resign(from, epoch, cx),
-            (Node::Client(client), Msg::Has(version)) => client.on_has(from, version, cx),
+            (Node::Client(client), Msg::Has(version)) => client.on_put_ack(from, version, cx),
             (Node::Client(client), Msg::Written { request, version }) => {
                 client.on_written(from, request, version, cx);
             }
@@ -87,7 +87,7 @@ impl Protocol for Node {
             (Node::Client(client), timer) => client.on_timer(timer, cx),
             (Node::Manager(manager), timer) => manager.on_timer(timer, cx),
             (Node::Replica(replica), Timer::Ship) => replica.on_ship(cx),
-            (Node::Replica(replica), Timer::ShipAgain) => replica.on_ship_again(cx),
+            (Node::Replica(replica), Timer::ShipAgain) => replica.resend_log(cx),
             (Node::Replica(_), _) => panic!("a replica sets no such timer"),
         }
     }
@@ -128,12 +128,12 @@ impl Protocol for Node {
 }
 
 fn replica_view(replica: &Replica) -> NodeView {
-    let leads = replica.leads.is_some();
-    let mut fields = vec![Field::new("newest write", replica.durable.log.number())];
+    let leads = replica.primary_state.is_some();
+    let mut fields = vec![Field::new("newest write", replica.durable.log.write_count())];
     if replica.durable.epoch > 0 {
         fields.push(Field::notable("epoch", replica.durable.epoch));
     }
-    if let Some(leading) = &replica.leads {
+    if let Some(leading) = &replica.primary_state {
         fields.push(Field::new("confirmed", leading.confirmed));
     }
     NodeView {
@@ -145,7 +145,7 @@ fn replica_view(replica: &Replica) -> NodeView {
 }
 
 fn manager_view(manager: &Manager) -> NodeView {
-    let Decision { epoch, primary } = manager.decision;
+    let Appointment { epoch, primary } = manager.appointment;
     NodeView {
         role: "failover manager",
         look: Look::Relay,
@@ -163,7 +163,7 @@ fn client_view(client: &Client) -> NodeView {
         badge: "read",
         fields: vec![
             Field::new("read", read),
-            Field::new("written", client.durable.written.number),
+            Field::new("written", client.durable.last_written.number),
         ],
     }
 }

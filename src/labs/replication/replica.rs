@@ -23,7 +23,7 @@ pub struct ReplicaDurable {
 pub struct Replica {
     pub durable: ReplicaDurable,
     /// Present while this replica is the primary.
-    pub leads: Option<PrimaryState>,
+    pub primary_state: Option<PrimaryState>,
     /// Whether the replica started after time zero. An empty disk is up to date only at the start of the run.
     is_restarted: bool,
 }
@@ -36,9 +36,9 @@ pub struct PrimaryState {
     /// Writes held back by the replication lag, as pairs of shipping time and last write number.
     delayed: VecDeque<(Time, u64)>,
     /// Number of the last write shipped.
-    sent: u64,
+    last_shipped: u64,
     /// Number of the last write that the replicas should have acknowledged by now.
-    due: u64,
+    expected_acked: u64,
     /// Number of writes confirmed to clients.
     pub confirmed: u64,
     /// The latest request of each client, kept to detect retries.
@@ -58,7 +58,7 @@ const UNANSWERED_MAX: u64 = 4;
 
 impl Replica {
     pub fn start(durable: ReplicaDurable, cx: &Cx<'_, Node>) -> Replica {
-        Replica { durable, leads: None, is_restarted: cx.now() > Time::ZERO }
+        Replica { durable, primary_state: None, is_restarted: cx.now() > Time::ZERO }
     }
 
     fn save(&self, cx: &mut Cx<'_, Node>) {
@@ -78,7 +78,7 @@ impl Replica {
         let own = self.durable.log.newest();
         let takes_ties = cx.config().has(Flaw::TakesTies) && version.number == own.number;
         if version.number > own.number || takes_ties {
-            self.durable.log = Log::of(version);
+            self.durable.log = Log::from_version(version);
             self.save(cx);
             cx.fire(Rule::StoreWrite, || format!("{version} is newer than {own}"));
         } else {
@@ -92,25 +92,27 @@ impl Replica {
     /// Handles the failover manager's heartbeat, which appoints this replica as the primary of `epoch`.
     pub fn on_lead(&mut self, epoch: u64, cx: &mut Cx<'_, Node>) {
         if epoch < self.durable.epoch {
-            return self.refuse(epoch, cx);
+            return self.refuse_old_epoch(epoch, cx);
         }
-        // A replica saves each epoch before it can be chosen in it, so an unknown epoch means that its disk was lost.
+        // A replica saves an epoch before it can be chosen as that epoch's primary, so an unknown epoch means that its
+        // disk was lost.
         if self.is_restarted && epoch > self.durable.epoch && !cx.config().has(Flaw::SameEpoch) {
             cx.fire(Rule::Resign, || format!("its disk has no record of epoch {epoch}"));
             return cx.send(MANAGER, Msg::Resign { epoch });
         }
-        if self.leads.is_none() || epoch > self.durable.epoch {
+        if self.primary_state.is_none() || epoch > self.durable.epoch {
             self.durable.epoch = epoch;
             if self.durable.log.newest().epoch < epoch {
-                self.durable.log.begin(epoch);
+                self.durable.log.begin_epoch(epoch);
             }
             self.save(cx);
-            let (has, replicas) = (self.durable.log.number(), usize::from(cx.config().replicas));
-            self.leads = Some(PrimaryState {
+            let (has, replicas) =
+                (self.durable.log.write_count(), usize::from(cx.config().replicas));
+            self.primary_state = Some(PrimaryState {
                 replicas: vec![(None, 0); replicas],
                 delayed: VecDeque::new(),
-                sent: has,
-                due: has,
+                last_shipped: has,
+                expected_acked: has,
                 confirmed: 0,
                 pending: Vec::new(),
             });
@@ -128,7 +130,7 @@ impl Replica {
         count: u64,
         cx: &mut Cx<'_, Node>,
     ) {
-        let Some(leading) = &mut self.leads else {
+        let Some(leading) = &mut self.primary_state else {
             return cx.fire(Rule::NotPrimary, || "it is not the primary".into());
         };
         if let Some(pending) = leading.pending.iter().find(|pending| pending.request == request) {
@@ -156,12 +158,12 @@ impl Replica {
 
     /// Ships the writes whose replication lag has elapsed.
     pub fn on_ship(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(leading) = &mut self.leads else { return };
+        let Some(leading) = &mut self.primary_state else { return };
         while let Some((due, number)) = leading.delayed.front().copied()
             && due <= cx.now()
         {
             leading.delayed.pop_front();
-            leading.sent = number;
+            leading.last_shipped = number;
         }
         if let Some((due, _)) = leading.delayed.front() {
             cx.set_timer(Timer::Ship, exactly(due.since(cx.now())));
@@ -171,18 +173,18 @@ impl Replica {
 
     /// Sends the log, up to the last shipped write, to all other replicas.
     fn ship(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(leading) = &self.leads else { return };
-        let (epoch, sent) = (self.durable.epoch, leading.sent);
+        let Some(leading) = &self.primary_state else { return };
+        let (epoch, sent) = (self.durable.epoch, leading.last_shipped);
         cx.fire(Rule::ShipLog, || format!("up to write {sent}"));
-        cx.broadcast(Msg::Log { epoch, log: self.durable.log.until(sent) });
+        cx.broadcast(Msg::Log { epoch, log: self.durable.log.truncated_to(sent) });
     }
 
     /// Resends the log to the replicas that have not acknowledged it.
-    pub fn on_ship_again(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(leading) = &mut self.leads else { return };
-        let (epoch, due) = (self.durable.epoch, leading.due);
-        let log = self.durable.log.until(leading.sent);
-        leading.due = leading.sent;
+    pub fn resend_log(&mut self, cx: &mut Cx<'_, Node>) {
+        let Some(leading) = &mut self.primary_state else { return };
+        let (epoch, due) = (self.durable.epoch, leading.expected_acked);
+        let log = self.durable.log.truncated_to(leading.last_shipped);
+        leading.expected_acked = leading.last_shipped;
         let mut behind = Vec::new();
         for &peer in cx.peers() {
             let (has, unanswered) = &mut leading.replicas[usize::from(peer.number()) - 1];
@@ -206,10 +208,11 @@ impl Replica {
 
     pub fn on_ack(&mut self, from: NodeId, epoch: u64, number: u64, cx: &mut Cx<'_, Node>) {
         if epoch > self.durable.epoch {
-            self.follow(epoch, cx);
+            self.adopt_epoch(epoch, cx);
             return self.save(cx);
         }
-        let Some(leading) = self.leads.as_mut().filter(|_| epoch == self.durable.epoch) else {
+        let Some(leading) = self.primary_state.as_mut().filter(|_| epoch == self.durable.epoch)
+        else {
             return;
         };
         cx.trust(from);
@@ -220,15 +223,19 @@ impl Replica {
 
     /// Confirms every write that enough replicas have.
     fn confirm(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(leading) = &self.leads else { return };
-        let needs = if cx.config().has(Flaw::ConfirmsEarly) { 1 } else { cx.config().writes_to() };
+        let Some(leading) = &self.primary_state else { return };
+        let needs = if cx.config().has(Flaw::ConfirmsEarly) {
+            1
+        } else {
+            cx.config().effective_write_quorum()
+        };
         let mut has: Vec<u64> =
             leading.replicas.iter().map(|(has, _)| has.unwrap_or_default()).collect();
         // The primary's own entry in `replicas` is never set, so add its log length.
-        has.push(self.durable.log.number());
+        has.push(self.durable.log.write_count());
         has.sort_unstable_by(|a, b| b.cmp(a));
         let confirmed = has[needs - 1];
-        let Some(leading) = &mut self.leads else { return };
+        let Some(leading) = &mut self.primary_state else { return };
         if confirmed <= leading.confirmed {
             return;
         }
@@ -248,16 +255,16 @@ impl Replica {
     // ---- Follower ----
 
     /// Adopts a newer epoch, and steps down if this replica is the primary.
-    fn follow(&mut self, epoch: u64, cx: &mut Cx<'_, Node>) {
+    fn adopt_epoch(&mut self, epoch: u64, cx: &mut Cx<'_, Node>) {
         self.durable.epoch = epoch;
-        if self.leads.take().is_some() {
+        if self.primary_state.take().is_some() {
             cx.cancel_timer(Timer::Ship);
             cx.cancel_timer(Timer::ShipAgain);
             cx.fire(Rule::StepDown, || format!("epoch {epoch} has begun"));
         }
     }
 
-    fn refuse(&self, epoch: u64, cx: &mut Cx<'_, Node>) {
+    fn refuse_old_epoch(&self, epoch: u64, cx: &mut Cx<'_, Node>) {
         let newest = self.durable.epoch;
         cx.fire(Rule::RefuseOldEpoch, || {
             format!(
@@ -269,14 +276,14 @@ impl Replica {
 
     pub fn on_log(&mut self, from: NodeId, epoch: u64, log: Log, cx: &mut Cx<'_, Node>) {
         if epoch < self.durable.epoch {
-            self.refuse(epoch, cx);
+            self.refuse_old_epoch(epoch, cx);
         } else {
             if epoch > self.durable.epoch {
-                self.follow(epoch, cx);
+                self.adopt_epoch(epoch, cx);
             }
             let (own, new) = (self.durable.log.newest(), log.newest());
             let keeps_more = cx.config().has(Flaw::KeepsItsOwn) && own.number > new.number;
-            if new.rank() > own.rank() && !keeps_more {
+            if new.order_key() > own.order_key() && !keeps_more {
                 let dropped = own.number - self.durable.log.common_prefix(&log);
                 self.durable.log = log;
                 cx.fire(Rule::TakeLog, || match dropped {
@@ -290,16 +297,19 @@ impl Replica {
             }
             self.save(cx);
         }
-        cx.send(from, Msg::Ack { epoch: self.durable.epoch, number: self.durable.log.number() });
+        cx.send(
+            from,
+            Msg::Ack { epoch: self.durable.epoch, number: self.durable.log.write_count() },
+        );
     }
 
     /// Adopts the failover manager's new epoch and reports this replica's newest version.
     pub fn on_fence(&mut self, epoch: u64, cx: &mut Cx<'_, Node>) {
         if epoch < self.durable.epoch {
-            return self.refuse(epoch, cx);
+            return self.refuse_old_epoch(epoch, cx);
         }
         if epoch > self.durable.epoch {
-            self.follow(epoch, cx);
+            self.adopt_epoch(epoch, cx);
             self.save(cx);
         }
         let newest = self.durable.log.newest();

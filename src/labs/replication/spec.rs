@@ -13,7 +13,7 @@ use faultline_sim::{
 
 use super::client::Client;
 use super::config::RETRIES_MAX;
-use super::epochs::Epochs;
+use super::epochs::EpochHistory;
 use super::log::Version;
 use super::manager::Manager;
 use super::message::Msg;
@@ -75,39 +75,39 @@ pub static SELECTORS: &[Definition] = &[
 ];
 
 /// How long the stage points out a loss or a failover.
-const SHOWN_FOR: Span = Span::from_secs(5);
+const FAILOVER_SHOWN_FOR: Span = Span::from_secs(5);
 
 /// Number of recent confirmed writes kept for detecting two with the same number.
-const RECENT_MAX: usize = 64;
+const RECENT_WRITES_MAX: usize = 64;
 
 /// Observer that checks the invariants and counts lost writes and stale reads.
 #[derive(Clone)]
 pub struct ReplicationSpec {
     /// At index k, the newest version that was confirmed by more than k replicas.
-    held: Vec<Version>,
+    newest_by_copies: Vec<Version>,
     /// The writes that primaries have confirmed, and which of them survived.
-    pub epochs: Epochs,
+    pub epochs: EpochHistory,
     /// The latest writes confirmed without a primary, each with its W.
-    recent: Vec<(Version, usize)>,
+    recent_writes: Vec<(Version, usize)>,
     /// The latest two confirmed writes with the same number. Cleared when a newer write is confirmed.
     pub conflict: Option<(Version, Version)>,
-    readers: Vec<Reader>,
+    readers: Vec<ReadHistory>,
     /// Number of confirmed writes that were lost. `lost_at` is the time of the latest loss.
-    pub lost: u64,
+    pub lost_writes: u64,
     pub lost_at: Option<Time>,
     /// Time at which a replica last became primary.
-    led_since: Time,
+    last_takeover_at: Time,
     reads: u64,
-    stale: u64,
+    stale_reads: u64,
     /// The latest write confirmed without a primary, and the replicas that acknowledged it.
-    pub written: (Version, Vec<NodeId>),
-    pub last_read: Option<LastRead>,
-    pub missed: Option<Missed>,
+    pub last_quorum_write: (Version, Vec<NodeId>),
+    pub last_read: Option<CompletedRead>,
+    pub last_stale_read: Option<StaleRead>,
 }
 
 /// A completed read.
 #[derive(Clone)]
-pub struct LastRead {
+pub struct CompletedRead {
     pub client: NodeId,
     pub answers: Vec<(NodeId, Version)>,
     pub result: Version,
@@ -117,23 +117,23 @@ pub struct LastRead {
 
 /// A read that missed a confirmed write.
 #[derive(Clone)]
-pub struct Missed {
+pub struct StaleRead {
     pub at: Time,
-    pub read: LastRead,
-    /// The value of [`ReplicationSpec::written`] at the time of the read.
-    pub written: (Version, Vec<NodeId>),
+    pub read: CompletedRead,
+    /// The value of [`ReplicationSpec::last_quorum_write`] at the time of the read.
+    pub last_quorum_write: (Version, Vec<NodeId>),
 }
 
 /// The read history of one client.
 #[derive(Clone, Default)]
-struct Reader {
-    /// The value of [`ReplicationSpec::held`] when the client's current read began.
-    began: Vec<Version>,
-    /// The client's own latest write at that time.
-    own: Version,
-    last: Version,
+struct ReadHistory {
+    /// The value of [`ReplicationSpec::newest_by_copies`] when the client's current read began.
+    confirmed_at_start: Vec<Version>,
+    /// The client's own latest write when its current read began.
+    own_write_at_start: Version,
+    last_result: Version,
     /// The newest version that the client has read or written.
-    known: Version,
+    newest_seen: Version,
     is_stale: bool,
     missed_own_write: bool,
     went_back: bool,
@@ -144,19 +144,19 @@ impl Spec<Node> for ReplicationSpec {
         let replicas = world.roster().all('n').len();
         let clients = world.roster().all('c').len();
         ReplicationSpec {
-            held: vec![Version::default(); replicas],
-            epochs: Epochs::new(replicas),
-            recent: Vec::new(),
+            newest_by_copies: vec![Version::default(); replicas],
+            epochs: EpochHistory::new(replicas),
+            recent_writes: Vec::new(),
             conflict: None,
-            readers: vec![Reader::default(); clients],
-            lost: 0,
+            readers: vec![ReadHistory::default(); clients],
+            lost_writes: 0,
             lost_at: None,
-            led_since: Time::ZERO,
+            last_takeover_at: Time::ZERO,
             reads: 0,
-            stale: 0,
-            written: (Version::default(), Vec::new()),
+            stale_reads: 0,
+            last_quorum_write: (Version::default(), Vec::new()),
             last_read: None,
-            missed: None,
+            last_stale_read: None,
         }
     }
 
@@ -164,9 +164,9 @@ impl Spec<Node> for ReplicationSpec {
         let Some(id) = world.last().node else { return Ok(()) };
         match world.node(id) {
             Some(Node::Replica(replica)) => self.observe_replica(id, replica, world),
-            Some(Node::Manager(Manager { decision, answers })) => {
+            Some(Node::Manager(Manager { appointment: decision, answers })) => {
                 if world.fired().any(|rule| rule == Rule::ChoosePrimary) {
-                    self.epochs.chosen(decision.epoch, answers.len());
+                    self.epochs.record_primary_chosen(decision.epoch, answers.len());
                 }
                 Ok(())
             }
@@ -199,7 +199,7 @@ impl Spec<Node> for ReplicationSpec {
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
-        log.set_damage(self.lost, || self.loss());
+        log.set_damage(self.lost_writes, || self.describe_loss());
         let Some(id) = world.last().node.filter(|id| id.letter() == 'c') else { return };
         let (config, index) = (world.config(), usize::from(id.number()) - 1);
         let Some(client) = client(world, id) else { return log.withdraw_all(index) };
@@ -217,7 +217,8 @@ impl Spec<Node> for ReplicationSpec {
                 }
                 Rule::TakeNewest => {
                     let asked = client.read.as_ref().map_or(0, |read| read.answers.len());
-                    let (writes_to, all) = (config.writes_to(), self.held.len());
+                    let (writes_to, all) =
+                        (config.effective_write_quorum(), self.newest_by_copies.len());
                     match asked + writes_to <= all {
                         true => log.answer_flawed(
                             read,
@@ -231,20 +232,20 @@ impl Spec<Node> for ReplicationSpec {
         }
     }
 
-    /// A fault that has had no effect after one more round of writes and reads will have none.
+    /// Returns the time for one more round of writes and reads. A fault that has had no effect by then will have none.
     fn settle(&self, world: &World<Node>) -> Span {
         let config = world.config();
         config.write.max(config.read) + config.write_retry_timeout() + config.retry
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let every = |is: fn(&Reader) -> bool| !self.readers.iter().any(is);
+        let every = |is: fn(&ReadHistory) -> bool| !self.readers.iter().any(is);
         Some(match Goal::named(goal)? {
             Goal::Served => is_served(world),
             Goal::Fresh => every(|reader| reader.is_stale),
             Goal::OwnWrites => every(|reader| reader.missed_own_write),
             Goal::NeverBack => every(|reader| reader.went_back),
-            Goal::NothingLost => self.lost == 0,
+            Goal::NothingLost => self.lost_writes == 0,
             Goal::NoConflict => self.conflict.is_none(),
             Goal::Everywhere => {
                 let up = |id: &NodeId| world.condition(*id) == Some(Condition::Up);
@@ -262,8 +263,8 @@ impl Spec<Node> for ReplicationSpec {
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         match selector {
-            "primary" => writable_replicas(world).find(|id| self.epochs.leads(*id)),
-            "rival" => writable_replicas(world).find(|id| !self.epochs.leads(*id)),
+            "primary" => writable_replicas(world).find(|id| self.epochs.is_current_primary(*id)),
+            "rival" => writable_replicas(world).find(|id| !self.epochs.is_current_primary(*id)),
             "behind" => {
                 world.roster().all('n').iter().copied().find(|id| self.is_behind(*id, world))
             }
@@ -274,12 +275,12 @@ impl Spec<Node> for ReplicationSpec {
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let read = client(world, node).and_then(|client| client.read.as_ref()?.result);
         let Some(read) = read else { return Vec::new() };
-        let newest = self.newest();
+        let newest = self.newest_confirmed();
         vec![Belief {
             about: "the newest write",
             believes: Value::Number(read.number),
             truth: Value::Number(newest.number),
-            right: read.rank() >= newest.rank(),
+            right: read.order_key() >= newest.order_key(),
             note: format!("write {newest} was confirmed last"),
         }]
     }
@@ -287,10 +288,10 @@ impl Spec<Node> for ReplicationSpec {
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
         let metric = |name, value| Metric { name, unit: "", value };
         vec![
-            metric("confirmed writes", self.newest().number),
-            metric("confirmed writes lost", self.lost),
+            metric("confirmed writes", self.newest_confirmed().number),
+            metric("confirmed writes lost", self.lost_writes),
             metric("reads", self.reads),
-            metric("outdated reads", self.stale),
+            metric("outdated reads", self.stale_reads),
         ]
     }
 
@@ -301,23 +302,23 @@ impl Spec<Node> for ReplicationSpec {
 
 impl ReplicationSpec {
     /// Returns the newest confirmed write.
-    pub fn newest(&self) -> Version {
-        self.held[0]
+    pub fn newest_confirmed(&self) -> Version {
+        self.newest_by_copies[0]
     }
 
-    /// Returns whether a failover or a conflict has lost writes within the last [`SHOWN_FOR`].
+    /// Returns whether a failover or a conflict has lost writes within the last [`FAILOVER_SHOWN_FOR`].
     pub fn has_just_lost(&self, now: Time) -> bool {
-        self.lost_at.is_some_and(|at| now.since(at) < SHOWN_FOR)
+        self.lost_at.is_some_and(|at| now.since(at) < FAILOVER_SHOWN_FOR)
     }
 
-    /// Returns whether another replica has taken over within the last [`SHOWN_FOR`].
+    /// Returns whether another replica has taken over within the last [`FAILOVER_SHOWN_FOR`].
     pub fn has_just_failed_over(&self, now: Time) -> bool {
-        self.epochs.has_another_primary() && now.since(self.led_since) < SHOWN_FOR
+        self.epochs.has_primary_changed() && now.since(self.last_takeover_at) < FAILOVER_SHOWN_FOR
     }
 
     /// Describes the loss, for example "100 confirmed writes are lost".
-    pub fn loss(&self) -> String {
-        match self.lost {
+    pub fn describe_loss(&self) -> String {
+        match self.lost_writes {
             1 => "1 confirmed write is lost".into(),
             lost => format!("{lost} confirmed writes are lost"),
         }
@@ -325,7 +326,7 @@ impl ReplicationSpec {
 
     pub fn is_behind(&self, id: NodeId, world: &World<Node>) -> bool {
         let newest = replica(world, id).map(|replica| replica.durable.log.newest());
-        newest.is_some_and(|version| version.rank() < self.newest().rank())
+        newest.is_some_and(|version| version.order_key() < self.newest_confirmed().order_key())
     }
 
     fn observe_replica(
@@ -341,24 +342,24 @@ impl ReplicationSpec {
         for rule in world.fired() {
             let found = match rule {
                 Rule::TakeOver => {
-                    self.led_since = world.now();
-                    self.epochs.taken_over(id, replica)
+                    self.last_takeover_at = world.now();
+                    self.epochs.record_takeover(id, replica)
                 }
                 Rule::TakeLog | Rule::HasLog => self.epochs.check_prefix(id, replica),
                 _ => Ok(0),
             };
             result = result.and(found.map(|lost| self.record_lost_writes(lost, world.now())));
         }
-        self.epochs.follow(id, replica);
-        // A repeated confirmation adds no information.
+        self.epochs.sync_primary_log(id, replica);
+        // Skip confirmations that are only resent for a retried request: they were recorded the first time.
         if !world.fired().any(|rule| rule == Rule::ConfirmWrites) {
             return result;
         }
-        let writes_to = world.config().writes_to();
+        let writes_to = world.config().effective_write_quorum();
         for (_, message) in world.last_sent() {
             if let Msg::Written { version, .. } = message {
                 self.record_confirmation(*version, writes_to);
-                let found = self.epochs.confirmed(*version, writes_to);
+                let found = self.epochs.record_confirmation(*version, writes_to);
                 result = result.and(found.map(|lost| self.record_lost_writes(lost, world.now())));
             }
         }
@@ -367,8 +368,8 @@ impl ReplicationSpec {
 
     /// Records that `version` was confirmed by `replicas` replicas.
     fn record_confirmation(&mut self, version: Version, replicas: usize) {
-        for held in &mut self.held[..replicas] {
-            if version.rank() > held.rank() {
+        for held in &mut self.newest_by_copies[..replicas] {
+            if version.order_key() > held.order_key() {
                 *held = version;
             }
         }
@@ -376,7 +377,7 @@ impl ReplicationSpec {
 
     fn record_lost_writes(&mut self, writes: u64, now: Time) {
         if writes > 0 {
-            self.lost += writes;
+            self.lost_writes += writes;
             self.lost_at = Some(now);
         }
     }
@@ -389,24 +390,27 @@ impl ReplicationSpec {
     ) -> Result<(), Broken> {
         let index = usize::from(id.number()) - 1;
         // A client that has lost its disk starts a new session.
-        if world.last().happening == StepKind::Start && client.durable.known == Version::default() {
-            self.readers[index].known = Version::default();
+        if world.last().happening == StepKind::Start
+            && client.durable.newest_seen == Version::default()
+        {
+            self.readers[index].newest_seen = Version::default();
         }
         let mut result = Ok(());
         for rule in world.fired() {
             let found = match rule {
                 Rule::HearWritten => {
                     let reader = &mut self.readers[index];
-                    reader.known = reader.known.max(client.durable.written);
+                    reader.newest_seen = reader.newest_seen.max(client.durable.last_written);
                     match world.config().primary {
                         // Already recorded when the primary confirmed it.
                         true => Ok(()),
-                        false => self.confirmed(client, world),
+                        false => self.check_quorum_write(client, world),
                     }
                 }
                 Rule::ReadSome => {
                     let reader = &mut self.readers[index];
-                    (reader.began, reader.own) = (self.held.clone(), client.durable.written);
+                    (reader.confirmed_at_start, reader.own_write_at_start) =
+                        (self.newest_by_copies.clone(), client.durable.last_written);
                     Ok(())
                 }
                 Rule::TakeNewest => self.check_read(id, client, world),
@@ -418,19 +422,20 @@ impl ReplicationSpec {
     }
 
     /// Records a write that has reached its quorum without a primary, and checks it for conflicts.
-    fn confirmed(&mut self, client: &Client, world: &World<Node>) -> Result<(), Broken> {
-        let (version, writes_to) = (client.durable.written, world.config().writes_to());
+    fn check_quorum_write(&mut self, client: &Client, world: &World<Node>) -> Result<(), Broken> {
+        let (version, writes_to) =
+            (client.durable.last_written, world.config().effective_write_quorum());
         let same = |(other, _): &&(Version, usize)| {
-            other.number == version.number && other.by != version.by
+            other.number == version.number && other.client != version.client
         };
-        let other = self.recent.iter().find(same).copied();
-        if self.recent.len() == RECENT_MAX {
-            self.recent.remove(0);
+        let other = self.recent_writes.iter().find(same).copied();
+        if self.recent_writes.len() == RECENT_WRITES_MAX {
+            self.recent_writes.remove(0);
         }
-        self.recent.push((version, writes_to));
+        self.recent_writes.push((version, writes_to));
         self.record_confirmation(version, writes_to);
         if let Some(write) = &client.write {
-            self.written = (version, write.has.clone());
+            self.last_quorum_write = (version, write.acked_by.clone());
         }
         let Some((other, waited_for)) = other else {
             if self.conflict.is_some_and(|(one, _)| one.number < version.number) {
@@ -440,7 +445,7 @@ impl ReplicationSpec {
         };
         self.conflict = Some((other, version));
         self.record_lost_writes(client.write.as_ref().map_or(0, |write| write.count), world.now());
-        let replicas = self.held.len();
+        let replicas = self.newest_by_copies.len();
         if writes_to + waited_for <= replicas {
             return Ok(());
         }
@@ -461,24 +466,25 @@ impl ReplicationSpec {
         let Some(result) = read.result else { return Ok(()) };
         let index = usize::from(id.number()) - 1;
         let reader = &mut self.readers[index];
-        let newest = reader.began[0];
-        let is_older = |than: Version| result.rank() < than.rank();
-        let own_is_lost = world.config().primary && self.epochs.is_lost(reader.own);
+        let newest = reader.confirmed_at_start[0];
+        let is_older = |than: Version| result.order_key() < than.order_key();
+        let own_is_lost = world.config().primary && self.epochs.is_lost(reader.own_write_at_start);
         reader.is_stale = is_older(newest);
-        reader.missed_own_write = is_older(reader.own) || own_is_lost;
-        reader.went_back = is_older(reader.last);
-        reader.last = result;
-        let known = reader.known;
-        reader.known = known.max(result);
+        reader.missed_own_write = is_older(reader.own_write_at_start) || own_is_lost;
+        reader.went_back = is_older(reader.last_result);
+        reader.last_result = result;
+        let known = reader.newest_seen;
+        reader.newest_seen = known.max(result);
         // Any write confirmed by more than N − R replicas overlaps this read's quorum.
-        let (asked, replicas) = (read.answers.len(), self.held.len());
-        let met = reader.began[replicas - asked];
+        let (asked, replicas) = (read.answers.len(), self.newest_by_copies.len());
+        let met = reader.confirmed_at_start[replicas - asked];
         self.reads += 1;
-        self.stale += u64::from(reader.is_stale);
-        let last = LastRead { client: id, answers: read.answers.clone(), result, newest };
+        self.stale_reads += u64::from(reader.is_stale);
+        let last = CompletedRead { client: id, answers: read.answers.clone(), result, newest };
         if reader.is_stale {
-            let (at, written) = (world.now(), self.written.clone());
-            self.missed = Some(Missed { at, read: last.clone(), written });
+            let (at, written) = (world.now(), self.last_quorum_write.clone());
+            self.last_stale_read =
+                Some(StaleRead { at, read: last.clone(), last_quorum_write: written });
         }
         self.last_read = Some(last);
         if is_older(met) {
@@ -505,7 +511,7 @@ fn is_served(world: &World<Node>) -> bool {
 pub fn writable_replicas(world: &World<Node>) -> impl Iterator<Item = NodeId> {
     let replicas = world.roster().all('n').iter().copied();
     let up = replicas.filter(|id| world.condition(*id) == Some(Condition::Up));
-    up.filter(|id| replica(world, *id).is_some_and(|replica| replica.leads.is_some()))
+    up.filter(|id| replica(world, *id).is_some_and(|replica| replica.primary_state.is_some()))
 }
 
 /// Returns the replica `id`, or `None` if it is down.

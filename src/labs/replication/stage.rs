@@ -12,28 +12,29 @@ use super::config::Config;
 use super::log::Version;
 use super::message::MANAGER;
 use super::node::Node;
-use super::spec::{LastRead, Missed, ReplicationSpec, replica, writable_replicas};
+use super::spec::{CompletedRead, ReplicationSpec, StaleRead, replica, writable_replicas};
 
 /// How long a read that missed a write is shown.
-const SHOWN_FOR: Span = Span::from_secs(3);
+const STALE_READ_SHOWN_FOR: Span = Span::from_secs(3);
 
 /// Maximum number of replicas that are drawn at full size.
-const LARGE_MAX: usize = 5;
+const LARGE_REPLICAS_MAX: usize = 5;
 
 pub fn stage(spec: &ReplicationSpec, world: &World<Node>) -> Stage {
-    let view = View { spec, world, config: world.config(), replicas: world.roster().all('n') };
+    let view =
+        StageBuilder { spec, world, config: world.config(), replicas: world.roster().all('n') };
     let parts = if world.config().primary { view.primary_and_replicas() } else { view.quorums() };
     Stage { parts, acts: view.suggested_actions(), sayings: view.headlines() }
 }
 
-struct View<'a> {
+struct StageBuilder<'a> {
     spec: &'a ReplicationSpec,
     world: &'a World<Node>,
     config: &'a Config,
     replicas: &'a [NodeId],
 }
 
-impl View<'_> {
+impl StageBuilder<'_> {
     fn condition(&self, node: NodeId) -> Condition {
         self.world.condition(node).unwrap_or(Condition::Down)
     }
@@ -43,35 +44,36 @@ impl View<'_> {
     }
 
     fn primary(&self) -> Option<NodeId> {
-        writable_replicas(self.world).find(|id| self.spec.epochs.leads(*id))
+        writable_replicas(self.world).find(|id| self.spec.epochs.is_current_primary(*id))
     }
 
     /// Returns the size of the latest write's quorum, or the current W if that is smaller.
-    fn confirm(&self) -> usize {
-        let (_, by) = &self.spec.written;
-        let w = self.config.writes_to();
+    fn write_quorum_size(&self) -> usize {
+        let (_, by) = &self.spec.last_quorum_write;
+        let w = self.config.effective_write_quorum();
         if by.is_empty() { w } else { w.min(by.len()) }
     }
 
     /// Returns whether R + W is more than N.
     fn quorums_overlap(&self) -> bool {
-        self.confirm() + self.config.reads_from() > self.replicas.len()
+        self.write_quorum_size() + self.config.effective_read_quorum() > self.replicas.len()
     }
 
     // ---- Without a primary: the quorums of the latest write and read ----
 
-    /// Returns the latest read that missed a write, for [`SHOWN_FOR`] after it happened.
-    fn missed(&self) -> Option<&Missed> {
-        let missed = self.spec.missed.as_ref();
-        missed.filter(|missed| self.world.now().since(missed.at) < SHOWN_FOR)
+    /// Returns the latest read that missed a write, for [`STALE_READ_SHOWN_FOR`] after it happened.
+    fn recent_stale_read(&self) -> Option<&StaleRead> {
+        let missed = self.spec.last_stale_read.as_ref();
+        missed.filter(|missed| self.world.now().since(missed.at) < STALE_READ_SHOWN_FOR)
     }
 
-    fn read(&self) -> Option<&LastRead> {
-        self.missed().map(|missed| &missed.read).or(self.spec.last_read.as_ref())
+    fn displayed_read(&self) -> Option<&CompletedRead> {
+        self.recent_stale_read().map(|missed| &missed.read).or(self.spec.last_read.as_ref())
     }
 
-    fn written(&self) -> &(Version, Vec<NodeId>) {
-        self.missed().map_or(&self.spec.written, |missed| &missed.written)
+    fn displayed_write(&self) -> &(Version, Vec<NodeId>) {
+        self.recent_stale_read()
+            .map_or(&self.spec.last_quorum_write, |missed| &missed.last_quorum_write)
     }
 
     /// Returns a replica with its newest write. It is blue if it has the newest confirmed write.
@@ -86,8 +88,8 @@ impl View<'_> {
     fn client(&self, number: u8) -> Figure {
         let client = NodeId::client(number);
         let figure = Figure::person().title(format!("Client {client}"), Tone::Plain);
-        match self.read().filter(|read| read.client == client) {
-            Some(read) if read.result.rank() < read.newest.rank() => figure
+        match self.displayed_read().filter(|read| read.client == client) {
+            Some(read) if read.result.order_key() < read.newest.order_key() => figure
                 .note(
                     format!("read #{} after #{}", read.result.number, read.newest.number),
                     Tone::Bad,
@@ -105,7 +107,7 @@ impl View<'_> {
                 .collect()
         };
         let (mut brackets, mut wires) = (Vec::new(), Vec::new());
-        let (written, confirmed) = self.written();
+        let (written, confirmed) = self.displayed_write();
         if !confirmed.is_empty() {
             let text = format!(
                 "Write #{} waited for {}: Then it was confirmed",
@@ -119,14 +121,14 @@ impl View<'_> {
                 tone: Tone::Special,
             });
             let wire = Wire::new(
-                NodeId::client(written.by.max(1)),
+                NodeId::client(written.client.max(1)),
                 Bracket::key(0),
                 Stroke::Arrow,
                 Tone::Special,
             );
             wires.push(wire.label(format!("Store #{}", written.number)));
         }
-        if let Some(read) = self.read() {
+        if let Some(read) = self.displayed_read() {
             let asked: Vec<NodeId> = read.answers.iter().map(|(replica, _)| *replica).collect();
             let overlap = match asked.iter().filter(|id| confirmed.contains(id)).count() {
                 0 => "No overlap with the write".into(),
@@ -138,7 +140,7 @@ impl View<'_> {
             let text = format!("The read asked {}: {overlap}", replicas(asked.len()));
             brackets.push(Bracket { over: members(&asked), text, below: true, tone: Tone::Doubt });
         }
-        let scales = if self.replicas.len() > LARGE_MAX {
+        let scales = if self.replicas.len() > LARGE_REPLICAS_MAX {
             [Scale::Medium, Scale::Small]
         } else {
             [Scale::Large, Scale::Medium]
@@ -167,7 +169,7 @@ impl View<'_> {
     fn primary_and_replicas(&self) -> Vec<Part> {
         let leaders: Vec<NodeId> = writable_replicas(self.world).collect();
         let leader = |&id: &NodeId| {
-            let (role, tone) = if self.spec.epochs.leads(id) {
+            let (role, tone) = if self.spec.epochs.is_current_primary(id) {
                 ("Primary", Tone::Special)
             } else {
                 ("Old primary", Tone::Bad)
@@ -178,7 +180,7 @@ impl View<'_> {
         let follower = |&id: &NodeId| {
             let drum = self.replica_part(id).scale(Scale::Small);
             let (note, tone) = match replica(self.world, id)
-                .map(|replica| self.spec.epochs.would_lose(&replica.durable.log))
+                .map(|replica| self.spec.epochs.writes_lost_if_promoted(&replica.durable.log))
             {
                 None => ("is down".into(), Tone::Bad),
                 Some(0) => ("has every confirmed write".into(), Tone::Good),
@@ -206,7 +208,7 @@ impl View<'_> {
             Part::space(),
             rest,
         ];
-        let mut parts = vec![Part::along(row), self.style()];
+        let mut parts = vec![Part::along(row), self.replication_mode_text()];
         for &leader in &leaders {
             let reached = |node: &NodeId| leaders.len() == 1 || !self.world.is_cut(leader, *node);
             let copy = |to: NodeId| {
@@ -221,16 +223,18 @@ impl View<'_> {
                     .map(|client| Wire::between(client, leader).part()),
             );
         }
-        if self.spec.lost > 0 {
+        if self.spec.lost_writes > 0 {
             parts.push(
-                Figure::label(capitalized(&self.spec.loss()), Tone::Bad).sign(Sign::Wrong).into(),
+                Figure::label(capitalized(&self.spec.describe_loss()), Tone::Bad)
+                    .sign(Sign::Wrong)
+                    .into(),
             );
         }
         parts
     }
 
-    fn style(&self) -> Part {
-        let (w, n) = (self.config.writes_to(), self.replicas.len());
+    fn replication_mode_text(&self) -> Part {
+        let (w, n) = (self.config.effective_write_quorum(), self.replicas.len());
         let text = match w {
             1 => "Asynchronous: the primary confirms a write at once".into(),
             _ if w == n => format!("Synchronous: a write is confirmed when all {n} have it"),
@@ -264,22 +268,28 @@ impl View<'_> {
                     SuggestedAction::new(format!("Restart {id}"), vec![Input::Restart(id)])
                 }),
             );
-            actions.push(match self.config.writes_to() {
-                1 => self.set("Let writes wait for another replica", "write_quorum", 2),
-                _ => self.set("Let writes wait for nobody", "write_quorum", 1),
+            actions.push(match self.config.effective_write_quorum() {
+                1 => {
+                    self.set_param_action("Let writes wait for another replica", "write_quorum", 2)
+                }
+                _ => self.set_param_action("Let writes wait for nobody", "write_quorum", 1),
             });
-            actions.extend(self.cut());
+            actions.extend(self.partition_action());
             return actions;
         }
         actions.extend(
             down.map(|id| SuggestedAction::new(format!("Restart {id}"), vec![Input::Restart(id)])),
         );
-        let r = self.config.reads_from();
+        let r = self.config.effective_read_quorum();
         let outdated = self.most_outdated(r).iter().map(|id| format!(" {id}")).collect::<String>();
         let read = Input::Command(NodeId::client(2), format!("read{outdated}"));
         match self.quorums_overlap() {
-            false => actions.push(self.set("Let reads ask one more", "read_quorum", r + 1)),
-            true if r > 1 => actions.push(self.set("Let reads ask one less", "read_quorum", r - 1)),
+            false => {
+                actions.push(self.set_param_action("Let reads ask one more", "read_quorum", r + 1))
+            }
+            true if r > 1 => {
+                actions.push(self.set_param_action("Let reads ask one less", "read_quorum", r - 1))
+            }
             true => {}
         }
         let are_up = |clients: &[u8]| {
@@ -288,7 +298,7 @@ impl View<'_> {
         if are_up(&[2]) {
             actions.push(SuggestedAction::new("Read where the data are oldest", vec![read]));
         }
-        if 2 * self.config.writes_to() <= self.replicas.len() && are_up(&[1, 2]) {
+        if 2 * self.config.effective_write_quorum() <= self.replicas.len() && are_up(&[1, 2]) {
             let write = |client| Input::Command(NodeId::client(client), "write".into());
             actions.push(SuggestedAction::new(
                 "Let both clients write at once",
@@ -302,7 +312,7 @@ impl View<'_> {
     }
 
     /// Returns the action that isolates the primary with its client, or that heals this partition.
-    fn cut(&self) -> Option<SuggestedAction> {
+    fn partition_action(&self) -> Option<SuggestedAction> {
         let apart = |id: &NodeId| self.world.is_cut(MANAGER, *id);
         if self.replicas.iter().any(apart) {
             return Some(SuggestedAction::new("Repair the network", vec![Input::HealAll]));
@@ -316,14 +326,14 @@ impl View<'_> {
         ))
     }
 
-    fn set(&self, label: &str, param: &str, value: usize) -> SuggestedAction {
+    fn set_param_action(&self, label: &str, param: &str, value: usize) -> SuggestedAction {
         SuggestedAction::new(label, vec![Input::Set(param.into(), value as u64)])
     }
 
     /// Returns the `count` replicas with the oldest versions.
     fn most_outdated(&self, count: usize) -> Vec<NodeId> {
         let mut up: Vec<NodeId> = self.replicas.to_vec();
-        up.sort_by_key(|id| self.newest_of(*id).map_or((u64::MAX, 0), Version::rank));
+        up.sort_by_key(|id| self.newest_of(*id).map_or((u64::MAX, 0), Version::order_key));
         up.truncate(count);
         up
     }
@@ -334,7 +344,7 @@ impl View<'_> {
         let say = |priority, text: String, more: String| vec![Headline::new(priority, text, more)];
         let spec = self.spec;
         if let Some((one, _)) = spec.conflict {
-            let (w, n) = (self.config.writes_to(), self.replicas.len());
+            let (w, n) = (self.config.effective_write_quorum(), self.replicas.len());
             return say(
                 Priority::Point,
                 format!("Two different writes were both confirmed as number {}", one.number),
@@ -344,9 +354,9 @@ impl View<'_> {
             );
         }
         if self.config.primary {
-            return self.with_primary();
+            return self.primary_headlines();
         }
-        if let Some(Missed { read, .. }) = self.missed() {
+        if let Some(StaleRead { read, .. }) = self.recent_stale_read() {
             let text = format!(
                 "{} has read write {}, although write {} was already confirmed",
                 read.client, read.result, read.newest
@@ -357,7 +367,8 @@ impl View<'_> {
                 "None of the replicas that it asked had the newest write.".into(),
             );
         }
-        let (w, r, n) = (self.confirm(), self.config.reads_from(), self.replicas.len());
+        let (w, r, n) =
+            (self.write_quorum_size(), self.config.effective_read_quorum(), self.replicas.len());
         match self.quorums_overlap() {
             true => say(
                 Priority::Notable,
@@ -372,9 +383,10 @@ impl View<'_> {
         }
     }
 
-    fn with_primary(&self) -> Vec<Headline> {
+    fn primary_headlines(&self) -> Vec<Headline> {
         let say = |priority, text: String, more: String| vec![Headline::new(priority, text, more)];
-        let rival = writable_replicas(self.world).find(|id| !self.spec.epochs.leads(*id));
+        let rival =
+            writable_replicas(self.world).find(|id| !self.spec.epochs.is_current_primary(*id));
         if let (Some(primary), Some(rival)) = (self.primary(), rival) {
             return say(
                 Priority::Point,
@@ -387,7 +399,7 @@ impl View<'_> {
         if self.spec.has_just_lost(self.world.now()) {
             return say(
                 Priority::Point,
-                format!("After the failover, {}", self.spec.loss()),
+                format!("After the failover, {}", self.spec.describe_loss()),
                 "The old primary had confirmed them before the new one had them.".into(),
             );
         }
@@ -401,8 +413,10 @@ impl View<'_> {
             );
         }
         let losses = self.replicas.iter().filter_map(|id| replica(self.world, *id));
-        let others = losses.filter(|replica| replica.leads.is_none());
-        let least = others.map(|replica| self.spec.epochs.would_lose(&replica.durable.log)).min();
+        let others = losses.filter(|replica| replica.primary_state.is_none());
+        let least = others
+            .map(|replica| self.spec.epochs.writes_lost_if_promoted(&replica.durable.log))
+            .min();
         match (self.primary(), least) {
             (Some(primary), Some(lost)) if lost > 0 => say(
                 Priority::Notable,

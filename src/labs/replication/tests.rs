@@ -5,7 +5,7 @@ use faultline_sim::{Input, NodeId, Time};
 
 use super::node::Node;
 use super::spec::ReplicationSpec;
-use super::{LAB, running};
+use super::{LAB, new_run};
 
 type ReplicationRun = Running<Node, ReplicationSpec>;
 
@@ -14,7 +14,7 @@ fn start_with(seed: u64, params: &[(&str, u64)]) -> ReplicationRun {
     for (name, value) in params {
         setup.set_param(name, *value).unwrap();
     }
-    running(&setup).unwrap()
+    new_run(&setup).unwrap()
 }
 
 fn run_for(run: &mut ReplicationRun, ms: u64) {
@@ -126,7 +126,7 @@ fn read_repair_makes_outdated_reads_rarer() {
 
 #[test]
 fn only_sessions_guarantee_read_your_writes_and_monotonic_reads() {
-    let kept = |session| {
+    let guarantees_held = |session| {
         let params = [
             ("primary", 1),
             ("nodes", 3),
@@ -136,15 +136,17 @@ fn only_sessions_guarantee_read_your_writes_and_monotonic_reads() {
             ("session", session),
         ];
         let mut run = start_with(1, &params);
-        let mut kept = [true; 2];
+        let mut guarantees_held = [true; 2];
         for _ in 0..600 {
             run_for(&mut run, 100);
-            for (kept, goal) in kept.iter_mut().zip(["own-writes", "never-back"]) {
-                *kept &= run.holds(goal) == Some(true);
+            for (guarantees_held, goal) in
+                guarantees_held.iter_mut().zip(["own-writes", "never-back"])
+            {
+                *guarantees_held &= run.holds(goal) == Some(true);
             }
         }
-        kept
+        guarantees_held
     };
-    assert_eq!(kept(0), [false, false]);
-    assert_eq!(kept(1), [true, true]);
+    assert_eq!(guarantees_held(0), [false, false]);
+    assert_eq!(guarantees_held(1), [true, true]);
 }

@@ -93,7 +93,7 @@ pub static LAB: Lab = Lab {
     goals: spec::GOALS,
     recovers_to: "all-confirmed",
     promises: &[Promise::new("Charge a card twice", "charged-once")
-        .so_that("the card is charged twice for one payment")
+        .with_outcome("the card is charged twice for one payment")
         .relying_on(Assumption::DisksSurvive)],
     selectors: spec::SELECTORS,
     commands: &[Definition { name: "pay", means: "Make the client pay now." }],

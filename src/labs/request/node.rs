@@ -32,15 +32,15 @@ pub struct Client {
     /// Number of the last confirmed payment. The client waits while this is less than `number`.
     pub confirmed: u64,
     /// Number of times that the latest request has been sent.
-    pub sent: u64,
+    pub attempts: u64,
     /// Initial value of `number`: 0, unless the client started with an empty disk later in the run.
-    base: u64,
+    initial_number: u64,
 }
 
 #[derive(Clone, Debug)]
 pub struct Server {
     /// Number of the last executed request.
-    pub last: u64,
+    pub last_request: u64,
     /// Number of times that the card was charged.
     pub charges: u64,
 }
@@ -53,7 +53,7 @@ pub struct Disk {
     /// The client's `confirmed`, or the server's `charges`.
     count: u64,
     /// The client's `base`.
-    base: u64,
+    initial_number: u64,
 }
 
 /// A message, with the number of its payment.
@@ -86,15 +86,15 @@ impl Protocol for Node {
     type Durable = Disk;
     type Rule = Rule;
 
-    fn start(Disk { number, count, base }: Disk, cx: &mut Cx<'_, Node>) -> Node {
+    fn start(Disk { number, count, initial_number: base }: Disk, cx: &mut Cx<'_, Node>) -> Node {
         if cx.me() == SERVER {
-            return Node::Server(Server { last: number, charges: count });
+            return Node::Server(Server { last_request: number, charges: count });
         }
         // With an empty disk, start at the clock time, which exceeds every number used before.
         let [number, count, base] =
-            if number == 0 { [clock(cx); 3] } else { [number, count, base] };
-        let mut client = Client { number, confirmed: count, sent: 0, base };
-        if client.waits() {
+            if number == 0 { [clock_ms(cx); 3] } else { [number, count, base] };
+        let mut client = Client { number, confirmed: count, attempts: 0, initial_number: base };
+        if client.is_waiting() {
             cx.fire(Rule::GoOnAsking, || format!("payment {number} was not confirmed"));
             client.send(cx);
         } else {
@@ -144,13 +144,13 @@ impl Protocol for Node {
     fn view(&self) -> NodeView {
         match self {
             Node::Client(client) => NodeView {
-                role: if client.waits() { "shop, waiting" } else { "shop" },
+                role: if client.is_waiting() { "shop, waiting" } else { "shop" },
                 look: Look::Relay,
                 badge: "payments",
                 fields: vec![
-                    Field::notable("payments", client.number - client.base),
-                    Field::new("confirmed", client.confirmed - client.base),
-                    Field::new("times asked", client.sent),
+                    Field::notable("payments", client.number - client.initial_number),
+                    Field::new("confirmed", client.confirmed - client.initial_number),
+                    Field::new("times asked", client.attempts),
                 ],
             },
             Node::Server(server) => NodeView {
@@ -159,7 +159,7 @@ impl Protocol for Node {
                 badge: "charges",
                 fields: vec![
                     Field::notable("charges", server.charges),
-                    Field::new("last request", server.last),
+                    Field::new("last request", server.last_request),
                 ],
             },
         }
@@ -171,23 +171,23 @@ impl Protocol for Node {
 }
 
 /// Returns the node's local time in milliseconds. It grows faster than the number of payments.
-fn clock(cx: &Cx<'_, Node>) -> u64 {
+fn clock_ms(cx: &Cx<'_, Node>) -> u64 {
     cx.now().0 / 1_000
 }
 
 impl Client {
     /// Returns whether a payment is still unconfirmed.
-    pub fn waits(&self) -> bool {
+    pub fn is_waiting(&self) -> bool {
         self.confirmed < self.number
     }
 
     fn pay(&mut self, cx: &mut Cx<'_, Node>) {
         let number = self.number;
-        if self.waits() {
+        if self.is_waiting() {
             return cx.fire(Rule::OneAtATime, || format!("payment {number} is not confirmed yet"));
         }
         self.number += 1;
-        self.sent = 0;
+        self.attempts = 0;
         // Save before sending, so that the client does not reuse this number after a crash.
         self.save(cx);
         cx.cancel_timer(Timer::Pay);
@@ -196,7 +196,7 @@ impl Client {
     }
 
     fn send(&mut self, cx: &mut Cx<'_, Node>) {
-        self.sent += 1;
+        self.attempts += 1;
         cx.send(SERVER, Msg::Request(self.number));
         if !cx.config().has(Flaw::AsksOnce) {
             cx.set_timer(Timer::Reply, exactly(cx.config().timeout));
@@ -204,7 +204,7 @@ impl Client {
     }
 
     fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        let (number, sent) = (self.number, self.sent);
+        let (number, sent) = (self.number, self.attempts);
         cx.fire(Rule::AskAgain, || match sent {
             1 => format!("request {number} had no reply"),
             _ => format!("request {number} had no reply, although it was sent {sent} times"),
@@ -226,7 +226,7 @@ impl Client {
     fn on_reply(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
         cx.trust(SERVER);
         let expected = number == self.number || cx.config().has(Flaw::TakesAnyReply);
-        if !self.waits() || !expected {
+        if !self.is_waiting() || !expected {
             return cx
                 .fire(Rule::IgnoreOldReply, || format!("payment {number} is already confirmed"));
         }
@@ -238,13 +238,17 @@ impl Client {
     }
 
     fn save(&self, cx: &mut Cx<'_, Node>) {
-        cx.save(Disk { number: self.number, count: self.confirmed, base: self.base });
+        cx.save(Disk {
+            number: self.number,
+            count: self.confirmed,
+            initial_number: self.initial_number,
+        });
     }
 }
 
 impl Server {
     fn on_request(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
-        let last = self.last;
+        let last = self.last_request;
         if number < last {
             return cx.fire(Rule::IgnoreOldRequest, || format!("request {last} has arrived since"));
         }
@@ -252,10 +256,10 @@ impl Server {
             cx.fire(Rule::ReplyAgain, || format!("request {number} was already carried out"));
             return cx.send(CLIENT, Msg::Reply(number));
         }
-        self.last = number;
+        self.last_request = number;
         self.charges += 1;
         let remembered = if cx.config().has(Flaw::MemoryNotSaved) { 0 } else { number };
-        cx.save(Disk { number: remembered, count: self.charges, base: 0 });
+        cx.save(Disk { number: remembered, count: self.charges, initial_number: 0 });
         cx.fire(Rule::Charge, || format!("request {number} is new; the last one was {last}"));
         cx.send(CLIENT, Msg::Reply(number));
     }

@@ -10,7 +10,7 @@ use faultline_sim::{
 
 use super::node::{CLIENT, Client, Node, SUSPECT_AFTER_ATTEMPTS};
 use super::rules::Rule;
-use super::stage::{self, Payment};
+use super::stage::{self, PaymentHistory};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -38,8 +38,8 @@ pub struct RequestSpec {
     payments: u64,
     charges: u64,
     confirmed: u64,
-    repeated: u64,
-    payment: Payment,
+    retries: u64,
+    payment: PaymentHistory,
 }
 
 impl Spec<Node> for RequestSpec {
@@ -48,8 +48,8 @@ impl Spec<Node> for RequestSpec {
             payments: 0,
             charges: 0,
             confirmed: 0,
-            repeated: 0,
-            payment: Payment::default(),
+            retries: 0,
+            payment: PaymentHistory::default(),
         }
     }
 
@@ -60,7 +60,7 @@ impl Spec<Node> for RequestSpec {
                 Rule::Pay => self.payments += 1,
                 Rule::Charge => self.charges += 1,
                 Rule::TakeReply => self.confirmed += 1,
-                Rule::AskAgain | Rule::GoOnAsking => self.repeated += 1,
+                Rule::AskAgain | Rule::GoOnAsking => self.retries += 1,
                 Rule::SuspectServer
                 | Rule::IgnoreOldReply
                 | Rule::OneAtATime
@@ -109,21 +109,21 @@ impl Spec<Node> for RequestSpec {
         log.set_wronged((extra + missing > 0).into());
     }
 
-    /// A fault that has had no effect by the next payment will have none.
+    /// Returns one pause plus two timeouts: a fault that has had no effect by the next payment will have none later.
     fn settle(&self, world: &World<Node>) -> Span {
         world.config().pause + world.config().timeout + world.config().timeout
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         Some(match Goal::named(goal)? {
-            Goal::AllConfirmed => client(world).is_some_and(|it| !it.waits()),
+            Goal::AllConfirmed => client(world).is_some_and(|it| !it.is_waiting()),
             Goal::InDoubt => in_doubt(world),
             Goal::Balanced => self.charges == self.payments,
         })
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        (selector == "waiting" && client(world)?.waits()).then_some(CLIENT)
+        (selector == "waiting" && client(world)?.is_waiting()).then_some(CLIENT)
     }
 
     /// Compares the number of charges known to the client with the true number.
@@ -152,7 +152,7 @@ impl Spec<Node> for RequestSpec {
         vec![
             Metric { name: "payments", unit: "", value: self.payments },
             Metric { name: "charges", unit: "", value: self.charges },
-            Metric { name: "asked again", unit: "requests", value: self.repeated },
+            Metric { name: "asked again", unit: "requests", value: self.retries },
         ]
     }
 }
@@ -167,5 +167,5 @@ fn client(world: &World<Node>) -> Option<&Client> {
 
 /// Returns whether the client has timed out at least once and is still waiting.
 fn in_doubt(world: &World<Node>) -> bool {
-    client(world).is_some_and(|it| it.waits() && it.sent > 1)
+    client(world).is_some_and(|it| it.is_waiting() && it.attempts > 1)
 }

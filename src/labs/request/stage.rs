@@ -18,23 +18,23 @@ const MESSAGES_MAX: usize = 4;
 
 /// The history of the latest payment.
 #[derive(Clone, Debug, Default)]
-pub struct Payment {
+pub struct PaymentHistory {
     /// The payment's latest messages, each with its key and a flag that is set on delivery.
     messages: Rc<Vec<(Transmission, FlightKey, bool)>>,
     charges: u64,
     /// Whether the service has recognized a repeated request.
-    was_recognized: bool,
+    duplicate_detected: bool,
 }
 
-impl Payment {
+impl PaymentHistory {
     /// Records the last step.
     pub fn observe(&mut self, world: &World<Node>) {
         let fired = |rule| world.fired().any(|fired| fired == rule);
         if fired(Rule::Pay) {
-            *self = Payment::default();
+            *self = PaymentHistory::default();
         }
         self.charges += u64::from(fired(Rule::Charge));
-        self.was_recognized |= fired(Rule::ReplyAgain);
+        self.duplicate_detected |= fired(Rule::ReplyAgain);
         let messages = Rc::make_mut(&mut self.messages);
         for (message, key, is_delivered) in
             messages.iter_mut().filter(|(.., is_delivered)| !is_delivered)
@@ -93,12 +93,12 @@ impl Payment {
     }
 }
 
-pub fn stage(world: &World<Node>, payment: &Payment, client: Option<&Client>) -> Stage {
+pub fn stage(world: &World<Node>, payment: &PaymentHistory, client: Option<&Client>) -> Stage {
     let exchange = Part::new(
         Key("exchange", 0),
         PartKind::Exchange(payment.messages.iter().map(|(it, ..)| it.clone()).collect()),
     );
-    let shop = shop(world, payment, client);
+    let shop = shop_figure(world, payment, client);
     let (name, tone) = match payment.charges {
         0 => ("Not charged".into(), Tone::Plain),
         1 => ("Charged once".into(), Tone::Plain),
@@ -107,13 +107,13 @@ pub fn stage(world: &World<Node>, payment: &Payment, client: Option<&Client>) ->
     };
     let card =
         Figure::new(Shape::BankCard).name(name).tone(tone).scale(Scale::Large).part(Key("card", 0));
-    let again = match payment.was_recognized {
+    let again = match payment.duplicate_detected {
         true => Figure::label("Not charged again", Tone::Plain)
             .note("Same payment number", Tone::Seen)
             .sign(Sign::Seen),
         false => Figure::default(),
     };
-    let is_doubtful = client.is_some_and(|it| it.waits() && it.sent > 1);
+    let is_doubtful = client.is_some_and(|it| it.is_waiting() && it.attempts > 1);
     let doubt = if is_doubtful { "Cannot know what was lost" } else { "" };
     let wide = vec![
         Unit::card("Shop")
@@ -135,11 +135,15 @@ pub fn stage(world: &World<Node>, payment: &Payment, client: Option<&Client>) ->
         .into_iter()
         .chain(upright.map(|part| part.only(When::Upright)))
         .collect();
-    Stage { parts, acts: acts(world), sayings: saying(payment, is_doubtful).into_iter().collect() }
+    Stage {
+        parts,
+        acts: suggested_actions(world),
+        sayings: headline(payment, is_doubtful).into_iter().collect(),
+    }
 }
 
 /// Returns the shop's figure: the state of its payment, with the remaining timeout drawn as a ring.
-fn shop(world: &World<Node>, payment: &Payment, client: Option<&Client>) -> Figure {
+fn shop_figure(world: &World<Node>, payment: &PaymentHistory, client: Option<&Client>) -> Figure {
     let disc = Figure::new(Shape::Disc);
     let asked = payment
         .messages
@@ -148,7 +152,7 @@ fn shop(world: &World<Node>, payment: &Payment, client: Option<&Client>) -> Figu
         .map(|(message, ..)| message.sent_at);
     match (client, asked) {
         (None, _) => disc.tone(Tone::Gone).title("Crashed", Tone::Bad),
-        (Some(client), Some(asked)) if client.waits() => {
+        (Some(client), Some(asked)) if client.is_waiting() => {
             let elapsed = world.now().since(asked).us() * 100 / world.config().timeout.us().max(1);
             let timer = Some(100 - elapsed.min(100) as u8);
             Figure {
@@ -168,7 +172,7 @@ fn shop(world: &World<Node>, payment: &Payment, client: Option<&Client>) -> Figu
     }
 }
 
-fn acts(world: &World<Node>) -> Vec<SuggestedAction> {
+fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     let repair = |(node, name)| match world.condition(node)? {
         Condition::Down => {
             Some(SuggestedAction::new(format!("Restart the {name}"), vec![Input::Restart(node)]))
@@ -191,10 +195,10 @@ fn acts(world: &World<Node>) -> Vec<SuggestedAction> {
     acts
 }
 
-fn saying(payment: &Payment, is_doubtful: bool) -> Option<Headline> {
+fn headline(payment: &PaymentHistory, is_doubtful: bool) -> Option<Headline> {
     let text = match payment.charges {
         2.. => "The shop asks again, and the card is charged again",
-        1 if payment.was_recognized => "The shop asks again, but the card is charged only once",
+        1 if payment.duplicate_detected => "The shop asks again, but the card is charged only once",
         _ if is_doubtful => "The shop has no reply, so it cannot know whether the card was charged",
         _ => return None,
     };

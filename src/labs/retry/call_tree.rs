@@ -9,7 +9,7 @@ use faultline_sim::{NodeId, World};
 use super::config::DATABASE;
 use super::retrier::Retrier;
 
-type Path = World<PathNode<Retrier>>;
+type RetryWorld = World<PathNode<Retrier>>;
 
 /// Maximum number of calls in a layer. A larger tree is not drawn.
 const CALLS_MAX: usize = 300;
@@ -22,19 +22,19 @@ pub struct CallTree {
     /// The number of requests so far.
     requests: u64,
     /// Whether the tree is unavailable, because requests have overlapped or there are too many calls.
-    is_mixed: bool,
+    is_unavailable: bool,
 }
 
 /// Returns the client, the services and the database, in call order.
-fn nodes(world: &Path) -> Vec<NodeId> {
+fn nodes(world: &RetryWorld) -> Vec<NodeId> {
     [&[NodeId::client(1)], world.roster().all('s'), &[DATABASE]].concat()
 }
 
 impl CallTree {
     /// Records the last step. `offered` is the total number of requests, and `waiting` the number still unanswered.
-    pub fn observe(&mut self, world: &Path, offered: u64, waiting: u64) {
-        self.is_mixed |= waiting > 1 || world.config().arrivals != Arrivals::ByHand;
-        if self.is_mixed {
+    pub fn observe(&mut self, world: &RetryWorld, offered: u64, waiting: u64) {
+        self.is_unavailable |= waiting > 1 || world.config().arrivals != Arrivals::ByHand;
+        if self.is_unavailable {
             return;
         }
         let nodes = nodes(world);
@@ -59,7 +59,7 @@ impl CallTree {
                         look: Look::Waits,
                     };
                     layers[layer + 1].push((request.call, call));
-                    self.is_mixed |= layers[layer + 1].len() > CALLS_MAX;
+                    self.is_unavailable |= layers[layer + 1].len() > CALLS_MAX;
                 }
                 Msg::Reply(reply) => {
                     let look = if reply.outcome.is_good() { Look::Served } else { Look::Failed };
@@ -77,7 +77,7 @@ impl CallTree {
     }
 
     /// Returns the tree, if there are services between the client and the database.
-    pub fn fan(&self, world: &Path) -> Option<Fan> {
+    pub fn to_fan(&self, world: &RetryWorld) -> Option<Fan> {
         let nodes = nodes(world);
         let layer = |(index, &node): (usize, &NodeId)| {
             let title = match node.letter() {
@@ -89,7 +89,7 @@ impl CallTree {
                 self.layers.get(index).into_iter().flatten().map(|(_, call)| *call).collect();
             Layer { node, title, is_faulty: stage::state(world, node).1 == Tone::Bad, calls }
         };
-        (!self.is_mixed && nodes.len() > 2)
+        (!self.is_unavailable && nodes.len() > 2)
             .then(|| Fan { layers: nodes.iter().enumerate().map(layer).collect() })
     }
 
@@ -97,7 +97,7 @@ impl CallTree {
     pub fn headline(&self) -> Option<Headline> {
         let (first, last) = (self.layers.get(1)?.len(), self.layers.last()?.len());
         let text = format!("Every layer retries, so one request hits the database {last} times");
-        (!self.is_mixed && last > first)
+        (!self.is_unavailable && last > first)
             .then(|| Headline::new(Priority::Point, text, "Retries multiply from layer to layer."))
     }
 }

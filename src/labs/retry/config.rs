@@ -1,6 +1,6 @@
 //! The lab's parameters, and the settings derived from them.
 
-use faultline_kit::backoff::{Backoff, Jitter, Waits};
+use faultline_kit::backoff::{Backoff, BackoffPolicy, Jitter};
 use faultline_kit::budget;
 use faultline_kit::params;
 use faultline_kit::path::{self, Arrivals, Capacity, Plan, Work, params, validate};
@@ -106,12 +106,12 @@ const SERVICE_CAPACITY: Capacity = Capacity { threads: 1_000, queue: 1_000 };
 
 impl Config {
     /// Returns the backoff settings. The printed code always uses exponential backoff with additive jitter.
-    pub fn waits(&self) -> Waits {
+    pub fn backoff_policy(&self) -> BackoffPolicy {
         let (backoff, jitter) = match self.is_printed() {
             true => (Backoff::Exponential, Jitter::Additive),
             false => (self.backoff, self.jitter),
         };
-        Waits { backoff, jitter, base: self.base, cap: self.cap }
+        BackoffPolicy { backoff, jitter, base: self.base, cap: self.cap }
     }
 
     /// Returns the kind of retry budget, and its ratio in percent.
@@ -148,7 +148,12 @@ impl Config {
 
     /// Returns the callers' retry policy.
     pub fn policy(&self) -> Policy {
-        Policy { attempts: self.attempts, waits: self.waits(), keys: self.keys, flaw: self.flaw }
+        Policy {
+            attempts: self.attempts,
+            backoff_policy: self.backoff_policy(),
+            idempotency_keys: self.keys,
+            flaw: self.flaw,
+        }
     }
 
     /// Returns the node that `me` calls for the given zero-based attempt, or `None` if `me` is a database.
@@ -167,7 +172,7 @@ impl Config {
     }
 
     /// Returns whether node `me` retries failed calls.
-    pub fn retries(&self, me: NodeId) -> bool {
+    pub fn may_retry(&self, me: NodeId) -> bool {
         me.letter() == 'c' || self.each_layer || self.is_printed()
     }
 }

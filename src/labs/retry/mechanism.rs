@@ -1,7 +1,7 @@
 //! The retry policy: decides whether and when to retry. It sends no messages and has no clock.
 
-use faultline_kit::backoff::{Backoff, Waits};
-use faultline_kit::budget::{Budget, Cost, Entry};
+use faultline_kit::backoff::{Backoff, BackoffPolicy};
+use faultline_kit::budget::{Budget, BudgetEvent, Cost};
 use faultline_kit::path::Outcome;
 use faultline_sim::Span;
 
@@ -12,9 +12,9 @@ use super::variants::Flaw;
 pub struct Policy {
     /// Maximum number of calls per request, including the first. Zero is treated as one.
     pub attempts: u32,
-    pub waits: Waits,
+    pub backoff_policy: BackoffPolicy,
     /// Whether the callee deduplicates requests by idempotency key.
-    pub keys: bool,
+    pub idempotency_keys: bool,
     pub flaw: Option<Flaw>,
 }
 
@@ -27,14 +27,14 @@ pub struct Failure {
     /// Number of calls made for the request so far.
     pub calls: u32,
     /// The delay before the last call, if it was a retry.
-    pub before: Span,
+    pub previous_delay: Span,
     /// Time left until the request's deadline, or `None` if it has none.
-    pub left: Option<Span>,
+    pub time_left: Option<Span>,
 }
 
 /// The decision to retry, or the reason for giving up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum RetryVerdict {
     /// A retry would fail in the same way.
     NotRetryable,
     /// The request may have been executed, so a retry is unsafe.
@@ -42,17 +42,17 @@ pub enum Verdict {
     /// All attempts are used up. Holds their number.
     AttemptsExhausted(u32),
     /// The delay would end after the deadline.
-    TooLate(Span),
+    PastDeadline(Span),
     /// The retry budget is exhausted.
-    NoToken,
-    Again(Retry),
+    BudgetExhausted,
+    Retry(Retry),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Retry {
     /// The delay chosen by backoff and jitter.
-    pub drawn: Span,
-    /// The actual delay: `drawn`, or the server's Retry-After if that is longer.
+    pub backoff_delay: Span,
+    /// The actual delay: `backoff_delay`, or the server's Retry-After if that is longer.
     pub wait: Span,
     /// The cost charged to the budget, or `None` if a mutation ignored an empty budget.
     pub cost_paid: Option<Cost>,
@@ -61,44 +61,45 @@ pub struct Retry {
 impl Policy {
     /// Decides whether to retry after `failure`, and charges the budget if so. `draw` returns a uniform number in (0,
     /// 1), and is called only when a delay is needed.
-    pub fn judge(
+    pub fn decide(
         &self,
         failure: &Failure,
         budget: &mut Budget,
         draw: &mut dyn FnMut() -> f64,
-    ) -> Verdict {
-        let Failure { outcome, pushback, calls, before, left } = *failure;
+    ) -> RetryVerdict {
+        let Failure { outcome, pushback, calls, previous_delay: before, time_left: left } =
+            *failure;
         if is_permanent(outcome) && self.flaw != Some(Flaw::RetriesHopeless) {
-            return Verdict::NotRetryable;
+            return RetryVerdict::NotRetryable;
         }
-        if may_have_executed(outcome) && !self.keys {
-            return Verdict::OutcomeUnknown;
+        if may_have_executed(outcome) && !self.idempotency_keys {
+            return RetryVerdict::OutcomeUnknown;
         }
         let attempts = self.attempts.max(1) + u32::from(self.flaw == Some(Flaw::CountsRetries));
         if calls >= attempts {
-            return Verdict::AttemptsExhausted(attempts);
+            return RetryVerdict::AttemptsExhausted(attempts);
         }
-        let mut waits = self.waits;
+        let mut waits = self.backoff_policy;
         if self.flaw == Some(Flaw::NoCap) {
             waits.cap = Span(u64::MAX);
         }
-        let drawn = waits.draw(calls - 1, before, draw());
+        let drawn = waits.sample_delay(calls - 1, before, draw());
         let requested = pushback.filter(|_| self.flaw != Some(Flaw::IgnoresPushback));
         let wait = drawn.max(requested.unwrap_or(Span::ZERO));
         if left.is_some_and(|left| left <= wait) {
-            return Verdict::TooLate(wait);
+            return RetryVerdict::PastDeadline(wait);
         }
-        let cost_paid = budget.book(Entry::after(outcome));
+        let cost_paid = budget.apply(BudgetEvent::retry_after(outcome));
         if cost_paid.is_none() && self.flaw != Some(Flaw::IgnoresBudget) {
-            return Verdict::NoToken;
+            return RetryVerdict::BudgetExhausted;
         }
-        Verdict::Again(Retry { drawn, wait, cost_paid })
+        RetryVerdict::Retry(Retry { backoff_delay: drawn, wait, cost_paid })
     }
 
     /// Returns whether delays can grow without limit. Additive jitter may exceed the cap, but does not count as
     /// uncapped.
     pub fn is_uncapped(&self) -> bool {
-        self.flaw == Some(Flaw::NoCap) || self.waits.backoff == Backoff::Exponential
+        self.flaw == Some(Flaw::NoCap) || self.backoff_policy.backoff == Backoff::Exponential
     }
 }
 
@@ -130,13 +131,13 @@ mod tests {
 
     const POLICY: Policy = Policy {
         attempts: 4,
-        waits: Waits {
+        backoff_policy: BackoffPolicy {
             backoff: Backoff::Capped,
             jitter: Jitter::Full,
             base: Span::from_ms(100),
             cap: Span::from_ms(300),
         },
-        keys: true,
+        idempotency_keys: true,
         flaw: None,
     };
 
@@ -144,35 +145,35 @@ mod tests {
         outcome: Outcome::Refused,
         pushback: None,
         calls: 1,
-        before: Span::ZERO,
-        left: Some(Span::from_secs(1)),
+        previous_delay: Span::ZERO,
+        time_left: Some(Span::from_secs(1)),
     };
 
     /// Returns the decision for a random draw of 0.5 and an unlimited budget.
-    fn judge(policy: &Policy, failure: Failure) -> Verdict {
-        policy.judge(&failure, &mut Budget::new(Kind::None, 0), &mut || 0.5)
+    fn decide(policy: &Policy, failure: Failure) -> RetryVerdict {
+        policy.decide(&failure, &mut Budget::new(Kind::None, 0), &mut || 0.5)
     }
 
-    fn wait(verdict: Verdict) -> Span {
+    fn wait(verdict: RetryVerdict) -> Span {
         match verdict {
-            Verdict::Again(retry) => retry.wait,
+            RetryVerdict::Retry(retry) => retry.wait,
             other => panic!("{other:?}"),
         }
     }
 
     #[test]
     fn delays_double_up_to_the_cap_until_attempts_run_out() {
-        let after = |calls| judge(&POLICY, Failure { calls, ..REFUSED });
+        let after = |calls| decide(&POLICY, Failure { calls, ..REFUSED });
         assert_eq!([1, 2, 3].map(|calls| wait(after(calls))), [50, 100, 150].map(Span::from_ms));
-        assert_eq!(after(4), Verdict::AttemptsExhausted(4));
+        assert_eq!(after(4), RetryVerdict::AttemptsExhausted(4));
     }
 
     #[test]
     fn invalid_or_possibly_executed_requests_are_not_retried() {
-        let after = |policy, outcome| judge(policy, Failure { outcome, ..REFUSED });
-        assert_eq!(after(&POLICY, Outcome::Invalid), Verdict::NotRetryable);
-        let without_keys = Policy { keys: false, ..POLICY };
-        assert_eq!(after(&without_keys, Outcome::TimedOut), Verdict::OutcomeUnknown);
+        let after = |policy, outcome| decide(policy, Failure { outcome, ..REFUSED });
+        assert_eq!(after(&POLICY, Outcome::Invalid), RetryVerdict::NotRetryable);
+        let without_keys = Policy { idempotency_keys: false, ..POLICY };
+        assert_eq!(after(&without_keys, Outcome::TimedOut), RetryVerdict::OutcomeUnknown);
         assert_eq!(wait(after(&POLICY, Outcome::TimedOut)), Span::from_ms(50));
         assert_eq!(wait(after(&without_keys, Outcome::Refused)), Span::from_ms(50));
     }
@@ -180,17 +181,20 @@ mod tests {
     #[test]
     fn retry_after_is_honoured_unless_it_exceeds_the_deadline() {
         let retry_after = |ms| Failure { pushback: Some(Span::from_ms(ms)), ..REFUSED };
-        assert_eq!(wait(judge(&POLICY, retry_after(400))), Span::from_ms(400));
-        assert_eq!(wait(judge(&POLICY, retry_after(10))), Span::from_ms(50));
-        assert_eq!(judge(&POLICY, retry_after(1_000)), Verdict::TooLate(Span::from_secs(1)));
+        assert_eq!(wait(decide(&POLICY, retry_after(400))), Span::from_ms(400));
+        assert_eq!(wait(decide(&POLICY, retry_after(10))), Span::from_ms(50));
+        assert_eq!(
+            decide(&POLICY, retry_after(1_000)),
+            RetryVerdict::PastDeadline(Span::from_secs(1))
+        );
     }
 
     #[test]
     fn without_a_token_there_is_no_retry() {
         let mut budget = Budget::new(Kind::Ratio, 10);
-        let mut again = || POLICY.judge(&REFUSED, &mut budget, &mut || 0.5);
+        let mut again = || POLICY.decide(&REFUSED, &mut budget, &mut || 0.5);
         // The budget starts with ten tokens, and no request adds more.
-        assert!((0..10).all(|_| matches!(again(), Verdict::Again(_))));
-        assert_eq!(again(), Verdict::NoToken);
+        assert!((0..10).all(|_| matches!(again(), RetryVerdict::Retry(_))));
+        assert_eq!(again(), RetryVerdict::BudgetExhausted);
     }
 }

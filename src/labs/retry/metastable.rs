@@ -10,7 +10,7 @@ use super::tests::{RetryRun, run_for, setup};
 use super::{LAB, running};
 
 /// A load of 280 requests per second, a capacity of 300, and one retry after a timeout of 1 s.
-const METASTABLE: &[(&str, &str)] = &[
+const METASTABLE_PARAMS: &[(&str, &str)] = &[
     ("layers", "0"),
     ("rate", "280"),
     ("threads", "30"),
@@ -37,11 +37,11 @@ fn the_default_panels_show_the_queue_of_abandoned_requests() {
             _ => None,
         })
     };
-    let mut before = running(&setup(1, METASTABLE));
+    let mut before = running(&setup(1, METASTABLE_PARAMS));
     run_for(&mut before, Span::from_secs(3));
     assert!(oldest(&before).unwrap() < Span::from_ms(500), "{:?}", oldest(&before));
     // Callers time out after one second, so these requests are long abandoned.
-    let stuck = after_an_outage(1, Span::from_secs(30));
+    let stuck = run_after_outage(1, Span::from_secs(30));
     assert!(oldest(&stuck).unwrap() > Span::from_secs(5), "{:?}", oldest(&stuck));
     let wasted_work = |run: &RetryRun| run.scene().metrics[3].value;
     // About 30 s of wasted work at 300 requests per second.
@@ -58,11 +58,11 @@ fn measure_five_seconds(run: &mut RetryRun) -> (u64, u64) {
 }
 
 /// Returns a run in which a ten-second outage ended `since` ago.
-fn after_an_outage(seed: u64, since: Span) -> RetryRun {
-    after_an_outage_of(&setup(seed, METASTABLE), since)
+fn run_after_outage(seed: u64, since: Span) -> RetryRun {
+    run_after_outage_with(&setup(seed, METASTABLE_PARAMS), since)
 }
 
-fn after_an_outage_of(setup: &Setup, since: Span) -> RetryRun {
+fn run_after_outage_with(setup: &Setup, since: Span) -> RetryRun {
     let (mut run, seed) = (running(setup), setup.seed);
     run_for(&mut run, Span::from_secs(3));
     assert_eq!(run.holds("serving"), Some(true), "seed {seed}: before");
@@ -76,7 +76,8 @@ fn after_an_outage_of(setup: &Setup, since: Span) -> RetryRun {
 #[test]
 fn a_metastable_failure_outlasts_its_trigger() {
     for seed in 0..SEEDS {
-        let (served, calls) = measure_five_seconds(&mut after_an_outage(seed, Span::from_secs(40)));
+        let (served, calls) =
+            measure_five_seconds(&mut run_after_outage(seed, Span::from_secs(40)));
         assert!(served < 10, "seed {seed}: {served} % are served");
         // Each request makes two calls, one second apart.
         assert!((19..=20).contains(&calls), "seed {seed}: {calls} calls of ten users");
@@ -87,7 +88,7 @@ fn a_metastable_failure_outlasts_its_trigger() {
 fn assert_recovers_with(param: &str, text: &str, wait: u64) {
     let value = LAB.param(param).unwrap().read(text).unwrap();
     for seed in 0..SEEDS {
-        let mut run = after_an_outage(seed, Span::from_secs(5));
+        let mut run = run_after_outage(seed, Span::from_secs(5));
         let (stuck, _) = measure_five_seconds(&mut run);
         assert!(stuck < 10, "seed {seed}: {stuck} % are served");
         run.apply(&Input::Set(param.into(), value)).unwrap();
@@ -113,8 +114,8 @@ fn a_five_percent_budget_ends_the_failure_but_ten_percent_does_not() {
     let served = |percent: &str, seeds: u64, wait: u64| -> Vec<u64> {
         let share = [("queue", "500"), ("budget_percent", percent)];
         let after = |seed| {
-            let setup = setup(seed, &[METASTABLE, &share[..]].concat());
-            let mut run = after_an_outage_of(&setup, Span::from_secs(5));
+            let setup = setup(seed, &[METASTABLE_PARAMS, &share[..]].concat());
+            let mut run = run_after_outage_with(&setup, Span::from_secs(5));
             run.apply(&Input::Set("budget".into(), Kind::Ratio as u64)).unwrap();
             run_for(&mut run, Span::from_secs(wait));
             measure_five_seconds(&mut run).0

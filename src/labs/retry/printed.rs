@@ -6,12 +6,14 @@
 //! newest sleeping request.
 
 use faultline_kit::path::{
-    self, AfterCall, CallId, CallResult, Job, Numbered, Outcome, PathCx, Step, Timer, unit,
+    self, AfterCall, CallId, CallResult, Job, Outcome, PathCx, SequenceMap, Step, Timer, unit,
 };
 use faultline_sim::{NodeId, Span, Time, exactly};
 
 use super::mechanism::is_permanent;
-use super::retrier::{CallTicket, Decision, NO_TIME_LIMIT, Note, Retrier, WORKER_CLASS, fire};
+use super::retrier::{
+    CallTicket, NO_TIME_LIMIT_CLASS, Retrier, RetryDecision, RetryState, WORKER_CLASS, fire,
+};
 use super::rules::Rule;
 
 /// State of the process-wide `signal.alarm`.
@@ -22,19 +24,19 @@ pub struct Alarm {
     /// Whether unrelated code in the process set the alarm.
     set_by_program: bool,
     /// Whether `timeout_handler` has replaced the program's own handler, which the printed code never restores.
-    raises: bool,
+    timeout_handler_installed: bool,
 }
 
 impl Retrier {
     pub fn printed_before_call(
         &mut self,
-        job: &mut Job<Note>,
+        job: &mut Job<RetryState>,
         to: NodeId,
         cx: PathCx<Self>,
     ) -> Step<CallTicket> {
         let (timeout, deadline, key) =
             (cx.config().timeout_of(self.me), cx.config().deadline, job.key);
-        let limited = job.class.0 != NO_TIME_LIMIT;
+        let limited = job.class.0 != NO_TIME_LIMIT_CLASS;
         if job.class.0 == WORKER_CLASS {
             fire(cx, Rule::PrintedTypeError, || {
                 "ValueError: signal only works in the main thread".into()
@@ -55,7 +57,7 @@ impl Retrier {
             return Step::Answer(Outcome::Cancelled);
         }
         if limited && is_type_error(timeout, cx) {
-            job.note.raised += 1;
+            job.note.errors_before_call += 1;
             return match self.on_exception(job, Outcome::Failed, None, cx) {
                 AfterCall::Answer(outcome) => Step::Answer(outcome),
                 AfterCall::Again(wait) => Step::Wait(wait),
@@ -79,13 +81,13 @@ impl Retrier {
 
     pub fn printed_after_call(
         &mut self,
-        job: &mut Job<Note>,
-        over: CallResult<CallTicket>,
+        job: &mut Job<RetryState>,
+        result: CallResult<CallTicket>,
         cx: PathCx<Self>,
     ) -> AfterCall {
-        let (outcome, key, ended) = (over.outcome, job.key, over.outcome.ended());
+        let (outcome, key, ended) = (result.outcome, job.key, result.outcome.ended());
         if outcome.is_good() {
-            if job.class.0 != NO_TIME_LIMIT {
+            if job.class.0 != NO_TIME_LIMIT_CLASS {
                 // `signal.alarm(0)` cancels both the call's timeout and the outer deadline.
                 self.alarm.fires_at = None;
                 cx.cancel_timer(Timer::Own);
@@ -102,13 +104,13 @@ impl Retrier {
                 format!("{key} {ended}, and signal.alarm(0) is not reached")
             });
         }
-        self.on_exception(job, outcome, over.pushback, cx)
+        self.on_exception(job, outcome, result.pushback, cx)
     }
 
     /// Models `except Exception as e`: re-raises after the last attempt, and otherwise sleeps before the next one.
     fn on_exception(
         &mut self,
-        job: &mut Job<Note>,
+        job: &mut Job<RetryState>,
         outcome: Outcome,
         pushback: Option<Span>,
         cx: PathCx<Self>,
@@ -126,31 +128,42 @@ impl Retrier {
                 format!("{key} {ended}, and that is an Exception like any other")
             });
         }
-        let waits = cx.config().waits();
+        let waits = cx.config().backoff_policy();
         let retry = attempts_made - 1;
-        let before = job.note.waited;
-        let wait = waits.draw(retry, before, unit(cx));
+        let before = job.note.previous_delay;
+        let wait = waits.sample_delay(retry, before, unit(cx));
         if let Some(retry_after) = pushback {
             fire(cx, Rule::PrintedNoPushback, || {
                 format!("the server asked for a wait of {retry_after}, and nothing reads that")
             });
         }
-        if waits.wait(retry) > waits.cap {
+        if waits.nominal_delay(retry) > waits.cap {
             fire(cx, Rule::PrintedNoCap, || format!("the delay for {key} is {wait}"));
-        } else if waits.wait(retry) >= Span::from_secs(2) {
+        } else if waits.nominal_delay(retry) >= Span::from_secs(2) {
             fire(cx, Rule::PrintedSmallJitter, || {
-                format!("the delay for {key} is {} plus at most 1 s", waits.wait(retry))
+                format!("the delay for {key} is {} plus at most 1 s", waits.nominal_delay(retry))
             });
         } else {
             fire(cx, Rule::PrintedSleep, || format!("the delay for {key} is {wait}"));
         }
-        job.note.waited = wait;
-        let (slept, limit) = (job.note.slept + wait, job.limit());
-        self.decide(job, Decision { outcome, retry, wait, before, pushback, slept, limit })
+        job.note.previous_delay = wait;
+        let (slept, limit) = (job.note.total_delay + wait, job.limit());
+        self.schedule_retry(
+            job,
+            RetryDecision {
+                outcome,
+                retry_index: retry,
+                wait,
+                previous_delay: before,
+                pushback,
+                total_delay: slept,
+                limit,
+            },
+        )
     }
 
-    fn set_alarm(&mut self, span: Span, whose: &'static str, cx: PathCx<Self>) {
-        (self.alarm.raises, self.alarm.set_by_program) = (true, false);
+    fn set_alarm(&mut self, span: Span, scope: &'static str, cx: PathCx<Self>) {
+        (self.alarm.timeout_handler_installed, self.alarm.set_by_program) = (true, false);
         if span == Span::ZERO {
             fire(cx, Rule::PrintedZero, || "signal.alarm(0) sets no alarm".into());
             self.alarm.fires_at = None;
@@ -159,10 +172,10 @@ impl Retrier {
         let fires_at = cx.now() + span;
         match self.alarm.fires_at.replace(fires_at) {
             Some(other) => fire(cx, Rule::PrintedOneAlarm, || {
-                format!("the alarm {whose} replaces one that would ring at {other}")
+                format!("the alarm {scope} replaces one that would ring at {other}")
             }),
             None => fire(cx, Rule::PrintedAlarm, || {
-                format!("the time limit {whose} ends at {fires_at}")
+                format!("the time limit {scope} ends at {fires_at}")
             }),
         }
         cx.set_timer(Timer::Own, exactly(span));
@@ -180,7 +193,7 @@ impl Retrier {
     /// of who set the alarm.
     pub fn interrupt_call(&mut self, open: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
         self.alarm.fires_at = None;
-        if !self.alarm.raises {
+        if !self.alarm.timeout_handler_installed {
             fire(cx, Rule::OwnHandler, || "the alarm has nothing to do with the calls".into());
             return Vec::new();
         }
@@ -195,10 +208,12 @@ impl Retrier {
     /// Handles SIGALRM when no call is in flight: the newest sleeping request gets the TimeoutError.
     pub fn interrupt_sleep(
         &self,
-        jobs: &Numbered<u64, Job<Note>>,
+        jobs: &SequenceMap<u64, Job<RetryState>>,
         cx: PathCx<Self>,
     ) -> Option<u64> {
-        let sleeps = |(_, job): &(u64, &Job<Note>)| self.alarm.raises && job.sleeps();
+        let sleeps = |(_, job): &(u64, &Job<RetryState>)| {
+            self.alarm.timeout_handler_installed && job.sleeps()
+        };
         let (id, job) = jobs.iter().rev().find(sleeps)?;
         fire(cx, Rule::PrintedWakes, || {
             format!("the alarm rings while {} is in time.sleep()", job.key)
@@ -208,8 +223,8 @@ impl Retrier {
 }
 
 /// Returns the number of attempts, including those that raised an error before making a call.
-fn attempts_made(job: &Job<Note>) -> u32 {
-    u32::from(job.calls) + job.note.raised
+fn attempts_made(job: &Job<RetryState>) -> u32 {
+    u32::from(job.calls) + job.note.errors_before_call
 }
 
 /// Returns whether `signal.alarm` raises a TypeError because `span` is not a whole number of seconds.

@@ -2,15 +2,15 @@
 
 use std::collections::VecDeque;
 
-use faultline_kit::budget::{Budget, Cost, Entry};
+use faultline_kit::budget::{Budget, BudgetEvent, Cost};
 use faultline_kit::path::{
-    self, AfterCall, CallId, CallResult, Dequeue, Job, Key, Load, Mechanism, Nature, Numbered,
-    Outcome, PathCx, Rejection, Request, Rule as PathRule, Step, unit,
+    self, AfterCall, CallId, CallResult, Dequeue, Job, Key, Load, Mechanism, Outcome, PathCx,
+    Rejection, Request, Rule as PathRule, SequenceMap, Step, Validity, unit,
 };
 use faultline_sim::{Field, NodeId, Panel, Span, Time};
 
 use super::config::{Config, is_database};
-use super::mechanism::{Failure, Retry, Verdict, is_permanent, may_have_executed};
+use super::mechanism::{Failure, Retry, RetryVerdict, is_permanent, may_have_executed};
 use super::message::{Command, Fault};
 use super::printed::Alarm;
 use super::rules::Rule;
@@ -25,30 +25,30 @@ pub struct Retrier {
     pub store: Store,
     /// The process-wide alarm. Only the printed code uses it for calls.
     pub alarm: Alarm,
-    /// The last retry decision. The spec checks it, along with `ended`, the result of the last request.
-    pub last_decision: Option<Decision>,
-    pub ended: Option<Completion>,
+    /// The last retry decision. The spec checks it, along with `last_request`, the result of the last request.
+    pub last_decision: Option<RetryDecision>,
+    pub last_request: Option<Completion>,
     /// The result of the last call, for the spec.
-    pub call_ended: Option<Completion>,
+    pub last_call: Option<Completion>,
     /// Budget events of the current step, in order.
-    pub entries: Vec<Entry>,
+    pub budget_entries: Vec<BudgetEvent>,
     /// Targets of the first and second attempt, if there is a chain of services.
     callees: Option<(NodeId, NodeId)>,
 }
 
 /// Retry state of a request in progress.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Note {
+pub struct RetryState {
     /// The wait before the last retry.
-    pub waited: Span,
+    pub previous_delay: Span,
     /// Total time spent waiting before retries.
-    pub slept: Span,
+    pub total_delay: Span,
     /// The cost already charged to the budget for the next call.
     pub cost_paid: Cost,
     /// Whether the next call is a scheduled retry rather than a hedge.
     pub retry_scheduled: bool,
     /// Number of attempts that raised an error before making a call. Only the printed code has these.
-    pub raised: u32,
+    pub errors_before_call: u32,
 }
 
 /// Data that a call carries until it completes.
@@ -61,16 +61,16 @@ pub struct CallTicket {
 
 /// A decision to retry a failed call.
 #[derive(Clone, Copy, Debug)]
-pub struct Decision {
+pub struct RetryDecision {
     pub outcome: Outcome,
     /// Zero-based number of the retry.
-    pub retry: u32,
-    /// The delay before this retry. `before` is the previous delay.
+    pub retry_index: u32,
+    /// The delay before this retry.
     pub wait: Span,
-    pub before: Span,
+    pub previous_delay: Span,
     pub pushback: Option<Span>,
     /// Total delay for this request, including this retry. `limit` is the request's overall time limit.
-    pub slept: Span,
+    pub total_delay: Span,
     pub limit: Option<Span>,
 }
 
@@ -78,12 +78,12 @@ pub struct Decision {
 #[derive(Clone, Copy, Debug)]
 pub struct Completion {
     pub outcome: Outcome,
-    pub took: Span,
+    pub duration: Span,
     pub limit: Option<Span>,
 }
 
 /// Class of requests that have no time limit.
-pub const NO_TIME_LIMIT: u8 = 1;
+pub const NO_TIME_LIMIT_CLASS: u8 = 1;
 
 /// Class of requests made by a worker thread. This matters only to the printed code.
 pub const WORKER_CLASS: u8 = 2;
@@ -98,7 +98,7 @@ impl Mechanism for Retrier {
     type Command = Command;
     type Fault = Fault;
     type Ticket = CallTicket;
-    type Note = Note;
+    type Note = RetryState;
 
     fn new(me: NodeId, config: &Config, _: Time) -> Retrier {
         let callees = config.callee(me, 0).zip(config.callee(me, 1));
@@ -108,31 +108,31 @@ impl Mechanism for Retrier {
             store: Store::default(),
             alarm: Alarm::default(),
             last_decision: None,
-            ended: None,
-            call_ended: None,
-            entries: Vec::new(),
+            last_request: None,
+            last_call: None,
+            budget_entries: Vec::new(),
             callees: callees.filter(|_| config.layers > 1),
         }
     }
 
     fn apply_config(&mut self, config: &Config) {
-        self.entries.clear();
-        if !self.budget.is(config.budget()) {
+        self.budget_entries.clear();
+        if !self.budget.has_settings(config.budget()) {
             self.budget = Budget::new(config.budget().0, config.budget().1);
         }
     }
 
-    fn before(&mut self, job: &mut Job<Note>, cx: PathCx<Self>) -> Step<CallTicket> {
+    fn before(&mut self, job: &mut Job<RetryState>, cx: PathCx<Self>) -> Step<CallTicket> {
         // Every second attempt goes to the replica, whether this node or its caller retried.
         let attempt_index = u32::from(job.calls) + u32::from(job.attempt) - 1;
         let Some(to) = cx.config().callee(self.me, attempt_index) else {
             return self.store.finish(job, cx);
         };
-        if job.caller.is_none() && job.deadline.is_none() && job.class.0 != NO_TIME_LIMIT {
+        if job.caller.is_none() && job.deadline.is_none() && job.class.0 != NO_TIME_LIMIT_CLASS {
             job.deadline = Some(job.came + cx.config().deadline);
         }
-        if job.calls == 0 && job.note.raised == 0 {
-            self.book(Entry::Request);
+        if job.calls == 0 && job.note.errors_before_call == 0 {
+            self.record_budget_entry(BudgetEvent::Request);
         }
         if cx.config().is_printed() {
             return self.printed_before_call(job, to, cx);
@@ -151,26 +151,29 @@ impl Mechanism for Retrier {
 
     fn after(
         &mut self,
-        job: &mut Job<Note>,
-        over: CallResult<CallTicket>,
+        job: &mut Job<RetryState>,
+        result: CallResult<CallTicket>,
         cx: PathCx<Self>,
     ) -> AfterCall {
-        self.call_ended =
-            Some(Completion { outcome: over.outcome, took: over.took, limit: over.ticket.limit });
-        if over.outcome.is_good() {
-            self.book(Entry::Success(over.ticket.cost_paid));
-        } else if !is_permanent(over.outcome) && is_safe_to_retry(over.outcome, cx) {
-            self.book(Entry::Failure);
+        self.last_call = Some(Completion {
+            outcome: result.outcome,
+            duration: result.took,
+            limit: result.ticket.limit,
+        });
+        if result.outcome.is_good() {
+            self.record_budget_entry(BudgetEvent::Success(result.ticket.cost_paid));
+        } else if !is_permanent(result.outcome) && is_safe_to_retry(result.outcome, cx) {
+            self.record_budget_entry(BudgetEvent::Failure);
         }
         if cx.config().is_printed() {
-            return self.printed_after_call(job, over, cx);
+            return self.printed_after_call(job, result, cx);
         }
-        let late = job.is_expired(cx.now()) && over.outcome.is_good();
-        let outcome = if late { Outcome::TimedOut } else { over.outcome };
+        let late = job.is_expired(cx.now()) && result.outcome.is_good();
+        let outcome = if late { Outcome::TimedOut } else { result.outcome };
         if outcome.is_good() {
             if job.open > 0 {
                 fire(cx, Rule::TakeFirstAnswer, || {
-                    format!("{1} was the first to answer {0}", job.key, over.call)
+                    format!("{1} was the first to answer {0}", job.key, result.call)
                 });
             }
             return AfterCall::Answer(outcome);
@@ -178,7 +181,7 @@ impl Mechanism for Retrier {
         if job.open > 0 {
             return AfterCall::Stay;
         }
-        self.retry_or_give_up(job, outcome, over.pushback, cx)
+        self.retry_or_give_up(job, outcome, result.pushback, cx)
     }
 
     fn arrive(&mut self, _: &Request, load: Load, cx: PathCx<Self>) -> Result<(), Rejection> {
@@ -194,7 +197,7 @@ impl Mechanism for Retrier {
     fn next(
         &mut self,
         queue: &mut VecDeque<u64>,
-        jobs: &Numbered<u64, Job<Note>>,
+        jobs: &SequenceMap<u64, Job<RetryState>>,
         cx: PathCx<Self>,
     ) -> Dequeue {
         let newest = cx.config().newest_first && is_database(self.me);
@@ -216,10 +219,10 @@ impl Mechanism for Retrier {
         }
     }
 
-    fn on_finish(&mut self, job: &Job<Note>, outcome: Outcome, cx: PathCx<Self>) {
+    fn on_finish(&mut self, job: &Job<RetryState>, outcome: Outcome, cx: PathCx<Self>) {
         if job.caller.is_none() {
             let took = cx.now().since(job.came);
-            self.ended = Some(Completion { outcome, took, limit: job.limit() });
+            self.last_request = Some(Completion { outcome, duration: took, limit: job.limit() });
         }
     }
 
@@ -229,7 +232,7 @@ impl Mechanism for Retrier {
 
     fn sleeper_to_time_out(
         &mut self,
-        jobs: &Numbered<u64, Job<Note>>,
+        jobs: &SequenceMap<u64, Job<RetryState>>,
         cx: PathCx<Self>,
     ) -> Option<u64> {
         self.interrupt_sleep(jobs, cx)
@@ -250,7 +253,7 @@ impl Mechanism for Retrier {
 
     fn fault(&mut self, Fault::TimeoutError: Fault, cx: PathCx<Self>) {
         fire(cx, Rule::RaiseTimeout, || "the next request will end with it".into());
-        self.store.raises = true;
+        self.store.next_request_times_out = true;
     }
 
     fn accepts_fault(me: NodeId, Fault::TimeoutError: &Fault) -> Result<(), String> {
@@ -279,7 +282,7 @@ impl Mechanism for Retrier {
 impl Retrier {
     fn first_attempt(
         &mut self,
-        job: &mut Job<Note>,
+        job: &mut Job<RetryState>,
         to: NodeId,
         cx: PathCx<Self>,
     ) -> Step<CallTicket> {
@@ -291,18 +294,23 @@ impl Retrier {
         }
         fire(cx, Rule::FirstCall, || format!("{to} comes next for {}", job.key));
         let hedge = cx.config().hedge;
-        let again = (hedge > Span::ZERO && cx.config().retries(self.me)).then_some(hedge);
-        self.call(job, to, again, cx)
+        let hedge_after = (hedge > Span::ZERO && cx.config().may_retry(self.me)).then_some(hedge);
+        self.call(job, to, hedge_after, cx)
     }
 
     /// Sends a hedged call alongside the first, if attempts, idempotency keys and the budget allow it.
-    fn hedge(&mut self, job: &mut Job<Note>, to: NodeId, cx: PathCx<Self>) -> Step<CallTicket> {
+    fn hedge(
+        &mut self,
+        job: &mut Job<RetryState>,
+        to: NodeId,
+        cx: PathCx<Self>,
+    ) -> Step<CallTicket> {
         let may = u32::from(job.calls) < cx.config().attempts && cx.config().keys;
-        let retry = Entry::Retry { after_timeout: false };
-        let Some(cost_paid) = may.then(|| self.budget.book(retry)).flatten() else {
+        let retry = BudgetEvent::Retry { after_timeout: false };
+        let Some(cost_paid) = may.then(|| self.budget.apply(retry)).flatten() else {
             return Step::Stay;
         };
-        self.entries.push(retry);
+        self.budget_entries.push(retry);
         job.note.cost_paid = cost_paid;
         let hedge = cx.config().hedge;
         fire(cx, Rule::Hedge, || format!("{} has no answer after {hedge}", job.key));
@@ -311,9 +319,9 @@ impl Retrier {
 
     fn call(
         &mut self,
-        job: &mut Job<Note>,
+        job: &mut Job<RetryState>,
         to: NodeId,
-        again: Option<Span>,
+        hedge_after: Option<Span>,
         cx: PathCx<Self>,
     ) -> Step<CallTicket> {
         let left = job.left(cx.now());
@@ -322,7 +330,8 @@ impl Retrier {
             return Step::Answer(Outcome::Expired);
         }
         let timeout = cx.config().timeout_of(self.me);
-        let own_limit = (timeout > Span::ZERO && job.class.0 != NO_TIME_LIMIT).then_some(timeout);
+        let own_limit =
+            (timeout > Span::ZERO && job.class.0 != NO_TIME_LIMIT_CLASS).then_some(timeout);
         let limit = match (own_limit, left) {
             (Some(own), Some(left)) => Some(own.min(left)),
             (own, left) => own.or(left),
@@ -334,21 +343,21 @@ impl Retrier {
             timeout: limit,
             left: sent_limit,
             ticket: CallTicket { limit, cost_paid },
-            again,
+            again: hedge_after,
         }
     }
 
     /// Retries a failed call, or gives up.
     fn retry_or_give_up(
         &mut self,
-        job: &mut Job<Note>,
+        job: &mut Job<RetryState>,
         outcome: Outcome,
         pushback: Option<Span>,
         cx: PathCx<Self>,
     ) -> AfterCall {
         let (now, key, ended) = (cx.now(), job.key, outcome.ended());
         let end = AfterCall::Answer(path::forwarded_outcome(self.me, outcome));
-        if !cx.config().retries(self.me) {
+        if !cx.config().may_retry(self.me) {
             fire(cx, Rule::LeaveRetries, || format!("{key} {ended}, and only the client retries"));
             return end;
         }
@@ -357,16 +366,16 @@ impl Retrier {
             outcome,
             pushback,
             calls: job.calls.into(),
-            before: job.note.waited,
-            left: job.left(now),
+            previous_delay: job.note.previous_delay,
+            time_left: job.left(now),
         };
         if is_permanent(outcome) && policy.flaw == Some(Flaw::RetriesHopeless) {
             fire(cx, Rule::RetryHopeless, || format!("{key} {ended}, and is retried"));
         }
-        let retry = match policy.judge(&failure, &mut self.budget, &mut || unit(cx)) {
-            Verdict::Again(retry) => retry,
+        let retry = match policy.decide(&failure, &mut self.budget, &mut || unit(cx)) {
+            RetryVerdict::Retry(retry) => retry,
             verdict => {
-                give_up(verdict, (key, ended), cx);
+                explain_giving_up(verdict, (key, ended), cx);
                 return end;
             }
         };
@@ -376,18 +385,18 @@ impl Retrier {
             });
         }
         job.note.cost_paid = retry.cost_paid.unwrap_or_default();
-        self.sleep(job, &failure, retry, cx)
+        self.back_off(job, &failure, retry, cx)
     }
 
     /// Schedules a retry, and fires the rule that explains its delay.
-    fn sleep(
+    fn back_off(
         &mut self,
-        job: &mut Job<Note>,
+        job: &mut Job<RetryState>,
         failure: &Failure,
-        Retry { drawn, wait, .. }: Retry,
+        Retry { backoff_delay: drawn, wait, .. }: Retry,
         cx: PathCx<Self>,
     ) -> AfterCall {
-        let Failure { outcome, pushback, calls, before, .. } = *failure;
+        let Failure { outcome, pushback, calls, previous_delay: before, .. } = *failure;
         let (key, ended) = (job.key, outcome.ended());
         let honoured = pushback.filter(|_| !cx.config().has(Flaw::IgnoresPushback));
         let (rule, note) = match (pushback, honoured) {
@@ -395,52 +404,71 @@ impl Retrier {
             (_, Some(retry_after)) if retry_after >= drawn => {
                 (Rule::HonourPushback, "as the server asked")
             }
-            _ if cx.config().policy().is_uncapped() && drawn > cx.config().waits().cap => {
+            _ if cx.config().policy().is_uncapped() && drawn > cx.config().backoff_policy().cap => {
                 (Rule::NoCap, "with no cap")
             }
             _ => (Rule::BackOff, "by backoff and jitter"),
         };
         fire(cx, rule, || format!("{key} {ended}; the next attempt is in {wait}, {note}"));
-        job.note.waited = drawn;
-        let (slept, limit, retry) = (job.note.slept + wait, job.limit(), calls - 1);
-        self.decide(job, Decision { outcome, retry, wait, before, pushback, slept, limit })
+        job.note.previous_delay = drawn;
+        let (slept, limit, retry) = (job.note.total_delay + wait, job.limit(), calls - 1);
+        self.schedule_retry(
+            job,
+            RetryDecision {
+                outcome,
+                retry_index: retry,
+                wait,
+                previous_delay: before,
+                pushback,
+                total_delay: slept,
+                limit,
+            },
+        )
     }
 
     /// Books `entry` against the budget, and records it for the spec.
-    fn book(&mut self, entry: Entry) {
-        self.budget.book(entry);
-        self.entries.push(entry);
+    fn record_budget_entry(&mut self, entry: BudgetEvent) {
+        self.budget.apply(entry);
+        self.budget_entries.push(entry);
     }
 
     /// Records a retry decision and schedules the retry.
-    pub fn decide(&mut self, job: &mut Job<Note>, decision: Decision) -> AfterCall {
+    pub fn schedule_retry(
+        &mut self,
+        job: &mut Job<RetryState>,
+        decision: RetryDecision,
+    ) -> AfterCall {
         job.note.retry_scheduled = true;
-        job.note.slept = decision.slept;
-        self.entries.push(Entry::after(decision.outcome));
+        job.note.total_delay = decision.total_delay;
+        self.budget_entries.push(BudgetEvent::retry_after(decision.outcome));
         self.last_decision = Some(decision);
         AfterCall::Again(decision.wait)
     }
 }
 
 /// Fires the rule that explains why the caller gives up.
-fn give_up(verdict: Verdict, (key, ended): (Key, &'static str), cx: PathCx<Retrier>) {
+fn explain_giving_up(
+    verdict: RetryVerdict,
+    (key, ended): (Key, &'static str),
+    cx: PathCx<Retrier>,
+) {
     match verdict {
-        Verdict::Again(_) => {}
-        Verdict::NotRetryable => fire(cx, Rule::GiveUpHopeless, || {
+        RetryVerdict::Retry(_) => {}
+        RetryVerdict::NotRetryable => fire(cx, Rule::GiveUpHopeless, || {
             format!("{key} {ended}, and a retry would end the same way")
         }),
-        Verdict::OutcomeUnknown => {
+        RetryVerdict::OutcomeUnknown => {
             fire(cx, Rule::GiveUpUnknown, || {
                 format!("{key} {ended}, and may have been executed anyway")
             });
         }
-        Verdict::AttemptsExhausted(all) => fire(cx, Rule::GiveUpAttempts, || {
+        RetryVerdict::AttemptsExhausted(all) => fire(cx, Rule::GiveUpAttempts, || {
             format!("{key} {ended}, and that was attempt {all} of {all}")
         }),
-        Verdict::TooLate(wait) => fire(cx, Rule::GiveUpDeadline, || {
+        RetryVerdict::PastDeadline(wait) => fire(cx, Rule::GiveUpDeadline, || {
             format!("{key} {ended}, and a retry in {wait} would be too late")
         }),
-        Verdict::NoToken => {
+        RetryVerdict::BudgetExhausted => {
             fire(cx, Rule::GiveUpBudget, || {
                 format!("{key} {ended}, and the retry budget is empty")
             });
@@ -454,6 +482,6 @@ pub fn is_safe_to_retry(outcome: Outcome, cx: PathCx<Retrier>) -> bool {
 }
 
 /// Returns whether the request is malformed.
-pub fn is_invalid(job: &Job<Note>) -> bool {
-    job.nature == Nature::Invalid
+pub fn is_invalid(job: &Job<RetryState>) -> bool {
+    job.nature == Validity::Invalid
 }

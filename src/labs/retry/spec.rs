@@ -17,7 +17,7 @@ use faultline_sim::{
 use super::call_tree::CallTree;
 use super::config::{Config, DATABASE, is_database};
 use super::mechanism::{is_permanent, may_have_executed};
-use super::retrier::{Completion, Decision, Retrier};
+use super::retrier::{Completion, Retrier, RetryDecision};
 use super::rules::Rule;
 use super::stage;
 
@@ -87,69 +87,69 @@ pub struct RetrySpec {
     arrivals: [(u64, u64); BUCKETS],
     /// Ring buffer of (bucket number, calls, retries) for all callers, in buckets of 100 ms.
     retries: [(u64, u64, u64); 10],
-    reached: u64,
+    database_calls: u64,
     /// The spec's own copy of each caller's budget, indexed by slot and replayed from the caller's budget events.
     budgets: Vec<Budget>,
-    called: Vec<(u64, u64)>,
+    calls_by_node: Vec<(u64, u64)>,
     tree: CallTree,
 }
 
-type Path = World<PathNode<Retrier>>;
+type RetryWorld = World<PathNode<Retrier>>;
 
 impl Spec<PathNode<Retrier>> for RetrySpec {
-    fn new(world: &Path) -> RetrySpec {
+    fn new(world: &RetryWorld) -> RetrySpec {
         let count = world.roster().ids().len();
         RetrySpec {
             flow: Flow::new(world),
             arrivals: [(0, 0); BUCKETS],
             retries: [(0, 0, 0); 10],
-            reached: 0,
+            database_calls: 0,
             budgets: vec![Budget::new(Kind::None, 0); count],
-            called: vec![(0, 0); count],
+            calls_by_node: vec![(0, 0); count],
             tree: CallTree::default(),
         }
     }
 
-    fn observe(&mut self, world: &Path) -> Result<(), Broken> {
+    fn observe(&mut self, world: &RetryWorld) -> Result<(), Broken> {
         self.flow.observe(world);
-        self.count(world);
+        self.count_calls(world);
         self.tree.observe(world, self.flow.total.offered, self.flow.waiting());
-        let Some((id, part)) = flow::active_node(world) else { return Ok(()) };
+        let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
         if world.last().happening == StepKind::Start {
             let slot = world.roster().slot(id).expect("it is on the roster");
             self.budgets[slot] = Budget::new(Kind::None, 0);
         }
-        let rooms = self.flow.within_capacity(world);
+        let capacity_check = self.flow.within_capacity(world);
         if is_database(id) {
-            return rooms.and(check_once(part, world.config()));
+            return capacity_check.and(check_executed_once(node, world.config()));
         }
         // Update the budget copy even if another invariant is broken.
         let budget = self.check_budget(world, id);
-        rooms
+        capacity_check
             .and_then(|()| check_calls(world, id))
-            .and_then(|()| check_retry(world, id, part))
-            .and_then(|()| check_times(world, id, part))
+            .and_then(|()| check_retry(world, id, node))
+            .and_then(|()| check_time_limits(world, id, node))
             .and(budget)
     }
 
-    fn error(&self, world: &Path) -> Option<Cow<'static, str>> {
+    fn error(&self, world: &RetryWorld) -> Option<Cow<'static, str>> {
         let database = world.node(DATABASE)?;
         let pool = &database.pools[0];
         if pool.busy >= pool.room.threads && !pool.queue.is_empty() {
             return Some("the database is overloaded".into());
         }
-        (!self.is_quiet(world.now())).then(|| "more than 1 of 10 calls is a retry".into())
+        (!self.has_few_retries(world.now())).then(|| "more than 1 of 10 calls is a retry".into())
     }
 
-    fn audience(&self, _: &Path) -> Audience {
+    fn audience(&self, _: &RetryWorld) -> Audience {
         faultline_kit::path::USERS
     }
 
-    fn record(&mut self, world: &Path, log: &mut RequestLog) {
+    fn record(&mut self, world: &RetryWorld, log: &mut RequestLog) {
         faultline_kit::path::record_requests(world, log);
     }
 
-    fn settle(&self, _: &Path) -> Span {
+    fn settle(&self, _: &RetryWorld) -> Span {
         Span::from_secs(3)
     }
 
@@ -157,31 +157,31 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         invariant == "done-once"
     }
 
-    fn holds(&self, goal: &str, world: &Path) -> Option<bool> {
+    fn holds(&self, goal: &str, world: &RetryWorld) -> Option<bool> {
         Some(match Goal::named(goal)? {
             Goal::Serving => self.flow.serves(world.now()),
             Goal::Answered => self.flow.total.offered > 0 && self.flow.waiting() == 0,
-            Goal::Quiet => self.is_quiet(world.now()),
-            Goal::Spread => self.is_spread(world.now()),
+            Goal::Quiet => self.has_few_retries(world.now()),
+            Goal::Spread => self.are_arrivals_spread_out(world.now()),
         })
     }
 
-    fn find(&self, selector: &str, world: &Path) -> Option<NodeId> {
+    fn find(&self, selector: &str, world: &RetryWorld) -> Option<NodeId> {
         match selector {
             "database" => Some(DATABASE),
             "retrying" => world
                 .living()
-                .find(|(_, part)| part.jobs.values().any(|job| job.note.retry_scheduled))
+                .find(|(_, node)| node.jobs.values().any(|job| job.note.retry_scheduled))
                 .map(|(id, _)| id),
             _ => None,
         }
     }
 
-    fn beliefs(&self, _: &Path, _: NodeId) -> Vec<Belief> {
+    fn beliefs(&self, _: &RetryWorld, _: NodeId) -> Vec<Belief> {
         Vec::new()
     }
 
-    fn metrics(&self, _: &Path) -> Vec<Metric> {
+    fn metrics(&self, _: &RetryWorld) -> Vec<Metric> {
         let total = &self.flow.total;
         let amplification = total.reached * 100 / total.offered.max(1);
         let mut metrics = vec![
@@ -196,15 +196,15 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         metrics
     }
 
-    fn node_panels(&self, world: &Path, node: NodeId) -> Vec<Panel> {
+    fn node_panels(&self, world: &RetryWorld, node: NodeId) -> Vec<Panel> {
         path::panels(world, node)
     }
 
-    fn stage(&self, world: &Path) -> Stage {
-        stage::stage(world, &self.flow, self.recent(world.now()).1, &self.tree)
+    fn stage(&self, world: &RetryWorld) -> Stage {
+        stage::stage(world, &self.flow, self.recent_calls_and_retries(world.now()).1, &self.tree)
     }
 
-    fn panels(&self, world: &Path) -> Vec<Panel> {
+    fn panels(&self, world: &RetryWorld) -> Vec<Panel> {
         let mut panels = vec![self.histogram(world.now())];
         panels.extend(path::queue(world, DATABASE, 0, "Queue of the database"));
         panels.push(self.flow.panel(world.now()));
@@ -220,11 +220,11 @@ impl RetrySpec {
         &self.flow
     }
 
-    fn count(&mut self, world: &Path) {
+    fn count_calls(&mut self, world: &RetryWorld) {
         let now = world.now().0;
-        let reached = self.flow.total.reached - self.reached;
+        let reached = self.flow.total.reached - self.database_calls;
         if reached > 0 {
-            self.reached += reached;
+            self.database_calls += reached;
             let number = now / BUCKET_WIDTH.us();
             let bucket = &mut self.arrivals[(number % BUCKETS as u64) as usize];
             if bucket.0 != number {
@@ -232,10 +232,10 @@ impl RetrySpec {
             }
             bucket.1 += reached;
         }
-        let Some((id, part)) = flow::active_node(world) else { return };
+        let Some((id, node)) = flow::active_node(world) else { return };
         let Some(slot) = world.roster().slot(id) else { return };
-        let calls = (part.tally.called, part.tally.again);
-        let before = std::mem::replace(&mut self.called[slot], calls);
+        let calls = (node.tally.called, node.tally.again);
+        let before = std::mem::replace(&mut self.calls_by_node[slot], calls);
         if calls.0 > before.0 {
             let number = now / 100_000;
             let tenth = &mut self.retries[(number % 10) as usize];
@@ -247,20 +247,20 @@ impl RetrySpec {
         }
     }
 
-    fn is_quiet(&self, now: Time) -> bool {
-        let (calls, again) = self.recent(now);
+    fn has_few_retries(&self, now: Time) -> bool {
+        let (calls, again) = self.recent_calls_and_retries(now);
         again * 10 <= calls
     }
 
     /// Returns the number of calls in the last second, and how many of them were retries.
-    fn recent(&self, now: Time) -> (u64, u64) {
+    fn recent_calls_and_retries(&self, now: Time) -> (u64, u64) {
         let number = now.0 / 100_000;
         let recent = self.retries.iter().filter(|(of, _, _)| of + 10 > number);
         recent.fold((0, 0), |sum, (_, calls, again)| (sum.0 + calls, sum.1 + again))
     }
 
     /// Returns the number of database arrivals in each bucket, oldest first.
-    fn buckets(&self, now: Time) -> Vec<u64> {
+    fn arrival_counts(&self, now: Time) -> Vec<u64> {
         let last = now.0 / BUCKET_WIDTH.us();
         let of = |number: u64| {
             let (is, count) = self.arrivals[(number % BUCKETS as u64) as usize];
@@ -269,8 +269,8 @@ impl RetrySpec {
         (0..BUCKETS as u64).rev().filter_map(|back| last.checked_sub(back)).map(of).collect()
     }
 
-    fn is_spread(&self, now: Time) -> bool {
-        let buckets = self.buckets(now);
+    fn are_arrivals_spread_out(&self, now: Time) -> bool {
+        let buckets = self.arrival_counts(now);
         let total: u64 = buckets.iter().sum();
         let peak = buckets.windows(4).map(|second| second.iter().sum::<u64>()).max().unwrap_or(0);
         total < 20 || peak * 2 < total
@@ -278,7 +278,7 @@ impl RetrySpec {
 
     /// Returns a histogram of database arrivals in the last 20 seconds. A thundering herd shows up as spikes.
     fn histogram(&self, now: Time) -> Panel {
-        let counts = self.buckets(now);
+        let counts = self.arrival_counts(now);
         let first = (now.0 / BUCKET_WIDTH.us() + 1).saturating_sub(counts.len() as u64)
             * BUCKET_WIDTH.us()
             / 1_000;
@@ -295,41 +295,41 @@ impl RetrySpec {
         }
     }
 
-    fn check_budget(&mut self, world: &Path, id: NodeId) -> Result<(), Broken> {
-        let (Some(slot), Some(part)) = (world.roster().slot(id), world.node(id)) else {
+    fn check_budget(&mut self, world: &RetryWorld, id: NodeId) -> Result<(), Broken> {
+        let (Some(slot), Some(node)) = (world.roster().slot(id), world.node(id)) else {
             return Ok(());
         };
         let (kind, percent) = world.config().budget();
         let budget_copy = &mut self.budgets[slot];
-        if !budget_copy.is((kind, percent)) {
+        if !budget_copy.has_settings((kind, percent)) {
             *budget_copy = Budget::new(kind, percent);
         }
-        for entry in &part.mech.entries {
-            if budget_copy.book(*entry).is_none() {
+        for entry in &node.mech.budget_entries {
+            if budget_copy.apply(*entry).is_none() {
                 let why = format!(
                     "{id} retries with only {} thousandths of a token",
                     budget_copy.tokens()
                 );
-                return check_invariants("within-budget", why);
+                return violation("within-budget", why);
             }
         }
         Ok(())
     }
 }
 
-fn check_invariants(invariant: &'static str, why: String) -> Result<(), Broken> {
+fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {
     Err(Broken { invariant, why })
 }
 
-fn check_once(database: &PathNode<Retrier>, config: &Config) -> Result<(), Broken> {
+fn check_executed_once(database: &PathNode<Retrier>, config: &Config) -> Result<(), Broken> {
     if config.keys && database.mech.store.duplicates > 0 {
-        return check_invariants("done-once", "the database did a request twice".into());
+        return violation("done-once", "the database did a request twice".into());
     }
     Ok(())
 }
 
 /// Checks the calls sent in the last step.
-fn check_calls(world: &Path, id: NodeId) -> Result<(), Broken> {
+fn check_calls(world: &RetryWorld, id: NodeId) -> Result<(), Broken> {
     let config = world.config();
     for (flight, msg) in world.last_sent() {
         let path::Msg::Request(request) = msg else { continue };
@@ -339,43 +339,51 @@ fn check_calls(world: &Path, id: NodeId) -> Result<(), Broken> {
         let hedge = world.fired().any(|rule| rule == PathRule::Own(Rule::Hedge));
         if hedge && u32::from(request.attempt) > config.attempts {
             let why = format!("{id} makes attempt {} for {}", request.attempt, request.key);
-            return check_invariants("attempts-bounded", why);
+            return violation("attempts-bounded", why);
         }
         if request.attempt > 1 && id.letter() != 'c' && !config.each_layer {
-            return check_invariants("one-layer-retries", format!("{id} retries {}", request.key));
+            return violation("one-layer-retries", format!("{id} retries {}", request.key));
         }
     }
     Ok(())
 }
 
 /// Checks the retry scheduled in the last step, if any.
-fn check_retry(world: &Path, id: NodeId, part: &PathNode<Retrier>) -> Result<(), Broken> {
+fn check_retry(world: &RetryWorld, id: NodeId, node: &PathNode<Retrier>) -> Result<(), Broken> {
     if !world.fired().any(retries) {
         return Ok(());
     }
-    let Some(last_decision) = part.mech.last_decision else { return Ok(()) };
-    let Decision { outcome, retry, wait, pushback, slept, limit, .. } = last_decision;
+    let Some(last_decision) = node.mech.last_decision else { return Ok(()) };
+    let RetryDecision {
+        outcome,
+        retry_index: retry,
+        wait,
+        pushback,
+        total_delay: slept,
+        limit,
+        ..
+    } = last_decision;
     if retry + 2 > world.config().attempts.max(1) {
         let why = format!("{id} plans attempt {}", retry + 2);
-        return check_invariants("attempts-bounded", why);
+        return violation("attempts-bounded", why);
     }
     if !world.config().keys && may_have_executed(outcome) {
         let why =
             format!("{id} retries a request that {}, and may have been done", outcome.ended());
-        return check_invariants("unknown-not-retried", why);
+        return violation("unknown-not-retried", why);
     }
     if limit.is_some_and(|limit| slept >= limit) {
         let why = format!("{id} waits for {slept} in total");
-        return check_invariants("sleeps-within-deadline", why);
+        return violation("sleeps-within-deadline", why);
     }
     if is_permanent(outcome) {
         let why = format!("{id} retries a request that {}", outcome.ended());
-        return check_invariants("hopeless-not-retried", why);
+        return violation("hopeless-not-retried", why);
     }
     if let Some(retry_after) = pushback
         && wait < retry_after
     {
-        return check_invariants(
+        return violation(
             "pushback-honoured",
             format!("{id} waits for {wait}, and the server asked for {retry_after}"),
         );
@@ -399,44 +407,52 @@ fn retries(rule: PathRule<Rule>) -> bool {
 }
 
 /// Checks that the delay is within its range. The cap applies to every backoff except uncapped exponential.
-fn check_wait(last_decision: &Decision, config: &Config, id: NodeId) -> Result<(), Broken> {
-    let Decision { retry, wait, before, pushback, .. } = *last_decision;
-    let (least, most) = config.waits().delay_range(retry, before);
-    let uncapped = config.waits().backoff == faultline_kit::backoff::Backoff::Exponential
+fn check_wait(last_decision: &RetryDecision, config: &Config, id: NodeId) -> Result<(), Broken> {
+    let RetryDecision { retry_index: retry, wait, previous_delay: before, pushback, .. } =
+        *last_decision;
+    let (least, most) = config.backoff_policy().delay_range(retry, before);
+    let uncapped = config.backoff_policy().backoff == faultline_kit::backoff::Backoff::Exponential
         && !config.is_printed();
-    let (least, most) = match config.waits().jitter {
-        Jitter::Decorrelated => (least.min(config.waits().cap), most.min(config.waits().cap)),
+    let (least, most) = match config.backoff_policy().jitter {
+        Jitter::Decorrelated => {
+            (least.min(config.backoff_policy().cap), most.min(config.backoff_policy().cap))
+        }
         _ if uncapped => (least, most),
-        _ => (least.min(config.waits().cap), most.min(config.waits().cap + Span::from_secs(1))),
+        _ => (
+            least.min(config.backoff_policy().cap),
+            most.min(config.backoff_policy().cap + Span::from_secs(1)),
+        ),
     };
     let most = most.max(pushback.unwrap_or(Span::ZERO));
     if wait < least || wait > most {
         let why = format!("{id} waits for {wait}, and the range is {least} to {most}");
-        return check_invariants("wait-in-its-interval", why);
+        return violation("wait-in-its-interval", why);
     }
     Ok(())
 }
 
 /// Checks that no answer was accepted after its deadline, and that no call timed out early.
-fn check_times(world: &Path, id: NodeId, part: &PathNode<Retrier>) -> Result<(), Broken> {
+fn check_time_limits(
+    world: &RetryWorld,
+    id: NodeId,
+    node: &PathNode<Retrier>,
+) -> Result<(), Broken> {
     let answered = matches!(world.last().happening, StepKind::Deliver { .. });
-    if let Some(Completion { outcome, took, limit }) = part.mech.ended
+    if let Some(Completion { outcome, duration: took, limit }) = node.mech.last_request
         && answered
         && outcome.is_good()
         && limit.is_some_and(|limit| took > limit)
     {
-        return check_invariants(
-            "served-in-time",
-            format!("{id} got its answer after {took}, too late"),
-        );
+        return violation("served-in-time", format!("{id} got its answer after {took}, too late"));
     }
     let timed_out = |rule| rule == PathRule::Path(path::PathRule::TimeOut);
-    if let Some(Completion { outcome: Outcome::TimedOut, took, limit }) = part.mech.call_ended
+    if let Some(Completion { outcome: Outcome::TimedOut, duration: took, limit }) =
+        node.mech.last_call
         && world.fired().any(timed_out)
         && limit.is_none_or(|limit| took < limit)
-        && !part.by_hand
+        && !node.by_hand
     {
-        return check_invariants(
+        return violation(
             "given-up-in-time",
             format!("{id} gave up a call after {took}, too early"),
         );

@@ -10,19 +10,19 @@ use faultline_sim::{Condition, Input, NodeId, Span, World};
 
 use super::call_tree::CallTree;
 use super::config::DATABASE;
-use super::retrier::{NO_TIME_LIMIT, Retrier};
+use super::retrier::{NO_TIME_LIMIT_CLASS, Retrier};
 
-type Path = World<PathNode<Retrier>>;
+type RetryWorld = World<PathNode<Retrier>>;
 
 /// Grace period after a deadline before a request counts as overdue.
 const DEADLINE_GRACE: Span = Span::from_ms(100);
 
-/// Builds the stage. `again` is the number of retries in the last second.
-pub fn stage(world: &Path, flow: &Flow, again: u64, tree: &CallTree) -> Stage {
+/// Builds the stage. `retries` is the number of retries in the last second.
+pub fn stage(world: &RetryWorld, flow: &Flow, retries: u64, tree: &CallTree) -> Stage {
     let last = flow.last_second(world.now());
-    let parts = match tree.fan(world) {
+    let parts = match tree.to_fan(world) {
         Some(fan) => vec![Part::new(Key("fan", 0), PartKind::Fan(fan))],
-        None => vec![path(world, last, again), history(world, flow)],
+        None => vec![path(world, last, retries), history_plot(world, flow)],
     };
     let sayings = headline(world, last)
         .into_iter()
@@ -32,23 +32,24 @@ pub fn stage(world: &Path, flow: &Flow, again: u64, tree: &CallTree) -> Stage {
     Stage { parts, acts: actions(world, last), sayings }
 }
 
-fn path(world: &Path, last: Counts, again: u64) -> Part {
+fn path(world: &RetryWorld, last: Counts, retry_count: u64) -> Part {
     let (client, services) = (NodeId::client(1), world.roster().all('s'));
     let stream = |look, a_second, text| Stream { look, a_second, back: false, text };
     let first =
         stream(Look::Waits, last.offered, stage::counted(last.offered, "first try", "first tries"));
-    let retries = stream(Look::Failed, again, stage::counted(again, "retry", "retries"));
+    let retries =
+        stream(Look::Failed, retry_count, stage::counted(retry_count, "retry", "retries"));
     let mut row = vec![stage::crowd(world, last)];
-    row.extend(backing_off(world));
+    row.extend(backoff_queue(world));
     let mut from = client;
     for &service in services {
-        row.push(stage::way(
+        row.push(stage::lane_between(
             world,
             from,
             service,
             vec![stream(Look::Waits, last.offered, String::new())],
         ));
-        let threads = stage::threads(world, service, 0, stage::plain).only(When::Wide);
+        let threads = stage::threads(world, service, 0, stage::no_letter).only(When::Wide);
         row.push(stage::server(
             world,
             service,
@@ -57,14 +58,14 @@ fn path(world: &Path, last: Counts, again: u64) -> Part {
         ));
         from = service;
     }
-    row.push(stage::way(world, from, DATABASE, vec![first, retries]));
+    row.push(stage::lane_between(world, from, DATABASE, vec![first, retries]));
     let databases = world.roster().all('d').iter().map(|&database| {
         let room = vec![
-            stage::waiting(world, database, 0, stage::plain),
-            stage::threads(world, database, 0, stage::plain).only(When::Wide),
+            stage::waiting(world, database, 0, stage::no_letter),
+            stage::threads(world, database, 0, stage::no_letter).only(When::Wide),
         ];
-        let unit =
-            Unit::drum(format!("Database {database}")).note(capacity(world, database), Tone::Quiet);
+        let unit = Unit::drum(format!("Database {database}"))
+            .note(capacity_label(world, database), Tone::Quiet);
         stage::as_node_part(
             world,
             database,
@@ -76,7 +77,7 @@ fn path(world: &Path, last: Counts, again: u64) -> Part {
 }
 
 /// Returns the users who are waiting to retry. Shown only when the client calls the database directly.
-fn backing_off(world: &Path) -> Option<Part> {
+fn backoff_queue(world: &RetryWorld) -> Option<Part> {
     const DOTS_MAX: u64 = 100;
     let client = world.node(NodeId::client(1)).filter(|_| world.roster().all('s').is_empty())?;
     let count = client.jobs.values().filter(|job| job.calls > 0 && job.open == 0).count() as u64;
@@ -100,14 +101,14 @@ fn backing_off(world: &Path) -> Option<Part> {
     Some(Part::new(Key("backoff", 0), PartKind::Places(places)))
 }
 
-fn capacity(world: &Path, database: NodeId) -> String {
+fn capacity_label(world: &RetryWorld, database: NodeId) -> String {
     let threads = u64::from(world.config().pool(database, 0).threads);
     let work = world.config().work(database).1.us().max(1);
     format!("Can serve {} calls/s", stage::grouped(threads * 1_000_000 / work))
 }
 
 /// Returns a plot of database calls and users served over the whole run.
-fn history(world: &Path, flow: &Flow) -> Part {
+fn history_plot(world: &RetryWorld, flow: &Flow) -> Part {
     let (width, _) = flow.over_time();
     let ended = world.ledger().faults().filter_map(|fault| fault.ended).max();
     let mark = ended.map(|time| (time.0 * 100 / width.us(), "| The fault ends".to_string()));
@@ -122,7 +123,7 @@ fn history(world: &Path, flow: &Flow) -> Part {
     Part::new(Key("history", 0), PartKind::Plot(Plot { mark, ..plot }))
 }
 
-fn actions(world: &Path, last: Counts) -> Vec<SuggestedAction> {
+fn actions(world: &RetryWorld, last: Counts) -> Vec<SuggestedAction> {
     let mut acts: Vec<SuggestedAction> =
         stage::repair_action(world, DATABASE, "the database").into_iter().collect();
     let is_healthy = acts.is_empty();
@@ -145,7 +146,7 @@ fn actions(world: &Path, last: Counts) -> Vec<SuggestedAction> {
 }
 
 /// Returns a headline if the printed code keeps users waiting past their deadline.
-fn overdue_headline(world: &Path) -> Option<Headline> {
+fn overdue_headline(world: &RetryWorld) -> Option<Headline> {
     let config = world.config();
     if !config.is_printed() || config.deadline == Span::ZERO {
         return None;
@@ -153,7 +154,8 @@ fn overdue_headline(world: &Path) -> Option<Headline> {
     let late_at = |client: &NodeId| {
         let (client, now) = (world.node(*client)?, world.clock(*client)?);
         let is_late = |job: &&Job<_>| {
-            job.class.0 != NO_TIME_LIMIT && now.since(job.came) > config.deadline + DEADLINE_GRACE
+            job.class.0 != NO_TIME_LIMIT_CLASS
+                && now.since(job.came) > config.deadline + DEADLINE_GRACE
         };
         Some(client.jobs.values().filter(is_late).count() as u64)
     };
@@ -168,8 +170,8 @@ fn overdue_headline(world: &Path) -> Option<Headline> {
     (late > 0).then(|| Headline::new(Priority::Point, text, more))
 }
 
-fn headline(world: &Path, last: Counts) -> Option<Headline> {
-    let room = stage::room(world, DATABASE, 0);
+fn headline(world: &RetryWorld, last: Counts) -> Option<Headline> {
+    let room = stage::pool_usage(world, DATABASE, 0);
     let works = stage::state(world, DATABASE).1 == Tone::Plain;
     let had_fault = world.ledger().faults().any(|fault| fault.ended.is_some());
     if world.condition(DATABASE) != Some(Condition::Up) || !works || last.bad <= last.good {

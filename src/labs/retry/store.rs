@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use faultline_kit::path::{Job, Key, Outcome, PathCx, Step};
 use faultline_sim::Time;
 
-use super::retrier::{CallTicket, Note, Retrier, fire, is_invalid};
+use super::retrier::{CallTicket, Retrier, RetryState, fire, is_invalid};
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -15,56 +15,57 @@ const MAX_KEYS: usize = 4_096;
 #[derive(Clone, Debug, Default)]
 pub struct Store {
     /// Number of executions for each retained key.
-    done: BTreeMap<Key, u32>,
-    order: VecDeque<Key>,
+    executions: BTreeMap<Key, u32>,
+    key_order: VecDeque<Key>,
     /// Number of duplicate executions.
     pub duplicates: u64,
     /// Time of the last write to the row, used to detect conflicts.
-    written: Option<Time>,
+    last_write_at: Option<Time>,
     /// Whether the next request fails with a TimeoutError.
-    pub raises: bool,
+    pub next_request_times_out: bool,
 }
 
 impl Store {
     /// Completes a request and returns its outcome.
-    pub fn finish(&mut self, job: &Job<Note>, cx: PathCx<Retrier>) -> Step<CallTicket> {
+    pub fn finish(&mut self, job: &Job<RetryState>, cx: PathCx<Retrier>) -> Step<CallTicket> {
         let key = job.key;
-        if std::mem::take(&mut self.raises) {
+        if std::mem::take(&mut self.next_request_times_out) {
             fire(cx, Rule::RaiseTimeout, || format!("the database itself timed out on {key}"));
             return Step::Answer(Outcome::Expired);
         }
         if is_invalid(job) {
             return Step::Answer(Outcome::Invalid);
         }
-        if self.done.contains_key(&key) {
+        if self.executions.contains_key(&key) {
             if cx.config().keys && !cx.config().has(Flaw::ForgetsKeys) {
                 fire(cx, Rule::KnowKey, || format!("{key} is already done"));
                 return Step::Answer(Outcome::Ok);
             }
             self.duplicates += 1;
             fire(cx, Rule::DoTwice, || format!("{key} is already done, and its key is ignored"));
-        } else if cx.config().is_optimistic() && self.written.is_some_and(|at| at >= job.came) {
+        } else if cx.config().is_optimistic() && self.last_write_at.is_some_and(|at| at >= job.came)
+        {
             fire(cx, Rule::LoseRace, || format!("the row was written after {key} arrived"));
             return Step::Answer(Outcome::Conflict);
         } else {
             fire(cx, Rule::DoIt, || format!("{key} is new"));
         }
-        self.written = Some(cx.now());
+        self.last_write_at = Some(cx.now());
         self.remember(key);
         Step::Answer(Outcome::Ok)
     }
 
     fn remember(&mut self, key: Key) {
-        let times = self.done.entry(key).or_insert(0);
+        let times = self.executions.entry(key).or_insert(0);
         *times += 1;
         if *times > 1 {
             return;
         }
-        self.order.push_back(key);
-        if self.order.len() > MAX_KEYS
-            && let Some(oldest) = self.order.pop_front()
+        self.key_order.push_back(key);
+        if self.key_order.len() > MAX_KEYS
+            && let Some(oldest) = self.key_order.pop_front()
         {
-            self.done.remove(&oldest);
+            self.executions.remove(&oldest);
         }
     }
 }

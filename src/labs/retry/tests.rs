@@ -1,7 +1,7 @@
 //! Tests for conformance with the cited sources, the experiment from the AWS article, and retry amplification.
 
-use faultline_kit::backoff::{Backoff, Jitter, Waits};
-use faultline_kit::budget::{Budget, Cost, Entry, Kind, TOKEN};
+use faultline_kit::backoff::{Backoff, BackoffPolicy, Jitter};
+use faultline_kit::budget::{Budget, BudgetEvent, Cost, Kind, TOKEN};
 use faultline_kit::path::{Msg, PathNode};
 use faultline_kit::{Run, Running, Setup};
 use faultline_sim::{Input, NodeId, Span, Time};
@@ -13,8 +13,8 @@ use super::{LAB, running};
 const DATABASE: NodeId = super::config::DATABASE;
 const CLIENT: NodeId = NodeId::client(1);
 
-fn waits(backoff: Backoff, jitter: Jitter) -> Waits {
-    Waits { backoff, jitter, base: Span::from_ms(100), cap: Span::from_secs(2) }
+fn waits(backoff: Backoff, jitter: Jitter) -> BackoffPolicy {
+    BackoffPolicy { backoff, jitter, base: Span::from_ms(100), cap: Span::from_secs(2) }
 }
 
 // ---- "Exponential Backoff And Jitter", Brooker, AWS Architecture Blog 2015 ----
@@ -22,9 +22,9 @@ fn waits(backoff: Backoff, jitter: Jitter) -> Waits {
 #[test]
 fn aws_backoff_doubles_up_to_the_cap() {
     let capped = waits(Backoff::Capped, Jitter::None);
-    let all: Vec<u64> = (0..7).map(|retry| capped.wait(retry).us() / 1_000).collect();
+    let all: Vec<u64> = (0..7).map(|retry| capped.nominal_delay(retry).us() / 1_000).collect();
     assert_eq!(all, [100, 200, 400, 800, 1_600, 2_000, 2_000]);
-    assert_eq!(capped.wait(400), Span::from_secs(2));
+    assert_eq!(capped.nominal_delay(400), Span::from_secs(2));
 }
 
 #[test]
@@ -42,15 +42,15 @@ fn aws_decorrelated_jitter_depends_on_the_previous_delay_and_is_capped() {
     let ms = Span::from_ms;
     assert_eq!(decorrelated.delay_range(0, Span::ZERO), (ms(100), ms(300)));
     assert_eq!(decorrelated.delay_range(5, ms(500)), (ms(100), ms(1_500)));
-    assert_eq!(decorrelated.draw(9, ms(2_000), 0.999), ms(2_000));
+    assert_eq!(decorrelated.sample_delay(9, ms(2_000), 0.999), ms(2_000));
 }
 
 #[test]
-fn every_draw_lies_in_its_interval() {
+fn every_random_delay_is_within_its_range() {
     for jitter in [Jitter::None, Jitter::Additive, Jitter::Equal, Jitter::Full] {
         let waits = waits(Backoff::Capped, jitter);
         for n in 0..100 {
-            let drawn = waits.draw(n % 8, Span::ZERO, f64::from(n) / 100.0);
+            let drawn = waits.sample_delay(n % 8, Span::ZERO, f64::from(n) / 100.0);
             let (least, most) = waits.delay_range(n % 8, Span::ZERO);
             assert!((least..=most).contains(&drawn), "{jitter:?}: {drawn}");
         }
@@ -59,27 +59,27 @@ fn every_draw_lies_in_its_interval() {
 
 // ---- the retry quota of the AWS SDKs (SDK reference guide, "Retry behavior", standard mode) ----
 
-const RETRY: Entry = Entry::Retry { after_timeout: false };
-const AFTER_TIMEOUT: Entry = Entry::Retry { after_timeout: true };
-const SUCCESS: Entry = Entry::Success(Cost::ZERO);
+const RETRY: BudgetEvent = BudgetEvent::Retry { after_timeout: false };
+const AFTER_TIMEOUT: BudgetEvent = BudgetEvent::Retry { after_timeout: true };
+const SUCCESS: BudgetEvent = BudgetEvent::Success(Cost::ZERO);
 
 #[test]
-fn aws_quota_pays_a_hundred_retries_or_fifty_after_timeouts() {
+fn aws_quota_allows_100_retries_or_50_after_timeouts() {
     for (retry, most) in [(RETRY, 100), (AFTER_TIMEOUT, 50)] {
         let mut budget = Budget::new(Kind::Aws, 0);
-        assert_eq!((0..1_000).take_while(|_| budget.book(retry).is_some()).count(), most);
+        assert_eq!((0..1_000).take_while(|_| budget.apply(retry).is_some()).count(), most);
     }
 }
 
 #[test]
 fn aws_quota_refunds_a_successful_retry_and_adds_a_token_for_a_first_success() {
     let mut budget = Budget::new(Kind::Aws, 0);
-    let cost_paid = budget.book(RETRY).unwrap();
+    let cost_paid = budget.apply(RETRY).unwrap();
     assert_eq!(budget.tokens(), 495 * TOKEN);
-    budget.book(Entry::Success(cost_paid));
+    budget.apply(BudgetEvent::Success(cost_paid));
     assert_eq!(budget.tokens(), 500 * TOKEN);
-    budget.book(AFTER_TIMEOUT).unwrap();
-    budget.book(SUCCESS);
+    budget.apply(AFTER_TIMEOUT).unwrap();
+    budget.apply(SUCCESS);
     assert_eq!(budget.tokens(), 491 * TOKEN);
 }
 
@@ -89,16 +89,16 @@ fn aws_quota_refunds_a_successful_retry_and_adds_a_token_for_a_first_success() {
 fn grpc_a6_retries_stop_when_half_of_the_tokens_are_gone() {
     let mut budget = Budget::new(Kind::Grpc, 0);
     for _ in 0..4 {
-        budget.book(Entry::Failure);
-        assert!(budget.book(RETRY).is_some());
+        budget.apply(BudgetEvent::Failure);
+        assert!(budget.apply(RETRY).is_some());
     }
-    budget.book(Entry::Failure);
+    budget.apply(BudgetEvent::Failure);
     assert_eq!(budget.tokens(), 5 * TOKEN);
-    assert!(budget.book(RETRY).is_none());
+    assert!(budget.apply(RETRY).is_none());
     // One success adds a tenth of a token, which lifts the balance above half.
-    budget.book(SUCCESS);
-    assert!(budget.book(RETRY).is_some());
-    (0..50).for_each(|_| _ = budget.book(Entry::Failure));
+    budget.apply(SUCCESS);
+    assert!(budget.apply(RETRY).is_some());
+    (0..50).for_each(|_| _ = budget.apply(BudgetEvent::Failure));
     assert_eq!(budget.tokens(), 0);
 }
 
@@ -111,7 +111,7 @@ fn grpc_a6_counts_only_retryable_failures() {
             &[("arrivals", "by-hand"), ("budget", "grpc"), ("keys", keys), ("attempts", "1")],
         ));
         run_for(&mut run, Span::from_ms(1));
-        fault(&mut run, pattern);
+        inject_fault(&mut run, pattern);
         run.apply(&Input::Command(CLIENT, command.into())).unwrap();
         run_for(&mut run, Span::from_secs(5));
         run.world().node(CLIENT).unwrap().mech.budget.tokens() / TOKEN
@@ -126,8 +126,8 @@ fn a_ratio_budget_allows_retries_for_a_tenth_of_the_requests() {
     let mut budget = Budget::new(Kind::Ratio, 10);
     let mut made = 0;
     for _ in 0..1_000 {
-        budget.book(Entry::Request);
-        made += u32::from(budget.book(RETRY).is_some());
+        budget.apply(BudgetEvent::Request);
+        made += u32::from(budget.apply(RETRY).is_some());
     }
     assert_eq!(made, 110, "a tenth, and the ten that it begins with");
 }
@@ -140,7 +140,7 @@ fn ignoring_any_kind_of_budget_breaks_the_invariant() {
             setup.set_variant(variant).unwrap();
             let mut run = running(&setup);
             run_for(&mut run, Span::from_ms(1));
-            fault(&mut run, "pattern F");
+            inject_fault(&mut run, "pattern F");
             run_for(&mut run, Span::from_secs(20));
             run.violations().iter().any(|broken| broken.invariant == "within-budget")
         };
@@ -152,7 +152,7 @@ fn ignoring_any_kind_of_budget_breaks_the_invariant() {
 
 #[test]
 fn rt_1_and_2_printed_delays_have_little_jitter_and_grow_to_six_days() {
-    let printed = Waits {
+    let printed = BackoffPolicy {
         backoff: Backoff::Exponential,
         jitter: Jitter::Additive,
         base: Span::from_secs(1),
@@ -163,10 +163,11 @@ fn rt_1_and_2_printed_delays_have_little_jitter_and_grow_to_six_days() {
         (Span::from_secs(1_024), Span::from_secs(1_025))
     );
     // Mean delay in milliseconds.
-    let mean = |waits: Waits, retry| waits.draw(retry, Span::ZERO, 0.5).us() / 1_000;
+    let mean =
+        |waits: BackoffPolicy, retry| waits.sample_delay(retry, Span::ZERO, 0.5).us() / 1_000;
     assert_eq!(mean(printed, 19), 524_288_500);
     assert_eq!((0..20).map(|retry| mean(printed, retry)).sum::<u64>(), 1_048_585_000);
-    let short = Waits { base: Span::from_ms(10), ..printed };
+    let short = BackoffPolicy { base: Span::from_ms(10), ..printed };
     assert_eq!([0, 1, 2].map(|retry| mean(short, retry)), [510, 520, 540]);
 }
 
@@ -191,8 +192,8 @@ pub fn run_for(run: &mut dyn Run, span: Span) {
     run.wait_until(end);
 }
 
-fn fault(run: &mut dyn Run, what: &str) {
-    run.apply(&Input::Fault(DATABASE, what.into())).unwrap();
+fn inject_fault(run: &mut dyn Run, text: &str) {
+    run.apply(&Input::Fault(DATABASE, text.into())).unwrap();
 }
 
 #[test]
@@ -200,7 +201,7 @@ fn arrival_times_do_not_depend_on_retry_jitter() {
     let arrival_times = |jitter| {
         let mut run = running(&setup(3, &[("arrivals", "poisson"), ("jitter", jitter)]));
         run_for(&mut run, Span::from_ms(1));
-        fault(&mut run, "pattern F");
+        inject_fault(&mut run, "pattern F");
         let mut moments = Vec::new();
         while run.now() < Time(10_000_000) && run.next_at().is_some() {
             let before = run.spec().flow().total.offered;
@@ -216,7 +217,7 @@ fn arrival_times_do_not_depend_on_retry_jitter() {
 }
 
 #[test]
-fn serving_holds_between_bursts_if_every_request_succeeds() {
+fn the_serving_goal_holds_between_bursts_if_every_request_succeeds() {
     let burst = [("arrivals", "burst"), ("rate", "5"), ("layers", "0"), ("work_ms", "1")];
     let mut run = running(&setup(1, &[&burst[..], &[("work", "constant")]].concat()));
     run_for(&mut run, Span::from_secs(2));
@@ -227,12 +228,12 @@ fn serving_holds_between_bursts_if_every_request_succeeds() {
 }
 
 /// Sends one request through the printed code to a failing database. Returns each rule that fired, with its time.
-fn one_printed_request(params: &[(&str, &str)]) -> Vec<(Time, &'static str)> {
+fn rules_fired_by_printed_request(params: &[(&str, &str)]) -> Vec<(Time, &'static str)> {
     let mut setup = setup(1, &[params, &[("arrivals", "by-hand"), ("layers", "0")]].concat());
     setup.set_variant("as-printed").unwrap();
     let mut run = running(&setup);
     run_for(&mut run, Span::from_ms(1));
-    fault(&mut run, "pattern F");
+    inject_fault(&mut run, "pattern F");
     let mut steps = vec![run.apply(&Input::Command(CLIENT, "request".into())).unwrap()];
     steps.extend(std::iter::from_fn(|| run.step()));
     let fired =
@@ -244,7 +245,7 @@ fn one_printed_request(params: &[(&str, &str)]) -> Vec<(Time, &'static str)> {
 fn the_printed_alarm_ends_a_request_that_sleeps_between_two_attempts() {
     // The first attempt fails immediately, and the sleep that follows exceeds the one-second deadline.
     let limit = [("deadline_ms", "1000"), ("timeout_ms", "0"), ("base_ms", "1000")];
-    let fired = one_printed_request(&limit);
+    let fired = rules_fired_by_printed_request(&limit);
     let when = |rule: &str| -> Vec<Time> {
         fired.iter().filter(|(_, fired)| *fired == rule).map(|(time, _)| *time).collect()
     };
@@ -253,9 +254,10 @@ fn the_printed_alarm_ends_a_request_that_sleeps_between_two_attempts() {
 }
 
 #[test]
-fn half_a_second_for_a_printed_call_is_a_type_error_in_every_attempt() {
+fn a_fractional_timeout_raises_a_type_error_in_the_printed_code() {
     let times = |timeout: &str, rule: &str| {
-        let fired = one_printed_request(&[("deadline_ms", "60000"), ("timeout_ms", timeout)]);
+        let fired =
+            rules_fired_by_printed_request(&[("deadline_ms", "60000"), ("timeout_ms", timeout)]);
         fired.iter().filter(|(_, fired)| *fired == rule).count()
     };
     assert_eq!((times("500", "printed_type_error"), times("500", "printed_call")), (4, 0));
@@ -269,7 +271,7 @@ fn the_cap_also_limits_a_fixed_delay() {
     let long = [("base_ms", "5000"), ("deadline_ms", "60000"), ("budget", "none")];
     let mut run = running(&setup(1, &[&params[..], &long].concat()));
     run_for(&mut run, Span::from_ms(1));
-    fault(&mut run, "pattern F");
+    inject_fault(&mut run, "pattern F");
     run.apply(&Input::Command(CLIENT, "request".into())).unwrap();
     run_for(&mut run, Span::from_secs(30));
     assert!(run.spec().flow().again > 0 && run.violations().is_empty(), "{:?}", run.violations());
@@ -330,7 +332,7 @@ fn rt_5_retries_at_every_layer_multiply() {
             ],
         ));
         run_for(&mut run, Span::from_ms(10));
-        fault(&mut run, "pattern F");
+        inject_fault(&mut run, "pattern F");
         run.apply(&Input::Command(CLIENT, "request".into())).unwrap();
         run_for(&mut run, Span::from_secs(60));
         assert_eq!(run.spec().flow().total.reached, calls, "{layers} services between");
@@ -338,7 +340,7 @@ fn rt_5_retries_at_every_layer_multiply() {
 }
 
 /// Runs fifty writers of one row. Returns the number of calls and the completion time, each summed over five seeds.
-fn contention(backoff: &str, jitter: &str) -> (u64, Time) {
+fn run_contention_experiment(backoff: &str, jitter: &str) -> (u64, Time) {
     let (mut calls, mut end) = (0, 0);
     for seed in 0..5 {
         let mut run = running(&setup(
@@ -375,11 +377,11 @@ fn contention(backoff: &str, jitter: &str) -> (u64, Time) {
 
 #[test]
 fn aws_experiment_jitter_saves_calls_and_time_where_backoff_alone_does_not() {
-    let (none, _) = contention("none", "none");
-    let (exponential, long) = contention("capped", "none");
-    let (equal, _) = contention("capped", "equal");
-    let (full, short) = contention("capped", "full");
-    let (decorrelated, _) = contention("capped", "decorrelated");
+    let (none, _) = run_contention_experiment("none", "none");
+    let (exponential, long) = run_contention_experiment("capped", "none");
+    let (equal, _) = run_contention_experiment("capped", "equal");
+    let (full, short) = run_contention_experiment("capped", "full");
+    let (decorrelated, _) = run_contention_experiment("capped", "decorrelated");
     assert!(none > exponential, "{none} {exponential}");
     assert!(exponential > equal, "{exponential} {equal}");
     assert!(exponential > full && exponential > decorrelated, "{full} {decorrelated}");
@@ -441,7 +443,7 @@ fn an_expired_call_is_retried_within_the_deadline() {
 
 #[test]
 fn long_work_starts_if_half_of_the_time_limit_is_left() {
-    // Three times the work time exceeds the call timeout.
+    // The estimated time needed, three times the work time, exceeds the call timeout.
     assert_eq!(serve_two_requests("200", "1"), 2);
 }
 
@@ -462,7 +464,7 @@ fn a_hedge_to_a_replica_helps_when_the_database_itself_is_slow() {
             ],
         ));
         run_for(&mut run, Span::from_ms(1));
-        fault(&mut run, "slow 500ms");
+        inject_fault(&mut run, "slow 500ms");
         run_for(&mut run, Span::from_secs(20));
         let waits = run.world().node(CLIENT).unwrap().waits.served;
         (waits[..5].iter().sum::<u32>(), waits[5..].iter().sum::<u32>())

@@ -8,7 +8,7 @@ variants! {
     corrected: "Calls carry deadlines, and only useful retries are made, within a budget.",
     as_printed: "The course's two functions, one inside the other, at every caller, with the settings chosen here. The \
                course itself uses attempts=4, base_ms=1000 and deadline_ms=30000.",
-    witnesses: PRINTED,
+    witnesses: PRINTED_WITNESSES,
     mutations: {
         RetriesHopeless {
             what: "Retries requests that cannot succeed.",
@@ -60,7 +60,7 @@ variants! {
 }
 
 /// Witnesses for each flaw in the course's code.
-const PRINTED: &[Witness] = &[
+const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "RT-1",
         shows: "A hundred clients fail together, and all retry within one second out of twenty.",

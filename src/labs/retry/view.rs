@@ -7,22 +7,22 @@ use faultline_sim::{Field, Panel};
 use super::config::is_database;
 use super::retrier::Retrier;
 
-pub fn fields(part: &Retrier) -> Vec<Field> {
-    if is_database(part.me) {
-        return vec![Field::new("done twice", part.store.duplicates)];
+pub fn fields(retrier: &Retrier) -> Vec<Field> {
+    if is_database(retrier.me) {
+        return vec![Field::new("done twice", retrier.store.duplicates)];
     }
-    vec![Field::new("retry tokens", part.budget.tokens() / TOKEN)]
+    vec![Field::new("retry tokens", retrier.budget.tokens() / TOKEN)]
 }
 
-pub fn panels(part: &Retrier) -> Vec<Panel> {
-    if is_database(part.me) || part.budget.capacity() == 0 {
+pub fn panels(retrier: &Retrier) -> Vec<Panel> {
+    if is_database(retrier.me) || retrier.budget.capacity() == 0 {
         return Vec::new();
     }
     vec![Panel::Gauge {
         title: "Retry budget",
         scale: Scale { unit: "tokens", decimals: 3 },
-        value: part.budget.tokens(),
-        max: part.budget.capacity(),
+        value: retrier.budget.tokens(),
+        max: retrier.budget.capacity(),
         marks: Vec::<Mark>::new(),
     }]
 }

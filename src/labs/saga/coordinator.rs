@@ -32,24 +32,24 @@ pub enum Phase {
     Undone,
     /// Idle. The last transfer was completed.
     Committed,
-    Doing,
+    Executing,
     Undoing,
     Confirming,
     /// In a choreography: the steps are running the transfer, and will report its outcome.
-    Watching,
+    AwaitingOutcome,
 }
 
 impl Phase {
-    pub fn is_over(self) -> bool {
+    pub fn is_finished(self) -> bool {
         matches!(self, Phase::Undone | Phase::Committed)
     }
 
     fn operation(self) -> Option<Operation> {
         match self {
-            Phase::Doing => Some(Operation::Do),
+            Phase::Executing => Some(Operation::Do),
             Phase::Undoing => Some(Operation::Undo),
             Phase::Confirming => Some(Operation::Confirm),
-            Phase::Undone | Phase::Committed | Phase::Watching => None,
+            Phase::Undone | Phase::Committed | Phase::AwaitingOutcome => None,
         }
     }
 }
@@ -61,11 +61,11 @@ impl Coordinator {
         let journal = journal.unwrap_or_else(new);
         let coordinator = Coordinator { journal, timeouts: 0 };
         let Journal { transfer, phase, .. } = journal;
-        if phase.is_over() {
+        if phase.is_finished() {
             cx.set_timer(Timer::Next, exactly(cx.config().pause));
         } else {
             cx.fire(Rule::Resume, || format!("transfer {transfer} was not complete"));
-            coordinator.ask(cx);
+            coordinator.send_request(cx);
         }
         coordinator
     }
@@ -77,7 +77,7 @@ impl Coordinator {
     }
 
     /// Returns the indices of the first and the last step. The course's code has only the two banks.
-    fn steps(cx: &Cx<'_, Node>) -> (usize, usize) {
+    fn step_range(cx: &Cx<'_, Node>) -> (usize, usize) {
         if cx.config().is_printed() { (1, 2) } else { (0, STEPS - 1) }
     }
 
@@ -86,29 +86,29 @@ impl Coordinator {
     }
 
     pub fn begin(&mut self, cx: &mut Cx<'_, Node>) {
-        if !self.journal.phase.is_over() {
+        if !self.journal.phase.is_finished() {
             let transfer = self.journal.transfer;
             return cx
                 .fire(Rule::OneAtATime, || format!("transfer {transfer} is still in progress"));
         }
-        let (transfer, step) = (self.journal.transfer + 1, Coordinator::steps(cx).0);
+        let (transfer, step) = (self.journal.transfer + 1, Coordinator::step_range(cx).0);
         cx.fire(Rule::Begin, || format!("transfer {transfer} is due"));
         cx.cancel_timer(Timer::Next);
-        self.go_to(Phase::Doing, step, transfer, cx);
+        self.enter_phase(Phase::Executing, step, transfer, cx);
     }
 
-    fn go_to(&mut self, phase: Phase, step: usize, transfer: u64, cx: &mut Cx<'_, Node>) {
+    fn enter_phase(&mut self, phase: Phase, step: usize, transfer: u64, cx: &mut Cx<'_, Node>) {
         self.journal = Journal { transfer, phase, step };
         self.timeouts = 0;
         self.save(cx);
         cx.cancel_timer(Timer::Answer);
-        if phase.is_over() {
+        if phase.is_finished() {
             cx.set_timer(Timer::Next, exactly(cx.config().pause));
         }
-        self.ask(cx);
+        self.send_request(cx);
     }
 
-    fn ask(&self, cx: &mut Cx<'_, Node>) {
+    fn send_request(&self, cx: &mut Cx<'_, Node>) {
         if let Some(operation) = self.journal.phase.operation() {
             cx.send(self.current_node(), Msg::Ask(operation, self.journal.transfer));
             cx.set_timer(Timer::Answer, exactly(cx.config().timeout));
@@ -126,21 +126,21 @@ impl Coordinator {
         if (from, Some(operation), number) != (self.current_node(), phase.operation(), transfer) {
             return cx.fire(Rule::LateAnswer, || format!("transfer {number} has already moved on"));
         }
-        let (first, last) = Coordinator::steps(cx);
+        let (first, last) = Coordinator::step_range(cx);
         match (operation, succeeded) {
             (Operation::Do, true) if cx.config().is_choreography() => {
                 cx.fire(Rule::Passed, || format!("{from} has taken over transfer {transfer}"));
-                self.go_to(Phase::Watching, step, transfer, cx);
+                self.enter_phase(Phase::AwaitingOutcome, step, transfer, cx);
             }
             (Operation::Do, true) if step < last => {
                 cx.fire(Rule::NextStep, || format!("{from} has carried out step {}", step + 1));
-                self.go_to(Phase::Doing, step + 1, transfer, cx);
+                self.enter_phase(Phase::Executing, step + 1, transfer, cx);
             }
             (Operation::Do, true) => {
                 cx.fire(Rule::AllDone, || format!("all steps of transfer {transfer} are done"));
                 let phase =
                     if cx.config().is_printed() { Phase::Committed } else { Phase::Confirming };
-                self.go_to(phase, first, transfer, cx);
+                self.enter_phase(phase, first, transfer, cx);
             }
             (Operation::Do, false) => {
                 cx.doubt(from);
@@ -165,13 +165,13 @@ impl Coordinator {
                 cx.fire(Rule::Confirmed, || {
                     format!("{from} knows that transfer {transfer} is final")
                 });
-                self.go_to(Phase::Confirming, step + 1, transfer, cx);
+                self.enter_phase(Phase::Confirming, step + 1, transfer, cx);
             }
             (Operation::Confirm, _) => {
                 cx.fire(Rule::Confirmed, || {
                     format!("all steps know that transfer {transfer} is final")
                 });
-                self.go_to(Phase::Committed, step, transfer, cx);
+                self.enter_phase(Phase::Committed, step, transfer, cx);
             }
         }
     }
@@ -179,11 +179,11 @@ impl Coordinator {
     /// Continues the compensation with the step before `step`, or ends it if there is none.
     fn undo_before(&mut self, step: usize, cx: &mut Cx<'_, Node>) {
         let transfer = self.journal.transfer;
-        if step == Coordinator::steps(cx).0 {
+        if step == Coordinator::step_range(cx).0 {
             cx.fire(Rule::TakenBack, || format!("all steps of transfer {transfer} are undone"));
-            self.go_to(Phase::Undone, step, transfer, cx);
+            self.enter_phase(Phase::Undone, step, transfer, cx);
         } else {
-            self.go_to(Phase::Undoing, step - 1, transfer, cx);
+            self.enter_phase(Phase::Undoing, step - 1, transfer, cx);
         }
     }
 
@@ -198,7 +198,7 @@ impl Coordinator {
         }
         match phase {
             // In a choreography, keep retrying: only the first step can report the outcome.
-            Phase::Doing if self.timeouts >= tries && !cx.config().is_choreography() => {
+            Phase::Executing if self.timeouts >= tries && !cx.config().is_choreography() => {
                 cx.fire(Rule::UnknownOutcome, || {
                     format!(
                         "it is unknown whether step {} of transfer {transfer} was carried out",
@@ -207,23 +207,23 @@ impl Coordinator {
                 });
                 match cx.config().exhibits(Flaw::SkipsUnknown) {
                     true => self.undo_before(step, cx),
-                    false => self.go_to(Phase::Undoing, step, transfer, cx),
+                    false => self.enter_phase(Phase::Undoing, step, transfer, cx),
                 }
             }
             Phase::Undoing if cx.config().exhibits(Flaw::GivesUpUndoing) => {
                 cx.fire(Rule::SwallowFailure, || format!("{target} does not answer"));
                 self.undo_before(step, cx);
             }
-            Phase::Doing | Phase::Undoing | Phase::Confirming => {
+            Phase::Executing | Phase::Undoing | Phase::Confirming => {
                 cx.fire(Rule::AskAgain, || format!("{target} has not answered in time"));
-                self.ask(cx);
+                self.send_request(cx);
             }
-            Phase::Undone | Phase::Committed | Phase::Watching => {}
+            Phase::Undone | Phase::Committed | Phase::AwaitingOutcome => {}
         }
     }
 
     /// Handles the first step's report of how a choreographed transfer has ended.
-    pub fn on_ask(
+    pub fn on_outcome_report(
         &mut self,
         from: NodeId,
         operation: Operation,
@@ -232,17 +232,17 @@ impl Coordinator {
     ) {
         let Journal { transfer, phase, step } = self.journal;
         cx.send(from, Msg::Answer(operation, number, true));
-        if number != transfer || phase.is_over() {
+        if number != transfer || phase.is_finished() {
             return cx.fire(Rule::OldTransfer, || format!("transfer {number} is already over"));
         }
         match operation {
             Operation::Confirm => {
                 cx.fire(Rule::AllDone, || format!("all steps of transfer {transfer} are done"));
-                self.go_to(Phase::Committed, step, transfer, cx);
+                self.enter_phase(Phase::Committed, step, transfer, cx);
             }
             Operation::Undo | Operation::Do => {
                 cx.fire(Rule::TakenBack, || format!("all steps of transfer {transfer} are undone"));
-                self.go_to(Phase::Undone, step, transfer, cx);
+                self.enter_phase(Phase::Undone, step, transfer, cx);
             }
         }
     }

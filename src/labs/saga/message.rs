@@ -11,7 +11,7 @@ pub const STEPS: usize = 4;
 /// Amount of each transfer.
 pub const AMOUNT: u64 = 30;
 
-pub const TRANSFERS: NodeId = NodeId::new('o', 1);
+pub const COORDINATOR: NodeId = NodeId::new('o', 1);
 pub const ANNA: NodeId = NodeId::new('s', 2);
 pub const BEN: NodeId = NodeId::new('s', 3);
 
@@ -108,7 +108,7 @@ impl FromStr for Command {
             "spend" => Ok(Command::Spend),
             "mend" => Ok(Command::Mend),
             _ => Err(format!(
-                "there is no command `{text}`; {TRANSFERS} accepts `transfer`, {ANNA} and {BEN} \
+                "there is no command `{text}`; {COORDINATOR} accepts `transfer`, {ANNA} and {BEN} \
                  accept `spend`, and every step accepts `mend`"
             )),
         }

@@ -4,9 +4,9 @@ use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 
 use super::config::Config;
 use super::coordinator::{Coordinator, Journal, Phase};
-use super::message::{ANNA, BEN, Command, Fault, Msg, TRANSFERS, Timer};
+use super::message::{ANNA, BEN, COORDINATOR, Command, Fault, Msg, Timer};
 use super::rules::Rule;
-use super::step::{Record, State, Step};
+use super::step::{State, Step, StepRecord};
 
 #[derive(Clone, Debug)]
 pub enum Node {
@@ -20,7 +20,7 @@ pub enum Durable {
     #[default]
     Nothing,
     Journal(Journal),
-    Step(Record),
+    Step(StepRecord),
 }
 
 impl Protocol for Node {
@@ -34,10 +34,10 @@ impl Protocol for Node {
 
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Node {
         match (cx.me(), durable) {
-            (TRANSFERS, Durable::Journal(it)) => {
+            (COORDINATOR, Durable::Journal(it)) => {
                 Node::Coordinator(Coordinator::start(Some(it), cx))
             }
-            (TRANSFERS, _) => Node::Coordinator(Coordinator::start(None, cx)),
+            (COORDINATOR, _) => Node::Coordinator(Coordinator::start(None, cx)),
             (_, Durable::Step(record)) => Node::Step(Step::start(Some(record), cx)),
             (_, _) => Node::Step(Step::start(None, cx)),
         }
@@ -46,12 +46,14 @@ impl Protocol for Node {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         match (self, msg) {
             (Node::Coordinator(it), Msg::Ask(operation, number)) => {
-                it.on_ask(from, operation, number, cx)
+                it.on_outcome_report(from, operation, number, cx)
             }
             (Node::Coordinator(it), Msg::Answer(operation, number, succeeded)) => {
                 it.on_answer(from, (operation, number, succeeded), cx);
             }
-            (Node::Step(it), Msg::Ask(operation, number)) => it.on_ask(from, operation, number, cx),
+            (Node::Step(it), Msg::Ask(operation, number)) => {
+                it.on_request(from, operation, number, cx)
+            }
             (Node::Step(it), Msg::Answer(operation, number, succeeded)) => {
                 it.on_answer(from, (operation, number, succeeded), cx);
             }
@@ -83,18 +85,18 @@ impl Protocol for Node {
 
     fn accepts_command(me: NodeId, command: &Command) -> Result<(), String> {
         match command {
-            Command::Transfer if me == TRANSFERS => Ok(()),
-            Command::Transfer => Err(format!("{me} starts no transfers; {TRANSFERS} does")),
+            Command::Transfer if me == COORDINATOR => Ok(()),
+            Command::Transfer => Err(format!("{me} starts no transfers; {COORDINATOR} does")),
             Command::Spend if me == ANNA || me == BEN => Ok(()),
             Command::Spend => Err(format!("{me} has no account; {ANNA} and {BEN} do")),
-            Command::Mend if me != TRANSFERS => Ok(()),
+            Command::Mend if me != COORDINATOR => Ok(()),
             Command::Mend => Err(format!("{me} refuses nothing; only steps do")),
         }
     }
 
     fn accepts_fault(me: NodeId, _fault: &Fault) -> Result<(), String> {
         match me {
-            TRANSFERS => Err(format!("{me} carries out no steps; s1 to s4 do")),
+            COORDINATOR => Err(format!("{me} carries out no steps; s1 to s4 do")),
             _ => Ok(()),
         }
     }
@@ -114,10 +116,10 @@ impl Protocol for Node {
                 NodeView {
                     role: match phase {
                         Phase::Undone | Phase::Committed => "transfer service, idle",
-                        Phase::Doing => "transfer service, doing",
+                        Phase::Executing => "transfer service, doing",
                         Phase::Undoing => "transfer service, undoing",
                         Phase::Confirming => "transfer service, confirming",
-                        Phase::Watching => "transfer service, waiting",
+                        Phase::AwaitingOutcome => "transfer service, waiting",
                     },
                     look: Look::Relay,
                     badge: "transfer",
@@ -128,7 +130,7 @@ impl Protocol for Node {
                 }
             }
             Node::Step(step) => {
-                let Record { money, transfer, state, .. } = step.record;
+                let StepRecord { balance: money, transfer, state, .. } = step.record;
                 NodeView {
                     role: "step",
                     look: Look::Store,
@@ -139,7 +141,7 @@ impl Protocol for Node {
                         Field::new(
                             "state",
                             match state {
-                                State::NotAsked => "not asked",
+                                State::NotRequested => "not asked",
                                 State::Refused => "refused",
                                 State::Done => "done",
                                 State::Undone => "undone",

@@ -9,14 +9,14 @@ use faultline_sim::{
 };
 
 use super::coordinator::{Journal, Phase};
-use super::message::{AMOUNT, ANNA, BEN, STEPS, TRANSFERS, node_of};
+use super::message::{AMOUNT, ANNA, BEN, COORDINATOR, STEPS, node_of};
 use super::node::{Durable, Node};
 use super::rules::Rule;
 use super::stage;
-use super::step::{Record, State};
+use super::step::{State, StepRecord};
 
 /// Initial sum of both accounts.
-pub const TOTAL: u64 = 150;
+pub const TOTAL_MONEY: u64 = 150;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -57,9 +57,9 @@ pub struct SagaSpec {
     committed: u64,
     undone: u64,
     /// Number of failed undos.
-    failed: u64,
+    failed_undos: u64,
     /// Amount missing at the end of the last transfer. It still counts as lost while the next one is in progress.
-    lost: i64,
+    lost_money: i64,
     /// Whether a step of this transfer was refused for lack of money.
     lacks_money: bool,
 }
@@ -71,8 +71,8 @@ impl Spec<Node> for SagaSpec {
             last_progress: Time::ZERO,
             committed: 0,
             undone: 0,
-            failed: 0,
-            lost: 0,
+            failed_undos: 0,
+            lost_money: 0,
             lacks_money: false,
         }
     }
@@ -88,7 +88,7 @@ impl Spec<Node> for SagaSpec {
                 Rule::TakenBack => {
                     (self.undone, self.last_progress) = (self.undone + 1, world.now())
                 }
-                Rule::CannotUndo => self.failed += 1,
+                Rule::CannotUndo => self.failed_undos += 1,
                 Rule::CarryOut => {
                     let node = world.last().node.expect("the step belongs to a node");
                     let transfer = record(world, node).transfer;
@@ -107,9 +107,9 @@ impl Spec<Node> for SagaSpec {
             return Err(Broken { invariant: "done-once", why });
         }
         // Check the outcome only while the transfer service is up and considers the transfer finished.
-        match coordinator(world) {
-            Some(journal) if journal.phase.is_over() => {
-                self.lost = missing(world);
+        match live_journal(world) {
+            Some(journal) if journal.phase.is_finished() => {
+                self.lost_money = missing_money(world);
                 check_finished(world, journal)
             }
             Some(_) | None => Ok(()),
@@ -119,13 +119,13 @@ impl Spec<Node> for SagaSpec {
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         match journal(world).phase {
             Phase::Undoing => Some("a transfer cannot be completed and is being undone".into()),
-            _ if coordinator(world).is_none() && missing(world) != self.lost => {
+            _ if live_journal(world).is_none() && missing_money(world) != self.lost_money => {
                 Some("30 are in neither account, and the transfer service is down".into())
             }
-            _ => match self.lost {
+            _ => match self.lost_money {
                 0 => None,
-                1.. => Some(format!("{} are lost", self.lost).into()),
-                _ => Some(format!("{} appeared from nowhere", -self.lost).into()),
+                1.. => Some(format!("{} are lost", self.lost_money).into()),
+                _ => Some(format!("{} appeared from nowhere", -self.lost_money).into()),
             },
         }
     }
@@ -161,14 +161,14 @@ impl Spec<Node> for SagaSpec {
             self.lacks_money = false;
             log.send(request);
         }
-        log.set_damage(self.lost.unsigned_abs().div_ceil(AMOUNT), || match self.lost {
-            1.. => format!("{} are lost", self.lost),
-            _ => format!("{} appeared from nowhere", -self.lost),
+        log.set_damage(self.lost_money.unsigned_abs().div_ceil(AMOUNT), || match self.lost_money {
+            1.. => format!("{} are lost", self.lost_money),
+            _ => format!("{} appeared from nowhere", -self.lost_money),
         });
-        log.set_wronged((self.lost != 0).into());
+        log.set_wronged((self.lost_money != 0).into());
     }
 
-    /// Within one deadline, a transfer either ends or visibly fails.
+    /// Returns the transfer deadline, within which a transfer either ends or visibly fails.
     fn settle(&self, world: &World<Node>) -> Span {
         transfer_deadline(world)
     }
@@ -181,11 +181,12 @@ impl Spec<Node> for SagaSpec {
         let phase = journal(world).phase;
         Some(match Goal::named(goal)? {
             Goal::Served => {
-                self.lost == 0 && world.now().since(self.last_progress) <= transfer_deadline(world)
+                self.lost_money == 0
+                    && world.now().since(self.last_progress) <= transfer_deadline(world)
             }
-            Goal::Over => phase.is_over(),
+            Goal::Over => phase.is_finished(),
             Goal::Kept => phase == Phase::Committed,
-            Goal::Middle => missing(world) != 0,
+            Goal::Middle => missing_money(world) != 0,
             Goal::Undoing => phase == Phase::Undoing,
         })
     }
@@ -193,7 +194,7 @@ impl Spec<Node> for SagaSpec {
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         let Journal { transfer, phase, step } = journal(world);
         match selector {
-            "asked" if !phase.is_over() => Some(node_of(step, transfer)),
+            "asked" if !phase.is_finished() => Some(node_of(step, transfer)),
             "payer" => Some(node_of(1, transfer)),
             "payee" => Some(node_of(2, transfer)),
             _ => None,
@@ -202,10 +203,10 @@ impl Spec<Node> for SagaSpec {
 
     /// Compares the transfer service's view of the money with the actual balances.
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
-        let Some(journal) = coordinator(world).filter(|_| node == TRANSFERS) else {
+        let Some(journal) = live_journal(world).filter(|_| node == COORDINATOR) else {
             return Vec::new();
         };
-        let (over, missing) = (journal.phase.is_over(), missing(world));
+        let (over, missing) = (journal.phase.is_finished(), missing_money(world));
         let truth = match missing {
             0 => "nothing is missing".to_string(),
             1.. => format!("{missing} are in neither account"),
@@ -224,7 +225,7 @@ impl Spec<Node> for SagaSpec {
         vec![
             Metric { name: "transfers carried out", unit: "", value: self.committed },
             Metric { name: "transfers taken back", unit: "", value: self.undone },
-            Metric { name: "undos that failed", unit: "", value: self.failed },
+            Metric { name: "undos that failed", unit: "", value: self.failed_undos },
         ]
     }
 
@@ -242,9 +243,10 @@ fn transfer_deadline(world: &World<Node>) -> Span {
 
 /// Checks that money is conserved and that the finished transfer was atomic.
 fn check_finished(world: &World<Node>, journal: Journal) -> Result<(), Broken> {
-    let missing = missing(world);
+    let missing = missing_money(world);
     if missing != 0 {
-        let why = format!("the accounts have {} instead of {TOTAL}", TOTAL as i64 - missing);
+        let why =
+            format!("the accounts have {} instead of {TOTAL_MONEY}", TOTAL_MONEY as i64 - missing);
         return Err(Broken { invariant: "money-conserved", why });
     }
     let is_done = |step: &usize| {
@@ -263,33 +265,33 @@ fn check_finished(world: &World<Node>, journal: Journal) -> Result<(), Broken> {
 }
 
 /// Returns the amount that is in neither account and was not spent. It is negative if money was created.
-pub fn missing(world: &World<Node>) -> i64 {
+pub fn missing_money(world: &World<Node>) -> i64 {
     let all = |node| {
-        let Record { money, spent, .. } = record(world, node);
+        let StepRecord { balance: money, spent, .. } = record(world, node);
         (money + spent) as i64
     };
-    TOTAL as i64 - all(ANNA) - all(BEN)
+    TOTAL_MONEY as i64 - all(ANNA) - all(BEN)
 }
 
 /// Returns the record on a step's disk.
-pub fn record(world: &World<Node>, node: NodeId) -> Record {
+pub fn record(world: &World<Node>, node: NodeId) -> StepRecord {
     match world.durable(node) {
         Some(Durable::Step(record)) => *record,
-        _ => Record::new(node),
+        _ => StepRecord::new(node),
     }
 }
 
 /// Returns the transfer service's journal, from its disk if the service is down.
 pub fn journal(world: &World<Node>) -> Journal {
-    let saved = match world.durable(TRANSFERS) {
+    let saved = match world.durable(COORDINATOR) {
         Some(Durable::Journal(journal)) => *journal,
         _ => Journal::default(),
     };
-    coordinator(world).unwrap_or(saved)
+    live_journal(world).unwrap_or(saved)
 }
 
-fn coordinator(world: &World<Node>) -> Option<Journal> {
-    match world.node(TRANSFERS)? {
+fn live_journal(world: &World<Node>) -> Option<Journal> {
+    match world.node(COORDINATOR)? {
         Node::Coordinator(coordinator) => Some(coordinator.journal),
         Node::Step(_) => None,
     }

@@ -7,41 +7,41 @@ use faultline_sim::stage::{
 use faultline_sim::{Condition, Input, NodeId, World};
 
 use super::coordinator::{Journal, Phase};
-use super::message::{AMOUNT, ANNA, BEN, Msg, Operation, STEPS, TRANSFERS, node_of};
+use super::message::{AMOUNT, ANNA, BEN, COORDINATOR, Msg, Operation, STEPS, node_of};
 use super::node::Node;
-use super::spec::{TOTAL, journal, missing, record};
-use super::step::{Record, State};
+use super::spec::{TOTAL_MONEY, journal, missing_money, record};
+use super::step::{State, StepRecord};
 
 /// The value of a coin.
 const COIN_VALUE: u64 = 10;
-const TRANSIT: Key = Key("transit", 0);
+const TRANSIT_KEY: Key = Key("transit", 0);
 
 pub fn stage(world: &World<Node>) -> Stage {
-    let (journal, missing) = (journal(world), missing(world));
+    let (journal, missing) = (journal(world), missing_money(world));
     let numbers = if world.config().is_printed() { 1..3 } else { 0..STEPS };
     let steps: Vec<Step> = numbers.clone().map(|number| step(world, journal, number)).collect();
     let keys: Vec<Key> = steps.iter().map(|step| step.key).collect();
     let (doing, tone) = match journal.phase {
-        _ if world.node(TRANSFERS).is_none() => ("is down", Tone::Bad),
-        Phase::Doing | Phase::Confirming => ("is transferring", Tone::Special),
+        _ if world.node(COORDINATOR).is_none() => ("is down", Tone::Bad),
+        Phase::Executing | Phase::Confirming => ("is transferring", Tone::Special),
         Phase::Undoing => ("is undoing", Tone::Doubt),
-        Phase::Watching => ("only watches the steps", Tone::Quiet),
+        Phase::AwaitingOutcome => ("only watches the steps", Tone::Quiet),
         Phase::Undone | Phase::Committed => ("is idle", Tone::Quiet),
     };
-    let service = Figure::process(TRANSFERS)
+    let service = Figure::process(COORDINATOR)
         .scale(Scale::Small)
         .side(Side::Right)
         .title("Transfer service", Tone::Plain)
         .note(doing, tone);
     let chain = Part::new(Key("steps", 0), PartKind::Chain(Chain { steps, back: false }));
-    let mut parts = money(world, journal, missing);
+    let mut parts = money_parts(world, journal, missing);
     parts.extend([
-        Part::beside(vec![service.node(TRANSFERS), chain]),
+        Part::beside(vec![service.node(COORDINATOR), chain]),
         Part::space().only(When::Wide),
     ]);
     for (number, pair) in numbers.zip(keys.windows(2)) {
         let wire = |stroke, tone| Wire::new(pair[1], pair[0], stroke, tone).route(Route::Under);
-        let wire = match state(world, journal, number) {
+        let wire = match step_state(world, journal, number) {
             State::Undone => wire(Stroke::Arrow, Tone::Good).reply("Undone"),
             State::Done if journal.phase == Phase::Undoing && journal.step == number => {
                 match refuses(world, node_of(number, journal.transfer), true) {
@@ -63,16 +63,16 @@ pub fn stage(world: &World<Node>) -> Stage {
     }
 }
 
-fn name(node: NodeId) -> &'static str {
+fn account_owner(node: NodeId) -> &'static str {
     if node == ANNA { "Anna" } else { "Ben" }
 }
 
-fn state(world: &World<Node>, journal: Journal, step: usize) -> State {
+fn step_state(world: &World<Node>, journal: Journal, step: usize) -> State {
     let record = record(world, node_of(step, journal.transfer));
     if record.transfer == journal.transfer && journal.transfer > 0 {
         record.state
     } else {
-        State::NotAsked
+        State::NotRequested
     }
 }
 
@@ -80,15 +80,15 @@ fn step(world: &World<Node>, journal: Journal, number: usize) -> Step {
     let node = node_of(number, journal.transfer);
     let (head, key) = match number {
         0 => ("Record".to_string(), Key::node(node)),
-        1 => (format!("Take from {}", name(node)), Key("step", 1)),
-        2 => (format!("Give to {}", name(node)), Key("step", 2)),
+        1 => (format!("Take from {}", account_owner(node)), Key("step", 1)),
+        2 => (format!("Give to {}", account_owner(node)), Key("step", 2)),
         _ => ("Notify".into(), Key::node(node)),
     };
-    let (sign, tone) = match state(world, journal, number) {
-        State::NotAsked if journal.step == number && journal.phase == Phase::Doing => {
+    let (sign, tone) = match step_state(world, journal, number) {
+        State::NotRequested if journal.step == number && journal.phase == Phase::Executing => {
             (Some(Sign::Unknown), Tone::Special)
         }
-        State::NotAsked => (None, Tone::Pending),
+        State::NotRequested => (None, Tone::Pending),
         State::Done | State::Confirmed => (Some(Sign::Right), Tone::Plain),
         State::Undone => (Some(Sign::Retry), Tone::Plain),
         State::Refused => (Some(Sign::Wrong), Tone::Bad),
@@ -97,21 +97,22 @@ fn step(world: &World<Node>, journal: Journal, number: usize) -> Step {
     Step { key, sign, head, tone, inside: Vec::new(), way, touch: Some(ClickAction::Node(node)) }
 }
 
-fn refuses(world: &World<Node>, node: NodeId, back: bool) -> bool {
+fn refuses(world: &World<Node>, node: NodeId, is_undo: bool) -> bool {
     match world.node(node) {
-        Some(Node::Step(step)) if back => step.refuses_undo,
+        Some(Node::Step(step)) if is_undo => step.refuses_undo,
         Some(Node::Step(step)) => step.refuses,
         Some(Node::Coordinator(_)) | None => false,
     }
 }
 
-/// Returns the banks and the money between them. The coins are numbered from Anna's side to Ben's, so each one moves.
-fn money(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part> {
-    let [anna, ben] = [ANNA, BEN].map(|node| record(world, node).money / COIN_VALUE);
+/// Returns the banks and the money in transit between them. Coins are numbered from Anna's side to Ben's, so that each
+/// keeps its identity and can be animated as it moves.
+fn money_parts(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part> {
+    let [anna, ben] = [ANNA, BEN].map(|node| record(world, node).balance / COIN_VALUE);
     let between = missing.max(0) as u64 / COIN_VALUE;
     let bank = |node: NodeId, ids: Vec<u64>| {
-        let Record { money, spent, .. } = record(world, node);
-        let unit = Unit::card(format!("{}’s bank", name(node))).corner(Part::text(
+        let StepRecord { balance: money, spent, .. } = record(world, node);
+        let unit = Unit::card(format!("{}’s bank", account_owner(node))).corner(Part::text(
             Key::NONE,
             format!("${money}"),
             Size::Large,
@@ -137,13 +138,15 @@ fn money(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part> {
     };
     let (title, tone) = match missing {
         0 => ("No money is in transit".into(), Tone::Quiet),
-        1.. if journal.phase.is_over() => (format!("${missing} is lost"), Tone::Bad),
+        1.. if journal.phase.is_finished() => (format!("${missing} is lost"), Tone::Bad),
         1.. => (format!("${missing} is in neither account"), Tone::Plain),
         _ => (format!("${} came from nowhere", -missing), Tone::Bad),
     };
-    let sum =
-        Part::note(format!("Others see ${} of ${TOTAL}", TOTAL as i64 - missing), Tone::Quiet)
-            .only(When::Revealed);
+    let sum = Part::note(
+        format!("Others see ${} of ${TOTAL_MONEY}", TOTAL_MONEY as i64 - missing),
+        Tone::Quiet,
+    )
+    .only(When::Revealed);
     let coins = Coins {
         ids: (anna..anna + between).collect(),
         absent: (AMOUNT / COIN_VALUE).saturating_sub(between),
@@ -158,14 +161,14 @@ fn money(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part> {
     let all = anna + between + ben;
     let row = vec![
         bank(ANNA, (0..anna).collect()),
-        Unit::band(Tone::Plain, inside).part(TRANSIT),
+        Unit::band(Tone::Plain, inside).part(TRANSIT_KEY),
         bank(BEN, (all - ben..all).rev().collect()),
     ];
     let (payer, payee) = (node_of(1, journal.transfer), node_of(2, journal.transfer));
     let arrow = match journal.phase {
-        _ if between == 0 || journal.phase.is_over() => None,
-        Phase::Undoing => Some(Wire::new(TRANSIT, payer, Stroke::Arrow, Tone::Doubt)),
-        _ => Some(Wire::new(TRANSIT, payee, Stroke::Arrow, Tone::Special)),
+        _ if between == 0 || journal.phase.is_finished() => None,
+        Phase::Undoing => Some(Wire::new(TRANSIT_KEY, payer, Stroke::Arrow, Tone::Doubt)),
+        _ => Some(Wire::new(TRANSIT_KEY, payee, Stroke::Arrow, Tone::Special)),
     };
     [Part::along(row)]
         .into_iter()
@@ -174,11 +177,11 @@ fn money(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part> {
 }
 
 fn suggested_actions(world: &World<Node>, journal: Journal) -> Vec<SuggestedAction> {
-    let nodes = || std::iter::once(TRANSFERS).chain(world.roster().all('s').iter().copied());
+    let nodes = || std::iter::once(COORDINATOR).chain(world.roster().all('s').iter().copied());
     let down = nodes().find(|node| world.condition(*node) == Some(Condition::Down));
     if let Some(down) = down {
         let what =
-            if down == TRANSFERS { "the transfer service".into() } else { format!("{down}") };
+            if down == COORDINATOR { "the transfer service".into() } else { format!("{down}") };
         return vec![SuggestedAction::new(format!("Restart {what}"), vec![Input::Restart(down)])];
     }
     let mut actions = Vec::new();
@@ -189,12 +192,12 @@ fn suggested_actions(world: &World<Node>, journal: Journal) -> Vec<SuggestedActi
     }
     if faulty.is_none() {
         // Target the current transfer if the payee's bank has not been asked yet, and otherwise the next one.
-        let early = journal.phase == Phase::Doing && journal.step < 2;
+        let early = journal.phase == Phase::Executing && journal.step < 2;
         let next = journal.transfer + u64::from(!early);
         let (payer, payee) = (node_of(1, next), node_of(2, next));
         let fault = |node, what: &str| Input::Fault(node, what.into());
         actions.push(SuggestedAction::new(
-            format!("Let {}'s bank refuse", name(payee)),
+            format!("Let {}'s bank refuse", account_owner(payee)),
             vec![fault(payee, "refuse")],
         ));
         actions.push(SuggestedAction::new(
@@ -214,24 +217,24 @@ fn suggested_actions(world: &World<Node>, journal: Journal) -> Vec<SuggestedActi
         }
         None => actions.push(SuggestedAction::new(
             "Crash the transfer service",
-            vec![Input::Crash(TRANSFERS)],
+            vec![Input::Crash(COORDINATOR)],
         )),
     }
     actions
 }
 
 fn headline(world: &World<Node>, journal: Journal, missing: i64) -> Option<Headline> {
-    let up = world.node(TRANSFERS).is_some();
-    let sum = TOTAL as i64 - missing;
+    let up = world.node(COORDINATOR).is_some();
+    let sum = TOTAL_MONEY as i64 - missing;
     let stuck = journal.phase == Phase::Undoing
         && refuses(world, node_of(journal.step, journal.transfer), true);
     let (priority, text, more) = match journal.phase {
-        phase if phase.is_over() && missing > 0 && up => (
+        phase if phase.is_finished() && missing > 0 && up => (
             Priority::Point,
             format!("The transfer is over, and ${missing} is lost forever"),
             format!("Both accounts have ${sum} together, and no service looks for the rest."),
         ),
-        phase if phase.is_over() && missing < 0 && up => (
+        phase if phase.is_finished() && missing < 0 && up => (
             Priority::Point,
             format!("The transfer is over, and ${} has appeared from nowhere", -missing),
             format!("Both accounts have ${sum} together."),

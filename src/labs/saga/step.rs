@@ -4,7 +4,7 @@
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::message::{
-    AMOUNT, ANNA, BEN, Command, Fault, Msg, Operation, STEPS, TRANSFERS, Timer, node_of, step_of,
+    AMOUNT, ANNA, BEN, COORDINATOR, Command, Fault, Msg, Operation, STEPS, Timer, node_of, step_of,
 };
 use super::node::{Durable, Node};
 use super::rules::Rule;
@@ -12,29 +12,29 @@ use super::variants::Flaw;
 
 #[derive(Clone, Debug)]
 pub struct Step {
-    pub record: Record,
-    /// Whether a fault makes it refuse its step. A crash clears this and `refuses_undo`.
+    pub record: StepRecord,
+    /// Whether a fault makes the node refuse its step. A crash clears this flag and `refuses_undo`.
     pub refuses: bool,
     pub refuses_undo: bool,
 }
 
 /// A step's state, which is saved on its disk.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Record {
+pub struct StepRecord {
     /// The account's balance, or 0 if the step is not a bank. `spent` is the total that its owner has spent.
-    pub money: u64,
+    pub balance: u64,
     pub spent: u64,
     /// Number of the latest transfer seen. `state` refers to this transfer.
     pub transfer: u64,
     pub state: State,
     /// In a choreography, the request to another node that is retried until it is answered.
-    pending: Option<(NodeId, Operation)>,
+    pending_request: Option<(NodeId, Operation)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
     /// The step has not been requested for this transfer.
-    NotAsked,
+    NotRequested,
     /// The step was refused, and will also be refused if it is requested again.
     Refused,
     Done,
@@ -43,20 +43,26 @@ pub enum State {
     Confirmed,
 }
 
-impl Record {
-    pub fn new(me: NodeId) -> Record {
+impl StepRecord {
+    pub fn new(me: NodeId) -> StepRecord {
         let money = match me {
             ANNA => 100,
             BEN => 50,
             _ => 0,
         };
-        Record { money, spent: 0, transfer: 0, state: State::NotAsked, pending: None }
+        StepRecord {
+            balance: money,
+            spent: 0,
+            transfer: 0,
+            state: State::NotRequested,
+            pending_request: None,
+        }
     }
 }
 
 /// Returns `Some(true)` if this node debits its account in the transfer, `Some(false)` if it credits it, and `None` if
 /// it is not a bank.
-fn takes_money(me: NodeId, transfer: u64) -> Option<bool> {
+fn is_debit(me: NodeId, transfer: u64) -> Option<bool> {
     match step_of(me, transfer) {
         1 => Some(true),
         2 => Some(false),
@@ -65,8 +71,8 @@ fn takes_money(me: NodeId, transfer: u64) -> Option<bool> {
 }
 
 impl Step {
-    pub fn start(record: Option<Record>, cx: &mut Cx<'_, Node>) -> Step {
-        let record = record.unwrap_or_else(|| Record::new(cx.me()));
+    pub fn start(record: Option<StepRecord>, cx: &mut Cx<'_, Node>) -> Step {
+        let record = record.unwrap_or_else(|| StepRecord::new(cx.me()));
         let step = Step { record, refuses: false, refuses_undo: false };
         step.forward_pending(cx);
         step
@@ -76,7 +82,7 @@ impl Step {
         cx.save(Durable::Step(self.record));
     }
 
-    pub fn on_ask(
+    pub fn on_request(
         &mut self,
         from: NodeId,
         operation: Operation,
@@ -91,7 +97,12 @@ impl Step {
             return cx.send(from, Msg::Answer(operation, transfer, operation != Operation::Do));
         }
         if transfer > self.record.transfer {
-            self.record = Record { transfer, state: State::NotAsked, pending: None, ..self.record };
+            self.record = StepRecord {
+                transfer,
+                state: State::NotRequested,
+                pending_request: None,
+                ..self.record
+            };
         }
         let succeeded = match operation {
             Operation::Do => self.execute(cx),
@@ -104,9 +115,9 @@ impl Step {
     }
 
     fn execute(&mut self, cx: &mut Cx<'_, Node>) -> bool {
-        let Record { transfer, state, money, .. } = self.record;
+        let StepRecord { transfer, state, balance: money, .. } = self.record;
         let is_repeated = match state {
-            State::NotAsked => false,
+            State::NotRequested => false,
             State::Undone | State::Refused => !cx.config().exhibits(Flaw::LateStep),
             State::Done | State::Confirmed => !cx.config().exhibits(Flaw::NoKeys),
         };
@@ -122,7 +133,7 @@ impl Step {
             }
             return done;
         }
-        let takes = takes_money(cx.me(), transfer);
+        let takes = is_debit(cx.me(), transfer);
         if self.refuses || takes == Some(true) && money < AMOUNT {
             self.record.state = State::Refused;
             cx.activate_fault("refuse");
@@ -133,21 +144,21 @@ impl Step {
             return false;
         }
         match takes {
-            Some(true) => self.record.money -= AMOUNT,
-            Some(false) => self.record.money += AMOUNT,
+            Some(true) => self.record.balance -= AMOUNT,
+            Some(false) => self.record.balance += AMOUNT,
             None => {}
         }
         self.record.state = State::Done;
         cx.fire(Rule::CarryOut, || match takes {
             Some(_) => format!(
                 "transfer {transfer} changes the balance from {money} to {}",
-                self.record.money
+                self.record.balance
             ),
             None => format!("transfer {transfer} needs this step"),
         });
         if cx.config().is_choreography() {
             let step = step_of(cx.me(), transfer);
-            self.record.pending = Some(match step + 1 {
+            self.record.pending_request = Some(match step + 1 {
                 STEPS => (predecessor(step, transfer), Operation::Confirm),
                 next => (node_of(next, transfer), Operation::Do),
             });
@@ -157,10 +168,10 @@ impl Step {
 
     /// Undoes the step. Returns `true` if it is now undone or was never carried out.
     fn undo(&mut self, cx: &mut Cx<'_, Node>) -> bool {
-        let Record { transfer, state, money, .. } = self.record;
-        let takes = takes_money(cx.me(), transfer);
+        let StepRecord { transfer, state, balance: money, .. } = self.record;
+        let takes = is_debit(cx.me(), transfer);
         if state != State::Done && !(cx.config().exhibits(Flaw::NoKeys) && state == State::Undone) {
-            if state == State::NotAsked {
+            if state == State::NotRequested {
                 self.record.state = State::Undone;
             }
             cx.fire(Rule::NothingToUndo, || {
@@ -175,22 +186,22 @@ impl Step {
             return false;
         } else {
             match takes {
-                Some(true) => self.record.money += AMOUNT,
-                Some(false) => self.record.money -= AMOUNT,
+                Some(true) => self.record.balance += AMOUNT,
+                Some(false) => self.record.balance -= AMOUNT,
                 None => {}
             }
             self.record.state = State::Undone;
             cx.fire(Rule::UndoStep, || match takes {
                 Some(_) => format!(
                     "undoing transfer {transfer} changes the balance from {money} to {}",
-                    self.record.money
+                    self.record.balance
                 ),
                 None => format!("transfer {transfer} is being undone"),
             });
         }
         if cx.config().is_choreography() {
             let step = step_of(cx.me(), transfer);
-            self.record.pending = Some((predecessor(step, transfer), Operation::Undo));
+            self.record.pending_request = Some((predecessor(step, transfer), Operation::Undo));
         }
         true
     }
@@ -203,21 +214,21 @@ impl Step {
         });
         if cx.config().is_choreography() {
             let step = step_of(cx.me(), transfer);
-            self.record.pending = Some((predecessor(step, transfer), Operation::Confirm));
+            self.record.pending_request = Some((predecessor(step, transfer), Operation::Confirm));
         }
         true
     }
 
     /// Sends the pending request of a choreography, if any, and sets the retry timer.
     fn forward_pending(&self, cx: &mut Cx<'_, Node>) {
-        if let Some((to, operation)) = self.record.pending {
+        if let Some((to, operation)) = self.record.pending_request {
             cx.send(to, Msg::Ask(operation, self.record.transfer));
             cx.set_timer(Timer::Answer, exactly(cx.config().timeout));
         }
     }
 
     pub fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        if let Some((to, _)) = self.record.pending {
+        if let Some((to, _)) = self.record.pending_request {
             cx.fire(Rule::AskAgain, || format!("{to} has not answered in time"));
             cx.time_out(to, cx.config().timeout);
             cx.suspect(to);
@@ -232,14 +243,16 @@ impl Step {
         cx: &mut Cx<'_, Node>,
     ) {
         cx.trust(from);
-        if self.record.pending != Some((from, operation)) || self.record.transfer != transfer {
+        if self.record.pending_request != Some((from, operation))
+            || self.record.transfer != transfer
+        {
             return cx
                 .fire(Rule::LateAnswer, || format!("transfer {transfer} has already moved on"));
         }
         match (operation, succeeded) {
             (_, true) => {
                 cx.fire(Rule::Passed, || format!("{from} has taken over transfer {transfer}"));
-                self.record.pending = None;
+                self.record.pending_request = None;
                 cx.cancel_timer(Timer::Answer);
                 self.save(cx);
             }
@@ -264,7 +277,7 @@ impl Step {
             Command::Spend => self.spend(cx),
             Command::Mend => {
                 let spent = std::mem::take(&mut self.record.spent);
-                self.record.money += spent;
+                self.record.balance += spent;
                 (self.refuses, self.refuses_undo) = (false, false);
                 cx.fire(Rule::Mend, || {
                     format!("it no longer refuses requests, and {spent} are refunded")
@@ -276,8 +289,8 @@ impl Step {
     }
 
     fn spend(&mut self, cx: &mut Cx<'_, Node>) {
-        let Record { money, transfer, state, .. } = self.record;
-        let arrives = state == State::Done && takes_money(cx.me(), transfer) == Some(false);
+        let StepRecord { balance: money, transfer, state, .. } = self.record;
+        let arrives = state == State::Done && is_debit(cx.me(), transfer) == Some(false);
         let locked = if arrives && cx.config().locks { AMOUNT } else { 0 };
         if money < AMOUNT + locked {
             return cx.fire(Rule::CannotSpend, || match locked {
@@ -285,9 +298,11 @@ impl Step {
                 _ => format!("{locked} of the {money} are locked until their transfer is final"),
             });
         }
-        self.record.money -= AMOUNT;
+        self.record.balance -= AMOUNT;
         self.record.spent += AMOUNT;
-        cx.fire(Rule::Spend, || format!("the owner spends 30, which leaves {}", self.record.money));
+        cx.fire(Rule::Spend, || {
+            format!("the owner spends 30, which leaves {}", self.record.balance)
+        });
         self.save(cx);
     }
 
@@ -306,7 +321,7 @@ impl Step {
 /// Returns the node before `step` in the chain. For the first step this is the transfer service.
 fn predecessor(step: usize, transfer: u64) -> NodeId {
     match step {
-        0 => TRANSFERS,
+        0 => COORDINATOR,
         _ => node_of(step - 1, transfer),
     }
 }

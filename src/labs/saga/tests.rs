@@ -5,7 +5,7 @@ use faultline_kit::{Run, Setup, run_until};
 use faultline_sim::{Input, NodeId, Span, Time};
 
 use super::LAB;
-use super::message::{ANNA, BEN, TRANSFERS};
+use super::message::{ANNA, BEN, COORDINATOR};
 
 fn start_with(params: &[(&str, u64)]) -> Box<dyn Run> {
     let mut setup = Setup::new(&LAB, 1);
@@ -16,11 +16,11 @@ fn start_with(params: &[(&str, u64)]) -> Box<dyn Run> {
 }
 
 /// Returns the transfer service's requests, such as `DO s1`, until the current transfer is completed or undone.
-fn requests(run: &mut dyn Run) -> Vec<String> {
+fn coordinator_requests(run: &mut dyn Run) -> Vec<String> {
     let mut requests = Vec::new();
     while run.now() < Time::ZERO + Span::from_secs(12) {
         let Some(step) = run.step() else { break };
-        for sent in step.sent.iter().filter(|sent| sent.message.from == TRANSFERS) {
+        for sent in step.sent.iter().filter(|sent| sent.message.from == COORDINATOR) {
             requests.push(format!("{} {}", sent.message.kind, sent.message.to));
         }
         if step.fired.iter().any(|it| matches!(it.rule, "taken_back" | "all_done")) {
@@ -33,7 +33,7 @@ fn requests(run: &mut dyn Run) -> Vec<String> {
 #[test]
 fn all_steps_are_done_in_order() {
     assert_eq!(
-        requests(start_with(&[]).as_mut()),
+        coordinator_requests(start_with(&[]).as_mut()),
         ["DO s1", "DO s2", "DO s3", "DO s4", "CONFIRM s1"]
     );
 }
@@ -43,7 +43,10 @@ fn after_a_failed_step_earlier_steps_are_undone_in_reverse() {
     let mut run = start_with(&[]);
     run_until(run.as_mut(), Time::ZERO + Span::from_ms(1));
     run.apply(&Input::Fault(BEN, "refuse".into())).unwrap();
-    assert_eq!(requests(run.as_mut()), ["DO s1", "DO s2", "DO s3", "UNDO s2", "UNDO s1"]);
+    assert_eq!(
+        coordinator_requests(run.as_mut()),
+        ["DO s1", "DO s2", "DO s3", "UNDO s2", "UNDO s1"]
+    );
 }
 
 #[test]
@@ -60,16 +63,16 @@ fn a_step_whose_outcome_is_unknown_is_undone_as_well() {
     }
     assert!(sent_requests.ends_with(&["UNDO s3".into()]), "{sent_requests:?}");
     run.apply(&Input::Restart(BEN)).unwrap();
-    let rest = requests(run.as_mut());
+    let rest = coordinator_requests(run.as_mut());
     assert_eq!(rest[rest.len() - 2..], ["UNDO s2", "UNDO s1"], "{rest:?}");
 }
 
 /// The network fault applied to the chosen message.
 #[derive(Clone, Copy, Debug)]
 enum Delivery {
-    Arrives,
+    Normal,
     Lost,
-    Doubled,
+    Duplicated,
     Late,
 }
 
@@ -98,9 +101,9 @@ fn run_with_faults(
         for message in step.sent.iter().map(|sent| &sent.message) {
             if sent == index {
                 let input = match delivery {
-                    Delivery::Arrives => None,
+                    Delivery::Normal => None,
                     Delivery::Lost => Some(Input::Drop(message.id)),
-                    Delivery::Doubled => Some(Input::Duplicate(message.id)),
+                    Delivery::Duplicated => Some(Input::Duplicate(message.id)),
                     Delivery::Late => Some(Input::Delay(message.id, Span::from_secs(6))),
                 };
                 if let Some(input) = input {
@@ -124,9 +127,9 @@ fn a_crash_at_every_step_with_every_answer_lost_or_duplicated_conserves_money() 
     for style in [0, 1] {
         for refuses in [false, true] {
             for index in 0..16 {
-                for node in [TRANSFERS, ANNA, BEN] {
+                for node in [COORDINATOR, ANNA, BEN] {
                     for delivery in
-                        [Delivery::Arrives, Delivery::Lost, Delivery::Doubled, Delivery::Late]
+                        [Delivery::Normal, Delivery::Lost, Delivery::Duplicated, Delivery::Late]
                     {
                         let params = [("style", style), ("tries", 1 + index as u64 % 2)];
                         run_with_faults(&params, refuses, index, node, delivery);

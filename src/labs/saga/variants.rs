@@ -8,7 +8,7 @@ variants! {
                 until it works.",
     as_printed: "The course's CompensationManager: it keeps the completed steps only in memory and \
                  tries each undo once.",
-    witnesses: PRINTED,
+    witnesses: PRINTED_WITNESSES,
     mutations: {
         ForgetsIntent {
             what: "The transfer service keeps its progress only in memory.",
@@ -45,7 +45,7 @@ variants! {
     }
 }
 
-const PRINTED: &[Witness] = &[
+const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "SA-1",
         shows: "Anna has paid, but the answer is lost. The code prints \"Transfer failed\", and 30 \

@@ -6,15 +6,15 @@ use faultline_sim::{Span, Time};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Codel {
     /// End of the current interval.
-    interval_ends: Time,
+    interval_end: Time,
     /// Minimum delay in the current interval, or `None` before the first request.
-    least: Option<Span>,
+    min_delay: Option<Span>,
     overloaded: bool,
 }
 
 impl Codel {
     pub fn new(now: Time) -> Codel {
-        Codel { interval_ends: now, least: None, overloaded: false }
+        Codel { interval_end: now, min_delay: None, overloaded: false }
     }
 
     /// Returns whether to drop a request that has waited for `delay`. During overload, requests that have waited more
@@ -22,18 +22,18 @@ impl Codel {
     ///
     /// The first request only sets the minimum delay. The first request after an interval ends evaluates that interval,
     /// starts a new one, and is never dropped. So the third request is the earliest that can be dropped.
-    pub fn drops(&mut self, now: Time, delay: Span, target: Span, interval: Span) -> bool {
-        let Some(least) = self.least else {
-            self.least = Some(delay);
+    pub fn should_drop(&mut self, now: Time, delay: Span, target: Span, interval: Span) -> bool {
+        let Some(least) = self.min_delay else {
+            self.min_delay = Some(delay);
             return false;
         };
-        if now > self.interval_ends {
-            self.interval_ends = now + interval;
+        if now > self.interval_end {
+            self.interval_end = now + interval;
             self.overloaded = least > target;
-            self.least = Some(delay);
+            self.min_delay = Some(delay);
             return false;
         }
-        self.least = Some(least.min(delay));
+        self.min_delay = Some(least.min(delay));
         self.overloaded && delay > target + target
     }
 }

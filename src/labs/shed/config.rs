@@ -91,11 +91,11 @@ impl Policy {
 pub const HIGHEST_CLASS: u8 = 9;
 
 /// The lowest class that counts as important.
-pub const IMPORTANT: u8 = 5;
+pub const LOWEST_IMPORTANT_CLASS: u8 = 5;
 
 impl Config {
     /// Returns the multiplier K in percent, if client-side throttling is on.
-    pub fn throttle(&self) -> Option<u64> {
+    pub fn throttle_multiplier(&self) -> Option<u64> {
         self.client_throttling.then_some(self.k)
     }
 
@@ -137,8 +137,8 @@ impl Config {
 
     /// Returns the admission limit of `class`: its requests are rejected once the service holds this many. Higher
     /// classes have higher limits, and the highest may use the whole bound.
-    pub fn bound_of(&self, class: u8) -> u32 {
-        let class = u32::from(rank(class));
+    pub fn class_bound(&self, class: u8) -> u32 {
+        let class = u32::from(effective_priority(class));
         let class =
             if self.has(Flaw::HighFirst) { u32::from(HIGHEST_CLASS) + 1 - class } else { class };
         let least = self.threads.min(self.bound);
@@ -147,7 +147,7 @@ impl Config {
 }
 
 /// Returns the effective priority of `class`. An invalid or missing class counts as the lowest.
-pub fn rank(class: u8) -> u8 {
+pub fn effective_priority(class: u8) -> u8 {
     if (1..=HIGHEST_CLASS).contains(&class) { class } else { 1 }
 }
 
@@ -184,13 +184,14 @@ impl path::Config for Config {
     }
 
     fn class(&self, drawn: u64) -> Class {
-        // Low draws map to the important classes. Within each group, all classes are equally likely.
+        // Low random draws map to the important classes, and the rest to the unimportant ones. Within each group, all
+        // classes are equally likely.
         let important = self.important * CLASS_DRAWS / 100;
-        let (place, of, classes) = match drawn.checked_sub(important) {
-            None => (drawn, important, IMPORTANT..HIGHEST_CLASS + 1),
-            Some(place) => (place, CLASS_DRAWS - important, 1..IMPORTANT),
+        let (offset, range_len, classes) = match drawn.checked_sub(important) {
+            None => (drawn, important, LOWEST_IMPORTANT_CLASS..HIGHEST_CLASS + 1),
+            Some(offset) => (offset, CLASS_DRAWS - important, 1..LOWEST_IMPORTANT_CLASS),
         };
-        Class(classes.start + (place * classes.len() as u64 / of) as u8)
+        Class(classes.start + (offset * classes.len() as u64 / range_len) as u8)
     }
 
     fn late_after(&self) -> Span {

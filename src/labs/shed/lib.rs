@@ -122,7 +122,7 @@ pub static LAB: Lab = Lab {
     promises: &[Promise::new("Make important requests fail", "important-served")
         .lasting(Span::from_secs(2))
         .with_actions(&["set rate"])
-        .so_that("more than a tenth of the important requests go unserved")],
+        .with_outcome("more than a tenth of the important requests go unserved")],
     selectors: spec::SELECTORS,
     commands: &[
         path::REQUEST,

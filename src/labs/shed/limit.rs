@@ -17,15 +17,15 @@ pub struct Limit {
     kind: Kind,
     limit: f64,
     /// Vegas: the shortest response time seen, which estimates the latency without queueing.
-    no_load: Option<Span>,
+    no_load_latency: Option<Span>,
     /// Gradient2: the long-term average response time, in microseconds.
-    long: f64,
+    long_average_us: f64,
     /// AIMD: a request slower than this counts as dropped.
     timeout: Span,
     /// Lower bound of the limit. Below it, threads would sit idle.
-    least: f64,
-    most: f64,
-    seen: u64,
+    min_limit: f64,
+    max_limit: f64,
+    samples: u64,
 }
 
 const INITIAL_LIMIT: f64 = 20.0;
@@ -43,24 +43,33 @@ impl Limit {
     pub fn new(kind: Kind, timeout: Span, least: u32, most: u32) -> Limit {
         let (least, most) = (f64::from(least.min(most)), f64::from(most));
         let limit = INITIAL_LIMIT.max(least).min(most);
-        Limit { kind, limit, no_load: None, long: 0.0, timeout, least, most, seen: 0 }
+        Limit {
+            kind,
+            limit,
+            no_load_latency: None,
+            long_average_us: 0.0,
+            timeout,
+            min_limit: least,
+            max_limit: most,
+            samples: 0,
+        }
     }
 
     /// Returns whether both limits have the same algorithm, timeout and bounds.
     pub fn has_same_settings(&self, other: &Limit) -> bool {
-        let set = |it: &Limit| (it.kind, it.timeout, it.least, it.most);
+        let set = |it: &Limit| (it.kind, it.timeout, it.min_limit, it.max_limit);
         set(self) == set(other)
     }
 
     /// Returns Gradient2's long-term average, in microseconds.
     #[cfg(test)]
-    pub fn long(&self) -> f64 {
-        self.long
+    pub fn long_average_us(&self) -> f64 {
+        self.long_average_us
     }
 
     /// Returns the upper bound of the limit.
     pub fn ceiling(&self) -> u32 {
-        self.most as u32
+        self.max_limit as u32
     }
 
     /// Returns the current limit, or `None` if adaptive limiting is off.
@@ -70,20 +79,20 @@ impl Limit {
 
     /// Updates the limit with a finished request. `in_service` is the number of requests in the service, and `dropped`
     /// means that the request was rejected or ran out of time.
-    pub fn sample(&mut self, took: Span, in_service: u32, dropped: bool) {
+    pub fn record_sample(&mut self, latency: Span, in_service: u32, dropped: bool) {
         let in_service = f64::from(in_service);
-        self.seen += 1;
+        self.samples += 1;
         let limit = match self.kind {
             Kind::None => return,
-            Kind::Aimd => self.aimd(took, in_service, dropped),
-            Kind::Vegas => self.vegas(took, in_service, dropped),
-            Kind::Gradient2 => self.gradient(took, in_service),
+            Kind::Aimd => self.aimd(latency, in_service, dropped),
+            Kind::Vegas => self.vegas(latency, in_service, dropped),
+            Kind::Gradient2 => self.gradient(latency, in_service),
         };
-        self.limit = limit.max(self.least).min(self.most);
+        self.limit = limit.max(self.min_limit).min(self.max_limit);
     }
 
-    fn aimd(&self, took: Span, in_service: f64, dropped: bool) -> f64 {
-        if dropped || took > self.timeout {
+    fn aimd(&self, latency: Span, in_service: f64, dropped: bool) -> f64 {
+        if dropped || latency > self.timeout {
             // Round down to a whole number.
             f64::from((self.limit * BACKOFF_RATIO) as u32).min(self.limit - 1.0)
         } else if in_service * 2.0 >= self.limit {
@@ -93,10 +102,10 @@ impl Limit {
         }
     }
 
-    fn vegas(&mut self, took: Span, in_service: f64, dropped: bool) -> f64 {
-        let Some(no_load) = self.no_load.filter(|least| *least <= took) else {
+    fn vegas(&mut self, latency: Span, in_service: f64, dropped: bool) -> f64 {
+        let Some(no_load) = self.no_load_latency.filter(|least| *least <= latency) else {
             // A new minimum only updates the baseline.
-            self.no_load = Some(took);
+            self.no_load_latency = Some(latency);
             return self.limit;
         };
         let log = f64::from(libm::log10(self.limit) as u32).max(1.0);
@@ -106,7 +115,7 @@ impl Limit {
         if in_service * 2.0 < self.limit {
             return self.limit;
         }
-        let share = no_load.us() as f64 / took.us().max(1) as f64;
+        let share = no_load.us() as f64 / latency.us().max(1) as f64;
         let waiting = (self.limit * (1.0 - share)).ceil();
         if waiting <= log {
             self.limit + 6.0 * log
@@ -119,19 +128,19 @@ impl Limit {
         }
     }
 
-    fn gradient(&mut self, took: Span, in_service: f64) -> f64 {
-        let short = took.us().max(1) as f64;
+    fn gradient(&mut self, latency: Span, in_service: f64) -> f64 {
+        let short = latency.us().max(1) as f64;
         let weight =
-            if self.seen <= WARMUP_SAMPLES { 1.0 / self.seen as f64 } else { SAMPLE_WEIGHT };
-        self.long += (short - self.long) * weight;
+            if self.samples <= WARMUP_SAMPLES { 1.0 / self.samples as f64 } else { SAMPLE_WEIGHT };
+        self.long_average_us += (short - self.long_average_us) * weight;
         // Decay the average quickly once a long overload has ended.
-        if self.long / short > 2.0 {
-            self.long *= 0.95;
+        if self.long_average_us / short > 2.0 {
+            self.long_average_us *= 0.95;
         }
         if in_service < self.limit / 2.0 {
             return self.limit;
         }
-        let gradient = (TOLERANCE * self.long / short).clamp(0.5, 1.0);
+        let gradient = (TOLERANCE * self.long_average_us / short).clamp(0.5, 1.0);
         let aim = self.limit * gradient + QUEUE_ALLOWANCE;
         self.limit * (1.0 - SMOOTHING) + aim * SMOOTHING
     }

@@ -23,7 +23,7 @@ pub struct Arrival {
     /// Number of requests already in the service, running or queued.
     pub in_service: u32,
     /// Whether a thread is free.
-    pub free: bool,
+    pub has_free_thread: bool,
     /// Whether the `sheds-idle` mutation randomly picked this request for rejection.
     pub randomly_shed: bool,
 }
@@ -31,11 +31,11 @@ pub struct Arrival {
 /// The decision about a request that is taken from the queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DequeueDecision {
-    Served,
+    Serve,
     /// Dropped, because it can no longer be served in time.
-    Expired,
+    DropExpired,
     /// Dropped by CoDel, because it waited too long in a standing queue.
-    Standing,
+    DropByCodel,
 }
 
 impl AdmissionControl {
@@ -52,16 +52,21 @@ impl AdmissionControl {
     }
 
     /// Returns the rule that rejects an incoming request, or `None` if it is accepted.
-    pub fn refuses(&mut self, now: Time, arrival: &Arrival, config: &Config) -> Option<Rule> {
-        let reason = self.reason(arrival, config);
-        if reason.is_none() && arrival.free {
+    pub fn check_admission(
+        &mut self,
+        now: Time,
+        arrival: &Arrival,
+        config: &Config,
+    ) -> Option<Rule> {
+        let reason = self.rejection_rule(arrival, config);
+        if reason.is_none() && arrival.has_free_thread {
             // CoDel must also see requests that skip the queue, as samples with zero delay.
-            self.codel.drops(now, Span::ZERO, config.target, config.interval);
+            self.codel.should_drop(now, Span::ZERO, config.target, config.interval);
         }
         reason
     }
 
-    fn reason(&self, arrival: &Arrival, config: &Config) -> Option<Rule> {
+    fn rejection_rule(&self, arrival: &Arrival, config: &Config) -> Option<Rule> {
         let in_service = arrival.in_service;
         if arrival.randomly_shed {
             return Some(Rule::ShedIdle);
@@ -75,7 +80,7 @@ impl AdmissionControl {
             Policy::Priority => {
                 let backwards = config.has(Flaw::HighFirst);
                 let rule = if backwards { Rule::HighFirst } else { Rule::RefuseClass };
-                (in_service >= config.bound_of(arrival.class) + more).then_some(rule)
+                (in_service >= config.class_bound(arrival.class) + more).then_some(rule)
             }
             Policy::Bounded | Policy::Codel | Policy::Newest => {
                 (in_service >= config.bound + more).then_some(Rule::RefuseBound)
@@ -87,23 +92,31 @@ impl AdmissionControl {
     pub fn dequeue(
         &mut self,
         now: Time,
-        came: Time,
+        arrived_at: Time,
         late: bool,
         config: &Config,
     ) -> DequeueDecision {
         if late && config.checks_deadlines() {
-            return DequeueDecision::Expired;
+            return DequeueDecision::DropExpired;
         }
         let codel = config.policy == Policy::Codel;
-        if codel && self.codel.drops(now, now.since(came), config.target, config.interval) {
-            return DequeueDecision::Standing;
+        if codel
+            && self.codel.should_drop(now, now.since(arrived_at), config.target, config.interval)
+        {
+            return DequeueDecision::DropByCodel;
         }
-        DequeueDecision::Served
+        DequeueDecision::Serve
     }
 
     /// Feeds a finished request to the adaptive limit. `dropped` means that it was rejected or ran out of time.
-    pub fn record_completion(&mut self, now: Time, came: Time, in_service: u32, dropped: bool) {
-        self.limit.sample(now.since(came), in_service, dropped);
+    pub fn record_completion(
+        &mut self,
+        now: Time,
+        arrived_at: Time,
+        in_service: u32,
+        dropped: bool,
+    ) {
+        self.limit.record_sample(now.since(arrived_at), in_service, dropped);
     }
 }
 
@@ -137,26 +150,31 @@ mod tests {
     }
 
     /// Returns the lowest load at which `class` is rejected, and the rule that rejects it.
-    fn refused(class: u8, config: &Config) -> Option<(u32, Rule)> {
+    fn first_rejection(class: u8, config: &Config) -> Option<(u32, Rule)> {
         let mut admission = AdmissionControl::new(at(0), config);
         (0..1_000).find_map(|in_service| {
-            let arrival = Arrival { class, in_service, free: in_service < 4, randomly_shed: false };
-            admission.refuses(at(1), &arrival, config).map(|rule| (in_service, rule))
+            let arrival = Arrival {
+                class,
+                in_service,
+                has_free_thread: in_service < 4,
+                randomly_shed: false,
+            };
+            admission.check_admission(at(1), &arrival, config).map(|rule| (in_service, rule))
         })
     }
 
     #[test]
     fn higher_classes_are_accepted_at_higher_loads() {
         let config = config(&[("policy", "priority")]);
-        let full = [1, 5, 9].map(|class| refused(class, &config));
+        let full = [1, 5, 9].map(|class| first_rejection(class, &config));
         assert_eq!(full, [8, 24, 40].map(|in_service| Some((in_service, Rule::RefuseClass))));
     }
 
     #[test]
     fn without_a_bound_only_an_adaptive_limit_rejects() {
-        assert_eq!(refused(1, &config(&[("policy", "none")])), None);
+        assert_eq!(first_rejection(1, &config(&[("policy", "none")])), None);
         let learnt = config(&[("policy", "none"), ("limit", "aimd")]);
-        assert_eq!(refused(1, &learnt), Some((20, Rule::RefuseLimit)));
+        assert_eq!(first_rejection(1, &learnt), Some((20, Rule::RefuseLimit)));
     }
 
     #[test]
@@ -166,7 +184,7 @@ mod tests {
             let decision =
                 AdmissionControl::new(at(0), &config).dequeue(at(2_000), at(1_000), true, &config);
             assert_eq!(
-                decision == DequeueDecision::Served,
+                decision == DequeueDecision::Serve,
                 policy == "none",
                 "{policy}: {decision:?}"
             );
@@ -178,16 +196,17 @@ mod tests {
         let config = config(&[("policy", "codel")]);
         let dropped = |free_every: u64| {
             let mut admission = AdmissionControl::new(at(0), &config);
-            let free = Arrival { class: 9, in_service: 0, free: true, randomly_shed: false };
-            assert_eq!(admission.refuses(at(200), &free, &config), None);
+            let free =
+                Arrival { class: 9, in_service: 0, has_free_thread: true, randomly_shed: false };
+            assert_eq!(admission.check_admission(at(200), &free, &config), None);
             let decisions = (1..100).map(|n| {
                 let now = at(200 + n * 10);
                 if n.is_multiple_of(free_every) {
-                    assert_eq!(admission.refuses(now, &free, &config), None);
+                    assert_eq!(admission.check_admission(now, &free, &config), None);
                 }
                 admission.dequeue(now, at(100 + n * 10), false, &config)
             });
-            decisions.filter(|decision| *decision == DequeueDecision::Standing).count()
+            decisions.filter(|decision| *decision == DequeueDecision::DropByCodel).count()
         };
         // The interval is 100 ms, and every queued request has waited for 100 ms.
         assert_eq!(dropped(5), 0);

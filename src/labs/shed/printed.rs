@@ -9,18 +9,18 @@
 pub enum PrintedDecision {
     Admit,
     /// `current_queue_size > max_queue_size`
-    Size,
+    ShedForQueueSize,
     /// `priority < 5 and random() < shed_probability`
-    Priority,
+    ShedForPriority,
     /// `random() < (cpu_usage - 80) / 20`
-    Cpu,
+    ShedForCpu,
     /// `None < 5` raises a TypeError.
     TypeError,
 }
 
 /// The course's `LoadShedder(max_queue_size, shed_probability=0.1)` class.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Printed {
+pub struct PrintedShedder {
     pub current_queue_size: u32,
     pub total_requests: u64,
 }
@@ -31,7 +31,7 @@ pub const NONE_PRIORITY: u8 = 255;
 /// Class of a request without a priority attribute.
 pub const MISSING_PRIORITY: u8 = 0;
 
-impl Printed {
+impl PrintedShedder {
     /// Decides whether to shed a request. `chance(p)` returns true with probability `p`, in millionths.
     pub fn should_shed_request(
         &mut self,
@@ -42,16 +42,16 @@ impl Printed {
     ) -> PrintedDecision {
         self.total_requests += 1;
         if self.current_queue_size > max_queue_size {
-            return PrintedDecision::Size;
+            return PrintedDecision::ShedForQueueSize;
         }
         if priority == NONE_PRIORITY {
             return PrintedDecision::TypeError;
         }
         if priority != MISSING_PRIORITY && priority < 5 && chance(100_000) {
-            return PrintedDecision::Priority;
+            return PrintedDecision::ShedForPriority;
         }
         if cpu_usage > 80 && chance((cpu_usage - 80) * 1_000_000 / 20) {
-            return PrintedDecision::Cpu;
+            return PrintedDecision::ShedForCpu;
         }
         PrintedDecision::Admit
     }

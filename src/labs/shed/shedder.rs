@@ -5,15 +5,15 @@ use std::str::FromStr;
 
 use faultline_kit::path::shares::ClassCounts;
 use faultline_kit::path::{
-    self, AfterCall, CallId, CallResult, Class, Dequeue, Job, Load, Mechanism, Nothing, Numbered,
-    Outcome, PathCx, Rejection, Request, Rule as PathRule, Step,
+    self, AfterCall, CallId, CallResult, Class, Dequeue, Job, Load, Mechanism, Nothing, Outcome,
+    PathCx, Rejection, Request, Rule as PathRule, SequenceMap, Step,
 };
 use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::{Field, NodeId, Panel, Span, Time};
 
-use super::config::{Config, HIGHEST_CLASS, IMPORTANT, Policy, rank};
+use super::config::{Config, HIGHEST_CLASS, LOWEST_IMPORTANT_CLASS, Policy, effective_priority};
 use super::mechanism::{AdmissionControl, Arrival, DequeueDecision, is_newest_next};
-use super::printed::{self, Printed};
+use super::printed::{self, PrintedShedder};
 use super::rules::Rule;
 use super::throttle::Throttle;
 use super::variants::Flaw;
@@ -23,35 +23,35 @@ pub struct Shedder {
     me: NodeId,
     pub admission: AdmissionControl,
     throttle: Throttle,
-    pub printed: Printed,
+    pub printed: PrintedShedder,
     cpu: CpuMeter,
     /// The last admission decision, for the spec.
-    pub last_decision: Option<Decision>,
+    pub last_decision: Option<AdmissionDecision>,
     /// Number of requests that the shedder has counted.
-    pub total: u64,
+    pub total_requests: u64,
     /// Request outcomes per class, counted at the client.
-    pub ended: ClassCounts,
+    pub outcomes_by_class: ClassCounts,
     /// Number of services in the chain.
     layers: u8,
 }
 
 /// An admission decision, with the load at which it was made.
 #[derive(Clone, Copy, Debug)]
-pub struct Decision {
+pub struct AdmissionDecision {
     pub class: u8,
     pub in_service: u32,
     pub shed: bool,
     /// Whether the request was shed by a load threshold (per class or CPU), which should hit lower classes first.
-    pub by_load: bool,
+    pub shed_by_load_threshold: bool,
 }
 
 /// Measures thread utilization over the last whole second.
 #[derive(Clone, Copy, Debug, Default)]
 struct CpuMeter {
     second: u64,
-    changed: Time,
-    area: u64,
-    last: u64,
+    updated_at: Time,
+    busy_us: u64,
+    utilization_percent: u64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -93,11 +93,11 @@ impl Mechanism for Shedder {
             me,
             admission: AdmissionControl::new(now, config),
             throttle: Throttle::default(),
-            printed: Printed::default(),
+            printed: PrintedShedder::default(),
             cpu: CpuMeter::default(),
             last_decision: None,
-            total: 0,
-            ended: ClassCounts::default(),
+            total_requests: 0,
+            outcomes_by_class: ClassCounts::default(),
             layers: config.layers,
         }
     }
@@ -126,9 +126,9 @@ impl Mechanism for Shedder {
                 None => Step::Answer(job.nature.outcome()),
             };
         }
-        if let Some(k) = cx.config().throttle() {
+        if let Some(k) = cx.config().throttle_multiplier() {
             let share = self.throttle.drop_probability(k);
-            self.throttle.request(now);
+            self.throttle.record_request(now);
             if share > 0 && cx.pick(1_000_000) < share {
                 fire(cx, Rule::HoldBack, || {
                     let percent = share / 10_000;
@@ -140,43 +140,48 @@ impl Mechanism for Shedder {
         call(SERVICE)
     }
 
-    fn after(&mut self, job: &mut Job<()>, over: CallResult<()>, cx: PathCx<Self>) -> AfterCall {
-        match over.outcome {
+    fn after(&mut self, job: &mut Job<()>, result: CallResult<()>, cx: PathCx<Self>) -> AfterCall {
+        match result.outcome {
             Outcome::Ok
             | Outcome::Degraded
             | Outcome::Failed
             | Outcome::Invalid
-            | Outcome::Conflict => self.throttle.accept(cx.now()),
+            | Outcome::Conflict => self.throttle.record_accept(cx.now()),
             Outcome::Refused | Outcome::Expired | Outcome::TimedOut | Outcome::Cancelled => {}
         }
-        if over.outcome == Outcome::TimedOut && job.caller.is_some() {
-            // The request is answered as failed, which the limit ignores, so report the timeout here as a sign of
-            // overload.
+        if result.outcome == Outcome::TimedOut && job.caller.is_some() {
+            // The adaptive limit ignores the failure that is returned to the caller, so report the timeout to it here
+            // as a sign of overload.
             self.update_limit(cx.now(), job.came, true);
         }
-        AfterCall::Answer(path::forwarded_outcome(self.me, over.outcome))
+        AfterCall::Answer(path::forwarded_outcome(self.me, result.outcome))
     }
 
     fn arrive(&mut self, request: &Request, load: Load, cx: PathCx<Self>) -> Result<(), Rejection> {
         if cx.config().is_printed() {
             return self.arrive_printed(request, load, cx);
         }
-        self.total += 1;
+        self.total_requests += 1;
         let (class, in_service) = (request.class.0, load.busy + load.waiting);
-        let low = rank(class) < IMPORTANT;
+        let low = effective_priority(class) < LOWEST_IMPORTANT_CLASS;
         let randomly_shed = cx.config().has(Flaw::ShedsIdle) && low && cx.pick(10) == 0;
-        let arrival =
-            Arrival { class, in_service, free: load.busy < load.room.threads, randomly_shed };
-        let reason = self.admission.refuses(cx.now(), &arrival, cx.config());
+        let arrival = Arrival {
+            class,
+            in_service,
+            has_free_thread: load.busy < load.room.threads,
+            randomly_shed,
+        };
+        let reason = self.admission.check_admission(cx.now(), &arrival, cx.config());
         let shed = reason.is_some();
         let by_load = matches!(reason, Some(Rule::RefuseClass | Rule::HighFirst));
-        self.last_decision = Some(Decision { class, in_service, shed, by_load });
+        self.last_decision =
+            Some(AdmissionDecision { class, in_service, shed, shed_by_load_threshold: by_load });
         let full = cx.config().policy.is_bounded() && in_service >= cx.config().bound;
         let rule = reason.unwrap_or(if full { Rule::OneTooMany } else { Rule::Admit });
         let (config, limit) = (cx.config(), self.admission.limit.current());
         let room = match rule {
             Rule::RefuseBound | Rule::OneTooMany => Some(config.bound),
-            Rule::RefuseClass => Some(config.bound_of(class)),
+            Rule::RefuseClass => Some(config.class_bound(class)),
             Rule::RefuseLimit => limit,
             _ => None,
         };
@@ -193,7 +198,7 @@ impl Mechanism for Shedder {
     fn next(
         &mut self,
         queue: &mut VecDeque<u64>,
-        jobs: &Numbered<u64, Job<()>>,
+        jobs: &SequenceMap<u64, Job<()>>,
         cx: PathCx<Self>,
     ) -> Dequeue {
         if cx.config().is_printed() {
@@ -202,21 +207,21 @@ impl Mechanism for Shedder {
         let (now, policy) = (cx.now(), cx.config().policy);
         let newest = is_newest_next(queue.len(), cx.config());
         // Drop expired requests from the front first, or LIFO would leave them queued forever.
-        let old = queue.front().is_some_and(|id| too_late(jobs, id, now, cx));
+        let old = queue.front().is_some_and(|id| is_too_late(jobs, id, now, cx));
         let id = if newest && !old { queue.pop_back() } else { queue.pop_front() };
         let Some(id) = id else { return Dequeue::Nobody };
         let Some(job) = jobs.get(id) else { return Dequeue::Nobody };
         let (key, age) = (job.key, now.since(job.came));
-        let late = too_late(jobs, &id, now, cx);
+        let late = is_too_late(jobs, &id, now, cx);
         let decision = self.admission.dequeue(now, job.came, late, cx.config());
-        if decision == DequeueDecision::Expired {
+        if decision == DequeueDecision::DropExpired {
             fire(cx, Rule::DropExpired, || format!("{key} has waited for {age}"));
             return Dequeue::Drop(id, Outcome::Expired);
         }
         if late && policy != Policy::None {
             fire(cx, Rule::ServeExpired, || format!("{key} has waited for {age}"));
         }
-        if decision == DequeueDecision::Standing {
+        if decision == DequeueDecision::DropByCodel {
             let target = cx.config().target;
             fire(cx, Rule::CodelDrop, || {
                 format!("{key} has waited for {age}, and the target is {target}")
@@ -234,7 +239,7 @@ impl Mechanism for Shedder {
     fn on_finish(&mut self, job: &Job<()>, outcome: Outcome, cx: PathCx<Self>) {
         let now = cx.now();
         if job.caller.is_none() {
-            return self.ended.count(job.class.0, outcome.is_good());
+            return self.outcomes_by_class.count(job.class.0, outcome.is_good());
         }
         if job.began.is_some() {
             self.cpu.advance(now, self.printed.current_queue_size, cx.config().threads);
@@ -252,8 +257,8 @@ impl Mechanism for Shedder {
     fn command(&mut self, Command::Peek: Command, _: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
         if cx.config().is_printed() {
             let verdict = self.decide_printed(HIGHEST_CLASS, cx);
-            let (total, cpu) = (self.printed.total_requests, self.cpu.last);
-            if verdict == printed::PrintedDecision::Cpu && cpu >= 100 {
+            let (total, cpu) = (self.printed.total_requests, self.cpu.utilization_percent);
+            if verdict == printed::PrintedDecision::ShedForCpu && cpu >= 100 {
                 fire(cx, Rule::PrintedEverything, || {
                     format!("a health check is rejected, too, since the CPU is at {cpu} %")
                 });
@@ -301,22 +306,22 @@ impl Mechanism for Shedder {
     }
 
     fn class_word(class: Class) -> &'static str {
-        if rank(class.0) >= IMPORTANT { "important" } else { "low" }
+        if effective_priority(class.0) >= LOWEST_IMPORTANT_CLASS { "important" } else { "low" }
     }
 }
 
 const REFUSED: Rejection = Rejection { outcome: Outcome::Refused, pushback: None };
 
 /// Returns whether a request has too little time left for the average work time.
-fn too_late(jobs: &Numbered<u64, Job<()>>, id: &u64, now: Time, cx: PathCx<Shedder>) -> bool {
+fn is_too_late(jobs: &SequenceMap<u64, Job<()>>, id: &u64, now: Time, cx: PathCx<Shedder>) -> bool {
     jobs.get(*id).is_some_and(|job| job.is_too_late(now, cx.config().work_time))
 }
 
 impl Shedder {
     /// Reports a finished request to the adaptive limit. `dropped` means that it was rejected or ran out of time.
-    fn update_limit(&mut self, now: Time, came: Time, dropped: bool) {
+    fn update_limit(&mut self, now: Time, arrived_at: Time, dropped: bool) {
         let in_service = self.last_decision.map_or(0, |last_decision| last_decision.in_service);
-        self.admission.record_completion(now, came, in_service, dropped);
+        self.admission.record_completion(now, arrived_at, in_service, dropped);
     }
 }
 
@@ -325,34 +330,36 @@ impl Shedder {
     fn decide_printed(&mut self, class: u8, cx: PathCx<Self>) -> printed::PrintedDecision {
         let (now, threads, bound) = (cx.now(), cx.config().threads, cx.config().bound);
         self.cpu.advance(now, self.printed.current_queue_size, threads);
-        let cpu = self.cpu.last;
+        let cpu = self.cpu.utilization_percent;
         let mut chance = |share: u64| cx.pick(1_000_000) < share;
         self.printed.should_shed_request(class, bound, cpu, &mut chance)
     }
 
     /// Models `process_request`. Returns the error outcome if the request is shed, or `None` if it is admitted.
-    fn process(
+    fn process_request_printed(
         &mut self,
         class: u8,
         late: bool,
         in_service: u32,
         cx: PathCx<Self>,
     ) -> Option<Outcome> {
-        use printed::PrintedDecision::{Admit, Cpu, Priority, Size, TypeError};
+        use printed::PrintedDecision::{
+            Admit, ShedForCpu, ShedForPriority, ShedForQueueSize, TypeError,
+        };
         let verdict = self.decide_printed(class, cx);
         let (size, cpu, bound) =
-            (self.printed.current_queue_size, self.cpu.last, cx.config().bound);
-        let important = class >= IMPORTANT;
+            (self.printed.current_queue_size, self.cpu.utilization_percent, cx.config().bound);
+        let important = class >= LOWEST_IMPORTANT_CLASS;
         let rule = match verdict {
             Admit if late => Rule::PrintedNoAge,
             Admit if size == bound => Rule::PrintedOneMore,
             Admit => Rule::PrintedAdmit,
-            Size => Rule::PrintedShed,
-            Priority if size == 0 => Rule::PrintedIdle,
-            Priority => Rule::PrintedShedLow,
-            Cpu if cpu >= 100 => Rule::PrintedEverything,
-            Cpu if important => Rule::PrintedCpu,
-            Cpu => Rule::PrintedShed,
+            ShedForQueueSize => Rule::PrintedShed,
+            ShedForPriority if size == 0 => Rule::PrintedIdle,
+            ShedForPriority => Rule::PrintedShedLow,
+            ShedForCpu if cpu >= 100 => Rule::PrintedEverything,
+            ShedForCpu if important => Rule::PrintedCpu,
+            ShedForCpu => Rule::PrintedShed,
             TypeError => Rule::PrintedTypeError,
         };
         fire(cx, rule, || {
@@ -361,14 +368,19 @@ impl Shedder {
             )
         });
         let shed = verdict != Admit;
-        self.last_decision = Some(Decision { class, in_service, shed, by_load: verdict == Cpu });
+        self.last_decision = Some(AdmissionDecision {
+            class,
+            in_service,
+            shed,
+            shed_by_load_threshold: verdict == ShedForCpu,
+        });
         match verdict {
             Admit => {
                 self.printed.current_queue_size += 1;
                 None
             }
             TypeError => Some(Outcome::Failed),
-            Size | Priority | Cpu => Some(Outcome::Refused),
+            ShedForQueueSize | ShedForPriority | ShedForCpu => Some(Outcome::Refused),
         }
     }
 
@@ -387,8 +399,8 @@ impl Shedder {
             self.last_decision = None;
             return Ok(());
         }
-        let outcome = self.process(request.class.0, false, in_service, cx);
-        self.total = self.printed.total_requests;
+        let outcome = self.process_request_printed(request.class.0, false, in_service, cx);
+        self.total_requests = self.printed.total_requests;
         match outcome {
             None => Ok(()),
             Some(outcome) => Err(Rejection { outcome, pushback: None }),
@@ -398,14 +410,14 @@ impl Shedder {
     fn next_printed(
         &mut self,
         queue: &mut VecDeque<u64>,
-        jobs: &Numbered<u64, Job<()>>,
+        jobs: &SequenceMap<u64, Job<()>>,
         cx: PathCx<Self>,
     ) -> Dequeue {
         let Some(id) = queue.pop_front() else { return Dequeue::Nobody };
         let Some(job) = jobs.get(id) else { return Dequeue::Nobody };
         let late = job.is_expired(cx.now());
-        let outcome = self.process(job.class.0, late, jobs.len() as u32, cx);
-        self.total = self.printed.total_requests;
+        let outcome = self.process_request_printed(job.class.0, late, jobs.len() as u32, cx);
+        self.total_requests = self.printed.total_requests;
         match outcome {
             None => Dequeue::Take(id),
             Some(outcome) => Dequeue::Drop(id, outcome),
@@ -423,12 +435,12 @@ impl CpuMeter {
             let whole = if second > self.second + 1 {
                 busy * 1_000_000
             } else {
-                self.area + busy * end.since(self.changed).us()
+                self.busy_us + busy * end.since(self.updated_at).us()
             };
-            self.last = (whole * 100 / most.max(1)).min(100);
-            (self.second, self.area, self.changed) = (second, 0, Time(second * 1_000_000));
+            self.utilization_percent = (whole * 100 / most.max(1)).min(100);
+            (self.second, self.busy_us, self.updated_at) = (second, 0, Time(second * 1_000_000));
         }
-        self.area += busy * now.since(self.changed).us();
-        self.changed = now;
+        self.busy_us += busy * now.since(self.updated_at).us();
+        self.updated_at = now;
     }
 }

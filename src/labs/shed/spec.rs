@@ -12,9 +12,9 @@ use faultline_sim::{
     Audience, Belief, Broken, Metric, NodeId, Panel, RequestLog, Span, Spec, Time, World,
 };
 
-use super::config::{IMPORTANT, Policy, rank};
+use super::config::{LOWEST_IMPORTANT_CLASS, Policy, effective_priority};
 use super::rules::Rule;
-use super::shedder::{Decision, SERVICE, Shedder};
+use super::shedder::{AdmissionDecision, SERVICE, Shedder};
 use super::stage;
 
 pub static INVARIANTS: &[Definition] = &[
@@ -67,87 +67,87 @@ pub struct ShedSpec {
     /// Admission history of each service in the chain, starting with s1.
     pub admission_logs: Vec<AdmissionLog>,
     /// For each load bucket: seconds observed, requests completed, and requests served in time. Valid only for the
-    /// setup in `curve_of`.
+    /// setup in `curve_setup`.
     curve: [(u64, u64, u64); LOAD_BUCKETS],
-    curve_of: Setup,
+    curve_setup: Setup,
     second: u64,
     /// Totals at the start of the current second: offered, completed, served in time.
-    begun: (u64, u64, u64),
+    totals_at_second_start: (u64, u64, u64),
 }
 
 /// Record of one service's admission decisions.
 #[derive(Clone, Debug)]
 pub struct AdmissionLog {
     /// Lowest load at which each class was shed. `admitted` holds the highest load at which it was accepted.
-    pub shed: [u32; CLASSES],
-    pub admitted: [u32; CLASSES],
+    pub min_shed_load: [u32; CLASSES],
+    pub max_admitted_load: [u32; CLASSES],
     /// The policy, thread count and bound under which these loads were recorded.
-    set: (Policy, u32, u32),
+    settings: (Policy, u32, u32),
     /// Number of requests in the service after its last step.
     in_service: u32,
-    pub capacity: Capacity,
+    pub thread_time: ThreadTime,
 }
 
 /// Total thread time that the service has had available.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Capacity {
-    pub time: Span,
-    since: Time,
+pub struct ThreadTime {
+    pub available: Span,
+    updated_at: Time,
     threads: u32,
 }
 
-type Path = World<PathNode<Shedder>>;
+type ShedWorld = World<PathNode<Shedder>>;
 
 impl Spec<PathNode<Shedder>> for ShedSpec {
-    fn new(world: &Path) -> ShedSpec {
+    fn new(world: &ShedWorld) -> ShedSpec {
         ShedSpec {
             flow: Flow::new(world),
             shares: Shares::default(),
             admission_logs: vec![AdmissionLog::new(); world.roster().all(SERVICE.letter()).len()],
             curve: [(0, 0, 0); LOAD_BUCKETS],
-            curve_of: world.config().setup_without_load(),
+            curve_setup: world.config().setup_without_load(),
             second: 0,
-            begun: (0, 0, 0),
+            totals_at_second_start: (0, 0, 0),
         }
     }
 
-    fn observe(&mut self, world: &Path) -> Result<(), Broken> {
+    fn observe(&mut self, world: &ShedWorld) -> Result<(), Broken> {
         self.flow.observe(world);
         self.update_curve(world);
-        let Some((id, part)) = flow::active_node(world) else { return Ok(()) };
-        if part.is_client() {
-            self.shares.observe(world.now(), &part.mech.ended);
+        let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
+        if node.is_client() {
+            self.shares.observe(world.now(), &node.mech.outcomes_by_class);
         }
-        let rooms = self.flow.within_capacity(world);
+        let capacity_check = self.flow.within_capacity(world);
         if id.letter() != SERVICE.letter() {
-            return rooms;
+            return capacity_check;
         }
-        self.admission_logs[usize::from(id.number()) - 1].check(world, part).and(rooms)
+        self.admission_logs[usize::from(id.number()) - 1].check(world, node).and(capacity_check)
     }
 
-    fn error(&self, world: &Path) -> Option<Cow<'static, str>> {
+    fn error(&self, world: &ShedWorld) -> Option<Cow<'static, str>> {
         let pool = world.node(SERVICE)?.pools.first()?;
         let over = pool.queue.len() > 2 * pool.room.threads as usize;
         over.then(|| "more requests wait than can be served soon".into())
     }
 
-    fn audience(&self, _: &Path) -> Audience {
+    fn audience(&self, _: &ShedWorld) -> Audience {
         faultline_kit::path::USERS
     }
 
-    fn record(&mut self, world: &Path, log: &mut RequestLog) {
+    fn record(&mut self, world: &ShedWorld, log: &mut RequestLog) {
         faultline_kit::path::record_requests(world, log);
     }
 
-    fn settle(&self, _: &Path) -> Span {
+    fn settle(&self, _: &ShedWorld) -> Span {
         Span::from_secs(3)
     }
 
-    fn weakness(&self, _: &Path) -> Option<&'static str> {
+    fn weakness(&self, _: &ShedWorld) -> Option<&'static str> {
         Some("peaks in the load")
     }
 
-    fn holds(&self, goal: &str, world: &Path) -> Option<bool> {
+    fn holds(&self, goal: &str, world: &ShedWorld) -> Option<bool> {
         let now = world.now();
         Some(match Goal::named(goal)? {
             Goal::Serving => self.flow.serves(now),
@@ -156,7 +156,8 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
                 last.good > 0 || last.offered == 0
             }
             Goal::ImportantServed => {
-                let (good, bad) = self.shares.last_second(now, usize::from(IMPORTANT)..CLASSES);
+                let (good, bad) =
+                    self.shares.last_second(now, usize::from(LOWEST_IMPORTANT_CLASS)..CLASSES);
                 bad * 10 <= good + bad
             }
             Goal::Goodput => {
@@ -167,7 +168,7 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
         })
     }
 
-    fn find(&self, selector: &str, world: &Path) -> Option<NodeId> {
+    fn find(&self, selector: &str, world: &ShedWorld) -> Option<NodeId> {
         match selector {
             "service" => Some(SERVICE),
             "overloaded" => {
@@ -178,13 +179,13 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
         }
     }
 
-    fn beliefs(&self, _: &Path, _: NodeId) -> Vec<Belief> {
+    fn beliefs(&self, _: &ShedWorld, _: NodeId) -> Vec<Belief> {
         Vec::new()
     }
 
-    fn metrics(&self, _: &Path) -> Vec<Metric> {
+    fn metrics(&self, _: &ShedWorld) -> Vec<Metric> {
         let total = &self.flow.total;
-        let important = self.shares.total.bad[usize::from(IMPORTANT)..].iter().sum();
+        let important = self.shares.total.bad[usize::from(LOWEST_IMPORTANT_CLASS)..].iter().sum();
         let mut metrics = vec![
             Metric { name: "served", unit: "requests", value: total.good },
             Metric { name: "not served", unit: "requests", value: total.bad },
@@ -195,15 +196,15 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
         metrics
     }
 
-    fn node_panels(&self, world: &Path, node: NodeId) -> Vec<Panel> {
+    fn node_panels(&self, world: &ShedWorld, node: NodeId) -> Vec<Panel> {
         path::panels(world, node)
     }
 
-    fn stage(&self, world: &Path) -> Stage {
+    fn stage(&self, world: &ShedWorld) -> Stage {
         stage::stage(world, &self.flow)
     }
 
-    fn panels(&self, world: &Path) -> Vec<Panel> {
+    fn panels(&self, world: &ShedWorld) -> Vec<Panel> {
         let mut panels: Vec<Panel> = path::queue(world, SERVICE, 0, "Queue").into_iter().collect();
         panels.extend([self.flow.panel(world.now()), self.goodput_curve(world)]);
         panels.extend(self.flow.latencies.panels(world.now()));
@@ -214,35 +215,35 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
 impl AdmissionLog {
     fn new() -> AdmissionLog {
         AdmissionLog {
-            shed: [u32::MAX; CLASSES],
-            admitted: [0; CLASSES],
-            set: (Policy::None, 0, 0),
+            min_shed_load: [u32::MAX; CLASSES],
+            max_admitted_load: [0; CLASSES],
+            settings: (Policy::None, 0, 0),
             in_service: 0,
-            capacity: Capacity::default(),
+            thread_time: ThreadTime::default(),
         }
     }
 
-    fn check(&mut self, world: &Path, service: &PathNode<Shedder>) -> Result<(), Broken> {
+    fn check(&mut self, world: &ShedWorld, service: &PathNode<Shedder>) -> Result<(), Broken> {
         let config = world.config();
         let in_service = service.jobs.len() as u32;
         let before = std::mem::replace(&mut self.in_service, in_service);
-        self.capacity.advance(service);
+        self.thread_time.advance(service);
         let decision = self.check_decision(world, service);
         if config.policy.is_bounded() && in_service > config.bound.max(before) {
             let why =
                 format!("the service has {in_service} requests, and the bound is {}", config.bound);
-            return check_invariants("in-hand-within-bound", why);
+            return violation("in-hand-within-bound", why);
         }
-        if service.mech.total > service.tally.arrived {
+        if service.mech.total_requests > service.tally.arrived {
             let why = format!(
                 "{} requests were counted, and {} arrived",
-                service.mech.total, service.tally.arrived
+                service.mech.total_requests, service.tally.arrived
             );
-            return check_invariants("counted-once", why);
+            return violation("counted-once", why);
         }
-        if service.tally.spent_well > self.capacity.time {
-            let (spent, time) = (service.tally.spent_well, self.capacity.time);
-            return check_invariants(
+        if service.tally.spent_well > self.thread_time.available {
+            let (spent, time) = (service.tally.spent_well, self.thread_time.available);
+            return violation(
                 "goodput-within-capacity",
                 format!("requests that were served in time used {spent} of {time}"),
             );
@@ -258,12 +259,16 @@ impl AdmissionLog {
         {
             let why =
                 format!("work on {} started after a wait of {}", job.key, now.since(job.came));
-            return check_invariants("served-fresh", why);
+            return violation("served-fresh", why);
         }
         Ok(())
     }
 
-    fn check_decision(&mut self, world: &Path, service: &PathNode<Shedder>) -> Result<(), Broken> {
+    fn check_decision(
+        &mut self,
+        world: &ShedWorld,
+        service: &PathNode<Shedder>,
+    ) -> Result<(), Broken> {
         let decides = |rule| {
             matches!(rule, PathRule::Own(rule) if !matches!(rule,
                 Rule::CodelDrop | Rule::NewestFirst | Rule::DropExpired | Rule::HoldBack | Rule::Peek
@@ -274,10 +279,11 @@ impl AdmissionLog {
             return Ok(());
         };
         let config = world.config();
-        let Decision { class, in_service, shed, by_load } = last_decision;
+        let AdmissionDecision { class, in_service, shed, shed_by_load_threshold: by_load } =
+            last_decision;
         let set = (config.policy, config.threads, config.bound);
-        if std::mem::replace(&mut self.set, set) != set {
-            (self.shed, self.admitted) = ([u32::MAX; CLASSES], [0; CLASSES]);
+        if std::mem::replace(&mut self.settings, set) != set {
+            (self.min_shed_load, self.max_admitted_load) = ([u32::MAX; CLASSES], [0; CLASSES]);
         }
         if shed
             && in_service < config.threads.min(config.bound)
@@ -286,26 +292,28 @@ impl AdmissionLog {
             let why = format!(
                 "a request of class {class} was rejected with {in_service} requests in the service"
             );
-            return check_invariants("idle-sheds-nothing", why);
+            return violation("idle-sheds-nothing", why);
         }
         if config.policy != Policy::Priority {
             return Ok(());
         }
-        let own = usize::from(rank(class));
+        let own = usize::from(effective_priority(class));
         if shed && by_load {
-            self.shed[own] = self.shed[own].min(in_service);
+            self.min_shed_load[own] = self.min_shed_load[own].min(in_service);
         }
         if !shed {
-            self.admitted[own] = self.admitted[own].max(in_service);
+            self.max_admitted_load[own] = self.max_admitted_load[own].max(in_service);
         }
         let mut most = 0;
-        for (class, (shed, admitted)) in self.shed.iter().zip(&self.admitted).enumerate() {
+        for (class, (shed, admitted)) in
+            self.min_shed_load.iter().zip(&self.max_admitted_load).enumerate()
+        {
             most = most.max(*admitted);
             if *shed <= most {
                 let why = format!(
                     "class {class} was rejected at {shed} requests in the service, and a lower class accepted at {most}"
                 );
-                return check_invariants("high-class-last", why);
+                return violation("high-class-last", why);
             }
         }
         Ok(())
@@ -314,7 +322,7 @@ impl AdmissionLog {
 
 impl ShedSpec {
     /// Adds a completed second to the goodput curve. Changing any setting other than the load resets the curve.
-    fn update_curve(&mut self, world: &Path) {
+    fn update_curve(&mut self, world: &ShedWorld) {
         let second = world.now().0 / 1_000_000;
         if second == self.second {
             return;
@@ -322,11 +330,11 @@ impl ShedSpec {
         self.second = second;
         let done = world.node(SERVICE).map_or(0, |service| service.tally.ok);
         let totals = (self.flow.total.offered, done, self.flow.total.good);
-        let before = std::mem::replace(&mut self.begun, totals);
+        let before = std::mem::replace(&mut self.totals_at_second_start, totals);
         let set = world.config().setup_without_load();
-        if set != self.curve_of {
+        if set != self.curve_setup {
             // Discard this second, because it spans both setups.
-            (self.curve, self.curve_of) = ([(0, 0, 0); LOAD_BUCKETS], set);
+            (self.curve, self.curve_setup) = ([(0, 0, 0); LOAD_BUCKETS], set);
             return;
         }
         let offered = totals.0 - before.0;
@@ -339,7 +347,7 @@ impl ShedSpec {
     }
 
     /// Returns a plot of goodput and throughput against offered load.
-    fn goodput_curve(&self, world: &Path) -> Panel {
+    fn goodput_curve(&self, world: &ShedWorld) -> Panel {
         let capacity = world.config().capacity();
         let curve = |name, of: fn(&(u64, u64, u64)) -> u64| {
             let seen = self.curve.iter().zip(0_u64..).filter(|((seconds, _, _), _)| *seconds > 0);
@@ -360,18 +368,18 @@ impl ShedSpec {
     }
 }
 
-impl Capacity {
+impl ThreadTime {
     /// Adds the thread time available since the last update.
     fn advance(&mut self, service: &PathNode<Shedder>) {
-        let passed = service.clock.since(self.since);
-        self.time += Span(passed.us() * u64::from(self.threads));
-        self.since = service.clock;
+        let passed = service.clock.since(self.updated_at);
+        self.available += Span(passed.us() * u64::from(self.threads));
+        self.updated_at = service.clock;
         let sum = |of: fn(&path::Pool) -> u32| service.pools.iter().map(of).sum::<u32>();
         // If the pool has shrunk, surplus threads still count until they finish their work.
         self.threads = sum(|pool| pool.room.threads).max(sum(|pool| pool.busy).min(self.threads));
     }
 }
 
-fn check_invariants(invariant: &'static str, why: String) -> Result<(), Broken> {
+fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {
     Err(Broken { invariant, why })
 }

@@ -12,12 +12,12 @@ use faultline_sim::{NodeId, Span, World};
 use super::config::Policy;
 use super::shedder::{SERVICE, Shedder};
 
-type Path = World<PathNode<Shedder>>;
+type ShedWorld = World<PathNode<Shedder>>;
 
 /// Maximum length of a queue that is drawn as one row of large dots.
-const SHORT_QUEUE: usize = 10;
+const SHORT_QUEUE_MAX: usize = 10;
 
-pub fn stage(world: &Path, flow: &Flow) -> Stage {
+pub fn stage(world: &ShedWorld, flow: &Flow) -> Stage {
     let (last, config) = (flow.last_second(world.now()), world.config());
     let [crowd, way] = stage::users(world, last, SERVICE);
     // The wide layout shows served calls in a separate lane that leaves the service.
@@ -27,7 +27,7 @@ pub fn stage(world: &Path, flow: &Flow) -> Stage {
     }
     let mut row = vec![crowd, arriving.only(When::Wide), way.only(When::Upright)];
     let capacity = stage::grouped(config.capacity());
-    let (note, tone) = match stage::load(world, last) > config.capacity() {
+    let (note, tone) = match stage::offered_rate(world, last) > config.capacity() {
         true if last.refused > 0 => {
             (format!("Overloaded: rejects calls beyond its {capacity}/s"), Tone::Doubt)
         }
@@ -36,11 +36,11 @@ pub fn stage(world: &Path, flow: &Flow) -> Stage {
     };
     let mut caller = None;
     for &service in world.roster().all(SERVICE.letter()) {
-        let mut queue = stage::waiting(world, service, 0, stage::plain);
-        let threads = stage::threads(world, service, 0, stage::plain);
+        let mut queue = stage::waiting(world, service, 0, stage::no_letter);
+        let threads = stage::threads(world, service, 0, stage::no_letter);
         let PartKind::Places(places) = &mut queue.what else { continue };
-        if config.layers == 1 && places.places.is_some_and(|all| all <= SHORT_QUEUE as u64) {
-            places.across = SHORT_QUEUE;
+        if config.layers == 1 && places.places.is_some_and(|all| all <= SHORT_QUEUE_MAX as u64) {
+            places.across = SHORT_QUEUE_MAX;
         }
         // On a phone, the services behind the first show their queues only as a number.
         let compact = Unit::card(format!("Service {service}"))
@@ -57,7 +57,7 @@ pub fn stage(world: &Path, flow: &Flow) -> Stage {
         let calls =
             Stream { look: Look::Waits, a_second: last.reached, back: false, text: String::new() };
         row.extend([
-            stage::way(world, caller, service, vec![calls]),
+            stage::lane_between(world, caller, service, vec![calls]),
             full.only(When::Wide),
             stage::as_node_part(world, service, compact).only(When::Upright),
         ]);
@@ -81,19 +81,19 @@ pub fn stage(world: &Path, flow: &Flow) -> Stage {
         |it| [it.good, it.offered],
     );
     let below =
-        vec![Part::new(Key("rates", 0), PartKind::Plot(rates)).only(When::Wide), wait(world)];
+        vec![Part::new(Key("rates", 0), PartKind::Plot(rates)).only(When::Wide), wait_gauge(world)];
     let sayings = headline(world, last).into_iter().collect();
     Stage { parts: vec![Part::along(row), Part::along(below)], acts: actions(world, last), sayings }
 }
 
 /// Returns a gauge of the time needed to drain the queue, compared with the users' timeout.
-fn wait(world: &Path) -> Part {
+fn wait_gauge(world: &ShedWorld) -> Part {
     let (config, user_timeout) = (world.config(), world.config().user_timeout);
     let waiting = world
         .roster()
         .all(SERVICE.letter())
         .iter()
-        .map(|id| stage::room(world, *id, 0).waiting)
+        .map(|id| stage::pool_usage(world, *id, 0).waiting)
         .sum::<u64>();
     let wait = Span(waiting * 1_000_000 / config.capacity().max(1));
     let tank = Tank {
@@ -107,7 +107,7 @@ fn wait(world: &Path) -> Part {
     Part::new(Key("wait", 0), PartKind::Tank(tank))
 }
 
-fn actions(world: &Path, last: Counts) -> Vec<SuggestedAction> {
+fn actions(world: &ShedWorld, last: Counts) -> Vec<SuggestedAction> {
     let config = world.config();
     let worker = NodeId::new(SERVICE.letter(), config.layers);
     let mut acts: Vec<SuggestedAction> =
@@ -126,9 +126,9 @@ fn actions(world: &Path, last: Counts) -> Vec<SuggestedAction> {
     acts
 }
 
-fn headline(world: &Path, last: Counts) -> Option<Headline> {
+fn headline(world: &ShedWorld, last: Counts) -> Option<Headline> {
     let capacity = world.config().capacity();
-    let (offered, Counts { good, bad, refused, .. }) = (stage::load(world, last), last);
+    let (offered, Counts { good, bad, refused, .. }) = (stage::offered_rate(world, last), last);
     if offered <= capacity || good + bad == 0 {
         return None;
     }
@@ -151,15 +151,15 @@ fn headline(world: &Path, last: Counts) -> Option<Headline> {
         () if refused > 0 && bad == refused => (
             format!(
                 "{} are rejected at once, and all others are served in time",
-                share(refused, good + bad)
+                describe_fraction(refused, good + bad)
             ),
             format!("{load}. {} of {} were served in the last second.", good, good + bad),
         ),
         () if refused > 0 => (
             format!(
                 "{} are rejected at once, and {} of the others are served in time",
-                share(refused, good + bad),
-                share(good, good + bad - refused).to_lowercase()
+                describe_fraction(refused, good + bad),
+                describe_fraction(good, good + bad - refused).to_lowercase()
             ),
             format!("{load}. {} of {} were served in the last second.", good, good + bad),
         ),
@@ -169,7 +169,7 @@ fn headline(world: &Path, last: Counts) -> Option<Headline> {
 }
 
 /// Describes a fraction in words, such as "About half".
-fn share(part: u64, all: u64) -> &'static str {
+fn describe_fraction(part: u64, all: u64) -> &'static str {
     match part * 100 / all.max(1) {
         0 if part == 0 => "None",
         0..=19 => "A few",

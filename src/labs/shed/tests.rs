@@ -8,7 +8,7 @@ use faultline_sim::{Input, NodeId, Panel, Span, Spec as _, Time};
 
 use super::codel::Codel;
 use super::limit::{Kind, Limit};
-use super::printed::{MISSING_PRIORITY, NONE_PRIORITY, Printed, PrintedDecision};
+use super::printed::{MISSING_PRIORITY, NONE_PRIORITY, PrintedDecision, PrintedShedder};
 use super::shedder::{SERVICE, Shedder};
 use super::spec::ShedSpec;
 use super::throttle::Throttle;
@@ -25,7 +25,7 @@ fn at(ms: u64) -> Time {
 /// Feeds CoDel one request every 10 ms for a second, with the given delays. Returns the number dropped.
 fn codel_drops(delay: impl Fn(u64) -> u64) -> usize {
     let mut codel = Codel::new(at(0));
-    (1..=100).filter(|n| codel.drops(at(n * 10), MS(delay(*n)), MS(5), MS(100))).count()
+    (1..=100).filter(|n| codel.should_drop(at(n * 10), MS(delay(*n)), MS(5), MS(100))).count()
 }
 
 #[test]
@@ -52,12 +52,12 @@ fn codel_drops_fewer_than_one_in_500_at_60_percent_load() {
 fn codel_can_drop_from_the_third_request_on_like_folly() {
     let mut codel = Codel::new(at(0));
     let calls = [(100, 50), (150, 50), (200, 50), (249, 10), (250, 11), (251, 50), (252, 50)];
-    let dropped = calls.map(|(now, delay)| codel.drops(at(now), MS(delay), MS(5), MS(100)));
+    let dropped = calls.map(|(now, delay)| codel.should_drop(at(now), MS(delay), MS(5), MS(100)));
     assert_eq!(dropped, [false, false, true, false, true, false, true]);
 }
 
 #[test]
-fn codel_drops_beyond_twice_the_target_after_an_interval_above_it() {
+fn codel_drops_only_delays_above_twice_the_target() {
     assert!(codel_drops(|_| 11) > 70, "{}", codel_drops(|_| 11));
     assert_eq!(codel_drops(|_| 10), 0, "not more than twice the target");
 }
@@ -68,8 +68,8 @@ fn codel_drops_beyond_twice_the_target_after_an_interval_above_it() {
 fn a_client_whose_requests_are_all_accepted_does_not_throttle() {
     let mut throttle = Throttle::default();
     for n in 0..100 {
-        throttle.request(at(n));
-        throttle.accept(at(n));
+        throttle.record_request(at(n));
+        throttle.record_accept(at(n));
     }
     assert_eq!(throttle.drop_probability(200), 0);
 }
@@ -77,12 +77,12 @@ fn a_client_whose_requests_are_all_accepted_does_not_throttle() {
 #[test]
 fn the_drop_probability_follows_the_sre_formula() {
     let mut throttle = Throttle::default();
-    (0..99).for_each(|n| throttle.request(at(n)));
-    (0..20).for_each(|n| throttle.accept(at(n)));
+    (0..99).for_each(|n| throttle.record_request(at(n)));
+    (0..20).for_each(|n| throttle.record_accept(at(n)));
     // (99 − 2 · 20) / 100
     assert_eq!(throttle.drop_probability(200), 590_000);
-    // Two minutes later, those requests have left the window.
-    throttle.request(at(121_000));
+    // Two minutes later, the earlier requests have left the window.
+    throttle.record_request(at(121_000));
     assert_eq!(throttle.drop_probability(200), 500_000);
 }
 
@@ -109,13 +109,13 @@ fn limit_of_kind(kind: Kind) -> Limit {
 #[test]
 fn aimd_adds_one_under_load_and_loses_a_tenth_on_a_drop() {
     let mut limit = limit_of_kind(Kind::Aimd);
-    limit.sample(MS(10), 9, false);
+    limit.record_sample(MS(10), 9, false);
     assert_eq!(limit.current(), Some(20), "less than half of it is used");
-    limit.sample(MS(10), 10, false);
+    limit.record_sample(MS(10), 10, false);
     assert_eq!(limit.current(), Some(21));
-    limit.sample(MS(10), 10, true);
+    limit.record_sample(MS(10), 10, true);
     assert_eq!(limit.current(), Some(18));
-    limit.sample(MS(101), 10, false);
+    limit.record_sample(MS(101), 10, false);
     assert_eq!(limit.current(), Some(16), "too slow counts as dropped; 16.2 is rounded down");
 }
 
@@ -123,7 +123,7 @@ fn aimd_adds_one_under_load_and_loses_a_tenth_on_a_drop() {
 fn vegas_grows_without_a_queue_and_shrinks_with_a_long_one() {
     let mut limit = limit_of_kind(Kind::Vegas);
     let mut next = |took: u64, in_service: u32, dropped: bool| {
-        limit.sample(MS(took), in_service, dropped);
+        limit.record_sample(MS(took), in_service, dropped);
         limit.current().unwrap()
     };
     assert_eq!(next(12, 20, false), 20, "the first sample only sets the baseline");
@@ -135,21 +135,21 @@ fn vegas_grows_without_a_queue_and_shrinks_with_a_long_one() {
 }
 
 #[test]
-fn gradient2_halves_at_most_and_leaves_room_for_a_queue() {
+fn gradient2_grows_at_constant_latency_and_shrinks_when_latency_rises() {
     let mut limit = limit_of_kind(Kind::Gradient2);
-    (0..100).for_each(|_| limit.sample(MS(10), 150, false));
+    (0..100).for_each(|_| limit.record_sample(MS(10), 150, false));
     let steady = limit.current().unwrap();
     assert!(steady > 20, "constant latency: {steady}");
-    (0..20).for_each(|_| limit.sample(MS(100), 150, false));
+    (0..20).for_each(|_| limit.record_sample(MS(100), 150, false));
     assert!(limit.current().unwrap() < steady, "ten times as long");
 }
 
 #[test]
 fn gradient2_gives_a_sample_the_weight_2_over_601_after_warmup() {
     let mut limit = limit_of_kind(Kind::Gradient2);
-    (0..10).for_each(|_| limit.sample(MS(100), 1, false));
-    limit.sample(MS(701), 1, false);
-    assert!((limit.long() - 102_000.0).abs() < 1.0, "{}", limit.long());
+    (0..10).for_each(|_| limit.record_sample(MS(100), 1, false));
+    limit.record_sample(MS(701), 1, false);
+    assert!((limit.long_average_us() - 102_000.0).abs() < 1.0, "{}", limit.long_average_us());
 }
 
 #[test]
@@ -175,12 +175,12 @@ fn a_disabled_limit_has_no_value() {
 // ---- the course's class ----
 
 /// Returns the percentage of 10,000 requests that the printed code sheds.
-fn printed_share(priority: u8, cpu: u64) -> f64 {
-    let mut printed = Printed::default();
-    let mut place = 0;
+fn printed_shed_percent(priority: u8, cpu: u64) -> f64 {
+    let mut printed = PrintedShedder::default();
+    let mut draw_index = 0;
     let mut chance = |share: u64| {
-        place += 1;
-        Rng::new(1, Purpose::Outside(5), place).below(1_000_000) < share
+        draw_index += 1;
+        Rng::new(1, Purpose::Outside(5), draw_index).below(1_000_000) < share
     };
     let shed = (0..10_000).filter(|_| {
         printed.should_shed_request(priority, 1_000, cpu, &mut chance) != PrintedDecision::Admit
@@ -190,8 +190,8 @@ fn printed_share(priority: u8, cpu: u64) -> f64 {
 
 #[test]
 fn ls_3_the_printed_code_sheds_a_tenth_of_low_priority_requests_when_idle() {
-    assert!((9.0..11.0).contains(&printed_share(1, 0)));
-    assert_eq!((printed_share(5, 0), printed_share(MISSING_PRIORITY, 0)), (0.0, 0.0));
+    assert!((9.0..11.0).contains(&printed_shed_percent(1, 0)));
+    assert_eq!((printed_shed_percent(5, 0), printed_shed_percent(MISSING_PRIORITY, 0)), (0.0, 0.0));
 }
 
 #[test]
@@ -199,17 +199,28 @@ fn ls_4_and_5_high_cpu_also_sheds_high_priority_requests() {
     for (cpu, high, low) in
         [(85, 25.0, 32.5), (90, 50.0, 55.0), (95, 75.0, 77.5), (100, 100.0, 100.0)]
     {
-        assert!((printed_share(9, cpu) - high).abs() < 1.5, "{cpu} %: {}", printed_share(9, cpu));
-        assert!((printed_share(1, cpu) - low).abs() < 1.5, "{cpu} %: {}", printed_share(1, cpu));
+        assert!(
+            (printed_shed_percent(9, cpu) - high).abs() < 1.5,
+            "{cpu} %: {}",
+            printed_shed_percent(9, cpu)
+        );
+        assert!(
+            (printed_shed_percent(1, cpu) - low).abs() < 1.5,
+            "{cpu} %: {}",
+            printed_shed_percent(1, cpu)
+        );
     }
 }
 
 #[test]
 fn ls_1_and_6_the_printed_code_exceeds_its_maximum_and_raises_on_none() {
-    let mut printed = Printed { current_queue_size: 3, total_requests: 0 };
+    let mut printed = PrintedShedder { current_queue_size: 3, total_requests: 0 };
     assert_eq!(printed.should_shed_request(9, 3, 0, &mut |_| false), PrintedDecision::Admit);
     printed.current_queue_size = 4;
-    assert_eq!(printed.should_shed_request(9, 3, 0, &mut |_| false), PrintedDecision::Size);
+    assert_eq!(
+        printed.should_shed_request(9, 3, 0, &mut |_| false),
+        PrintedDecision::ShedForQueueSize
+    );
     printed.current_queue_size = 0;
     assert_eq!(
         printed.should_shed_request(NONE_PRIORITY, 3, 0, &mut |_| false),
@@ -255,7 +266,7 @@ fn at_twice_the_load_99_of_100_important_requests_are_served_if_capacity_allows(
 }
 
 /// Returns goodput as a percentage of capacity, measured over 30 s at twice the capacity.
-fn goodput(params: &[(&str, &str)]) -> u64 {
+fn goodput_percent(params: &[(&str, &str)]) -> u64 {
     let mut run = overloaded_run(params);
     let served = |run: &dyn Run| run.scene().metrics[0].value;
     run_to_second(&mut run, 10);
@@ -266,10 +277,10 @@ fn goodput(params: &[(&str, &str)]) -> u64 {
 
 #[test]
 fn at_twice_the_capacity_only_shedding_preserves_goodput() {
-    let none = goodput(&[("policy", "none")]);
+    let none = goodput_percent(&[("policy", "none")]);
     assert!(none < 10, "none: {none} %");
     for policy in ["bounded", "priority", "codel", "newest"] {
-        let share = goodput(&[("policy", policy)]);
+        let share = goodput_percent(&[("policy", policy)]);
         assert!(share >= 90, "{policy}: {share} %");
     }
 }
@@ -277,7 +288,7 @@ fn at_twice_the_capacity_only_shedding_preserves_goodput() {
 #[test]
 fn drop_expired_rejects_nothing_and_keeps_over_half_of_the_goodput() {
     let alone = [("policy", "drop-expired")];
-    let share = goodput(&alone);
+    let share = goodput_percent(&alone);
     // Requests start with almost no time left, so some finish too late.
     assert!((50..85).contains(&share), "{share} %");
     let mut run = overloaded_run(&alone);
@@ -287,7 +298,7 @@ fn drop_expired_rejects_nothing_and_keeps_over_half_of_the_goodput() {
 }
 
 #[test]
-fn queued_requests_age_in_the_panel_between_events() {
+fn the_queue_panel_updates_request_ages_between_events() {
     // The only thread is busy for ten seconds, and two requests wait for it.
     let params = [
         ("arrivals", "by-hand"),
@@ -393,7 +404,7 @@ fn changing_the_policy_resets_the_goodput_curve() {
 #[test]
 fn an_adaptive_limit_preserves_goodput_without_a_bound() {
     for limit in ["aimd", "vegas", "gradient2"] {
-        let share = goodput(&[("policy", "none"), ("limit", limit), ("bound", "500")]);
+        let share = goodput_percent(&[("policy", "none"), ("limit", limit), ("bound", "500")]);
         assert!(share >= 85, "{limit}: {share} %");
     }
 }
@@ -433,7 +444,7 @@ fn in_a_chain_only_the_first_service_sheds() {
 }
 
 #[test]
-fn with_deadlines_no_thread_waits_after_its_user_has_left() {
+fn with_deadlines_no_thread_is_held_by_an_expired_request() {
     let waiting = |policy| {
         let mut run = start_run(1, &[("policy", policy), ("layers", "2")]);
         run_to_second(&mut run, 1);
@@ -510,7 +521,7 @@ fn goodput_above_the_available_thread_time_breaks_the_invariant() {
     assert!(run.violations().is_empty());
     let mut spec = run.spec().clone();
     // Pretend that no thread time has been available so far.
-    spec.admission_logs[0].capacity.time = Span::ZERO;
+    spec.admission_logs[0].thread_time.available = Span::ZERO;
     while run.world().last().node != Some(SERVICE) {
         run.skip();
     }
@@ -524,7 +535,7 @@ fn priority_order_is_also_checked_among_low_classes() {
     assert!(run.violations().is_empty());
     let mut spec = run.spec().clone();
     // Pretend that class 1 was admitted at a load where class 3 was rejected.
-    spec.admission_logs[0].admitted[1] = spec.admission_logs[0].shed[3];
+    spec.admission_logs[0].max_admitted_load[1] = spec.admission_logs[0].min_shed_load[3];
     let noticed = (0..1_000).find_map(|_| {
         run.skip();
         spec.observe(run.world()).err()

@@ -24,18 +24,18 @@ impl Throttle {
     }
 
     /// Records a user's request.
-    pub fn request(&mut self, now: Time) {
-        self.bucket(now).1 += 1;
+    pub fn record_request(&mut self, now: Time) {
+        self.current_bucket(now).1 += 1;
         self.requests += 1;
     }
 
     /// Records that the server accepted a request.
-    pub fn accept(&mut self, now: Time) {
-        self.bucket(now).2 += 1;
+    pub fn record_accept(&mut self, now: Time) {
+        self.current_bucket(now).2 += 1;
         self.accepts += 1;
     }
 
-    fn bucket(&mut self, now: Time) -> &mut (u64, u64, u64) {
+    fn current_bucket(&mut self, now: Time) -> &mut (u64, u64, u64) {
         let second = now.0 / 1_000_000;
         while let Some((of, requests, accepts)) = self.buckets.front().copied()
             && of + WINDOW_SECS <= second

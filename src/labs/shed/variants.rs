@@ -7,7 +7,7 @@ use faultline_kit::variants;
 variants! {
     corrected: "Load shedding as configured.",
     as_printed: "The course's class, line by line, with the settings chosen here. The course itself uses a bound of 1000.",
-    witnesses: PRINTED,
+    witnesses: PRINTED_WITNESSES,
     mutations: {
         ShedsIdle {
             what: "Rejects one low-priority request in ten, whatever the load is.",
@@ -51,7 +51,7 @@ variants! {
 }
 
 /// One witness for each flaw in the course's code.
-const PRINTED: &[Witness] = &[
+const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "LS-1",
         shows: "The maximum is 3, and 4 requests are handled.",

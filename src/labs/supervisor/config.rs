@@ -65,7 +65,7 @@ choices! {
 
 impl Strategy {
     /// Returns the indices of the processes to restart when process `failed` of `count` fails.
-    pub fn group(self, failed: usize, count: usize) -> Range<usize> {
+    pub fn restart_group(self, failed: usize, count: usize) -> Range<usize> {
         match self {
             Strategy::OneForOne => failed..failed + 1,
             Strategy::RestForOne => failed..count,
@@ -87,7 +87,7 @@ choices! {
 
 impl Ties {
     /// Returns the index of the process that process `index` has a session with, if any.
-    pub fn of(self, index: usize, count: usize) -> Option<usize> {
+    pub fn partner_of(self, index: usize, count: usize) -> Option<usize> {
         match (self, index) {
             (Ties::None, _) | (Ties::Chain, 0) => None,
             (Ties::Ring, 0) => (count > 1).then(|| count - 1),

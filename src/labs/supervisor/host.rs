@@ -10,16 +10,16 @@ use super::rules::Rule;
 #[derive(Clone, Debug)]
 pub struct Host {
     pub me: NodeId,
-    /// The newest incarnation that it was told to start or stop. It survives a crash, so that stale commands are still
-    /// rejected.
-    pub newest: Incarnation,
-    /// Whether that command was a start, so that a process should be running. It also survives a crash.
-    pub wanted: bool,
+    /// The newest incarnation that the supervisor has ordered this machine to start or stop. It survives a crash, so
+    /// that stale commands are still rejected.
+    pub newest_incarnation: Incarnation,
+    /// Whether a process should be running, because the supervisor's newest command was a start. It survives a crash.
+    pub should_run: bool,
     pub process: Option<Process>,
     /// Whether the program leaks memory. Like `bad_config`, this affects every incarnation.
     pub leaks: bool,
     pub bad_config: bool,
-    /// Whether the process ended without being told to, possibly because the machine crashed.
+    /// Whether the process ended without a stop command, possibly because the machine crashed.
     pub failed: bool,
 }
 
@@ -27,20 +27,20 @@ pub struct Host {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Process {
     pub incarnation: Incarnation,
-    /// The incarnation of the process that it has a session with, or 0 for none.
-    pub tie: Incarnation,
-    pub state: State,
+    /// The incarnation of this process's session partner, or 0 if it has none.
+    pub partner_incarnation: Incarnation,
+    pub state: ProcessState,
     /// Memory in use, in percent.
-    pub memory: u64,
-    pub since: Time,
+    pub memory_percent: u64,
+    pub started_at: Time,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
+pub enum ProcessState {
     Starting,
     Ready,
     /// The process exists but makes no progress.
-    Hangs,
+    Hung,
 }
 
 impl Host {
@@ -51,30 +51,41 @@ impl Host {
             cx.send(SUPERVISOR, Msg::Exited { incarnation: newest });
         }
         let (process, failed) = (None, wanted);
-        Host { me, newest, wanted, process, leaks: false, bad_config: false, failed }
+        Host {
+            me,
+            newest_incarnation: newest,
+            should_run: wanted,
+            process,
+            leaks: false,
+            bad_config: false,
+            failed,
+        }
     }
 
     fn save(&self, cx: &mut Cx<'_, Node>) {
-        cx.save(Durable::Host { newest: self.newest, wanted: self.wanted });
+        cx.save(Durable::Host {
+            newest_incarnation: self.newest_incarnation,
+            should_run: self.should_run,
+        });
     }
 
     /// Returns whether any of the lab's faults still affects this machine.
     pub fn has_active_fault(&self) -> bool {
-        let hangs = self.process.is_some_and(|process| process.state == State::Hangs);
+        let hangs = self.process.is_some_and(|process| process.state == ProcessState::Hung);
         self.leaks || self.bad_config || self.failed || hangs
     }
 
     /// Returns the incarnation of the process, if it is ready.
     pub fn ready_incarnation(&self) -> Option<Incarnation> {
         self.process
-            .filter(|process| process.state == State::Ready)
+            .filter(|process| process.state == ProcessState::Ready)
             .map(|process| process.incarnation)
     }
 
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         match msg {
-            Msg::Start { incarnation, tie } => self.run(incarnation, tie, cx),
-            Msg::Stop { before } => self.stop(before, cx),
+            Msg::Start { incarnation, tie } => self.start_process(incarnation, tie, cx),
+            Msg::Stop { before } => self.stop_process(before, cx),
             Msg::Request { number } => self.on_request(from, number, cx),
             Msg::Call { client, number, incarnation } => {
                 let known = self.ready_incarnation() == Some(incarnation);
@@ -107,15 +118,15 @@ impl Host {
         }
     }
 
-    fn run(&mut self, incarnation: Incarnation, tie: Incarnation, cx: &mut Cx<'_, Node>) {
+    fn start_process(&mut self, incarnation: Incarnation, tie: Incarnation, cx: &mut Cx<'_, Node>) {
         let me = self.me;
-        if incarnation <= self.newest {
-            let newest = self.newest;
+        if incarnation <= self.newest_incarnation {
+            let newest = self.newest_incarnation;
             return cx.fire(Rule::RefuseOldOrder, || {
                 format!("incarnation {incarnation} is not newer than incarnation {newest}")
             });
         }
-        (self.newest, self.wanted) = (incarnation, true);
+        (self.newest_incarnation, self.should_run) = (incarnation, true);
         self.save(cx);
         cx.cancel_timer(Timer::Beat);
         self.failed = false;
@@ -129,7 +140,13 @@ impl Host {
             return cx.send(SUPERVISOR, Msg::Exited { incarnation });
         }
         let since = cx.now();
-        self.process = Some(Process { incarnation, tie, state: State::Starting, memory: 5, since });
+        self.process = Some(Process {
+            incarnation,
+            partner_incarnation: tie,
+            state: ProcessState::Starting,
+            memory_percent: 5,
+            started_at: since,
+        });
         cx.fire(Rule::RunProcess, || {
             format!("{me} begins incarnation {incarnation} with empty memory")
         });
@@ -137,9 +154,9 @@ impl Host {
         cx.set_timer(Timer::Up, exactly(cx.config().start));
     }
 
-    fn stop(&mut self, before: Incarnation, cx: &mut Cx<'_, Node>) {
-        if self.newest < before {
-            (self.newest, self.wanted) = (before - 1, false);
+    fn stop_process(&mut self, before: Incarnation, cx: &mut Cx<'_, Node>) {
+        if self.newest_incarnation < before {
+            (self.newest_incarnation, self.should_run) = (before - 1, false);
             self.save(cx);
         }
         match self.process {
@@ -164,31 +181,31 @@ impl Host {
     }
 
     /// Marks the process as ready once its start time has elapsed.
-    pub fn up(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn on_start_timer(&mut self, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
         let process = self.process.as_mut().expect("the timer is set only while a process exists");
         let (incarnation, waited, takes) =
-            (process.incarnation, now.since(process.since), cx.config().start);
+            (process.incarnation, now.since(process.started_at), cx.config().start);
         if waited < takes {
             cx.fire(Rule::NotYet, || format!("only {waited} of {takes} have passed"));
             return cx.set_timer(Timer::Up, exactly(faultline_sim::Span(takes.0 - waited.0)));
         }
-        process.state = State::Ready;
+        process.state = ProcessState::Ready;
         cx.fire(Rule::BecomeReady, || format!("incarnation {incarnation} can serve requests"));
         cx.send(SUPERVISOR, Msg::Ready { incarnation });
         cx.set_timer(Timer::Beat, exactly(cx.config().beat));
     }
 
-    pub fn beat(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
         let leak = cx.config().leak;
         let process = self.process.as_mut().expect("the timer is set only while a process exists");
         if self.leaks {
             cx.activate_fault("leak");
-            process.memory = (process.memory + leak).min(100);
-            let memory = process.memory;
+            process.memory_percent = (process.memory_percent + leak).min(100);
+            let memory = process.memory_percent;
             cx.fire(Rule::LeakMemory, || format!("{memory} % of its memory is used"));
             if memory == 100 {
-                return self.exit(Rule::OutOfMemory, "its memory is full", cx);
+                return self.fail_process(Rule::OutOfMemory, "its memory is full", cx);
             }
         }
         let incarnation = process.incarnation;
@@ -198,7 +215,7 @@ impl Host {
     }
 
     /// Ends the process as a failure, and reports the exit to the supervisor.
-    fn exit(&mut self, rule: Rule, why: &'static str, cx: &mut Cx<'_, Node>) {
+    fn fail_process(&mut self, rule: Rule, why: &'static str, cx: &mut Cx<'_, Node>) {
         let Some(process) = self.process else {
             return cx.fire(Rule::NothingToStop, || "no process is running".into());
         };
@@ -210,7 +227,7 @@ impl Host {
 
     pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         match command {
-            Command::Kill => self.exit(Rule::ProcessExits, "it was killed", cx),
+            Command::Kill => self.fail_process(Rule::ProcessExits, "it was killed", cx),
             Command::Mend => {
                 (self.leaks, self.bad_config) = (false, false);
                 cx.fire(Rule::Mend, || "its program and configuration are correct again".into());
@@ -221,10 +238,10 @@ impl Host {
 
     pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         match fault {
-            Fault::Exit => self.exit(Rule::ProcessExits, "a transient error", cx),
+            Fault::Exit => self.fail_process(Rule::ProcessExits, "a transient error", cx),
             Fault::Hang => match &mut self.process {
                 Some(process) => {
-                    process.state = State::Hangs;
+                    process.state = ProcessState::Hung;
                     cx.cancel_timer(Timer::Up);
                     cx.cancel_timer(Timer::Beat);
                     cx.fire(Rule::ProcessHangs, || "the process exists, but does nothing".into());
@@ -254,10 +271,10 @@ impl Host {
 
     fn on_request(&mut self, client: NodeId, number: u64, cx: &mut Cx<'_, Node>) {
         match self.process {
-            Some(Process { state: State::Ready, tie, .. }) => {
+            Some(Process { state: ProcessState::Ready, partner_incarnation: tie, .. }) => {
                 let index = usize::from(self.me.number()) - 1;
                 let workers = cx.all('w').to_vec();
-                match cx.config().ties.of(index, workers.len()) {
+                match cx.config().ties.partner_of(index, workers.len()) {
                     None => self.serve(client, number, cx),
                     Some(tied) => {
                         let to = workers[tied];
@@ -266,10 +283,10 @@ impl Host {
                     }
                 }
             }
-            Some(Process { state: State::Hangs, .. }) => {
+            Some(Process { state: ProcessState::Hung, .. }) => {
                 cx.fire(Rule::LeaveUnanswered, || "the process hangs".into());
             }
-            Some(Process { state: State::Starting, .. }) => {
+            Some(Process { state: ProcessState::Starting, .. }) => {
                 self.fail_request(client, number, "the process is not ready", cx);
             }
             None => self.fail_request(client, number, "no process is running", cx),

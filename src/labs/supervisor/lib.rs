@@ -86,7 +86,7 @@ mod host;
 mod message;
 mod node;
 mod printed;
-mod record;
+mod restart_log;
 mod rules;
 mod spec;
 mod stage;

@@ -5,8 +5,8 @@ use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, Span, e
 use super::config::Config;
 use super::host::Host;
 use super::message::{Command, Fault, Incarnation, Msg, Timer};
-use super::printed::Printed;
-use super::record::Record;
+use super::printed::PrintedSupervisor;
+use super::restart_log::RestartLog;
 use super::rules::Rule;
 use super::supervision::Supervisor;
 use super::view;
@@ -15,7 +15,7 @@ use super::view;
 #[derive(Clone, Debug)]
 pub enum Node {
     Supervisor(Supervisor),
-    Printed(Printed),
+    Printed(PrintedSupervisor),
     Host(Host),
     Operator(Operator),
     Client(Client),
@@ -30,16 +30,16 @@ pub const OPERATOR: NodeId = NodeId::new('o', 1);
 #[derive(Clone, Debug)]
 pub struct Operator {
     /// Number of the latest escalation received.
-    pub noted: u64,
+    pub last_escalation: u64,
 }
 
 /// The client, which periodically sends a request to every process.
 #[derive(Clone, Debug)]
 pub struct Client {
     /// Number of rounds of requests sent.
-    pub sent: u64,
+    pub rounds_sent: u64,
     /// The last answer of each process.
-    pub answers: Vec<Answer>,
+    pub last_answers: Vec<Answer>,
 }
 
 /// A process's reply to the client.
@@ -56,21 +56,21 @@ pub enum Durable {
     #[default]
     Nothing,
     Host {
-        newest: Incarnation,
+        newest_incarnation: Incarnation,
         /// Whether a process should be running on the machine.
-        wanted: bool,
+        should_run: bool,
     },
     Supervisor {
         /// The newest incarnation that the supervisor has issued.
         incarnation: Incarnation,
-        record: Record,
-        /// Number of times that it has given up.
+        record: RestartLog,
+        /// Number of times that the supervisor has given up.
         escalations: u64,
-        /// `Some` if it has given up, holding whether the operator has acknowledged the page.
+        /// `Some` if the supervisor has given up. The value is whether the operator has acknowledged the page.
         given_up: Option<bool>,
     },
     Operator {
-        noted: u64,
+        last_escalation: u64,
     },
 }
 
@@ -85,15 +85,19 @@ impl Protocol for Node {
 
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Node {
         match (cx.me().letter(), durable) {
-            ('s', _) if cx.config().is_printed() => Node::Printed(Printed::start(cx)),
+            ('s', _) if cx.config().is_printed() => Node::Printed(PrintedSupervisor::start(cx)),
             ('s', durable) => Node::Supervisor(Supervisor::start(durable, cx)),
-            ('w', Durable::Host { newest, wanted }) => Node::Host(Host::start(newest, wanted, cx)),
+            ('w', Durable::Host { newest_incarnation: newest, should_run: wanted }) => {
+                Node::Host(Host::start(newest, wanted, cx))
+            }
             ('w', _) => Node::Host(Host::start(0, false, cx)),
-            ('o', Durable::Operator { noted }) => Node::Operator(Operator { noted }),
-            ('o', _) => Node::Operator(Operator { noted: 0 }),
+            ('o', Durable::Operator { last_escalation: noted }) => {
+                Node::Operator(Operator { last_escalation: noted })
+            }
+            ('o', _) => Node::Operator(Operator { last_escalation: 0 }),
             _ => {
                 cx.set_timer(Timer::Ask, Span::ZERO..cx.config().request);
-                Node::Client(Client { sent: 0, answers: Vec::new() })
+                Node::Client(Client { rounds_sent: 0, last_answers: Vec::new() })
             }
         }
     }
@@ -119,9 +123,9 @@ impl Protocol for Node {
             }
             (Node::Supervisor(supervisor), Timer::Page) => supervisor.page(cx),
             (Node::Printed(printed), timer) => printed.on_timer(timer, cx),
-            (Node::Host(host), Timer::Up) => host.up(cx),
-            (Node::Host(host), Timer::Beat) => host.beat(cx),
-            (Node::Client(client), Timer::Ask) => client.ask(cx),
+            (Node::Host(host), Timer::Up) => host.on_start_timer(cx),
+            (Node::Host(host), Timer::Beat) => host.send_heartbeat(cx),
+            (Node::Client(client), Timer::Ask) => client.send_requests(cx),
             (
                 Node::Supervisor(_) | Node::Host(_) | Node::Operator(_) | Node::Client(_),
                 Timer::Silent(_)
@@ -151,8 +155,8 @@ impl Protocol for Node {
     fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         match (self, fault) {
             (Node::Host(host), fault) => host.on_fault(fault, cx),
-            (Node::Printed(printed), Fault::ClockBack(span)) => printed.clock_back(span, cx),
-            (Node::Printed(printed), Fault::Race) => printed.race(cx),
+            (Node::Printed(printed), Fault::ClockBack(span)) => printed.set_clock_back(span, cx),
+            (Node::Printed(printed), Fault::Race) => printed.inject_race(cx),
             (Node::Supervisor(_), Fault::ClockBack(_) | Fault::Race) => {
                 cx.fire(Rule::MonotonicClock, || {
                     "it uses a monotonic clock and a single thread".into()
@@ -210,9 +214,9 @@ fn reject(cx: &mut Cx<'_, Node>) {
 impl Operator {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         let Msg::Escalate { number } = msg else { panic!("this is never sent to the operator") };
-        if number > self.noted {
-            self.noted = number;
-            cx.save(Durable::Operator { noted: number });
+        if number > self.last_escalation {
+            self.last_escalation = number;
+            cx.save(Durable::Operator { last_escalation: number });
             cx.fire(Rule::CallOperator, || {
                 format!("{from} has given up: this is escalation {number}")
             });
@@ -224,9 +228,9 @@ impl Operator {
 }
 
 impl Client {
-    fn ask(&mut self, cx: &mut Cx<'_, Node>) {
-        self.sent += 1;
-        let number = self.sent;
+    fn send_requests(&mut self, cx: &mut Cx<'_, Node>) {
+        self.rounds_sent += 1;
+        let number = self.rounds_sent;
         cx.fire(Rule::AskService, || format!("request {number} is due, one to each process"));
         for worker in cx.all('w').to_vec() {
             cx.send(worker, Msg::Request { number });
@@ -237,9 +241,9 @@ impl Client {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         let Msg::Reply { number, served } = msg else { panic!("this is never sent to a client") };
         let answer = Answer { from, number, served };
-        match self.answers.iter_mut().find(|answer| answer.from == from) {
+        match self.last_answers.iter_mut().find(|answer| answer.from == from) {
             Some(last) => *last = answer,
-            None => self.answers.push(answer),
+            None => self.last_answers.push(answer),
         }
         cx.fire(Rule::TakeAnswer, || match served {
             true => format!("request {number} was served"),

@@ -18,19 +18,19 @@ use super::rules::Rule;
 
 /// The node that runs the managers and their monitors.
 #[derive(Clone, Debug)]
-pub struct Printed {
-    pub managers: Vec<Manager>,
+pub struct PrintedSupervisor {
+    pub managers: Vec<RecoveryManager>,
     incarnation: Incarnation,
     /// Total offset by which the wall clock has been set back.
     clock_offset: Span,
     /// Whether two threads will notice the next failure at once (the `race` fault).
-    race: bool,
+    race_pending: bool,
 }
 
 /// A `ServiceRecoveryManager` object. The course's code never updates its `restart_count` (SV-7), so that field is
 /// omitted.
 #[derive(Clone, Debug)]
-pub struct Manager {
+pub struct RecoveryManager {
     pub node: NodeId,
     /// `self.restart_times`, on the wall clock, in microseconds.
     pub restart_times: Vec<i64>,
@@ -40,29 +40,34 @@ pub struct Manager {
     /// Whether the process is known to have exited.
     exited: bool,
     /// The `current_time` of the `attempt_recovery` call in progress, if any.
-    attempt: Option<i64>,
-    /// Whether two threads are running that call.
+    attempt_started_at: Option<i64>,
+    /// Whether two threads are running `attempt_recovery` at once.
     is_racing: bool,
 }
 
-impl Printed {
-    pub fn start(cx: &mut Cx<'_, Node>) -> Printed {
+impl PrintedSupervisor {
+    pub fn start(cx: &mut Cx<'_, Node>) -> PrintedSupervisor {
         let now = cx.now();
-        let manager = |&node: &NodeId| Manager {
+        let manager = |&node: &NodeId| RecoveryManager {
             node,
             restart_times: Vec::new(),
             incarnation: 0,
             up: false,
             last_heartbeat: now,
             exited: false,
-            attempt: None,
+            attempt_started_at: None,
             is_racing: false,
         };
         let managers = cx.all('w').iter().map(manager).collect();
         // The course's code saves nothing to disk. Incarnations must still increase after a crash, so they start from
         // the clock.
         let incarnation = now.0;
-        let mut printed = Printed { managers, incarnation, clock_offset: Span::ZERO, race: false };
+        let mut printed = PrintedSupervisor {
+            managers,
+            incarnation,
+            clock_offset: Span::ZERO,
+            race_pending: false,
+        };
         cx.fire(Rule::StartChildren, || "it starts all processes at once".into());
         for index in 0..printed.managers.len() {
             printed.send_start(index, cx);
@@ -75,24 +80,24 @@ impl Printed {
         index.expect("the node is one of the supervised machines")
     }
 
-    fn time(&self, cx: &Cx<'_, Node>) -> i64 {
+    fn wall_clock(&self, cx: &Cx<'_, Node>) -> i64 {
         cx.now().0 as i64 - self.clock_offset.0 as i64
     }
 
-    pub fn clock_back(&mut self, span: Span, cx: &mut Cx<'_, Node>) {
+    pub fn set_clock_back(&mut self, span: Span, cx: &mut Cx<'_, Node>) {
         self.clock_offset += span;
         cx.fire(Rule::PrintedClockBack, || format!("time.time() is {span} less than before"));
     }
 
-    pub fn race(&mut self, cx: &mut Cx<'_, Node>) {
-        self.race = true;
+    pub fn inject_race(&mut self, cx: &mut Cx<'_, Node>) {
+        self.race_pending = true;
         cx.fire(Rule::PrintedRace, || "two threads are about to check restart_times".into());
     }
 
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         let index = self.index_of(from);
         match msg {
-            Msg::Spawned { incarnation } => self.start_returned(index, incarnation, cx),
+            Msg::Spawned { incarnation } => self.on_start_returned(index, incarnation, cx),
             Msg::Exited { incarnation } => self.on_exit(index, incarnation, cx),
             Msg::Alive { incarnation } | Msg::Ready { incarnation } => {
                 let manager = &mut self.managers[index];
@@ -120,7 +125,7 @@ impl Printed {
             Timer::Silent(node) => {
                 let index = self.index_of(node);
                 cx.fire(Rule::SuspectChild, || format!("{node} has sent nothing for too long"));
-                self.notice_failure(index, cx);
+                self.on_failure(index, cx);
             }
             Timer::Grace(node) => {
                 let index = self.index_of(node);
@@ -134,7 +139,7 @@ impl Printed {
                 }
             }
             Timer::Ready(node) => {
-                self.start_raised(self.index_of(node), "the process does not answer", cx)
+                self.on_start_exception(self.index_of(node), "the process does not answer", cx)
             }
             Timer::Again(node) => self.attempt_recovery(self.index_of(node), cx),
             Timer::Backoff | Timer::Page | Timer::Up | Timer::Beat | Timer::Ask => {
@@ -146,8 +151,11 @@ impl Printed {
     fn send_start(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
         self.incarnation += 1;
         let count = self.managers.len();
-        let tie =
-            cx.config().ties.of(index, count).map_or(0, |tied| self.managers[tied].incarnation);
+        let tie = cx
+            .config()
+            .ties
+            .partner_of(index, count)
+            .map_or(0, |tied| self.managers[tied].incarnation);
         let manager = &mut self.managers[index];
         (manager.incarnation, manager.exited) = (self.incarnation, false);
         cx.send(manager.node, Msg::Start { incarnation: self.incarnation, tie });
@@ -155,7 +163,7 @@ impl Printed {
     }
 
     /// Handles the return of `service.start()`, which the course's code treats as a successful recovery.
-    fn start_returned(&mut self, index: usize, incarnation: Incarnation, cx: &mut Cx<'_, Node>) {
+    fn on_start_returned(&mut self, index: usize, incarnation: Incarnation, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
         let manager = &mut self.managers[index];
         if manager.incarnation != incarnation {
@@ -168,7 +176,7 @@ impl Printed {
         let timeout = cx.config().heartbeat_timeout() + cx.config().start;
         cx.set_timer(Timer::Silent(node), exactly(timeout));
         cx.trust(node);
-        if let Some(current_time) = manager.attempt.take() {
+        if let Some(current_time) = manager.attempt_started_at.take() {
             manager.restart_times.push(current_time);
             cx.fire(Rule::PrintedReturnTrue, || format!("start() has returned for {node}"));
         }
@@ -184,12 +192,12 @@ impl Printed {
             cx.fire(Rule::ChildExited, || {
                 format!("incarnation {incarnation} of {} has ended", manager.node)
             });
-            return self.notice_failure(index, cx);
+            return self.on_failure(index, cx);
         }
-        self.start_raised(index, "the process cannot start", cx);
+        self.on_start_exception(index, "the process cannot start", cx);
     }
 
-    fn notice_failure(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
+    fn on_failure(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
         let manager = &mut self.managers[index];
         manager.up = false;
         cx.cancel_timer(Timer::Silent(manager.node));
@@ -198,9 +206,9 @@ impl Printed {
     }
 
     /// Models `except Exception as e: raise RecoveryFailedError`, which does not record the attempt.
-    fn start_raised(&mut self, index: usize, why: &'static str, cx: &mut Cx<'_, Node>) {
+    fn on_start_exception(&mut self, index: usize, why: &'static str, cx: &mut Cx<'_, Node>) {
         let manager = &mut self.managers[index];
-        manager.attempt = None;
+        manager.attempt_started_at = None;
         let node = manager.node;
         cx.cancel_timer(Timer::Ready(node));
         cx.suspect(node);
@@ -209,7 +217,7 @@ impl Printed {
     }
 
     fn attempt_recovery(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        let current_time = self.time(cx);
+        let current_time = self.wall_clock(cx);
         let (window, max) = (cx.config().window.0 as i64, cx.config().restarts_max as usize);
         let beat = exactly(cx.config().beat);
         let manager = &mut self.managers[index];
@@ -230,8 +238,8 @@ impl Printed {
             });
             return cx.set_timer(Timer::Again(node), beat);
         }
-        manager.attempt = Some(current_time);
-        manager.is_racing = std::mem::take(&mut self.race);
+        manager.attempt_started_at = Some(current_time);
+        manager.is_racing = std::mem::take(&mut self.race_pending);
         cx.fire(Rule::PrintedStop, || format!("{node} has failed"));
         cx.send(node, Msg::Stop { before: manager.incarnation + 1 });
         cx.set_timer(Timer::Grace(node), exactly(cx.config().grace));

@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use faultline_kit::{Definition, goals};
-use faultline_sim::panel::{Line, Mark, Scale, moment};
+use faultline_sim::panel::{Line, Mark, Scale, format_time};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -13,10 +13,10 @@ use faultline_sim::{
     Spec, Time, Value, World,
 };
 
-use super::host::{Host, State};
+use super::host::{Host, ProcessState};
 use super::message::{Incarnation, Msg};
 use super::node::{Answer, CLIENT, Node, SUPERVISOR};
-use super::record::backoff;
+use super::restart_log::backoff;
 use super::rules::Rule;
 use super::stage;
 use super::supervision::{Activity, Supervisor};
@@ -76,19 +76,19 @@ const CHANGES_SHOWN: usize = 100;
 /// Observer that checks the supervisor's restarts and records each process's history.
 #[derive(Clone)]
 pub struct SupervisorSpec {
-    workers: Vec<Worker>,
+    workers: Vec<WorkerHistory>,
     /// Times of the attempts since the last reset, on the supervisor's clock.
     attempts: Vec<Time>,
-    attempts_all: u64,
+    total_attempts: u64,
     /// Times of the latest attempts on the world's clock, for display. A reset does not clear them.
     attempt_times: Rc<Vec<Time>>,
     /// Whether the supervisor has given up and has not been reset since.
     given_up: bool,
-    /// Number of times that the supervisor has given up. `calls` counts the pages that reached the operator.
+    /// Number of times that the supervisor has given up. `operator_pages` counts the pages that reached the operator.
     escalations: u64,
-    calls: u64,
+    operator_pages: u64,
     /// Indices of the processes that the current attempt should start.
-    group: Option<Range<usize>>,
+    restart_group: Option<Range<usize>>,
     served: u64,
     failed: u64,
     ended_incarnations: Rc<Vec<EndedIncarnation>>,
@@ -96,15 +96,15 @@ pub struct SupervisorSpec {
 
 /// The history of one process.
 #[derive(Clone, Debug)]
-struct Worker {
+struct WorkerHistory {
     node: NodeId,
     /// The newest incarnation that became ready.
-    ready: Incarnation,
+    last_ready_incarnation: Incarnation,
     /// The running incarnation, its start time, and whether it has been ready.
-    runs: Option<(Incarnation, Time, bool)>,
+    running: Option<(Incarnation, Time, bool)>,
     served_at: Option<Time>,
     /// Number of the unanswered request to this process, or 0 if there is none.
-    asked: u64,
+    pending_request: u64,
     /// Changes of readiness: the incarnation when it became ready, and 0 when it stopped being ready.
     readiness: Rc<Vec<(Time, Incarnation)>>,
 }
@@ -112,32 +112,32 @@ struct Worker {
 /// An incarnation that has ended.
 #[derive(Clone, Debug)]
 struct EndedIncarnation {
-    of: NodeId,
+    node: NodeId,
     incarnation: Incarnation,
     from: Time,
     until: Time,
-    ready: bool,
+    was_ready: bool,
 }
 
 impl Spec<Node> for SupervisorSpec {
     fn new(world: &World<Node>) -> SupervisorSpec {
-        let worker = |&node: &NodeId| Worker {
+        let worker = |&node: &NodeId| WorkerHistory {
             node,
-            ready: 0,
-            runs: None,
+            last_ready_incarnation: 0,
+            running: None,
             served_at: None,
-            asked: 0,
+            pending_request: 0,
             readiness: Rc::default(),
         };
         SupervisorSpec {
             workers: world.roster().all('w').iter().map(worker).collect(),
             attempts: Vec::new(),
-            attempts_all: 0,
+            total_attempts: 0,
             attempt_times: Rc::default(),
             given_up: false,
             escalations: 0,
-            calls: 0,
-            group: None,
+            operator_pages: 0,
+            restart_group: None,
             served: 0,
             failed: 0,
             ended_incarnations: Rc::default(),
@@ -150,20 +150,22 @@ impl Spec<Node> for SupervisorSpec {
         // The checks also update counters, so all of them must run even if one fails.
         self.check_attempts(world)
             .and(self.check_giving_up(world))
-            .and(self.check_up(world))
+            .and(self.check_ready_before_up(world))
             .and(self.check_strategy(world))
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let down =
-            self.workers.iter().find(|worker| host(world, worker.node).is_none_or(is_down))?;
+        let down = self
+            .workers
+            .iter()
+            .find(|worker| active_host(world, worker.node).is_none_or(is_down))?;
         // A process that has never been ready is still starting, which is not an error.
-        (down.ready > 0).then(|| Cow::Owned(format!("{} is not ready", down.node)))
+        (down.last_ready_incarnation > 0).then(|| Cow::Owned(format!("{} is not ready", down.node)))
     }
 
     fn is_repairing(&self, world: &World<Node>) -> bool {
         let restarts = |it: &Supervisor| {
-            matches!(it.activity, Activity::Waiting { .. } | Activity::Starting { .. })
+            matches!(it.activity, Activity::BackingOff { .. } | Activity::Starting { .. })
         };
         supervisor(world).is_some_and(restarts) || self.error(world).is_some()
     }
@@ -187,11 +189,13 @@ impl Spec<Node> for SupervisorSpec {
             let is_starting = worker.served_at.is_none() && self.served_recently(worker, world);
             if asks && !is_starting {
                 log.send(
-                    Request::new(id(client.sent), request_timeout(world)).client(index).gives_up(),
+                    Request::new(id(client.rounds_sent), request_timeout(world))
+                        .client(index)
+                        .gives_up(),
                 );
             }
             if matches!(world.last().happening, StepKind::Deliver { from, .. } if from == worker.node)
-                && let Some(answer) = client.answers.iter().find(|it| it.from == worker.node)
+                && let Some(answer) = client.last_answers.iter().find(|it| it.from == worker.node)
             {
                 let outcome = if answer.served { Outcome::Correct } else { Outcome::Refused };
                 log.answer(id(answer.number), outcome);
@@ -210,23 +214,23 @@ impl Spec<Node> for SupervisorSpec {
             Goal::AllReady => self.all_ready(world),
             Goal::AllServed => self.workers.iter().all(|it| self.served_recently(it, world)),
             Goal::Settled => {
-                let knows = matches!(given_up, Some(Activity::GivenUp { noted: true }));
+                let knows = matches!(given_up, Some(Activity::GivenUp { acknowledged: true }));
                 knows || self.all_ready(world)
             }
             Goal::GivenUp => matches!(given_up, Some(Activity::GivenUp { .. })),
-            Goal::OperatorCalled => self.calls > 0,
+            Goal::OperatorCalled => self.operator_pages > 0,
             Goal::NinetyNine => self.served * 100 >= (self.served + self.failed) * 99,
-            Goal::MoreThanTwenty => self.attempts_all > 20,
+            Goal::MoreThanTwenty => self.total_attempts > 20,
         })
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         let mut nodes = self.workers.iter().map(|worker| worker.node);
         match selector {
-            "down" => nodes.find(|node| host(world, *node).is_none_or(is_down)),
+            "down" => nodes.find(|node| active_host(world, *node).is_none_or(is_down)),
             "restarting" => nodes.find(|node| {
-                let process = host(world, *node).and_then(|host| host.process);
-                process.is_some_and(|process| process.state == State::Starting)
+                let process = active_host(world, *node).and_then(|host| host.process);
+                process.is_some_and(|process| process.state == ProcessState::Starting)
             }),
             _ => None,
         }
@@ -235,18 +239,18 @@ impl Spec<Node> for SupervisorSpec {
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let Some(state) = world.node(node) else { return Vec::new() };
         let of = |node: NodeId, up: bool, incarnation: Incarnation| {
-            let host = host(world, node);
+            let host = active_host(world, node);
             let truth =
                 host.and_then(|host| host.process).map_or("no process", |it| match it.state {
-                    State::Starting => "starting",
-                    State::Ready => "ready",
-                    State::Hangs => "hangs",
+                    ProcessState::Starting => "starting",
+                    ProcessState::Ready => "ready",
+                    ProcessState::Hung => "hangs",
                 });
             let right =
                 up == host.is_some_and(|host| host.ready_incarnation() == Some(incarnation));
             let condition = world.condition(node);
             Belief {
-                about: name(node),
+                about: process_name(node),
                 believes: if up { "up".into() } else { "down".into() },
                 truth: if condition == Some(Condition::Up) { truth.into() } else { "down".into() },
                 right,
@@ -268,9 +272,9 @@ impl Spec<Node> for SupervisorSpec {
         let all = self.served + self.failed;
         let served = (self.served * 1_000).checked_div(all).unwrap_or(1_000);
         vec![
-            Metric { name: "attempts", unit: "", value: self.attempts_all },
+            Metric { name: "attempts", unit: "", value: self.total_attempts },
             Metric { name: "escalations", unit: "", value: self.escalations },
-            Metric { name: "operator paged", unit: "", value: self.calls },
+            Metric { name: "operator paged", unit: "", value: self.operator_pages },
             Metric { name: "served of 1000 requests", unit: "", value: served },
         ]
     }
@@ -284,11 +288,11 @@ impl Spec<Node> for SupervisorSpec {
         let window = world.config().window;
         let counted = self.attempts.iter().filter(|at| now.since(**at) <= window).count() as u64;
         let activity = supervisor(world).map(|supervisor| supervisor.activity);
-        let history = stage::SupervisorActions {
+        let history = stage::SupervisorHistory {
             attempts: &self.attempt_times,
-            counted,
+            attempts_in_window: counted,
             activity,
-            calls: self.calls,
+            operator_pages: self.operator_pages,
         };
         stage::stage(world, &processes, history)
     }
@@ -306,7 +310,8 @@ impl Spec<Node> for SupervisorSpec {
             max: max + 1,
             marks: vec![Mark { name: "limit", at: max }],
         };
-        let mut panels = vec![window, self.uptime(world.now()), self.incarnation_table(world)];
+        let mut panels =
+            vec![window, self.uptime_chart(world.now()), self.incarnation_table(world)];
         panels.extend(self.attempts_chart(world.now()));
         panels
     }
@@ -314,10 +319,10 @@ impl Spec<Node> for SupervisorSpec {
 
 impl SupervisorSpec {
     fn all_ready(&self, world: &World<Node>) -> bool {
-        self.workers.iter().all(|worker| !host(world, worker.node).is_none_or(is_down))
+        self.workers.iter().all(|worker| !active_host(world, worker.node).is_none_or(is_down))
     }
 
-    fn served_recently(&self, worker: &Worker, world: &World<Node>) -> bool {
+    fn served_recently(&self, worker: &WorkerHistory, world: &World<Node>) -> bool {
         let recent = request_timeout(world);
         if world.condition(CLIENT) != Some(Condition::Up) {
             // Without a client there are no requests that could fail.
@@ -336,7 +341,8 @@ impl SupervisorSpec {
     fn track_incarnations(&mut self, world: &World<Node>) {
         let now = world.now();
         for worker in &mut self.workers {
-            let ready = host(world, worker.node).and_then(Host::ready_incarnation).unwrap_or(0);
+            let ready =
+                active_host(world, worker.node).and_then(Host::ready_incarnation).unwrap_or(0);
             if worker.readiness.last().map_or(0, |(_, incarnation)| *incarnation) != ready {
                 let readiness = Rc::make_mut(&mut worker.readiness);
                 readiness.push((now, ready));
@@ -344,30 +350,32 @@ impl SupervisorSpec {
                     readiness.drain(..2);
                 }
             }
-            let process = machine(world, worker.node).and_then(|host| host.process);
-            if let Some(process) = process.filter(|process| process.state == State::Ready) {
-                worker.ready = worker.ready.max(process.incarnation);
+            let process = host_unless_crashed(world, worker.node).and_then(|host| host.process);
+            if let Some(process) = process.filter(|process| process.state == ProcessState::Ready) {
+                worker.last_ready_incarnation =
+                    worker.last_ready_incarnation.max(process.incarnation);
             }
             let running = process.map(|process| process.incarnation);
-            match worker.runs {
+            match worker.running {
                 Some((incarnation, _, ref mut ready)) if running == Some(incarnation) => {
-                    *ready |= worker.ready == incarnation;
+                    *ready |= worker.last_ready_incarnation == incarnation;
                 }
                 ended => {
                     if let Some((incarnation, from, ready)) = ended {
                         let ended_incarnations = Rc::make_mut(&mut self.ended_incarnations);
                         ended_incarnations.push(EndedIncarnation {
-                            of: worker.node,
+                            node: worker.node,
                             incarnation,
                             from,
                             until: now,
-                            ready,
+                            was_ready: ready,
                         });
                         let surplus = ended_incarnations.len().saturating_sub(INCARNATIONS_SHOWN);
                         ended_incarnations.drain(..surplus);
                     }
-                    worker.runs =
-                        running.map(|incarnation| (incarnation, now, worker.ready == incarnation));
+                    worker.running = running.map(|incarnation| {
+                        (incarnation, now, worker.last_ready_incarnation == incarnation)
+                    });
                 }
             }
         }
@@ -381,16 +389,17 @@ impl SupervisorSpec {
         };
         if world.fired().any(|rule| rule == Rule::AskService) {
             for worker in &mut self.workers {
-                let unanswered = std::mem::replace(&mut worker.asked, client.sent) > 0;
+                let unanswered =
+                    std::mem::replace(&mut worker.pending_request, client.rounds_sent) > 0;
                 self.failed += u64::from(unanswered);
             }
         }
         let StepKind::Deliver { from, .. } = world.last().happening else { return };
-        let answer = client.answers.iter().find(|answer| answer.from == from);
+        let answer = client.last_answers.iter().find(|answer| answer.from == from);
         let Some(&Answer { number, served, .. }) = answer else { return };
         let worker = self.workers.iter_mut().find(|worker| worker.node == from);
-        if let Some(worker) = worker.filter(|worker| worker.asked == number) {
-            worker.asked = 0;
+        if let Some(worker) = worker.filter(|worker| worker.pending_request == number) {
+            worker.pending_request = 0;
             if served {
                 worker.served_at = Some(now);
             }
@@ -410,7 +419,7 @@ impl SupervisorSpec {
         let Some(now) = world.clock(SUPERVISOR) else { return Ok(()) };
         let mut broken = Ok(());
         for _ in world.fired().filter(made) {
-            self.attempts_all += 1;
+            self.total_attempts += 1;
             let attempt_times = Rc::make_mut(&mut self.attempt_times);
             attempt_times.push(world.now());
             let surplus = attempt_times.len().saturating_sub(ATTEMPTS_SHOWN);
@@ -441,7 +450,7 @@ impl SupervisorSpec {
             match rule {
                 Rule::GiveUp => (self.given_up, self.escalations) = (true, self.escalations + 1),
                 Rule::Reset => self.given_up = false,
-                Rule::CallOperator => self.calls += 1,
+                Rule::CallOperator => self.operator_pages += 1,
                 _ => {}
             }
         }
@@ -450,10 +459,10 @@ impl SupervisorSpec {
             let why = "it started a process after giving up".into();
             return Err(Broken { invariant: "stays-given-up", why });
         }
-        if self.calls > self.escalations {
+        if self.operator_pages > self.escalations {
             let why = format!(
                 "the operator was paged {} times, and the supervisor gave up {} times",
-                self.calls, self.escalations
+                self.operator_pages, self.escalations
             );
             return Err(Broken { invariant: "one-escalation", why });
         }
@@ -461,12 +470,15 @@ impl SupervisorSpec {
     }
 
     /// Checks that every process marked as up has been ready in its current incarnation.
-    fn check_up(&self, world: &World<Node>) -> Result<(), Broken> {
+    fn check_ready_before_up(&self, world: &World<Node>) -> Result<(), Broken> {
         if world.last().node != Some(SUPERVISOR) {
             return Ok(());
         }
         let wrong = |node: NodeId, up: bool, incarnation: Incarnation| {
-            let ready = self.workers.iter().any(|it| it.node == node && it.ready >= incarnation);
+            let ready = self
+                .workers
+                .iter()
+                .any(|it| it.node == node && it.last_ready_incarnation >= incarnation);
             (up && !ready).then(|| {
                 format!("{node} is marked as up in incarnation {incarnation}, but was never ready")
             })
@@ -493,23 +505,24 @@ impl SupervisorSpec {
         let children = &supervisor.children;
         let started = |index: usize| children[index].incarnation == supervisor.incarnation;
         let wrong = match supervisor.activity {
-            Activity::Waiting { failed, .. } => {
-                self.group = Some(world.config().strategy.group(failed, children.len()));
+            Activity::BackingOff { failed, .. } => {
+                self.restart_group =
+                    Some(world.config().strategy.restart_group(failed, children.len()));
                 None
             }
             Activity::GivenUp { .. } => {
-                self.group = None;
+                self.restart_group = None;
                 None
             }
             Activity::Starting { child, .. } => {
                 let first = |rule| matches!(rule, Rule::StartChildren | Rule::GoOnStarting);
                 if world.fired().any(first) {
-                    self.group = Some(child..children.len());
+                    self.restart_group = Some(child..children.len());
                 }
-                let group = self.group.as_ref().map_or(0, |group| group.start);
+                let group = self.restart_group.as_ref().map_or(0, |group| group.start);
                 (group..child).find(|index| !started(*index))
             }
-            Activity::Watching => self.group.take().and_then(|group| {
+            Activity::Monitoring => self.restart_group.take().and_then(|group| {
                 (0..children.len()).find(|index| started(*index) != group.contains(index))
             }),
         };
@@ -522,7 +535,7 @@ impl SupervisorSpec {
     /// Returns a step chart of the attempts over time. It is steep where restarts do not help.
     fn attempts_chart(&self, now: Time) -> Option<Panel> {
         let first = *self.attempt_times.first()?;
-        let mut number = self.attempts_all - self.attempt_times.len() as u64;
+        let mut number = self.total_attempts - self.attempt_times.len() as u64;
         let mut points = vec![(first, number)];
         for &at in self.attempt_times.iter() {
             points.push((at, number));
@@ -539,15 +552,15 @@ impl SupervisorSpec {
     }
 
     /// Returns a chart with one line per process: its incarnation while it is ready, and 0 otherwise.
-    fn uptime(&self, now: Time) -> Panel {
-        let line = |worker: &Worker| {
+    fn uptime_chart(&self, now: Time) -> Panel {
+        let line = |worker: &WorkerHistory| {
             let (mut points, mut before) = (Vec::new(), 0);
             for &(at, incarnation) in worker.readiness.iter() {
                 points.extend([(at, before), (at, incarnation)]);
                 before = incarnation;
             }
             points.push((now, before));
-            Line { name: name(worker.node), points, every: None }
+            Line { name: process_name(worker.node), points, every: None }
         };
         Panel::Series {
             title: "Uptime of each incarnation",
@@ -561,9 +574,9 @@ impl SupervisorSpec {
     fn incarnation_table(&self, world: &World<Node>) -> Panel {
         let mut rows = Vec::new();
         for worker in &self.workers {
-            if let Some((incarnation, from, ready)) = worker.runs {
+            if let Some((incarnation, from, ready)) = worker.running {
                 let lasts = world.now().since(from);
-                rows.push(row(
+                rows.push(incarnation_row(
                     worker.node,
                     incarnation,
                     from,
@@ -572,34 +585,40 @@ impl SupervisorSpec {
                 ));
             }
         }
-        for EndedIncarnation { of, incarnation, from, until, ready } in
+        for EndedIncarnation { node: of, incarnation, from, until, was_ready: ready } in
             self.ended_incarnations.iter().rev()
         {
             let end = if *ready { "ended" } else { "never ready" };
-            rows.push(row(*of, *incarnation, *from, until.since(*from), end));
+            rows.push(incarnation_row(*of, *incarnation, *from, until.since(*from), end));
         }
         let columns = vec!["process", "incarnation", "from", "lasts", "state"];
         Panel::Table { title: "Incarnations", columns, rows }
     }
 }
 
-fn row(
+fn incarnation_row(
     of: NodeId,
     incarnation: Incarnation,
     from: Time,
     lasts: Span,
     end: &'static str,
 ) -> Vec<Value> {
-    vec![of.into(), incarnation.into(), moment(from).into(), lasts.to_string().into(), end.into()]
+    vec![
+        of.into(),
+        incarnation.into(),
+        format_time(from).into(),
+        lasts.to_string().into(),
+        end.into(),
+    ]
 }
 
 /// Returns the machine `node` if it is up and not paused.
-fn host(world: &World<Node>, node: NodeId) -> Option<&Host> {
-    machine(world, node).filter(|_| world.condition(node) == Some(Condition::Up))
+fn active_host(world: &World<Node>, node: NodeId) -> Option<&Host> {
+    host_unless_crashed(world, node).filter(|_| world.condition(node) == Some(Condition::Up))
 }
 
 /// Returns the machine `node` unless it has crashed. It may be paused.
-fn machine(world: &World<Node>, node: NodeId) -> Option<&Host> {
+fn host_unless_crashed(world: &World<Node>, node: NodeId) -> Option<&Host> {
     match world.node(node)? {
         Node::Host(host) => Some(host),
         Node::Supervisor(_) | Node::Printed(_) | Node::Operator(_) | Node::Client(_) => None,
@@ -618,7 +637,7 @@ fn supervisor(world: &World<Node>) -> Option<&Supervisor> {
 }
 
 /// Returns a process's name as the `&'static str` that a [`Belief`] requires.
-fn name(node: NodeId) -> &'static str {
+fn process_name(node: NodeId) -> &'static str {
     const NAMES: [&str; 6] = ["w1", "w2", "w3", "w4", "w5", "w6"];
     NAMES.get(usize::from(node.number()) - 1).copied().unwrap_or("another")
 }

@@ -7,7 +7,7 @@ use faultline_sim::stage::{
 };
 use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
 
-use super::host::State;
+use super::host::ProcessState;
 use super::message::Incarnation;
 use super::node::{Node, OPERATOR, SUPERVISOR};
 use super::supervision::Activity;
@@ -21,46 +21,49 @@ pub struct Process<'a> {
 
 /// The supervisor's history and current activity.
 #[derive(Clone, Copy, Debug)]
-pub struct SupervisorActions<'a> {
+pub struct SupervisorHistory<'a> {
     /// Times of the latest restart attempts.
     pub attempts: &'a [Time],
     /// Number of attempts in the current window.
-    pub counted: u64,
+    pub attempts_in_window: u64,
     pub activity: Option<Activity>,
     /// Number of times that the operator was paged.
-    pub calls: u64,
+    pub operator_pages: u64,
 }
 
 pub fn stage(
     world: &World<Node>,
     processes: &[Process<'_>],
-    history: SupervisorActions<'_>,
+    history: SupervisorHistory<'_>,
 ) -> Stage {
     let (max, window) = (world.config().restarts_max, world.config().window);
-    let (note, tone) = match history.counted.min(max) {
+    let (note, tone) = match history.attempts_in_window.min(max) {
         _ if has_given_up(history) => (format!("Gave up after {max} restarts"), Tone::Bad),
-        _ if history.counted > max => {
-            (format!("{} attempts in {window}; the limit is {max}", history.counted), Tone::Bad)
-        }
+        _ if history.attempts_in_window > max => (
+            format!("{} attempts in {window}; the limit is {max}", history.attempts_in_window),
+            Tone::Bad,
+        ),
         used => (
             format!("{used} of {max} restarts used in {window}"),
             if used > 0 { Tone::Doubt } else { Tone::Quiet },
         ),
     };
     let outage =
-        Part::new(Key("outage", 0), PartKind::Timeline(timeline(world, processes, history)));
+        Part::new(Key("outage", 0), PartKind::Timeline(outage_timeline(world, processes, history)));
     let supervisor =
         Unit::card("Supervisor").note(note, tone).inside(vec![outage]).node(SUPERVISOR);
     let figures = processes
         .iter()
-        .map(|it| process(world, it, processes.len(), history))
+        .map(|it| process_figure(world, it, processes.len(), history))
         .flat_map(|figure| [Part::space().only(When::Wide), figure]);
     let figures = match processes.len() {
         ..=3 => figures.skip(1).collect(),
         _ => figures.skip(1).step_by(2).collect(),
     };
-    let mut parts =
-        vec![Part::along(vec![supervisor, operator(history).only(When::Wide)]), Part::space()];
+    let mut parts = vec![
+        Part::along(vec![supervisor, operator_figure(history).only(When::Wide)]),
+        Part::space(),
+    ];
     let figures = Part::beside(figures);
     let wires =
         processes.iter().map(|it| Wire::between(it.node, SUPERVISOR).route(Route::Fall).part());
@@ -75,9 +78,12 @@ pub fn stage(
     } else {
         parts.extend([figures].into_iter().chain(wires));
     }
-    parts.push(operator(history).only(When::Upright));
-    let page =
-        if history.calls > 0 { (Stroke::Arrow, Tone::Bad) } else { (Stroke::Dashed, Tone::Quiet) };
+    parts.push(operator_figure(history).only(When::Upright));
+    let page = if history.operator_pages > 0 {
+        (Stroke::Arrow, Tone::Bad)
+    } else {
+        (Stroke::Dashed, Tone::Quiet)
+    };
     parts.push(
         Wire::new(SUPERVISOR, OPERATOR, page.0, page.1)
             .link(SUPERVISOR, OPERATOR)
@@ -92,12 +98,12 @@ pub fn stage(
     }
 }
 
-/// Returns one of `count` processes. A ring shows the memory of one that leaks.
-fn process(
+/// Returns the figure of one of `count` processes. If the process leaks, a ring shows its memory use.
+fn process_figure(
     world: &World<Node>,
     it: &Process<'_>,
     count: usize,
-    history: SupervisorActions<'_>,
+    history: SupervisorHistory<'_>,
 ) -> Part {
     let node = it.node;
     let host = match world.node(node) {
@@ -106,9 +112,9 @@ fn process(
     };
     let (running, figure) = (host.and_then(|host| host.process.as_ref()), Figure::process(node));
     let (figure, state, tone) = match running.map(|process| process.state) {
-        Some(State::Ready) => (figure.sign(Sign::Right), "works", Tone::Good),
-        Some(State::Starting) => (figure.tone(Tone::Pending), "starts", Tone::Doubt),
-        Some(State::Hangs) => (figure.sign(Sign::Fault), "hangs", Tone::Bad),
+        Some(ProcessState::Ready) => (figure.sign(Sign::Right), "works", Tone::Good),
+        Some(ProcessState::Starting) => (figure.tone(Tone::Pending), "starts", Tone::Doubt),
+        Some(ProcessState::Hung) => (figure.sign(Sign::Fault), "hangs", Tone::Bad),
         None if it.readiness.is_empty() && host.is_some_and(|host| !host.failed) => {
             (figure.tone(Tone::Pending), "waits", Tone::Quiet)
         }
@@ -125,12 +131,12 @@ fn process(
     let figure = match (host, running) {
         (Some(host), _) if host.bad_config => figure.note("bad configuration", Tone::Bad),
         (Some(host), Some(process)) if host.leaks => {
-            let timer = Some(process.memory.min(100) as u8);
+            let timer = Some(process.memory_percent.min(100) as u8);
             Figure {
                 timer,
                 ..figure
                     .sign(Sign::Alert)
-                    .note(format!("leaks: memory {} %", process.memory), Tone::Doubt)
+                    .note(format!("leaks: memory {} %", process.memory_percent), Tone::Doubt)
             }
         }
         _ => figure,
@@ -138,15 +144,15 @@ fn process(
     figure.node(node)
 }
 
-fn has_given_up(history: SupervisorActions<'_>) -> bool {
+fn has_given_up(history: SupervisorHistory<'_>) -> bool {
     matches!(history.activity, Some(Activity::GivenUp { .. }))
 }
 
 /// Returns the latest outage, from the failure through each wait and restart.
-fn timeline(
+fn outage_timeline(
     world: &World<Node>,
     processes: &[Process<'_>],
-    history: SupervisorActions<'_>,
+    history: SupervisorHistory<'_>,
 ) -> Timeline {
     let now = world.now();
     let outage = |it: &Process<'_>| {
@@ -207,7 +213,7 @@ fn timeline(
         |from, until, text: String, tone| stretches.push(Stretch { from, until, text, tone });
     let tail = since + Span(since.since(from).us() / 2).max(Span::from_ms(100));
     let until = match (ended, history.activity) {
-        (None, Some(Activity::Waiting { until, .. })) if until > now => {
+        (None, Some(Activity::BackingOff { until, .. })) if until > now => {
             stretch(since, now, "Waiting".into(), Tone::Doubt);
             stretch(now, until, format!("{} left", brief(until.since(now))), Tone::Pending);
             posts.push(TimelineMarker {
@@ -230,8 +236,8 @@ fn timeline(
     Timeline { from, until, stretches, posts }
 }
 
-fn operator(history: SupervisorActions<'_>) -> Part {
-    let (note, tone) = match history.calls {
+fn operator_figure(history: SupervisorHistory<'_>) -> Part {
+    let (note, tone) = match history.operator_pages {
         0 => ("not paged".to_string(), Tone::Quiet),
         1 => ("paged".to_string(), Tone::Bad),
         calls => (format!("paged {calls} times"), Tone::Bad),
@@ -239,12 +245,12 @@ fn operator(history: SupervisorActions<'_>) -> Part {
     Figure::person()
         .title("Operator", Tone::Plain)
         .note(note, tone)
-        .sign((history.calls > 0).then_some(Sign::Alert))
+        .sign((history.operator_pages > 0).then_some(Sign::Alert))
         .node(OPERATOR)
 }
 
 /// Returns the first process with a bad configuration, if any.
-fn broken(world: &World<Node>, processes: &[Process<'_>]) -> Option<NodeId> {
+fn misconfigured_process(world: &World<Node>, processes: &[Process<'_>]) -> Option<NodeId> {
     let bad = |node| matches!(world.node(node), Some(Node::Host(host)) if host.bad_config);
     processes.iter().map(|process| process.node).find(|node| bad(*node))
 }
@@ -252,14 +258,14 @@ fn broken(world: &World<Node>, processes: &[Process<'_>]) -> Option<NodeId> {
 fn suggested_actions(
     world: &World<Node>,
     processes: &[Process<'_>],
-    history: SupervisorActions<'_>,
+    history: SupervisorHistory<'_>,
 ) -> Vec<SuggestedAction> {
     let mut actions = Vec::new();
     let fault = |node, what: &str| Input::Fault(node, what.into());
     let node = processes.get(1).unwrap_or(&processes[0]).node;
     let down =
         processes.iter().map(|it| it.node).find(|it| world.condition(*it) == Some(Condition::Down));
-    match (broken(world, processes), has_given_up(history)) {
+    match (misconfigured_process(world, processes), has_given_up(history)) {
         (Some(node), true) => {
             let mend = vec![
                 Input::Command(node, "mend".into()),
@@ -307,9 +313,9 @@ fn suggested_actions(
 fn headline(
     world: &World<Node>,
     processes: &[Process<'_>],
-    history: SupervisorActions<'_>,
+    history: SupervisorHistory<'_>,
 ) -> Option<Headline> {
-    let broken = broken(world, processes);
+    let broken = misconfigured_process(world, processes);
     let cause = match broken {
         Some(node) => {
             format!("{node} has a bad configuration. A restart does not repair that.")
@@ -321,24 +327,26 @@ fn headline(
         .find(|it| it.readiness.last().is_some_and(|(_, incarnation)| *incarnation == 0));
     match history.activity? {
         Activity::GivenUp { .. } => {
-            let text = match history.calls {
+            let text = match history.operator_pages {
                 0 => "Restarts did not help, so the supervisor has given up",
                 _ => "Restarts did not help, so the supervisor has paged the operator",
             };
             let all = "It has stopped all processes, and restarts nothing until it is reset.";
             Some(Headline::new(Priority::Point, text, format!("{all} {cause}")))
         }
-        Activity::Waiting { .. } | Activity::Starting { .. } if history.counted > 1 => {
+        Activity::BackingOff { .. } | Activity::Starting { .. }
+            if history.attempts_in_window > 1 =>
+        {
             let text = format!(
                 "{} has failed again, and the wait before each restart doubles",
                 down?.node
             );
             Some(Headline::new(Priority::Wrong, text, cause))
         }
-        Activity::Waiting { .. } | Activity::Starting { .. } => {
+        Activity::BackingOff { .. } | Activity::Starting { .. } => {
             let text = format!("{} has failed, and the supervisor restarts it", down?.node);
             Some(Headline::new(Priority::Wrong, text, cause))
         }
-        Activity::Watching => None,
+        Activity::Monitoring => None,
     }
 }

@@ -4,7 +4,7 @@ use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Incarnation, Msg, Timer};
 use super::node::{Durable, Node, OPERATOR};
-use super::record::{Record, backoff};
+use super::restart_log::{RestartLog, backoff};
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -13,9 +13,9 @@ use super::variants::Flaw;
 #[derive(Clone, Debug)]
 pub struct Supervisor {
     pub children: Vec<Child>,
-    pub record: Record,
+    pub restart_log: RestartLog,
     pub activity: Activity,
-    /// The newest incarnation that it has issued.
+    /// The newest incarnation that the supervisor has issued.
     pub incarnation: Incarnation,
     pub escalations: u64,
     /// Whether the current start is a restart attempt rather than the initial start.
@@ -28,7 +28,7 @@ pub struct Child {
     pub node: NodeId,
     /// The incarnation that the supervisor last started, or 0 if it has not started this process yet.
     pub incarnation: Incarnation,
-    /// Whether that incarnation is considered up.
+    /// Whether the supervisor considers the child's current incarnation up.
     pub up: bool,
     last_heartbeat: Time,
 }
@@ -36,9 +36,9 @@ pub struct Child {
 /// The supervisor's current activity. Children are identified by index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Activity {
-    Watching,
+    Monitoring,
     /// Child `failed` has failed, and the backoff lasts `until` this time.
-    Waiting {
+    BackingOff {
         failed: usize,
         until: Time,
     },
@@ -50,7 +50,7 @@ pub enum Activity {
     },
     /// The supervisor has given up. `noted` is set once the operator has acknowledged the page.
     GivenUp {
-        noted: bool,
+        acknowledged: bool,
     },
 }
 
@@ -64,16 +64,22 @@ impl Supervisor {
                 (incarnation, record, escalations, given_up)
             }
             Durable::Nothing | Durable::Host { .. } | Durable::Operator { .. } => {
-                (0, Record::default(), 0, None)
+                (0, RestartLog::default(), 0, None)
             }
         };
-        let activity = Activity::Watching;
+        let activity = Activity::Monitoring;
         let restarting = false;
-        let mut supervisor =
-            Supervisor { children, record, activity, incarnation, escalations, restarting };
+        let mut supervisor = Supervisor {
+            children,
+            restart_log: record,
+            activity,
+            incarnation,
+            escalations,
+            restarting,
+        };
         match given_up {
             Some(noted) => {
-                supervisor.activity = Activity::GivenUp { noted };
+                supervisor.activity = Activity::GivenUp { acknowledged: noted };
                 cx.fire(Rule::StayGivenUp, || {
                     format!("it has given up (escalation {escalations})")
                 });
@@ -81,20 +87,20 @@ impl Supervisor {
                     supervisor.page(cx);
                 }
             }
-            None => supervisor.begin(cx),
+            None => supervisor.start_all(cx),
         }
         supervisor
     }
 
     /// Starts every child, in order.
-    fn begin(&mut self, cx: &mut Cx<'_, Node>) {
+    fn start_all(&mut self, cx: &mut Cx<'_, Node>) {
         self.children.iter_mut().for_each(|child| child.incarnation = 0);
         cx.fire(Rule::StartChildren, || "every process, one after the other".into());
-        self.start_rest(0, cx);
+        self.start_from(0, cx);
     }
 
     /// Starts child `first` and those after it. This does not count as a restart attempt.
-    fn start_rest(&mut self, first: usize, cx: &mut Cx<'_, Node>) {
+    fn start_from(&mut self, first: usize, cx: &mut Cx<'_, Node>) {
         self.incarnation += 1;
         self.restarting = false;
         self.start_child(first, self.children.len(), cx);
@@ -104,10 +110,10 @@ impl Supervisor {
     fn save(&self, cx: &mut Cx<'_, Node>) {
         let (incarnation, escalations) = (self.incarnation, self.escalations);
         let forgets = cx.config().has(Flaw::ForgetsRecord);
-        let record = if forgets { Record::default() } else { self.record.clone() };
+        let record = if forgets { RestartLog::default() } else { self.restart_log.clone() };
         let given_up = match self.activity {
-            Activity::GivenUp { noted } => Some(noted),
-            Activity::Watching | Activity::Waiting { .. } | Activity::Starting { .. } => None,
+            Activity::GivenUp { acknowledged: noted } => Some(noted),
+            Activity::Monitoring | Activity::BackingOff { .. } | Activity::Starting { .. } => None,
         };
         cx.save(Durable::Supervisor { incarnation, record, escalations, given_up });
     }
@@ -123,9 +129,9 @@ impl Supervisor {
                 }
             }
             Msg::Ready { incarnation } => self.on_ready(from, incarnation, cx),
-            Msg::Alive { incarnation } => self.on_alive(from, incarnation, cx),
+            Msg::Alive { incarnation } => self.on_heartbeat(from, incarnation, cx),
             Msg::Exited { incarnation } => self.on_exited(from, incarnation, cx),
-            Msg::Noted { number } => self.on_noted(number, cx),
+            Msg::Noted { number } => self.on_page_acknowledged(number, cx),
             Msg::Start { .. }
             | Msg::Stop { .. }
             | Msg::Escalate { .. }
@@ -146,11 +152,14 @@ impl Supervisor {
     fn start_child(&mut self, index: usize, end: usize, cx: &mut Cx<'_, Node>) {
         let count = self.children.len();
         let incarnation = self.incarnation;
-        // A partner in the same group gets this incarnation. One that has never been started gets the next.
-        let tie = cx.config().ties.of(index, count).map_or(0, |tied| match &self.children[tied] {
-            _ if (index..end).contains(&tied) => incarnation,
-            Child { incarnation: 0, .. } => incarnation + 1,
-            child => child.incarnation,
+        // A session partner that is about to start in the same group will get the current incarnation. A partner that
+        // has never been started will get the next one.
+        let tie = cx.config().ties.partner_of(index, count).map_or(0, |tied| {
+            match &self.children[tied] {
+                _ if (index..end).contains(&tied) => incarnation,
+                Child { incarnation: 0, .. } => incarnation + 1,
+                child => child.incarnation,
+            }
         });
         let (now, child) = (cx.now(), &mut self.children[index]);
         (child.incarnation, child.up) = (incarnation, false);
@@ -165,10 +174,10 @@ impl Supervisor {
     fn on_ready(&mut self, from: NodeId, incarnation: Incarnation, cx: &mut Cx<'_, Node>) {
         let index = self.index_of(from);
         let Activity::Starting { child, end, .. } = self.activity else {
-            return self.ignore_old(from, incarnation, cx);
+            return self.ignore_stale_incarnation(from, incarnation, cx);
         };
         if child != index || incarnation != self.children[index].incarnation {
-            return self.ignore_old(from, incarnation, cx);
+            return self.ignore_stale_incarnation(from, incarnation, cx);
         }
         let child = &mut self.children[index];
         (child.up, child.last_heartbeat) = (true, cx.now());
@@ -179,15 +188,20 @@ impl Supervisor {
         if index + 1 < end {
             return self.start_child(index + 1, end, cx);
         }
-        self.activity = Activity::Watching;
+        self.activity = Activity::Monitoring;
         if cx.config().has(Flaw::CountsSuccesses) && self.restarting {
-            self.record.note(cx.now(), cx.config().window);
+            self.restart_log.record_attempt(cx.now(), cx.config().window);
             self.save(cx);
         }
         self.start_remaining(cx);
     }
 
-    fn ignore_old(&self, from: NodeId, incarnation: Incarnation, cx: &mut Cx<'_, Node>) {
+    fn ignore_stale_incarnation(
+        &self,
+        from: NodeId,
+        incarnation: Incarnation,
+        cx: &mut Cx<'_, Node>,
+    ) {
         cx.fire(Rule::IgnoreOldLife, || {
             format!("incarnation {incarnation} of {from} is not the current one")
         });
@@ -203,7 +217,7 @@ impl Supervisor {
         if let Some(next) = self.children.iter().position(|child| !begun(child)) {
             let node = self.children[next].node;
             cx.fire(Rule::GoOnStarting, || format!("{node} was never started"));
-            self.start_rest(next, cx);
+            self.start_from(next, cx);
         }
     }
 
@@ -220,7 +234,7 @@ impl Supervisor {
 
     // ---- Monitoring ----
 
-    fn on_alive(&mut self, from: NodeId, incarnation: Incarnation, cx: &mut Cx<'_, Node>) {
+    fn on_heartbeat(&mut self, from: NodeId, incarnation: Incarnation, cx: &mut Cx<'_, Node>) {
         let index = self.index_of(from);
         let now = cx.now();
         let child = &mut self.children[index];
@@ -229,7 +243,7 @@ impl Supervisor {
             return cx.send(from, Msg::Stop { before: self.incarnation + 1 });
         }
         if !child.up || child.incarnation != incarnation {
-            return self.ignore_old(from, incarnation, cx);
+            return self.ignore_stale_incarnation(from, incarnation, cx);
         }
         child.last_heartbeat = now;
         cx.set_timer(Timer::Silent(from), exactly(cx.config().heartbeat_timeout()));
@@ -252,7 +266,7 @@ impl Supervisor {
         let child = &self.children[index];
         let awaited = matches!(self.activity, Activity::Starting { child, .. } if child == index);
         if child.incarnation != incarnation || !(child.up || awaited) {
-            return self.ignore_old(from, incarnation, cx);
+            return self.ignore_stale_incarnation(from, incarnation, cx);
         }
         cx.fire(Rule::ChildExited, || format!("incarnation {incarnation} of {from} has ended"));
         self.on_failed(index, cx);
@@ -266,12 +280,12 @@ impl Supervisor {
         cx.cancel_timer(Timer::Silent(node));
         cx.suspect(node);
         match self.activity {
-            Activity::Watching => self.schedule_restart(index, cx),
+            Activity::Monitoring => self.schedule_restart(index, cx),
             Activity::Starting { child, .. } if child == index => {
                 cx.cancel_timer(Timer::Ready(node));
                 self.schedule_restart(index, cx);
             }
-            Activity::Starting { .. } | Activity::Waiting { .. } => {
+            Activity::Starting { .. } | Activity::BackingOff { .. } => {
                 cx.fire(Rule::OneAfterTheOther, || {
                     format!("another restart is in progress, and {node} has to wait")
                 });
@@ -287,8 +301,8 @@ impl Supervisor {
         let (now, max) = (cx.now(), cx.config().restarts_max);
         let window = cx.config().window;
         let recent = match cx.config().has(Flaw::HalfOpenWindow) {
-            true => self.record.within_open_window(now, window),
-            false => self.record.within(now, window),
+            true => self.restart_log.count_in_half_open_window(now, window),
+            false => self.restart_log.count_in_window(now, window),
         };
         if recent >= max {
             return self.give_up(recent, cx);
@@ -304,32 +318,32 @@ impl Supervisor {
                 "{recent} of {max} attempts in {window} are used, and the wait for {node} is {wait}"
             )
         });
-        self.activity = Activity::Waiting { failed, until: now + wait };
+        self.activity = Activity::BackingOff { failed, until: now + wait };
         cx.set_timer(Timer::Backoff, exactly(wait));
     }
 
     /// Makes the restart attempt once the backoff has elapsed.
     pub fn on_backoff_elapsed(&mut self, cx: &mut Cx<'_, Node>) {
-        let Activity::Waiting { failed, until } = self.activity else { return };
+        let Activity::BackingOff { failed, until } = self.activity else { return };
         if cx.now() < until {
             let left = until.since(cx.now());
             cx.fire(Rule::NotYet, || format!("it has to wait another {left}"));
             return cx.set_timer(Timer::Backoff, exactly(left));
         }
-        self.attempt(failed, cx);
+        self.attempt_restart(failed, cx);
     }
 
-    fn attempt(&mut self, failed: usize, cx: &mut Cx<'_, Node>) {
+    fn attempt_restart(&mut self, failed: usize, cx: &mut Cx<'_, Node>) {
         let count = self.children.len();
         let group = match cx.config().has(Flaw::OnlyTheFailed) {
             true => failed..failed + 1,
-            false => cx.config().strategy.group(failed, count),
+            false => cx.config().strategy.restart_group(failed, count),
         };
         self.incarnation += 1;
         self.restarting = true;
         let (incarnation, node) = (self.incarnation, self.children[failed].node);
         if !cx.config().has(Flaw::CountsSuccesses) {
-            self.record.note(cx.now(), cx.config().window);
+            self.restart_log.record_attempt(cx.now(), cx.config().window);
         }
         cx.fire(Rule::CountAttempt, || format!("it is about to restart {node}"));
         for index in group.clone().rev().filter(|index| *index != group.start) {
@@ -357,11 +371,11 @@ impl Supervisor {
         for index in (0..self.children.len()).rev() {
             self.stop_child(index, self.incarnation + 1, cx);
         }
-        self.activity = Activity::GivenUp { noted: false };
+        self.activity = Activity::GivenUp { acknowledged: false };
         self.save(cx);
         self.page(cx);
         if cx.config().has(Flaw::GoesOn) {
-            self.activity = Activity::Waiting { failed: 0, until: cx.now() + window };
+            self.activity = Activity::BackingOff { failed: 0, until: cx.now() + window };
             cx.set_timer(Timer::Backoff, exactly(window));
         }
     }
@@ -377,10 +391,10 @@ impl Supervisor {
         cx.set_timer(Timer::Page, exactly(cx.config().readiness_timeout()));
     }
 
-    fn on_noted(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
+    fn on_page_acknowledged(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
         match self.activity {
-            Activity::GivenUp { noted: false } if number == self.escalations => {
-                self.activity = Activity::GivenUp { noted: true };
+            Activity::GivenUp { acknowledged: false } if number == self.escalations => {
+                self.activity = Activity::GivenUp { acknowledged: true };
                 cx.cancel_timer(Timer::Page);
                 cx.fire(Rule::OperatorKnows, || {
                     format!("the operator knows of escalation {number}")
@@ -388,8 +402,8 @@ impl Supervisor {
                 self.save(cx);
             }
             Activity::GivenUp { .. }
-            | Activity::Watching
-            | Activity::Waiting { .. }
+            | Activity::Monitoring
+            | Activity::BackingOff { .. }
             | Activity::Starting { .. } => {
                 cx.fire(Rule::IgnoreRepeated, || format!("escalation {number} is closed"));
             }
@@ -402,10 +416,10 @@ impl Supervisor {
             return cx.fire(Rule::NothingToReset, || "it has not given up".into());
         };
         cx.cancel_timer(Timer::Page);
-        self.record = Record::default();
-        self.activity = Activity::Watching;
+        self.restart_log = RestartLog::default();
+        self.activity = Activity::Monitoring;
         cx.fire(Rule::Reset, || "the operator has reset it".into());
-        self.begin(cx);
+        self.start_all(cx);
     }
 }
 

@@ -6,7 +6,7 @@ use faultline_kit::variants;
 variants! {
     corrected: "Counts every attempt before it is made, backs off, waits until a process is ready, and escalates once.",
     as_printed: "The course's Python code: stop, sleep, start, and a list of successful restarts.",
-    witnesses: PRINTED,
+    witnesses: PRINTED_WITNESSES,
     mutations: {
         CountsSuccesses {
             what: "Counts an attempt only when the process is ready.",
@@ -59,7 +59,7 @@ variants! {
     }
 }
 
-const PRINTED: &[Witness] = &[
+const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "SV-1",
         shows: "The configuration is bad. Failed attempts are not recorded, so the limit is never reached.",

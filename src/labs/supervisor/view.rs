@@ -3,7 +3,7 @@
 use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::{Field, Look, NodeView, Panel, Value};
 
-use super::host::{Host, State};
+use super::host::{Host, ProcessState};
 use super::node::Node;
 use super::supervision::{Activity, Supervisor};
 
@@ -12,7 +12,7 @@ pub fn node_view(node: &Node) -> NodeView {
     match node {
         Node::Supervisor(supervisor) => {
             let down = supervisor.children.iter().filter(|child| !child.up);
-            let activity = label(supervisor.activity);
+            let activity = activity_label(supervisor.activity);
             NodeView {
                 role: "supervisor",
                 look: Look::Relay,
@@ -20,7 +20,7 @@ pub fn node_view(node: &Node) -> NodeView {
                 fields: vec![
                     Field::notable("does", activity),
                     Field::notable("down", down.map(|child| child.node).collect::<Vec<_>>()),
-                    Field::new("attempts noted", supervisor.record.attempts().len() as u64),
+                    Field::new("attempts noted", supervisor.restart_log.attempts().len() as u64),
                     Field::notable("given up", supervisor.escalations),
                 ],
             }
@@ -39,37 +39,37 @@ pub fn node_view(node: &Node) -> NodeView {
                 ],
             }
         }
-        Node::Host(host) => machine(host),
+        Node::Host(host) => host_view(host),
         Node::Operator(operator) => NodeView {
             role: "operator",
             look: Look::Client,
             badge: "calls",
-            fields: vec![Field::notable("calls", operator.noted)],
+            fields: vec![Field::notable("calls", operator.last_escalation)],
         },
         Node::Client(client) => NodeView {
             role: "client",
             look: Look::Client,
             badge: "rounds",
-            fields: vec![Field::new("rounds", client.sent)],
+            fields: vec![Field::new("rounds", client.rounds_sent)],
         },
     }
 }
 
-fn label(activity: Activity) -> &'static str {
+fn activity_label(activity: Activity) -> &'static str {
     match activity {
-        Activity::Watching => "watches",
-        Activity::Waiting { .. } => "waits",
+        Activity::Monitoring => "watches",
+        Activity::BackingOff { .. } => "waits",
         Activity::Starting { .. } => "starts",
         Activity::GivenUp { .. } => "gave up",
     }
 }
 
-fn machine(host: &Host) -> NodeView {
+fn host_view(host: &Host) -> NodeView {
     let role = match host.process.map(|process| process.state) {
         None => "stopped",
-        Some(State::Starting) => "starting",
-        Some(State::Ready) => "ready",
-        Some(State::Hangs) => "hangs",
+        Some(ProcessState::Starting) => "starting",
+        Some(ProcessState::Ready) => "ready",
+        Some(ProcessState::Hung) => "hangs",
     };
     let of = |get: fn(&super::host::Process) -> u64| {
         host.process.as_ref().map_or(Value::None, |process| Value::Number(get(process)))
@@ -81,7 +81,7 @@ fn machine(host: &Host) -> NodeView {
         fields: vec![
             Field::notable("process", role),
             Field::notable("incarnation", of(|process| process.incarnation)),
-            Field::new("memory %", of(|process| process.memory)),
+            Field::new("memory %", of(|process| process.memory_percent)),
             Field::notable("leaks", host.leaks),
             Field::notable("bad configuration", host.bad_config),
         ],
@@ -91,13 +91,15 @@ fn machine(host: &Host) -> NodeView {
 /// Returns a node's panels: the supervisor's children, or a process's memory.
 pub fn panels(node: &Node) -> Vec<Panel> {
     match node {
-        Node::Supervisor(supervisor) => vec![states(supervisor)],
-        Node::Host(host) => host.process.iter().map(|process| memory(process.memory)).collect(),
+        Node::Supervisor(supervisor) => vec![children_table(supervisor)],
+        Node::Host(host) => {
+            host.process.iter().map(|process| memory_gauge(process.memory_percent)).collect()
+        }
         Node::Printed(_) | Node::Operator(_) | Node::Client(_) => Vec::new(),
     }
 }
 
-fn states(supervisor: &Supervisor) -> Panel {
+fn children_table(supervisor: &Supervisor) -> Panel {
     let rows = supervisor.children.iter().map(|child| {
         let state = if child.up { "up" } else { "down" };
         vec![child.node.into(), child.incarnation.into(), state.into()]
@@ -109,7 +111,7 @@ fn states(supervisor: &Supervisor) -> Panel {
     }
 }
 
-fn memory(percent: u64) -> Panel {
+fn memory_gauge(percent: u64) -> Panel {
     let marks = vec![Mark { name: "killed", at: 100 }];
     Panel::Gauge { title: "Memory", scale: Scale::whole("%"), value: percent, max: 100, marks }
 }

@@ -43,19 +43,19 @@ params! {
                           helper takes up to four times as long.",
                 ..Network::LATENCY_MAX
             };
-        /// The longest period that was shortened during the run. A member may still follow it until its next message
-        /// arrives.
+        /// The longest former period, if the period was shortened during the run. A member may still use the former
+        /// period until its next message arrives.
         slowest: Span;
     }
 }
 
 /// The settings that determine a member's timers, apart from the ping timeout: the period, the minimum and maximum
 /// suspicion timeout, and the heartbeat timeout.
-pub type Waits = [Span; 4];
+pub type TimerSettings = [Span; 4];
 
 impl Config {
     /// Returns the minimum and maximum duration of a suspicion.
-    pub fn suspicion(&self) -> (Span, Span) {
+    pub fn suspicion_range(&self) -> (Span, Span) {
         let least = suspicion::min_timeout(self.suspicion_mult, self.nodes, self.period);
         (least, Span(least.0 * self.most_mult))
     }
@@ -86,9 +86,9 @@ impl Config {
         })
     }
 
-    /// Returns the current [`Waits`].
-    pub fn waits(&self) -> Waits {
-        let (least, most) = self.suspicion();
+    /// Returns the current [`TimerSettings`].
+    pub fn timer_settings(&self) -> TimerSettings {
+        let (least, most) = self.suspicion_range();
         [self.period, least, most, self.heartbeat_timeout()]
     }
 
@@ -100,8 +100,8 @@ impl Config {
     /// Returns the guaranteed detection time, or `None` with random probing, which has no bound. It is two rounds until
     /// the node is probed plus the longest suspicion, doubled to allow for outdated updates in flight. For all-to-all
     /// it is the heartbeat timeout, with similar slack.
-    pub fn bound(&self) -> Option<Span> {
-        let most = self.suspicion().1;
+    pub fn detection_bound(&self) -> Option<Span> {
+        let most = self.suspicion_range().1;
         let rounds = Span(self.period.0 * 2 * (self.nodes + 1));
         match (self.all_to_all, self.random) {
             (true, _) => Some(Span((self.heartbeat_timeout() + self.period + self.slowest).0 * 3)),
@@ -111,7 +111,7 @@ impl Config {
     }
 
     /// Changes a live parameter. If that shortens the period, the old one is recorded in `slowest`.
-    pub fn change(&mut self, name: &str, value: u64) -> Result<(), String> {
+    pub fn set_live_param(&mut self, name: &str, value: u64) -> Result<(), String> {
         let before = self.period;
         self.set(name, value)?;
         check_timeout(self.timeout, self.period)?;

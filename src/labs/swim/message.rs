@@ -16,7 +16,7 @@ pub enum Status {
 }
 
 impl Status {
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Status::Alive => "alive",
             Status::Suspect => "suspect",
@@ -33,7 +33,7 @@ pub struct Update {
     /// The incarnation of `node` to which the status applies.
     pub incarnation: u64,
     /// The member that originated the update.
-    pub by: NodeId,
+    pub origin: NodeId,
 }
 
 /// A message with its piggybacked updates.
@@ -42,7 +42,7 @@ pub struct Msg {
     pub kind: Kind,
     /// The sender's own incarnation.
     pub incarnation: u64,
-    pub news: Vec<Update>,
+    pub updates: Vec<Update>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -58,7 +58,7 @@ pub enum Kind {
 
 impl fmt::Display for Update {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {} ({})", self.node, self.status.word(), self.incarnation)
+        write!(f, "{} {} ({})", self.node, self.status.label(), self.incarnation)
     }
 }
 
@@ -69,7 +69,7 @@ impl fmt::Display for Msg {
             Kind::PingReq(number, node) => write!(f, "no. {number}, {node}")?,
             Kind::Heartbeat => write!(f, "incarnation {}", self.incarnation)?,
         }
-        for update in &self.news {
+        for update in &self.updates {
             write!(f, "; {update}")?;
         }
         Ok(())

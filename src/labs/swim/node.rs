@@ -6,7 +6,7 @@ use faultline_kit::detection::suspicion::Suspicion;
 use faultline_kit::detection::{next_beat_within, remaining_wait};
 use faultline_sim::{Cx, Field, LinkSettings, Look, NodeId, NodeView, Protocol, Time, exactly};
 
-use super::config::{Config, Waits};
+use super::config::{Config, TimerSettings};
 use super::message::{Command, Fault, Kind, Msg, Status, Timer, Update};
 use super::rules::Rule;
 use super::variants::Flaw;
@@ -20,19 +20,19 @@ pub struct Node {
     /// All other members, ordered by id.
     pub members: Vec<Member>,
     /// Members still to be probed in this round. The next target is last.
-    round: Vec<NodeId>,
+    probe_order: Vec<NodeId>,
     /// This period's probe, until it is answered.
     probe: Option<Probe>,
     /// Probes sent on behalf of other members: our sequence number, the requester, and its sequence number.
-    relayed: Vec<(u64, NodeId, u64)>,
+    relayed_probes: Vec<(u64, NodeId, u64)>,
     /// Sequence number of the last ping.
-    pings: u64,
+    last_sequence_number: u64,
     /// Number of periods since the last attempt to reach a failed member.
     periods_since_failed_ping: u64,
     /// Updates to gossip, each with the number of times it has been sent.
-    pub news: Vec<(Update, u64)>,
+    pub gossip_queue: Vec<(Update, u64)>,
     /// The settings for which the timers were set.
-    waits: Waits,
+    timer_settings: TimerSettings,
 }
 
 /// A node's view of another member.
@@ -43,7 +43,7 @@ pub struct Member {
     pub incarnation: u64,
     pub suspicion: Option<Suspicion>,
     /// Time of the member's last heartbeat. Only all-to-all uses it.
-    pub heard: Time,
+    pub last_heartbeat: Time,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -59,9 +59,9 @@ pub struct Durable {
 }
 
 /// Maximum number of gossiped updates per message.
-const NEWS_MAX: usize = 8;
+const UPDATES_PER_MESSAGE_MAX: usize = 8;
 /// Maximum number of relayed probes that a node tracks.
-const RELAYED_MAX: usize = 32;
+const RELAYED_PROBES_MAX: usize = 32;
 /// Number of periods between pings to a failed member.
 const FAILED_PING_PERIODS: u64 = 5;
 
@@ -82,22 +82,25 @@ impl Protocol for Node {
             status: Status::Alive,
             incarnation: 0,
             suspicion: None,
-            heard: now,
+            last_heartbeat: now,
         };
         let mut node = Node {
             me,
             incarnation,
             members: cx.peers().iter().map(member).collect(),
-            round: Vec::new(),
+            probe_order: Vec::new(),
             probe: None,
-            relayed: Vec::new(),
-            pings: 0,
+            relayed_probes: Vec::new(),
+            last_sequence_number: 0,
             periods_since_failed_ping: 0,
-            news: Vec::new(),
-            waits: cx.config().waits(),
+            gossip_queue: Vec::new(),
+            timer_settings: cx.config().timer_settings(),
         };
         cx.fire(Rule::Join, || format!("{me} has started, and this is incarnation {incarnation}"));
-        node.spread(Update { node: me, status: Status::Alive, incarnation, by: me }, cx);
+        node.enqueue_gossip(
+            Update { node: me, status: Status::Alive, incarnation, origin: me },
+            cx,
+        );
         if cx.config().all_to_all {
             for other in cx.peers().to_vec() {
                 cx.set_timer(Timer::Suspect(other), exactly(cx.config().heartbeat_timeout()));
@@ -111,11 +114,16 @@ impl Protocol for Node {
         self.refresh_settings(cx);
         // Every message shows that its sender is alive in that incarnation.
         self.apply_update(
-            Update { node: from, status: Status::Alive, incarnation: msg.incarnation, by: from },
+            Update {
+                node: from,
+                status: Status::Alive,
+                incarnation: msg.incarnation,
+                origin: from,
+            },
             false,
             cx,
         );
-        for update in msg.news {
+        for update in msg.updates {
             self.apply_update(update, true, cx);
         }
         match msg.kind {
@@ -129,7 +137,7 @@ impl Protocol for Node {
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match timer {
             Timer::Period => self.run_period(cx),
-            Timer::Answer => self.answer_overdue(cx),
+            Timer::Answer => self.on_probe_timeout(cx),
             Timer::Suspect(node) => self.on_suspicion_timeout(node, cx),
         }
     }
@@ -143,7 +151,7 @@ impl Protocol for Node {
         cx.fire(Rule::Slander, || {
             format!("{me} claims that {node} has failed, without any evidence")
         });
-        self.spread(Update { node, status: Status::Failed, incarnation, by: me }, cx);
+        self.enqueue_gossip(Update { node, status: Status::Failed, incarnation, origin: me }, cx);
     }
 
     /// Returns the node's view. It runs after every step, so it avoids formatting text.
@@ -162,7 +170,7 @@ impl Protocol for Node {
                 Field::notable("suspects", of(Status::Suspect)),
                 Field::notable("failed", failed),
                 Field::new("probes", self.probe.map(|probe| probe.target)),
-                Field::new("news to pass on", self.news.len() as u64),
+                Field::new("news to pass on", self.gossip_queue.len() as u64),
             ],
         }
     }
@@ -172,7 +180,7 @@ impl Protocol for Node {
     }
 
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {
-        config.change(name, value)
+        config.set_live_param(name, value)
     }
 }
 
@@ -186,16 +194,16 @@ impl Node {
         self.members.binary_search_by_key(&node, |member| member.node).ok()
     }
 
-    pub fn verdict(&self, of: NodeId) -> Option<Opinion> {
-        let member = self.member(of)?;
+    pub fn opinion_of(&self, node: NodeId) -> Option<Opinion> {
+        let member = self.member(node)?;
         let newest = Some(Beat { incarnation: member.incarnation, number: 0 });
         Some(Opinion { suspected: member.status == Status::Failed, newest })
     }
 
     /// Resets all timers if the settings have changed since they were set.
     fn refresh_settings(&mut self, cx: &mut Cx<'_, Node>) {
-        let waits = cx.config().waits();
-        let before = std::mem::replace(&mut self.waits, waits);
+        let waits = cx.config().timer_settings();
+        let before = std::mem::replace(&mut self.timer_settings, waits);
         if before == waits {
             return;
         }
@@ -210,11 +218,12 @@ impl Node {
             (cx.now(), cx.config().confirmations(), cx.config().all_to_all);
         for member in &self.members {
             let left = match (&member.suspicion, member.status) {
-                (Some(suspicion), _) => {
-                    remaining_wait(suspicion.lasts(needed, least, most), now.since(suspicion.since))
-                }
+                (Some(suspicion), _) => remaining_wait(
+                    suspicion.timeout(needed, least, most),
+                    now.since(suspicion.since),
+                ),
                 (None, Status::Alive) if all_to_all => {
-                    remaining_wait(due + heartbeat_timeout, now.since(member.heard))
+                    remaining_wait(due + heartbeat_timeout, now.since(member.last_heartbeat))
                 }
                 (None, _) => continue,
             };
@@ -230,14 +239,14 @@ impl Node {
         if cx.config().all_to_all {
             let (me, incarnation) = (self.me, self.incarnation);
             cx.fire(Rule::SendHeartbeat, || format!("a new period of {me} starts"));
-            return cx.broadcast(Msg { kind: Kind::Heartbeat, incarnation, news: Vec::new() });
+            return cx.broadcast(Msg { kind: Kind::Heartbeat, incarnation, updates: Vec::new() });
         }
         if let Some(Probe { target, .. }) = self.probe.take() {
             self.suspect(target, cx);
         }
         if let Some(target) = self.next_target(cx) {
-            self.pings += 1;
-            let number = self.pings;
+            self.last_sequence_number += 1;
+            let number = self.last_sequence_number;
             self.probe = Some(Probe { target, number });
             cx.fire(Rule::Probe, || format!("it is the turn of {target}"));
             self.send(target, Kind::Ping(number), cx);
@@ -249,19 +258,19 @@ impl Node {
     /// Returns the next member to probe, in shuffled round-robin order or at random.
     fn next_target(&mut self, cx: &mut Cx<'_, Node>) -> Option<NodeId> {
         let known = |status: Status| status != Status::Failed;
-        if self.round.is_empty() || cx.config().random {
+        if self.probe_order.is_empty() || cx.config().random {
             let alive = self.members.iter().filter(|member| known(member.status));
-            self.round = alive.map(|member| member.node).collect();
+            self.probe_order = alive.map(|member| member.node).collect();
             if cx.config().random {
-                let index = cx.pick(self.round.len().max(1) as u64) as usize;
-                return self.round.get(index).copied();
+                let index = cx.pick(self.probe_order.len().max(1) as u64) as usize;
+                return self.probe_order.get(index).copied();
             }
-            for last in (1..self.round.len()).rev() {
+            for last in (1..self.probe_order.len()).rev() {
                 let other = cx.pick(last as u64 + 1) as usize;
-                self.round.swap(last, other);
+                self.probe_order.swap(last, other);
             }
         }
-        while let Some(node) = self.round.pop() {
+        while let Some(node) = self.probe_order.pop() {
             if self.member(node).is_some_and(|member| known(member.status)) {
                 return Some(node);
             }
@@ -283,9 +292,9 @@ impl Node {
         }
         let index = cx.pick(failed.len() as u64) as usize;
         let target = failed[index];
-        self.pings += 1;
+        self.last_sequence_number += 1;
         cx.fire(Rule::Knock, || format!("{target} may be up or reachable again"));
-        self.send(target, Kind::Ping(self.pings), cx);
+        self.send(target, Kind::Ping(self.last_sequence_number), cx);
     }
 
     fn on_ping(&mut self, from: NodeId, number: u64, cx: &mut Cx<'_, Node>) {
@@ -299,16 +308,18 @@ impl Node {
             cx.cancel_timer(Timer::Answer);
             return cx.fire(Rule::HearAnswer, || format!("{from} has answered ping no. {number}"));
         }
-        let relayed = self.relayed.iter().position(|(own, ..)| *own == number);
+        let relayed = self.relayed_probes.iter().position(|(own, ..)| *own == number);
         let Some(index) = relayed else {
             return cx.fire(Rule::IgnoreAnswer, || format!("ping no. {number} is no longer open"));
         };
-        let (_, asker, theirs) = self.relayed.remove(index);
-        cx.fire(Rule::PassOn, || format!("{from} has answered, and {asker} is waiting for that"));
-        self.send(asker, Kind::Ack(theirs), cx);
+        let (_, requester, requester_number) = self.relayed_probes.remove(index);
+        cx.fire(Rule::PassOn, || {
+            format!("{from} has answered, and {requester} is waiting for that")
+        });
+        self.send(requester, Kind::Ack(requester_number), cx);
     }
 
-    fn answer_overdue(&mut self, cx: &mut Cx<'_, Node>) {
+    fn on_probe_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(Probe { target, number }) = self.probe else { return };
         if cx.config().has(Flaw::AsksNobody) {
             return;
@@ -330,13 +341,19 @@ impl Node {
         }
     }
 
-    fn on_ping_req(&mut self, from: NodeId, theirs: u64, target: NodeId, cx: &mut Cx<'_, Node>) {
-        self.pings += 1;
-        let number = self.pings;
-        if self.relayed.len() == RELAYED_MAX {
-            self.relayed.remove(0);
+    fn on_ping_req(
+        &mut self,
+        from: NodeId,
+        requester_number: u64,
+        target: NodeId,
+        cx: &mut Cx<'_, Node>,
+    ) {
+        self.last_sequence_number += 1;
+        let number = self.last_sequence_number;
+        if self.relayed_probes.len() == RELAYED_PROBES_MAX {
+            self.relayed_probes.remove(0);
         }
-        self.relayed.push((number, from, theirs));
+        self.relayed_probes.push((number, from, requester_number));
         cx.fire(Rule::Help, || format!("{from} has no answer from {target}"));
         self.send(target, Kind::Ping(number), cx);
     }
@@ -352,15 +369,15 @@ impl Node {
                 node: from,
                 status: Status::Failed,
                 incarnation: member.incarnation,
-                by: self.me,
+                origin: self.me,
             };
             cx.fire(Rule::IgnoreOldNews, || {
                 format!("{from} was declared failed and has not refuted it")
             });
             let (incarnation, news) = (self.incarnation, vec![update]);
-            return cx.send(from, Msg { kind: Kind::Ping(0), incarnation, news });
+            return cx.send(from, Msg { kind: Kind::Ping(0), incarnation, updates: news });
         }
-        member.heard = cx.now();
+        member.last_heartbeat = cx.now();
         cx.fire(Rule::HearHeartbeat, || format!("{from} sent a heartbeat"));
         cx.set_timer(Timer::Suspect(from), exactly(cx.config().heartbeat_timeout()));
     }
@@ -368,16 +385,16 @@ impl Node {
     // ---- gossip ----
 
     /// Queues an update for gossip, replacing any earlier one about the same node. All-to-all does not gossip.
-    pub fn spread(&mut self, update: Update, cx: &Cx<'_, Node>) {
+    pub fn enqueue_gossip(&mut self, update: Update, cx: &Cx<'_, Node>) {
         if cx.config().all_to_all {
             return;
         }
-        self.news.retain(|(known, _)| known.node != update.node);
-        self.news.push((update, 0));
+        self.gossip_queue.retain(|(known, _)| known.node != update.node);
+        self.gossip_queue.push((update, 0));
     }
 
-    /// Sends a message with the least-gossiped updates. Any claim against the receiver comes first, so that it can
-    /// refute it.
+    /// Sends a message with the least-gossiped updates. An update that suspects the receiver or declares it failed
+    /// comes first, so that the receiver can refute it.
     fn send(&mut self, to: NodeId, kind: Kind, cx: &mut Cx<'_, Node>) {
         let most = cx.config().retransmissions();
         let mut news = Vec::new();
@@ -385,14 +402,14 @@ impl Node {
             && member.status != Status::Alive
         {
             let Member { node, status, incarnation, .. } = *member;
-            news.push(Update { node, status, incarnation, by: self.me });
+            news.push(Update { node, status, incarnation, origin: self.me });
         }
-        self.news.sort_by_key(|(_, passed)| *passed);
-        for (update, passed) in self.news.iter_mut().take(NEWS_MAX) {
-            *passed += 1;
+        self.gossip_queue.sort_by_key(|(_, times_sent)| *times_sent);
+        for (update, times_sent) in self.gossip_queue.iter_mut().take(UPDATES_PER_MESSAGE_MAX) {
+            *times_sent += 1;
             news.push(*update);
         }
-        self.news.retain(|(_, passed)| *passed < most);
-        cx.send(to, Msg { kind, incarnation: self.incarnation, news });
+        self.gossip_queue.retain(|(_, times_sent)| *times_sent < most);
+        cx.send(to, Msg { kind, incarnation: self.incarnation, updates: news });
     }
 }

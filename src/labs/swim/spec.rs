@@ -50,14 +50,14 @@ pub struct SwimSpec {
     /// For each (observer, suspect) pair: the suspected incarnation, and the start time on the observer's clock.
     suspicions: BTreeMap<(NodeId, NodeId), (u64, Time)>,
     /// The highest incarnation that each node has reached, indexed by roster slot.
-    reached: Vec<u64>,
+    max_incarnations: Vec<u64>,
     /// Number of suspicions so far.
-    suspected: u64,
+    suspicion_count: u64,
     periods: PeriodCounter,
     /// The most recent crash or pause, and how far its detection has spread.
-    gone: Option<Outage>,
-    /// The members that have learned of it, for the stage.
-    news: stage::News,
+    last_outage: Option<Outage>,
+    /// The members that have learned of the latest outage or restart, for the stage.
+    gossip_trace: stage::GossipTrace,
 }
 
 /// Counts elapsed periods, whose length may change during the run.
@@ -67,21 +67,22 @@ struct PeriodCounter {
     /// Time at which the current length took effect.
     since: Time,
     /// Number of periods before `since`, in thousandths.
-    before: u64,
+    earlier_thousandths: u64,
 }
 
 impl PeriodCounter {
     fn new(length: Span) -> PeriodCounter {
-        PeriodCounter { length, since: Time::ZERO, before: 0 }
+        PeriodCounter { length, since: Time::ZERO, earlier_thousandths: 0 }
     }
 
     fn thousandths(&self, now: Time) -> u64 {
-        self.before + now.since(self.since).us() * 1_000 / self.length.us().max(1)
+        self.earlier_thousandths + now.since(self.since).us() * 1_000 / self.length.us().max(1)
     }
 
-    fn follow(&mut self, length: Span, now: Time) {
+    fn set_length(&mut self, length: Span, now: Time) {
         if length != self.length {
-            *self = PeriodCounter { length, since: now, before: self.thousandths(now) };
+            *self =
+                PeriodCounter { length, since: now, earlier_thousandths: self.thousandths(now) };
         }
     }
 }
@@ -90,8 +91,8 @@ impl PeriodCounter {
 #[derive(Clone, Copy, Debug)]
 struct Outage {
     node: NodeId,
-    at: Time,
-    suspected: Option<Time>,
+    started_at: Time,
+    first_suspected_at: Option<Time>,
     known_to_all_at: Option<Time>,
 }
 
@@ -104,23 +105,23 @@ impl Spec<Node> for SwimSpec {
         SwimSpec {
             pairs,
             suspicions: BTreeMap::new(),
-            reached,
-            suspected: 0,
+            max_incarnations: reached,
+            suspicion_count: 0,
             periods,
-            gone: None,
-            news: stage::News::default(),
+            last_outage: None,
+            gossip_trace: stage::GossipTrace::default(),
         }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        self.periods.follow(world.config().period, world.now());
-        let judged = self.pairs.observe(world, world.config().bound(), Node::verdict);
-        self.follow(world);
-        self.news.observe(world);
+        self.periods.set_length(world.config().period, world.now());
+        let judged = self.pairs.observe(world, world.config().detection_bound(), Node::opinion_of);
+        self.track_outage(world);
+        self.gossip_trace.observe(world);
         if let Some((slot, node)) =
             world.last().node.and_then(|id| Some((world.roster().slot(id)?, world.node(id)?)))
         {
-            self.reached[slot] = self.reached[slot].max(node.incarnation);
+            self.max_incarnations[slot] = self.max_incarnations[slot].max(node.incarnation);
         }
         judged?;
         let fired = |rule| world.fired().filter(|fired| *fired == rule).count();
@@ -129,14 +130,14 @@ impl Spec<Node> for SwimSpec {
         self.pairs.check_events(declared, back)?;
         let acting = world.last().node.and_then(|id| Some((id, world.node(id)?)));
         let Some((id, node)) = acting else { return Ok(()) };
-        if last_is_start(world) {
+        if last_step_is_start(world) {
             self.suspicions.retain(|(by, _), _| *by != id);
         }
         if fired(Rule::Suspect) + fired(Rule::Confirm) > 0 {
             self.observe_suspicions(world, id, node);
         }
         if fired(Rule::Declare) > 0 {
-            self.check_time(world, id, node)?;
+            self.check_time_to_refute(world, id, node)?;
         }
         self.check_incarnations(world, id, node)
     }
@@ -155,17 +156,17 @@ impl Spec<Node> for SwimSpec {
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         Some(match Goal::named(goal)? {
-            Goal::AllJudgedRight => self.pairs.all_right(world),
-            Goal::NobodyFailed => failed(world).is_none(),
+            Goal::AllJudgedRight => self.pairs.all_opinions_correct(world),
+            Goal::NobodyFailed => first_failed(world).is_none(),
             Goal::NoFalseAlarm => self.pairs.tally().false_alarms == 0,
-            Goal::NeverSuspected => self.suspected == 0,
+            Goal::NeverSuspected => self.suspicion_count == 0,
         })
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         match selector {
-            "suspect" => first(world, Status::Suspect),
-            "failed" => failed(world),
+            "suspect" => first_with_status(world, Status::Suspect),
+            "failed" => first_failed(world),
             _ => None,
         }
     }
@@ -173,9 +174,9 @@ impl Spec<Node> for SwimSpec {
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         self.pairs.beliefs(world, node, |node, of| {
             // Skip the note in the common case, because fifty members hold 2,450 opinions.
-            let member = node.member(of).filter(|member| !is_usual(member));
+            let member = node.member(of).filter(|member| !is_alive_in_first_incarnation(member));
             member.map_or(String::new(), |member| {
-                format!("{}, incarnation {}", member.status.word(), member.incarnation)
+                format!("{}, incarnation {}", member.status.label(), member.incarnation)
             })
         })
     }
@@ -185,53 +186,58 @@ impl Spec<Node> for SwimSpec {
         let thousandths = self.periods.thousandths(world.now()).max(1_000);
         let hundredths = world.messages_sent() * 100_000 / (nodes * thousandths);
         let since = |at: Option<Time>| {
-            let gone = self.gone.zip(at);
-            gone.map_or(0, |(gone, at)| at.since(gone.at).us())
+            let gone = self.last_outage.zip(at);
+            gone.map_or(0, |(gone, at)| at.since(gone.started_at).us())
         };
         vec![
             Metric { name: "messages per node and 100 periods", unit: "", value: hundredths },
             Metric {
                 name: "to the first suspicion",
                 unit: "µs",
-                value: since(self.gone.and_then(|gone| gone.suspected)),
+                value: since(self.last_outage.and_then(|gone| gone.first_suspected_at)),
             },
             Metric {
                 name: "until all know",
                 unit: "µs",
-                value: since(self.gone.and_then(|gone| gone.known_to_all_at)),
+                value: since(self.last_outage.and_then(|gone| gone.known_to_all_at)),
             },
             Metric { name: "false alarms", unit: "", value: self.pairs.tally().false_alarms },
         ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        stage::stage(world, &self.news)
+        stage::stage(world, &self.gossip_trace)
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
-        vec![opinions(world)]
+        vec![membership_table(world)]
     }
 }
 
 impl SwimSpec {
     /// Tracks the most recent outage, and when members learn of it.
-    fn follow(&mut self, world: &World<Node>) {
+    fn track_outage(&mut self, world: &World<Node>) {
         let (last, now) = (world.last(), world.now());
         // All-to-all has no suspicion phase, so use the first declaration.
         let first = if world.config().all_to_all { Rule::Declare } else { Rule::Suspect };
         let own = world.fired().any(|rule| rule == first);
-        self.suspected += u64::from(own);
+        self.suspicion_count += u64::from(own);
         if last.happening == StepKind::Disturbed
             && let Some(node) = last.node
             && world.condition(node) != Some(Condition::Up)
         {
-            self.gone = Some(Outage { node, at: now, suspected: None, known_to_all_at: None });
+            self.last_outage = Some(Outage {
+                node,
+                started_at: now,
+                first_suspected_at: None,
+                known_to_all_at: None,
+            });
         }
-        let Some(gone) = &mut self.gone else { return };
-        if own && gone.suspected.is_none() {
+        let Some(gone) = &mut self.last_outage else { return };
+        if own && gone.first_suspected_at.is_none() {
             let of = last.node.and_then(|id| world.node(id)).and_then(|by| by.member(gone.node));
             if of.is_some_and(|member| member.status != Status::Alive) {
-                gone.suspected = Some(now);
+                gone.first_suspected_at = Some(now);
             }
         }
         let news = world.fired().any(|rule| matches!(rule, Rule::Declare | Rule::HearDeclared));
@@ -257,8 +263,8 @@ impl SwimSpec {
         }
     }
 
-    /// Checks that only a node itself raises its incarnation. It compares with the highest one reached, because a node
-    /// that lost its disk restarts lower.
+    /// Checks that only a node itself raises its incarnation. The check uses the highest incarnation that the node has
+    /// reached, because a node that lost its disk restarts with a lower one.
     fn check_incarnations(
         &self,
         world: &World<Node>,
@@ -267,7 +273,7 @@ impl SwimSpec {
     ) -> Result<(), Broken> {
         let ahead = |member: &&Member| {
             let slot = world.roster().slot(member.node);
-            slot.is_some_and(|slot| self.reached[slot] < member.incarnation)
+            slot.is_some_and(|slot| self.max_incarnations[slot] < member.incarnation)
         };
         match node.members.iter().find(ahead) {
             None => Ok(()),
@@ -280,14 +286,21 @@ impl SwimSpec {
         }
     }
 
-    fn check_time(&self, world: &World<Node>, id: NodeId, node: &Node) -> Result<(), Broken> {
+    fn check_time_to_refute(
+        &self,
+        world: &World<Node>,
+        id: NodeId,
+        node: &Node,
+    ) -> Result<(), Broken> {
         let config = world.config();
         let failed = self.pairs.just_suspected().and_then(|of| node.member(of));
         let Some((member, now)) = failed.zip(world.clock(id)) else { return Ok(()) };
         let (since, least) = match self.suspicions.get(&(id, member.node)) {
-            _ if config.all_to_all => (member.heard, config.heartbeat_timeout()),
-            Some((about, since)) if *about == member.incarnation => (*since, config.suspicion().0),
-            Some(_) | None => (now, config.suspicion().0),
+            _ if config.all_to_all => (member.last_heartbeat, config.heartbeat_timeout()),
+            Some((about, since)) if *about == member.incarnation => {
+                (*since, config.suspicion_range().0)
+            }
+            Some(_) | None => (now, config.suspicion_range().0),
         };
         let wait = now.since(since);
         if wait >= least {
@@ -299,20 +312,20 @@ impl SwimSpec {
 }
 
 /// Returns whether the member is considered alive in its first incarnation, which is the common case.
-fn is_usual(member: &Member) -> bool {
+fn is_alive_in_first_incarnation(member: &Member) -> bool {
     member.status == Status::Alive && member.incarnation <= 1
 }
 
-fn last_is_start(world: &World<Node>) -> bool {
+fn last_step_is_start(world: &World<Node>) -> bool {
     world.last().happening == StepKind::Start
 }
 
 /// Returns the first node that a running member considers failed.
-fn failed(world: &World<Node>) -> Option<NodeId> {
-    first(world, Status::Failed)
+fn first_failed(world: &World<Node>) -> Option<NodeId> {
+    first_with_status(world, Status::Failed)
 }
 
-fn first(world: &World<Node>, status: Status) -> Option<NodeId> {
+fn first_with_status(world: &World<Node>, status: Status) -> Option<NodeId> {
     let up = world.nodes().filter(|(_, condition, _)| *condition == Condition::Up);
     let of = |(_, _, node): (NodeId, Condition, &Node)| {
         node.members.iter().find(|member| member.status == status).map(|member| member.node)
@@ -321,7 +334,7 @@ fn first(world: &World<Node>, status: Status) -> Option<NodeId> {
 }
 
 /// Returns a table of how many members consider each node alive, suspect or failed.
-fn opinions(world: &World<Node>) -> Panel {
+fn membership_table(world: &World<Node>) -> Panel {
     let row = |&of: &NodeId| {
         let count = |status| {
             let holds = |(id, node): &(NodeId, &Node)| {

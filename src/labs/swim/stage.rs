@@ -13,16 +13,17 @@ use super::message::{Kind, Status};
 use super::node::Node;
 
 /// Caption for each gossip hop, shown after its number of members. The last one also covers all further hops.
-const HOPS: [&str; 4] = ["got no answer", "heard from them", "heard third-hand", "heard later"];
+const HOP_CAPTIONS: [&str; 4] =
+    ["got no answer", "heard from them", "heard third-hand", "heard later"];
 /// Number of periods for which an indirect probe is shown.
 const INDIRECT_PROBE_PERIODS: u64 = 8;
 
 /// The latest crash, pause or restart of a member, and the members that have learned of it.
 #[derive(Clone, Debug, Default)]
-pub struct News {
-    about: Option<Subject>,
-    /// Members in the order in which they learned of it.
-    heard: Rc<Vec<InformedMember>>,
+pub struct GossipTrace {
+    subject: Option<Subject>,
+    /// Members in the order in which they learned of the event.
+    informed: Rc<Vec<InformedMember>>,
     indirect_probe: Option<Rc<IndirectProbe>>,
 }
 
@@ -41,47 +42,52 @@ struct IndirectProbe {
 struct Subject {
     node: NodeId,
     /// Whether the member has restarted, as opposed to gone down.
-    back: bool,
+    has_restarted: bool,
 }
 
-/// A member that has learned of the event. `from` is its source, unless it noticed by itself.
+/// A member that has learned of the event. `source` is the member that told it, or `None` if it detected the event
+/// itself.
 #[derive(Clone, Copy, Debug)]
 struct InformedMember {
-    by: NodeId,
+    node: NodeId,
     /// Number of members that the update passed through.
     hop: usize,
-    from: Option<NodeId>,
+    source: Option<NodeId>,
 }
 
-impl News {
+impl GossipTrace {
     /// Updates the record after a step.
     pub fn observe(&mut self, world: &World<Node>) {
         let last = world.last();
         let Some(id) = last.node else { return };
         self.observe_indirect_probe(world, id);
         let gone = world.condition(id) != Some(Condition::Up);
-        let back = last.happening == StepKind::Start && self.about.is_some_and(|it| it.node == id);
+        let back =
+            last.happening == StepKind::Start && self.subject.is_some_and(|it| it.node == id);
         if last.happening == StepKind::Disturbed && gone || back {
-            *self = News { about: Some(Subject { node: id, back }), ..News::default() };
+            *self = GossipTrace {
+                subject: Some(Subject { node: id, has_restarted: back }),
+                ..GossipTrace::default()
+            };
             return;
         }
-        let Some(about) = self.about.filter(|about| about.node != id) else { return };
+        let Some(about) = self.subject.filter(|about| about.node != id) else { return };
         let Some(member) = world.node(id).and_then(|node| node.member(about.node)) else { return };
-        let knows = match about.back {
+        let knows = match about.has_restarted {
             true => {
                 let life = world.durable(about.node).map_or(0, |own| own.incarnation);
                 member.status == Status::Alive && member.incarnation >= life
             }
             false => member.status != Status::Alive,
         };
-        if knows && !self.heard.iter().any(|heard| heard.by == id) {
+        if knows && !self.informed.iter().any(|heard| heard.node == id) {
             let from = match last.happening {
                 StepKind::Deliver { from, .. } => Some(from),
                 _ => None,
             };
-            let source = self.heard.iter().find(|heard| Some(heard.by) == from);
-            let hop = source.map_or(0, |source| (source.hop + 1).min(HOPS.len() - 1));
-            Rc::make_mut(&mut self.heard).push(InformedMember { by: id, hop, from });
+            let source = self.informed.iter().find(|heard| Some(heard.node) == from);
+            let hop = source.map_or(0, |source| (source.hop + 1).min(HOP_CAPTIONS.len() - 1));
+            Rc::make_mut(&mut self.informed).push(InformedMember { node: id, hop, source: from });
         }
     }
 
@@ -129,10 +135,10 @@ fn is_shown(world: &World<Node>, indirect_probe: &IndirectProbe) -> bool {
     world.now().since(indirect_probe.at).us() < world.config().period.us() * INDIRECT_PROBE_PERIODS
 }
 
-pub fn stage(world: &World<Node>, news: &News) -> Stage {
+pub fn stage(world: &World<Node>, news: &GossipTrace) -> Stage {
     let ids = world.roster().ids();
     let is_split = ids.iter().any(|id| world.is_cut(ids[0], *id) || world.is_cut(*id, ids[0]));
-    let about = news.about.filter(|_| !(is_split && news.heard.len() + 1 == ids.len()));
+    let about = news.subject.filter(|_| !(is_split && news.informed.len() + 1 == ids.len()));
     let ripples = match about {
         Some(about) => ripples(world, news, about),
         None => {
@@ -142,18 +148,19 @@ pub fn stage(world: &World<Node>, news: &News) -> Stage {
     let indirect_probe = news
         .indirect_probe
         .as_deref()
-        .filter(|indirect_probe| news.heard.is_empty() && is_shown(world, indirect_probe));
+        .filter(|indirect_probe| news.informed.is_empty() && is_shown(world, indirect_probe));
     let parts = [Part::new(Key("members", 0), PartKind::Ripples(ripples))]
         .into_iter()
-        .chain(indirect_probe.into_iter().flat_map(wires))
+        .chain(indirect_probe.into_iter().flat_map(indirect_probe_wires))
         .collect();
     let sayings = about
         .and_then(|about| headline(world, news, about))
         .or(indirect_probe.and_then(indirect_probe_headline));
-    Stage { parts, acts: actions(world, news.about), sayings: sayings.into_iter().collect() }
+    Stage { parts, acts: actions(world, news.subject), sayings: sayings.into_iter().collect() }
 }
 
-/// Returns the caption of a cluster without news: how many members are mistaken, or else how probing works.
+/// Returns the caption for a cluster with no update to show: how many members have wrongly declared a failure or, if
+/// none has, how probing works.
 fn cluster_text(world: &World<Node>) -> String {
     let ids = world.roster().ids();
     let up = || ids.iter().filter(|id| world.condition(**id) == Some(Condition::Up));
@@ -168,13 +175,17 @@ fn cluster_text(world: &World<Node>) -> String {
     }
 }
 
-fn ripples(world: &World<Node>, news: &News, Subject { node, back }: Subject) -> Ripples {
+fn ripples(
+    world: &World<Node>,
+    news: &GossipTrace,
+    Subject { node, has_restarted: back }: Subject,
+) -> Ripples {
     let hop = |(hop, title): (usize, &str)| {
         let members: Vec<_> = news
-            .heard
+            .informed
             .iter()
             .filter(|heard| heard.hop == hop)
-            .map(|heard| (heard.by, heard.from))
+            .map(|heard| (heard.node, heard.source))
             .collect();
         let title = match (hop, back) {
             (0, true) => "heard from it",
@@ -182,7 +193,7 @@ fn ripples(world: &World<Node>, news: &News, Subject { node, back }: Subject) ->
         };
         (!members.is_empty()).then(|| Hop { title: format!("{} {title}", members.len()), members })
     };
-    let mut hops: Vec<Hop> = HOPS.into_iter().enumerate().filter_map(hop).collect();
+    let mut hops: Vec<Hop> = HOP_CAPTIONS.into_iter().enumerate().filter_map(hop).collect();
     // Sort members by the position of their source, so that few arrows cross.
     for index in 1..hops.len() {
         let before = hops[index - 1].members.clone();
@@ -190,7 +201,8 @@ fn ripples(world: &World<Node>, news: &News, Subject { node, back }: Subject) ->
             .members
             .sort_by_key(|(_, from)| before.iter().position(|(source, _)| Some(*source) == *from));
     }
-    let is_unaware = |id: &NodeId| *id != node && !news.heard.iter().any(|heard| heard.by == *id);
+    let is_unaware =
+        |id: &NodeId| *id != node && !news.informed.iter().any(|heard| heard.node == *id);
     let rest: Vec<NodeId> = world.roster().ids().iter().copied().filter(is_unaware).collect();
     let state = match world.condition(node) {
         Some(Condition::Up) => "is back",
@@ -202,7 +214,9 @@ fn ripples(world: &World<Node>, news: &News, Subject { node, back }: Subject) ->
     Ripples { subject: Some((node, format!("{node} {state}"))), hops, rest: (rest, text) }
 }
 
-fn wires(IndirectProbe { prober, target, helpers, .. }: &IndirectProbe) -> Vec<Part> {
+fn indirect_probe_wires(
+    IndirectProbe { prober, target, helpers, .. }: &IndirectProbe,
+) -> Vec<Part> {
     let mut wires = vec![
         Wire::new(*prober, *target, Stroke::Dashed, Tone::Bad)
             .reply("No answer")
@@ -231,21 +245,21 @@ fn indirect_probe_headline(
     Some(Headline::new(Priority::Point, text, "A member asks others to probe before it suspects."))
 }
 
-fn headline(world: &World<Node>, news: &News, about: Subject) -> Option<Headline> {
+fn headline(world: &World<Node>, news: &GossipTrace, about: Subject) -> Option<Headline> {
     let (node, all) = (about.node, world.roster().ids().len() - 1);
-    let what = match (about.back, world.condition(node)) {
+    let what = match (about.has_restarted, world.condition(node)) {
         (true, Some(Condition::Up)) => format!("{node} is back"),
         (false, Some(Condition::Paused)) => format!("{node} is paused"),
         (false, Some(Condition::Down)) => format!("{node} has crashed"),
         _ => return None,
     };
-    let heard = news.heard.len();
+    let heard = news.informed.len();
     let text = match heard {
         0 => format!("{what}, and no member has noticed yet"),
         heard if heard == all => format!("{what}, and all {all} others know about it"),
         heard => format!("{what}, and {heard} of {all} others know about it"),
     };
-    let told = news.heard.iter().filter(|heard| heard.from.is_some()).count();
+    let told = news.informed.iter().filter(|heard| heard.source.is_some()).count();
     let more =
         format!("{told} learned it from another member, from a message that was sent anyway.");
     Some(Headline::new(Priority::Point, text, if told > 0 { more } else { String::new() }))

@@ -25,12 +25,12 @@ fn the_suspicion_timeout_matches_memberlist() {
         let mut config = Config::new(&Setup::new(&LAB, 1));
         (config.nodes, config.suspicion_mult, config.most_mult) = (peers + 1, 5, 2);
         config.period = Span::from_ms(100);
-        let ((least, most), needed) = (config.suspicion(), config.confirmations());
+        let ((least, most), needed) = (config.suspicion_range(), config.confirmations());
         let mut suspicion = Suspicion::new(NodeId::server(1), Time::ZERO);
         for from in 0..confirmations {
             suspicion.confirm(NodeId::server(2 + from), needed);
         }
-        let lasts = suspicion.lasts(needed, least, most).0 / 1_000;
+        let lasts = suspicion.timeout(needed, least, most).0 / 1_000;
         assert!(lasts.abs_diff(expected_ms) <= 25, "{peers} peers, {confirmations}: {lasts} ms");
     }
 }

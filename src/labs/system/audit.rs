@@ -8,15 +8,17 @@ use crate::language::Design;
 use crate::search::{Search, Verdict};
 
 /// The settings that describe the problem, not its solution. A budget does not allow changing them.
-const WORKLOAD: [&str; 7] = ["rate", "arrivals", "work", "spread", "slowdown", "keys", "ttl"];
+const WORKLOAD_SETTINGS: [&str; 7] =
+    ["rate", "arrivals", "work", "spread", "slowdown", "keys", "ttl"];
 
-/// Starts checking `actual`, a learner's change of the design in `given`, against a requirement.
+/// Starts checking a learner's design (`actual`) against a requirement. `given` holds the design that the learner
+/// started from.
 pub fn audit(requirement: &str, given: &Setup, actual: &Setup) -> Result<Box<dyn Audit>, String> {
     let verdicts =
         [Verdict::StaysDown, Verdict::SlowToRecover, Verdict::Spreads, Verdict::MissesGoal];
     match requirement.split_once(' ') {
         Some(("budget", threads)) if let Ok(threads) = threads.parse() => Ok(Box::new(
-            DecidedAudit(check_budget(&design_of(given)?, &design_of(actual)?, threads)),
+            StaticAudit(check_budget(&design_of(given)?, &design_of(actual)?, threads)),
         )),
         Some(("withstands", id))
             if let Some(verdict) = verdicts.into_iter().find(|verdict| verdict.id() == id) =>
@@ -32,10 +34,10 @@ pub fn audit(requirement: &str, given: &Setup, actual: &Setup) -> Result<Box<dyn
     }
 }
 
-/// A check that needs no run.
-struct DecidedAudit(Result<(), String>);
+/// An audit whose result is known without running the design.
+struct StaticAudit(Result<(), String>);
 
-impl Audit for DecidedAudit {
+impl Audit for StaticAudit {
     fn poll(&mut self, _: u64) -> Option<Result<(), String>> {
         Some(self.0.clone())
     }
@@ -71,16 +73,16 @@ fn check_budget(given: &Design, actual: &Design, extra: u64) -> Result<(), Strin
     for old in &given.parts {
         let Some(new) = actual.parts.iter().find(|part| (part.id, part.kind) == (old.id, old.kind))
         else {
-            return Err(format!("The design must keep `{} {}`.", old.kind.word(), old.name));
+            return Err(format!("The design must keep `{} {}`.", old.kind.keyword(), old.name));
         };
         for (setting, value) in
-            old.values.iter().filter(|(setting, _)| WORKLOAD.contains(&setting.name))
+            old.values.iter().filter(|(setting, _)| WORKLOAD_SETTINGS.contains(&setting.name))
         {
             if new.values.get(setting.name) != Some(value) {
                 return Err(format!(
                     "`{}={}` of {} is part of the problem and must stay.",
                     setting.name,
-                    setting.write(value),
+                    setting.format(value),
                     old.name
                 ));
             }
@@ -91,7 +93,7 @@ fn check_budget(given: &Design, actual: &Design, extra: u64) -> Result<(), Strin
     let calls = |design: &Design| {
         let call = |call: &crate::language::Call| {
             let (clauses, to) = (&call.clauses, &design.parts[call.to]);
-            let copies = if clauses.is_each { to.replicas() } else { 1 };
+            let copies = if clauses.calls_each_replica { to.replicas() } else { 1 };
             (design.parts[call.from].id, to.id, clauses.is_optional, copies, clauses.share)
         };
         design.calls.iter().map(call).collect::<std::collections::BTreeSet<_>>()

@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use faultline_sim::{Span, Time};
 
-use crate::engine::Event;
+use crate::engine::RequestEvent;
 use crate::language::Goal;
 
-/// A goal is judged by the requests whose time ran out in this last period.
+/// Length of the sliding window over which a goal is evaluated. A request enters it when its time limit expires.
 pub const WINDOW: Span = Span::from_secs(5);
 
 /// A number of requests, and how many of them were served in time.
@@ -41,28 +41,35 @@ struct Entry {
 
 /// Follows the requests, or the jobs, that one goal applies to.
 #[derive(Clone, Debug)]
-pub struct Tracker {
+pub struct GoalTracker {
     /// The goal.
     pub goal: Goal,
     /// The requests of the [`WINDOW`].
     pub window: Tally,
-    /// The requests of the window, followed by those that still have time.
+    /// The requests in the window, followed by those whose time limit has not expired yet.
     entries: VecDeque<Entry>,
-    /// The judged requests, by the second in which they began.
+    /// Tallies of the evaluated requests, indexed by the second in which they began.
     seconds: Rc<Vec<Tally>>,
 }
 
-impl Tracker {
+impl GoalTracker {
     /// Returns a tracker without requests.
-    pub fn new(goal: Goal) -> Tracker {
-        Tracker { goal, window: Tally::default(), entries: VecDeque::new(), seconds: Rc::default() }
+    pub fn new(goal: Goal) -> GoalTracker {
+        GoalTracker {
+            goal,
+            window: Tally::default(),
+            entries: VecDeque::new(),
+            seconds: Rc::default(),
+        }
     }
 
     /// Records an event of the goal's part.
-    pub fn record(&mut self, event: Event, now: Time) {
+    pub fn record(&mut self, event: RequestEvent, now: Time) {
         match event {
-            Event::Began(id) => self.entries.push_back(Entry { id, began: now, is_in_time: false }),
-            Event::Ended(id, outcome, _) => {
+            RequestEvent::Began(id) => {
+                self.entries.push_back(Entry { id, began: now, is_in_time: false })
+            }
+            RequestEvent::Ended(id, outcome, _) => {
                 if let Ok(index) = self.entries.binary_search_by_key(&id, |entry| entry.id) {
                     let entry = &mut self.entries[index];
                     entry.is_in_time |=
@@ -72,7 +79,7 @@ impl Tracker {
         }
     }
 
-    /// Judges the requests whose time is up, and forgets those that have left the window.
+    /// Evaluates the requests whose time limit has expired, and drops those that have left the window.
     pub fn advance(&mut self, now: Time) {
         let within = self.goal.within;
         while let Some(entry) =
@@ -97,12 +104,12 @@ impl Tracker {
         self.goal.is_met_by(self.window.in_time, self.window.total)
     }
 
-    /// Returns the number of whole seconds whose requests have all been judged.
-    pub fn judged_seconds(&self, now: Time) -> u64 {
+    /// Returns the number of whole seconds whose requests have all been evaluated.
+    pub fn evaluated_seconds(&self, now: Time) -> u64 {
         (now - self.goal.within).0 / 1_000_000
     }
 
-    /// Returns the judged requests that began in these seconds.
+    /// Returns the tally of the evaluated requests that began in these seconds.
     pub fn tally(&self, seconds: std::ops::Range<u64>) -> Tally {
         let each = seconds.filter_map(|second| self.seconds.get(second as usize));
         each.fold(Tally::default(), |sum, next| Tally {

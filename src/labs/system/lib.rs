@@ -25,7 +25,7 @@
 //! |---|---|
 //! | `language` | parses and checks the text |
 //! | `engine` | the nodes |
-//! | `spec`, `goals`, `figures` | invariants, goals and measurements |
+//! | `spec`, `goals`, `metrics` | invariants, goals and measurements |
 //! | `stage` | the picture and its layout |
 //! | `forms` | the forms that edit the text |
 //! | `search`, `audit` | "Break it for me", and the goals of challenges |
@@ -44,10 +44,10 @@
 
 mod audit;
 mod engine;
-mod figures;
 mod forms;
 mod goals;
 mod language;
+mod metrics;
 mod rules;
 mod search;
 mod spec;
@@ -228,7 +228,7 @@ fn running(setup: &Setup) -> Result<SystemRun, String> {
 #[cfg(test)]
 faultline_testkit::lab_tests!(
     LAB,
-    // The default design deliberately can stay down permanently. The adversary gets one that recovers.
+    // The default design can stay down permanently, on purpose, so the adversary is given a design that recovers.
     vary: |setup| setup.set_program(include_str!("tests/resilient.txt")).expect("it is a valid design"),
     has_error_budget: true,
 );

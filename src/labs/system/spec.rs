@@ -11,10 +11,10 @@ use faultline_sim::{
     Spec, Time, World,
 };
 
-use crate::engine::{Event, Msg, Node, Outcome, Role};
-use crate::goals::{Tracker, WINDOW};
+use crate::engine::{Msg, Node, Outcome, RequestEvent, Role};
+use crate::goals::{GoalTracker, WINDOW};
 use crate::rules::Rule;
-use crate::{figures, stage};
+use crate::{metrics, stage};
 
 /// The invariants of the simulator.
 pub static INVARIANTS: &[Definition] = &[
@@ -46,43 +46,46 @@ pub static SELECTORS: &[Definition] = &[Definition {
 }];
 
 /// How long a fallback or a redelivery counts as a current error.
-const RECENT: Span = Span::from_secs(2);
+const RECENT_WINDOW: Span = Span::from_secs(2);
 
-/// Something that is wrong inside a node, most telling first.
+/// An error state inside a node. The variants are ordered from most to least informative.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Symptom {
     /// A balancer has taken a replica out of rotation.
     Ejected,
     /// A breaker is open or half open.
     OpenBreaker,
-    /// A request waits although its caller has left.
+    /// A request is still queued although its caller has timed out.
     Abandoned,
-    /// A job has come back to its queue.
+    /// A failed job has been requeued.
     Redelivery,
-    /// An optional call has ended badly.
+    /// An optional call has failed.
     Fallback,
 }
 
 impl Symptom {
     /// Returns the symptom of a node, if it has one. `now` is the time on its own clock.
     pub fn of(node: &Node, now: Time) -> Option<Symptom> {
-        let (caller, is_recent) =
-            (&node.base.caller, |at: Option<Time>| at.is_some_and(|at| now.since(at) < RECENT));
+        let (caller, is_recent) = (&node.base.caller, |at: Option<Time>| {
+            at.is_some_and(|at| now.since(at) < RECENT_WINDOW)
+        });
         match &node.role {
-            Role::Balancer(_) if caller.routes[0].healthy() < caller.routes[0].targets.len() => {
+            Role::Balancer(_)
+                if caller.routes[0].healthy_count() < caller.routes[0].targets.len() =>
+            {
                 Some(Symptom::Ejected)
             }
             _ if caller.routes.iter().any(|route| caller.is_breaker_open(route)) => {
                 Some(Symptom::OpenBreaker)
             }
-            Role::Server(server) if server.has_abandoned(now) => Some(Symptom::Abandoned),
-            Role::Server(server) if is_recent(server.fell_back_at) => Some(Symptom::Fallback),
+            Role::Server(server) if server.has_abandoned_request(now) => Some(Symptom::Abandoned),
+            Role::Server(server) if is_recent(server.last_fallback_at) => Some(Symptom::Fallback),
             Role::Queue(queue) if is_recent(queue.redelivered_at) => Some(Symptom::Redelivery),
             _ => None,
         }
     }
 
-    fn words(self) -> &'static str {
+    fn description(self) -> &'static str {
         match self {
             Symptom::Ejected => "a replica is out of rotation",
             Symptom::OpenBreaker => "a breaker is open",
@@ -95,7 +98,7 @@ impl Symptom {
 
 /// The observed state of one node.
 #[derive(Clone, Copy, Debug, Default)]
-struct Observed {
+struct NodeObservation {
     /// The number of answers that it has sent since it started.
     answers: u64,
     symptom: Option<Symptom>,
@@ -105,11 +108,11 @@ struct Observed {
 #[derive(Clone)]
 pub struct SystemSpec {
     /// One tracker for each goal, in the order of the text.
-    pub trackers: Vec<Tracker>,
+    pub trackers: Vec<GoalTracker>,
     /// The latencies of the first goal's served requests.
     pub latencies: Latencies,
-    /// By slot of the roster.
-    nodes: Vec<Observed>,
+    /// The observed state of each node, indexed by roster slot.
+    nodes: Vec<NodeObservation>,
 }
 
 /// Returns the node whose handler ran in the last step, if one did.
@@ -124,16 +127,16 @@ fn active_node(world: &World<Node>) -> Option<(NodeId, &Node)> {
 
 impl SystemSpec {
     /// Returns whether all goals are met.
-    pub fn is_met(&self) -> bool {
-        self.trackers.iter().all(Tracker::is_met)
+    pub fn all_goals_met(&self) -> bool {
+        self.trackers.iter().all(GoalTracker::is_met)
     }
 
     /// Returns the first goal that is missed, or else the first goal.
-    pub fn focus(&self) -> &Tracker {
+    pub fn displayed_tracker(&self) -> &GoalTracker {
         self.trackers.iter().find(|tracker| !tracker.is_met()).unwrap_or(&self.trackers[0])
     }
 
-    /// Returns the most telling symptom, and the node that has it.
+    /// Returns the most informative symptom, and the node that has it.
     pub fn symptom(&self, world: &World<Node>) -> Option<(Symptom, NodeId)> {
         self.nodes
             .iter()
@@ -142,7 +145,7 @@ impl SystemSpec {
             .min_by_key(|(symptom, _)| *symptom)
     }
 
-    /// Looks at all nodes again. An action may have affected several replicas at once.
+    /// Refreshes the observed state of all nodes, because an action may have affected several replicas at once.
     fn rescan(&mut self, world: &World<Node>) {
         for (observed, &id) in self.nodes.iter_mut().zip(world.roster().ids()) {
             let node = world.node(id).zip(world.clock(id));
@@ -174,13 +177,13 @@ impl SystemSpec {
             }
             // An operator or a fault may lower a limit, so it is checked only when something is added.
             Role::Server(server)
-                if server.busy() > server.threads() && has_fired(Rule::StartWork) =>
+                if server.busy_threads() > server.threads() && has_fired(Rule::StartWork) =>
             {
                 broken(
                     "within-bounds",
                     format!(
                         "{id} works on {} requests with {} threads",
-                        server.busy(),
+                        server.busy_threads(),
                         server.threads()
                     ),
                 )
@@ -231,9 +234,9 @@ impl SystemSpec {
 impl Spec<Node> for SystemSpec {
     fn new(world: &World<Node>) -> SystemSpec {
         SystemSpec {
-            trackers: world.config().design.goals.iter().copied().map(Tracker::new).collect(),
+            trackers: world.config().design.goals.iter().copied().map(GoalTracker::new).collect(),
             latencies: Latencies::default(),
-            nodes: vec![Observed::default(); world.roster().ids().len()],
+            nodes: vec![NodeObservation::default(); world.roster().ids().len()],
         }
     }
 
@@ -254,7 +257,7 @@ impl Spec<Node> for SystemSpec {
                 .filter(|(_, it)| design.parts[it.goal.part].id == id)
             {
                 tracker.record(event, now);
-                if let (0, Event::Ended(_, Outcome::Good | Outcome::Degraded, took)) =
+                if let (0, RequestEvent::Ended(_, Outcome::Good | Outcome::Degraded, took)) =
                     (index, event)
                 {
                     self.latencies.add(now, took);
@@ -274,7 +277,7 @@ impl Spec<Node> for SystemSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        self.symptom(world).map(|(symptom, _)| symptom.words().into())
+        self.symptom(world).map(|(symptom, _)| symptom.description().into())
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
@@ -290,15 +293,19 @@ impl Spec<Node> for SystemSpec {
         let key = |number: u64| (goal.part as u64) << 56 | number;
         for &event in &node.base.events {
             match event {
-                Event::Began(number) => log.send(Request::new(key(number), goal.within).gives_up()),
-                Event::Ended(number, Outcome::Good, _) => log.answer(key(number), Verdict::Correct),
-                Event::Ended(number, Outcome::Degraded, _) => {
+                RequestEvent::Began(number) => {
+                    log.send(Request::new(key(number), goal.within).gives_up())
+                }
+                RequestEvent::Ended(number, Outcome::Good, _) => {
+                    log.answer(key(number), Verdict::Correct)
+                }
+                RequestEvent::Ended(number, Outcome::Degraded, _) => {
                     log.answer(key(number), Verdict::Degraded)
                 }
-                Event::Ended(number, Outcome::TimedOut, _) => {
+                RequestEvent::Ended(number, Outcome::TimedOut, _) => {
                     log.answer(key(number), Verdict::Unanswered)
                 }
-                Event::Ended(number, Outcome::Failed | Outcome::Refused, _) => {
+                RequestEvent::Ended(number, Outcome::Failed | Outcome::Refused, _) => {
                     log.answer(key(number), Verdict::Refused)
                 }
             }
@@ -306,7 +313,8 @@ impl Spec<Node> for SystemSpec {
     }
 
     fn service(&self, _: &World<Node>) -> Service {
-        let (window, failed) = (self.focus().window, !self.focus().is_met());
+        let (window, failed) =
+            (self.displayed_tracker().window, !self.displayed_tracker().is_met());
         Service {
             users: "requests of the last 5 s",
             failing: (window.total - window.in_time) as u32,
@@ -320,7 +328,7 @@ impl Spec<Node> for SystemSpec {
     }
 
     fn holds(&self, goal: &str, _: &World<Node>) -> Option<bool> {
-        (goal == "goal-met").then(|| self.is_met())
+        (goal == "goal-met").then(|| self.all_goals_met())
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
@@ -340,11 +348,11 @@ impl Spec<Node> for SystemSpec {
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        figures::metrics(world, self)
+        metrics::metrics(world, self)
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
-        figures::panels(world, self)
+        metrics::panels(world, self)
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {

@@ -7,7 +7,7 @@ use faultline_kit::path::{self, Arrivals, Capacity, Class, Plan, Work, params, v
 use faultline_sim::{Latency, LinkSettings, NodeId, Span};
 
 use super::feature::Feature;
-use super::mechanism::{ORDERS, Order, Settings};
+use super::mechanism::{BrownoutOrder, ORDER_NAMES, Settings};
 use super::variants::Flaw;
 
 params! {
@@ -23,10 +23,10 @@ params! {
         /// Which feature the gateway turns off first when it has too few threads: none, the least
         /// valuable one, or the one that loses the least value per millisecond saved. The printed
         /// code has no such rule.
-        order: Order = Param::words(
+        order: BrownoutOrder = Param::words(
             "order",
             "Turns off first",
-            ORDERS,
+            ORDER_NAMES,
             2,
         ).live();
         /// A feature that takes longer is replaced by its simple form. The printed code has no
@@ -83,7 +83,7 @@ impl Config {
             window: self.window,
             failure_percent: self.failure_percent,
             off_for: self.off_for,
-            trials: self.trials,
+            probes_needed: self.trials,
             flaw: self.flaw,
         }
     }
@@ -128,7 +128,7 @@ impl path::Config for Config {
     }
 
     fn work(&self, server: NodeId) -> (Work, Span) {
-        match Feature::of_service(server) {
+        match Feature::from_service(server) {
             Some(feature) => (self.work_kind, feature.cost()),
             None if server.letter() == 'g' => (Work::Constant, RENDER_TIME),
             None => (Work::Constant, CHARGE_TIME),

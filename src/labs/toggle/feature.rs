@@ -15,9 +15,9 @@ pub enum Feature {
     Wallet,
 }
 
-pub const FEATURES: usize = 4;
+pub const FEATURE_COUNT: usize = 4;
 
-pub const ALL: [Feature; FEATURES] =
+pub const ALL_FEATURES: [Feature; FEATURE_COUNT] =
     [Feature::Recommendations, Feature::Reviews, Feature::Delivery, Feature::Wallet];
 
 /// The features of a product page, in the order in which they are fetched.
@@ -47,8 +47,8 @@ impl Feature {
         }
     }
 
-    pub fn named(name: &str) -> Option<Feature> {
-        ALL.into_iter().find(|feature| feature.name() == name)
+    pub fn from_name(name: &str) -> Option<Feature> {
+        ALL_FEATURES.into_iter().find(|feature| feature.name() == name)
     }
 
     /// Returns the service that provides the feature.
@@ -56,12 +56,12 @@ impl Feature {
         NodeId::new('s', self as u8 + 1)
     }
 
-    pub fn of_service(node: NodeId) -> Option<Feature> {
-        ALL.into_iter().find(|feature| feature.service() == node)
+    pub fn from_service(node: NodeId) -> Option<Feature> {
+        ALL_FEATURES.into_iter().find(|feature| feature.service() == node)
     }
 
     /// Returns the feature's value to users in points: (full form, simple form).
-    pub fn worth(self) -> (u64, u64) {
+    pub fn value_points(self) -> (u64, u64) {
         match self {
             Feature::Recommendations => (30, 15),
             Feature::Reviews => (20, 5),
@@ -82,7 +82,7 @@ impl Feature {
 
     /// Returns the value lost per millisecond saved by turning the feature off, in hundredths of a point.
     pub fn loss_per_ms(self) -> u64 {
-        let (full, simple) = self.worth();
+        let (full, simple) = self.value_points();
         (full - simple) * 100_000 / self.cost().us()
     }
 

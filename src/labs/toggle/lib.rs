@@ -80,12 +80,12 @@
 //! whose flaws are numbered FT-1 to FT-6 in `rules.txt`. `shop.rs` connects either one to the gateway.
 
 mod bank;
+mod brownout;
 mod config;
 mod feature;
 mod mechanism;
 mod message;
 mod printed;
-mod room;
 mod rules;
 mod shop;
 mod spec;
@@ -102,7 +102,7 @@ use faultline_kit::{
 use faultline_sim::{Roster, Span, World};
 
 use config::Config;
-use feature::FEATURES;
+use feature::FEATURE_COUNT;
 use shop::Shop;
 use spec::ToggleSpec;
 
@@ -236,7 +236,7 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
 }
 
 fn running(setup: &Setup) -> Running<PathNode<Shop>, ToggleSpec> {
-    let (config, services) = (Config::new(setup), FEATURES as u8);
+    let (config, services) = (Config::new(setup), FEATURE_COUNT as u8);
     let roster = Roster::new(&[('c', 1), ('g', 1), ('s', services), ('d', 1)]);
     let link = config.link();
     let warning = config.warning();

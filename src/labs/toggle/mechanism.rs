@@ -20,7 +20,7 @@ pub struct Settings {
     /// How long a disabled feature stays off before it is probed.
     pub off_for: Span,
     /// Number of consecutive successful probes needed to enable a feature again.
-    pub trials: u32,
+    pub probes_needed: u32,
     pub flaw: Option<Flaw>,
 }
 
@@ -35,12 +35,12 @@ impl Settings {
 #[derive(Clone, Debug)]
 pub struct Toggle {
     /// Whether the operator wants the feature on. Only the operator changes this.
-    pub wanted: bool,
+    pub enabled_by_operator: bool,
     /// Whether a brownout has turned the feature off to save threads.
     pub dimmed: bool,
     pub health: Health,
     /// Results of recent calls; true means that a call failed.
-    recent: VecDeque<bool>,
+    recent_failures: VecDeque<bool>,
     generation: u32,
 }
 
@@ -62,7 +62,7 @@ pub enum Health {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ticket {
     pub generation: u32,
-    pub trial: bool,
+    pub is_probe: bool,
 }
 
 /// Selects whether a request calls the feature's service or uses the fallback.
@@ -85,43 +85,43 @@ pub enum FallbackReason {
 
 /// The effect of recording a call's result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Decision {
+pub enum HealthDecision {
     Counted,
     /// The result says nothing about the service's health.
     Ignored,
     /// The call was admitted before the last health change.
     Stale,
     /// The feature was disabled, because `failed` of the last `calls` calls failed.
-    Off {
+    Disabled {
         failed: u32,
         calls: u32,
     },
     /// A probe succeeded. Holds the number of successful probes still needed.
-    OneMore(u32),
+    ProbeSucceeded(u32),
     /// Enough probes succeeded, so the feature is enabled again.
-    On,
+    Enabled,
     /// A probe failed, so the wait restarts.
-    StillOff,
+    ProbeFailed,
 }
 
 impl Toggle {
     pub fn new() -> Toggle {
         Toggle {
-            wanted: true,
+            enabled_by_operator: true,
             dimmed: false,
             health: Health::Healthy,
-            recent: VecDeque::new(),
+            recent_failures: VecDeque::new(),
             generation: 1,
         }
     }
 
     pub fn is_on(&self) -> bool {
-        self.wanted && !self.dimmed && self.health == Health::Healthy
+        self.enabled_by_operator && !self.dimmed && self.health == Health::Healthy
     }
 
     /// Decides how to serve the feature for one request. The operator's decision takes precedence.
     pub fn admit(&mut self, now: Time, settings: &Settings) -> Source {
-        if !self.wanted {
+        if !self.enabled_by_operator {
             return Source::Fallback(FallbackReason::Operator);
         }
         if self.dimmed {
@@ -134,13 +134,13 @@ impl Toggle {
             }
             self.set_health(Health::Probing { in_flight: 0, succeeded: 0 });
         }
-        let mut ticket = Ticket { generation: self.generation, trial: false };
+        let mut ticket = Ticket { generation: self.generation, is_probe: false };
         if let Health::Probing { in_flight, .. } = &mut self.health {
             if *in_flight > 0 && settings.flaw != Some(Flaw::TrialsUnbounded) {
                 return Source::Fallback(FallbackReason::ProbeInFlight);
             }
             *in_flight += 1;
-            ticket.trial = true;
+            ticket.is_probe = true;
         }
         Source::Primary(ticket)
     }
@@ -152,59 +152,59 @@ impl Toggle {
         ticket: Ticket,
         failed: Option<bool>,
         settings: &Settings,
-    ) -> Decision {
+    ) -> HealthDecision {
         if ticket.generation != self.generation {
-            return Decision::Stale;
+            return HealthDecision::Stale;
         }
         if let Health::Probing { in_flight, .. } = &mut self.health {
             *in_flight -= 1;
         }
-        let Some(failed) = failed else { return Decision::Ignored };
+        let Some(failed) = failed else { return HealthDecision::Ignored };
         match self.health {
             Health::Healthy => self.evaluate_window(now, failed, settings),
-            Health::Unhealthy { .. } => Decision::Stale,
+            Health::Unhealthy { .. } => HealthDecision::Stale,
             Health::Probing { .. } if failed => {
                 self.set_health(Health::Unhealthy { since: now });
-                Decision::StillOff
+                HealthDecision::ProbeFailed
             }
             Health::Probing { in_flight, succeeded } => {
                 let succeeded = succeeded + 1;
-                if succeeded < settings.trials {
+                if succeeded < settings.probes_needed {
                     self.health = Health::Probing { in_flight, succeeded };
-                    return Decision::OneMore(settings.trials - succeeded);
+                    return HealthDecision::ProbeSucceeded(settings.probes_needed - succeeded);
                 }
                 self.set_health(Health::Healthy);
-                Decision::On
+                HealthDecision::Enabled
             }
         }
     }
 
-    fn evaluate_window(&mut self, now: Time, failed: bool, settings: &Settings) -> Decision {
-        self.recent.push_back(failed);
-        while self.recent.len() > settings.window as usize {
-            self.recent.pop_front();
+    fn evaluate_window(&mut self, now: Time, failed: bool, settings: &Settings) -> HealthDecision {
+        self.recent_failures.push_back(failed);
+        while self.recent_failures.len() > settings.window as usize {
+            self.recent_failures.pop_front();
         }
-        let calls = self.recent.len() as u32;
-        let failed = self.recent.iter().filter(|failed| **failed).count() as u32;
+        let calls = self.recent_failures.len() as u32;
+        let failed = self.recent_failures.iter().filter(|failed| **failed).count() as u32;
         let one_is_enough = settings.flaw == Some(Flaw::OneFailure) && failed > 0;
         let enough = calls >= settings.window && failed * 100 >= settings.failure_percent * calls;
         if !enough && !one_is_enough {
-            return Decision::Counted;
+            return HealthDecision::Counted;
         }
         self.set_health(Health::Unhealthy { since: now });
-        Decision::Off { failed, calls }
+        HealthDecision::Disabled { failed, calls }
     }
 
     fn set_health(&mut self, health: Health) {
         self.health = health;
-        self.recent.clear();
+        self.recent_failures.clear();
         self.generation += 1;
     }
 
     /// Applies the operator's decision.
-    pub fn set_wanted(&mut self, wanted: bool, now: Time, settings: &Settings) {
+    pub fn set_enabled_by_operator(&mut self, wanted: bool, now: Time, settings: &Settings) {
         if settings.flaw != Some(Flaw::OneSwitch) {
-            self.wanted = wanted;
+            self.enabled_by_operator = wanted;
         } else if wanted {
             self.set_health(Health::Healthy);
         } else {
@@ -215,32 +215,33 @@ impl Toggle {
 
 /// The order in which features are turned off when threads run short.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Order {
+pub enum BrownoutOrder {
     /// No feature is turned off; excess requests are rejected.
     Never,
     /// The least valuable feature is turned off first, regardless of its cost.
-    Worth,
+    ByValue,
     /// The feature that loses the least value per millisecond saved is turned off first.
-    WorthPerMs,
+    ByValuePerMs,
 }
 
-/// Script names of the `Order` variants, in declaration order.
-pub const ORDERS: &[&str] = &["nothing", "worth", "worth-per-ms"];
+/// Script names of the `BrownoutOrder` variants, in declaration order.
+pub const ORDER_NAMES: &[&str] = &["nothing", "worth", "worth-per-ms"];
 
-impl ParamValue for Order {
-    fn chosen(setup: &Setup, params: &[&str]) -> Order {
-        [Order::Never, Order::Worth, Order::WorthPerMs][setup.param(params[0]) as usize]
+impl ParamValue for BrownoutOrder {
+    fn chosen(setup: &Setup, params: &[&str]) -> BrownoutOrder {
+        [BrownoutOrder::Never, BrownoutOrder::ByValue, BrownoutOrder::ByValuePerMs]
+            [setup.param(params[0]) as usize]
     }
 }
 
-impl Order {
+impl BrownoutOrder {
     /// Returns the page's features in the order in which they are turned off.
-    pub fn sorted(self) -> [Feature; 3] {
+    pub fn sorted_features(self) -> [Feature; 3] {
         let mut features = PAGE_FEATURES;
         match self {
-            Order::Never => {}
-            Order::Worth => features.sort_by_key(|feature| feature.worth().0),
-            Order::WorthPerMs => features.sort_by_key(|feature| feature.loss_per_ms()),
+            BrownoutOrder::Never => {}
+            BrownoutOrder::ByValue => features.sort_by_key(|feature| feature.value_points().0),
+            BrownoutOrder::ByValuePerMs => features.sort_by_key(|feature| feature.loss_per_ms()),
         }
         features
     }
@@ -264,11 +265,11 @@ pub struct Dimmer {
 /// The dimmer's decision at the end of a period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DimmerDecision {
-    Same,
+    NoChange,
     /// Turn one more feature off.
-    Less,
+    TurnOffOne,
     /// Restore one feature.
-    More,
+    RestoreOne,
 }
 
 /// Number of consecutive periods with spare threads after which a feature is restored.
@@ -284,9 +285,9 @@ impl Dimmer {
         self.refused |= refused;
     }
 
-    /// Ends a period. `page` is the current thread time per page, and `back` is the time that the next feature to be
-    /// restored would add.
-    pub fn end_period(&mut self, page: Span, back: Option<Span>) -> DimmerDecision {
+    /// Ends a period. `page` is the current thread time per page, and `restored_time` is the time that the next feature
+    /// to be restored would add.
+    pub fn end_period(&mut self, page: Span, restored_time: Option<Span>) -> DimmerDecision {
         let Dimmer { arrivals, busy, waiting, threads, refused, .. } = *self;
         let threads = u64::from(threads);
         *self =
@@ -296,19 +297,19 @@ impl Dimmer {
             self.spare_periods = 0;
             let less = self.level < PAGE_FEATURES.len();
             self.level += usize::from(less);
-            return if less { DimmerDecision::Less } else { DimmerDecision::Same };
+            return if less { DimmerDecision::TurnOffOne } else { DimmerDecision::NoChange };
         }
-        let Some(back) = back else { return DimmerDecision::Same };
+        let Some(restored_time) = restored_time else { return DimmerDecision::NoChange };
         // By Little's law, the number of busy threads grows in proportion to the time per page.
-        let with = busy * (page + back).us() / page.us().max(1);
-        let room = with * 10 <= 9 * arrivals * threads;
-        self.spare_periods = if room { self.spare_periods + 1 } else { 0 };
+        let projected_busy = busy * (page + restored_time).us() / page.us().max(1);
+        let has_spare_threads = projected_busy * 10 <= 9 * arrivals * threads;
+        self.spare_periods = if has_spare_threads { self.spare_periods + 1 } else { 0 };
         if self.spare_periods < PERIODS_TO_RESTORE {
-            return DimmerDecision::Same;
+            return DimmerDecision::NoChange;
         }
         self.spare_periods = 0;
         self.level -= 1;
-        DimmerDecision::More
+        DimmerDecision::RestoreOne
     }
 }
 
@@ -320,7 +321,7 @@ mod tests {
         window: 10,
         failure_percent: 50,
         off_for: Span::from_secs(2),
-        trials: 2,
+        probes_needed: 2,
         flaw: None,
     };
 
@@ -338,7 +339,7 @@ mod tests {
             let ticket = primary(toggle.admit(at, &SETTINGS));
             let decision = toggle.record(at, ticket, Some(true), &SETTINGS);
             assert_eq!(
-                decision == Decision::Off { failed: 10, calls: 10 },
+                decision == HealthDecision::Disabled { failed: 10, calls: 10 },
                 n == 9,
                 "{n}: {decision:?}"
             );
@@ -347,12 +348,12 @@ mod tests {
     }
 
     #[test]
-    fn a_feature_is_on_only_if_wanted_healthy_and_not_dimmed() {
+    fn a_feature_is_on_only_if_enabled_healthy_and_not_dimmed() {
         let mut toggle = Toggle::new();
         assert!(toggle.is_on());
-        toggle.set_wanted(false, Time(1), &SETTINGS);
+        toggle.set_enabled_by_operator(false, Time(1), &SETTINGS);
         assert_eq!(toggle.admit(Time(2), &SETTINGS), Source::Fallback(FallbackReason::Operator));
-        toggle.set_wanted(true, Time(3), &SETTINGS);
+        toggle.set_enabled_by_operator(true, Time(3), &SETTINGS);
         toggle.dimmed = true;
         assert_eq!(toggle.admit(Time(4), &SETTINGS), Source::Fallback(FallbackReason::Dimmed));
         toggle.dimmed = false;
@@ -364,12 +365,12 @@ mod tests {
     fn disabling_by_the_operator_overrides_a_successful_probe() {
         let mut toggle = unhealthy_toggle(Time::ZERO);
         let later = Time(2_000_001);
-        for _ in 0..SETTINGS.trials {
+        for _ in 0..SETTINGS.probes_needed {
             let ticket = primary(toggle.admit(later, &SETTINGS));
-            toggle.set_wanted(false, later, &SETTINGS);
+            toggle.set_enabled_by_operator(false, later, &SETTINGS);
             toggle.record(later, ticket, Some(false), &SETTINGS);
             assert_eq!(toggle.admit(later, &SETTINGS), Source::Fallback(FallbackReason::Operator));
-            toggle.set_wanted(true, later, &SETTINGS);
+            toggle.set_enabled_by_operator(true, later, &SETTINGS);
         }
         assert!(toggle.is_on());
     }
@@ -383,27 +384,36 @@ mod tests {
             Source::Fallback(FallbackReason::Unhealthy(Span::ZERO))
         );
         let first = primary(toggle.admit(end + Span(1), &SETTINGS));
-        assert!(first.trial);
+        assert!(first.is_probe);
         assert_eq!(
             toggle.admit(end + Span(2), &SETTINGS),
             Source::Fallback(FallbackReason::ProbeInFlight)
         );
         // An invalid request frees the probe slot and is not counted.
         let decision = toggle.record(end + Span(3), first, None, &SETTINGS);
-        assert_eq!(decision, Decision::Ignored);
+        assert_eq!(decision, HealthDecision::Ignored);
         let second = primary(toggle.admit(end + Span(4), &SETTINGS));
         let decision = toggle.record(end + Span(5), second, Some(false), &SETTINGS);
-        assert_eq!(decision, Decision::OneMore(1));
+        assert_eq!(decision, HealthDecision::ProbeSucceeded(1));
         let third = primary(toggle.admit(end + Span(6), &SETTINGS));
-        assert_eq!(toggle.record(end + Span(7), third, Some(true), &SETTINGS), Decision::StillOff);
-        assert_eq!(toggle.record(end + Span(8), first, Some(false), &SETTINGS), Decision::Stale);
+        assert_eq!(
+            toggle.record(end + Span(7), third, Some(true), &SETTINGS),
+            HealthDecision::ProbeFailed
+        );
+        assert_eq!(
+            toggle.record(end + Span(8), first, Some(false), &SETTINGS),
+            HealthDecision::Stale
+        );
     }
 
     #[test]
     fn features_are_ordered_by_value_or_by_value_per_ms() {
         use Feature::{Delivery, Recommendations, Reviews};
-        assert_eq!(Order::WorthPerMs.sorted(), [Recommendations, Reviews, Delivery]);
-        assert_eq!(Order::Worth.sorted(), [Reviews, Delivery, Recommendations]);
+        assert_eq!(
+            BrownoutOrder::ByValuePerMs.sorted_features(),
+            [Recommendations, Reviews, Delivery]
+        );
+        assert_eq!(BrownoutOrder::ByValue.sorted_features(), [Reviews, Delivery, Recommendations]);
     }
 
     #[test]
@@ -411,19 +421,26 @@ mod tests {
         let page = Span::from_ms(50);
         let mut dimmer = Dimmer::default();
         dimmer.record_arrival(10, 10, 9, false);
-        assert_eq!(dimmer.end_period(page, None), DimmerDecision::Less);
+        assert_eq!(dimmer.end_period(page, None), DimmerDecision::TurnOffOne);
         // Half of the threads are busy, so a page can take 50 % longer.
         for period in 0..3 {
             dimmer.record_arrival(5, 10, 0, false);
             let back = dimmer.end_period(page, Some(Span::from_ms(25)));
-            assert_eq!(back, if period == 2 { DimmerDecision::More } else { DimmerDecision::Same });
+            assert_eq!(
+                back,
+                if period == 2 { DimmerDecision::RestoreOne } else { DimmerDecision::NoChange }
+            );
         }
         dimmer.record_arrival(0, 10, 0, true);
-        assert_eq!(dimmer.end_period(page, None), DimmerDecision::Less, "a request was rejected");
+        assert_eq!(
+            dimmer.end_period(page, None),
+            DimmerDecision::TurnOffOne,
+            "a request was rejected"
+        );
         for _ in 0..5 {
             // Doubling the time per page would need every thread.
             dimmer.record_arrival(5, 10, 0, false);
-            assert_eq!(dimmer.end_period(page, Some(page)), DimmerDecision::Same);
+            assert_eq!(dimmer.end_period(page, Some(page)), DimmerDecision::NoChange);
         }
     }
 }

@@ -5,16 +5,16 @@ use std::str::FromStr;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Turns the feature off.
-    Off(Name),
+    Off(FeatureName),
     /// Turns the feature on again.
-    On(Name),
+    On(FeatureName),
     /// Registers the feature again, as a deploy would.
-    Register(Name),
+    Register(FeatureName),
 }
 
 /// A feature name as the user typed it. The feature may not exist.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Name(pub String);
+pub struct FeatureName(pub String);
 
 /// Maximum length of a feature name, in bytes.
 const NAME_MAX: usize = 24;
@@ -27,7 +27,7 @@ impl FromStr for Command {
             let fits = name.len() <= NAME_MAX && name.bytes().all(|byte| byte.is_ascii_lowercase());
             let wrong =
                 || format!("`{name}` is not a name; use up to {NAME_MAX} lowercase letters");
-            if fits && !name.is_empty() { Ok(Name(name.to_string())) } else { Err(wrong()) }
+            if fits && !name.is_empty() { Ok(FeatureName(name.to_string())) } else { Err(wrong()) }
         };
         match text.split_once(' ') {
             Some(("off", which)) => Ok(Command::Off(name(which)?)),

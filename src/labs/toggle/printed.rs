@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 /// The course's `FeatureToggleManager` class.
 #[derive(Clone, Debug, Default)]
-pub struct Printed {
+pub struct PrintedManager {
     pub toggles: BTreeMap<String, bool>,
     pub fallback_behaviors: BTreeMap<&'static str, Fallback>,
 }
@@ -21,7 +21,7 @@ pub enum Fallback {
     Cache(u32),
 }
 
-impl Printed {
+impl PrintedManager {
     pub fn register_feature(&mut self, feature_name: &'static str, fallback: Fallback) {
         self.toggles.insert(feature_name.to_string(), true);
         self.fallback_behaviors.insert(feature_name, fallback);
@@ -36,7 +36,7 @@ impl Printed {
     }
 
     /// The last lines of `execute_with_fallback`. Returns false where the original raises `FeatureUnavailableError`.
-    pub fn falls_back(&self, feature_name: &str) -> bool {
+    pub fn has_fallback(&self, feature_name: &str) -> bool {
         match self.fallback_behaviors.get(feature_name) {
             None | Some(Fallback::Cache(0)) => false,
             Some(Fallback::Function | Fallback::Cache(_)) => true,

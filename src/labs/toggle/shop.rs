@@ -3,19 +3,22 @@
 
 use faultline_kit::path::shares::ClassCounts;
 use faultline_kit::path::{
-    AfterCall, CallId, CallResult, Job, Load, Mechanism, Nature, Nothing, Outcome, PathCx,
-    Rejection, Request, Rule as PathRule, Step, Timer,
+    AfterCall, CallId, CallResult, Job, Load, Mechanism, Nothing, Outcome, PathCx, Rejection,
+    Request, Rule as PathRule, Step, Timer, Validity,
 };
 use faultline_sim::{Field, NodeId, Panel, Span, Time, exactly};
 
 use super::bank::Bank;
 use super::config::{BUY_CLASS, Config};
 use super::feature::{
-    ALL, BARE_PAGE_VALUE, FEATURES, FULL_PAGE_VALUE, Feature, PAGE_FEATURES, PURCHASE_VALUE,
+    ALL_FEATURES, BARE_PAGE_VALUE, FEATURE_COUNT, FULL_PAGE_VALUE, Feature, PAGE_FEATURES,
+    PURCHASE_VALUE,
 };
-use super::mechanism::{Decision, Dimmer, FallbackReason, Health, Order, Source, Ticket, Toggle};
-use super::message::{Command, Name};
-use super::printed::{Fallback, Printed};
+use super::mechanism::{
+    BrownoutOrder, Dimmer, FallbackReason, Health, HealthDecision, Source, Ticket, Toggle,
+};
+use super::message::{Command, FeatureName};
+use super::printed::{Fallback, PrintedManager};
 use super::rules::Rule;
 use super::variants::Flaw;
 use super::view;
@@ -35,46 +38,46 @@ pub struct Shop {
 
 /// Index in [`Shop::counts`] of the total value served, in points. The lower indexes count each feature's full and
 /// simple forms.
-pub const SERVED_VALUE_INDEX: usize = FEATURES;
+pub const SERVED_VALUE_INDEX: usize = FEATURE_COUNT;
 /// Index of the counter that splits users by whether they were served quickly.
-pub const QUICK_USERS_INDEX: usize = FEATURES + 1;
+pub const QUICK_USERS_INDEX: usize = FEATURE_COUNT + 1;
 /// Index of the total value requested, in points.
-pub const REQUESTED_VALUE_INDEX: usize = FEATURES + 2;
+pub const REQUESTED_VALUE_INDEX: usize = FEATURE_COUNT + 2;
 
 /// Maximum latency at which a user counts as served quickly.
 pub const QUICK_LATENCY_MAX: Span = Span::from_ms(300);
 
 #[derive(Clone, Debug)]
 pub struct Gateway {
-    pub toggles: [Toggle; FEATURES],
+    pub toggles: [Toggle; FEATURE_COUNT],
     /// The course's manager, in the `as-printed` variant.
-    pub printed: Option<Printed>,
+    pub printed: Option<PrintedManager>,
     pub dimmer: Dimmer,
     /// Whether the dimmer's timer has been started.
     timer_started: bool,
     /// Outcome of each feature's last failed call.
-    pub causes: [Option<Outcome>; FEATURES],
+    pub last_failure_causes: [Option<Outcome>; FEATURE_COUNT],
     /// Number of products with cached star ratings.
-    pub stars: u32,
-    /// The operator's last decision per feature. This and the following fields are tracked in every variant, for the
-    /// spec: failed calls since each feature was last enabled, the feature disabled most recently, and failed pages.
-    pub wanted: [bool; FEATURES],
-    pub failures: [u32; FEATURES],
-    pub switched_off: Option<Feature>,
+    pub cached_ratings: u32,
+    /// The operator's last decision per feature. This field and those after it are tracked in every variant, for the
+    /// spec. `failures` counts the failed calls since each feature was last enabled.
+    pub enabled_by_operator: [bool; FEATURE_COUNT],
+    pub failures: [u32; FEATURE_COUNT],
+    pub last_disabled: Option<Feature>,
     pub page_errors: u64,
 }
 
 /// State of a request in progress at the gateway or the wallet.
 #[derive(Clone, Debug, Default)]
-pub struct Note {
-    begun: bool,
+pub struct RequestState {
+    has_started: bool,
     /// Index of the next feature to fetch.
-    next: usize,
-    worth: u64,
+    next_feature: usize,
+    value_served: u64,
     /// Whether any feature used its simple form.
-    simple: bool,
+    is_degraded: bool,
     /// Whether the purchase has fallen back from the wallet to the card.
-    card: bool,
+    pays_by_card: bool,
 }
 
 /// The purpose of a call.
@@ -89,7 +92,7 @@ pub enum CallPurpose {
 pub const DIMMER_PERIOD: Span = Span::from_secs(1);
 
 /// Maximum number of products with cached star ratings.
-const STARS_MAX: u32 = 100;
+const CACHED_RATINGS_MAX: u32 = 100;
 
 pub fn fire(cx: PathCx<Shop>, rule: Rule, because: impl FnOnce() -> String) {
     cx.fire(PathRule::Own(rule), because);
@@ -105,20 +108,20 @@ impl Mechanism for Shop {
     type Command = Command;
     type Fault = Nothing;
     type Ticket = CallPurpose;
-    type Note = Note;
+    type Note = RequestState;
 
     fn new(me: NodeId, config: &Config, _: Time) -> Shop {
-        let printed = (config.is_printed() && me == GATEWAY).then(printed_at_start);
+        let printed = (config.is_printed() && me == GATEWAY).then(initial_printed_manager);
         let gateway = Gateway {
-            toggles: ALL.map(|_| Toggle::new()),
+            toggles: ALL_FEATURES.map(|_| Toggle::new()),
             printed,
             dimmer: Dimmer::default(),
             timer_started: false,
-            causes: [None; FEATURES],
-            stars: 0,
-            wanted: [true; FEATURES],
-            failures: [0; FEATURES],
-            switched_off: None,
+            last_failure_causes: [None; FEATURE_COUNT],
+            cached_ratings: 0,
+            enabled_by_operator: [true; FEATURE_COUNT],
+            failures: [0; FEATURE_COUNT],
+            last_disabled: None,
             page_errors: 0,
         };
         Shop { me, gateway, bank: Bank::default(), counts: ClassCounts::default() }
@@ -130,14 +133,14 @@ impl Mechanism for Shop {
         }
     }
 
-    fn before(&mut self, job: &mut Job<Note>, cx: PathCx<Self>) -> Step<CallPurpose> {
+    fn before(&mut self, job: &mut Job<RequestState>, cx: PathCx<Self>) -> Step<CallPurpose> {
         let config = cx.config();
-        match (self.me.letter(), Feature::of_service(self.me)) {
+        match (self.me.letter(), Feature::from_service(self.me)) {
             ('c', _) => call(GATEWAY, Some(config.user_timeout), CallPurpose::Plain),
             ('g', _) if job.class == BUY_CLASS => self.start_purchase(job, cx),
-            ('g', _) => self.page(job, cx),
+            ('g', _) => self.build_page(job, cx),
             (_, Some(Feature::Recommendations | Feature::Wallet))
-                if job.nature == Nature::Invalid =>
+                if job.nature == Validity::Invalid =>
             {
                 Step::Answer(Outcome::Invalid)
             }
@@ -149,27 +152,27 @@ impl Mechanism for Shop {
 
     fn after(
         &mut self,
-        job: &mut Job<Note>,
-        over: CallResult<CallPurpose>,
+        job: &mut Job<RequestState>,
+        result: CallResult<CallPurpose>,
         cx: PathCx<Self>,
     ) -> AfterCall {
-        match over.ticket {
-            CallPurpose::Plain if self.me.letter() == 'c' => AfterCall::Answer(over.outcome),
+        match result.ticket {
+            CallPurpose::Plain if self.me.letter() == 'c' => AfterCall::Answer(result.outcome),
             // The wallet fails unless the bank confirms the charge, even if the bank did make it.
-            CallPurpose::Plain if over.outcome.is_good() => AfterCall::Answer(Outcome::Ok),
+            CallPurpose::Plain if result.outcome.is_good() => AfterCall::Answer(Outcome::Ok),
             CallPurpose::Plain => AfterCall::Answer(Outcome::Failed),
-            CallPurpose::Card if over.outcome.is_good() => AfterCall::Answer(Outcome::Degraded),
+            CallPurpose::Card if result.outcome.is_good() => AfterCall::Answer(Outcome::Degraded),
             CallPurpose::Card => AfterCall::Answer(Outcome::Failed),
             CallPurpose::Feature(feature, ticket) => {
-                self.record(feature, ticket, &over, job, cx);
-                if over.outcome.is_good() {
+                self.record_call_result(feature, ticket, &result, job, cx);
+                if result.outcome.is_good() {
                     self.serve_full(feature, job);
                     return match feature {
                         Feature::Wallet => AfterCall::Answer(Outcome::Ok),
                         _ => AfterCall::Again(Span::ZERO),
                     };
                 }
-                match self.serve_simple(feature, job, Some(over.outcome), cx) {
+                match self.serve_simple(feature, job, Some(result.outcome), cx) {
                     Ok(()) => AfterCall::Again(Span::ZERO),
                     Err(outcome) => AfterCall::Answer(outcome),
                 }
@@ -179,7 +182,10 @@ impl Mechanism for Shop {
 
     fn arrive(&mut self, _: &Request, load: Load, cx: PathCx<Self>) -> Result<(), Rejection> {
         let Load { busy, room, waiting } = load;
-        if self.me == GATEWAY && cx.config().order != Order::Never && !cx.config().is_printed() {
+        if self.me == GATEWAY
+            && cx.config().order != BrownoutOrder::Never
+            && !cx.config().is_printed()
+        {
             let refused = busy >= room.threads && waiting >= room.queue;
             self.gateway.dimmer.record_arrival(busy, room.threads, waiting, refused);
             if !std::mem::replace(&mut self.gateway.timer_started, true) {
@@ -191,7 +197,7 @@ impl Mechanism for Shop {
 
     fn wake(&mut self, _: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
         if self.me == GATEWAY {
-            if cx.config().order != Order::Never {
+            if cx.config().order != BrownoutOrder::Never {
                 self.end_dimmer_period(cx);
             }
             cx.set_timer(Timer::Own, exactly(DIMMER_PERIOD));
@@ -199,28 +205,28 @@ impl Mechanism for Shop {
         Vec::new()
     }
 
-    fn on_finish(&mut self, job: &Job<Note>, outcome: Outcome, cx: PathCx<Self>) {
+    fn on_finish(&mut self, job: &Job<RequestState>, outcome: Outcome, cx: PathCx<Self>) {
         let whole = if job.class == BUY_CLASS { PURCHASE_VALUE } else { FULL_PAGE_VALUE };
         if job.caller.is_none() {
             self.counts.good[REQUESTED_VALUE_INDEX] += whole;
             let quick = cx.now().since(job.came) <= QUICK_LATENCY_MAX;
             self.counts.count(QUICK_USERS_INDEX as u8, outcome.is_good() && quick);
         }
-        if self.me != GATEWAY || !job.note.begun {
+        if self.me != GATEWAY || !job.note.has_started {
             return;
         }
         if outcome.is_good() && !job.is_expired(cx.now()) {
             let bare = if job.class == BUY_CLASS { 0 } else { BARE_PAGE_VALUE };
-            self.counts.good[SERVED_VALUE_INDEX] += bare + job.note.worth;
+            self.counts.good[SERVED_VALUE_INDEX] += bare + job.note.value_served;
         }
         self.gateway.page_errors += u64::from(job.class != BUY_CLASS && !outcome.is_good());
     }
 
     fn command(&mut self, command: Command, _: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
         let (Command::Off(name) | Command::On(name) | Command::Register(name)) = &command;
-        match (Feature::named(&name.0), self.gateway.printed.is_some()) {
+        match (Feature::from_name(&name.0), self.gateway.printed.is_some()) {
             (None, false) => {
-                let Name(name) = name;
+                let FeatureName(name) = name;
                 fire(cx, Rule::RefuseUnknown, || format!("there is no feature “{name}”"));
             }
             (Some(feature), false) => self.on_operator_command(&command, feature, cx),
@@ -241,8 +247,10 @@ impl Mechanism for Shop {
     }
 
     fn calls(&self) -> Option<Vec<NodeId>> {
-        match (self.me.letter(), Feature::of_service(self.me)) {
-            ('g', _) => Some(ALL.map(Feature::service).into_iter().chain([BANK]).collect()),
+        match (self.me.letter(), Feature::from_service(self.me)) {
+            ('g', _) => {
+                Some(ALL_FEATURES.map(Feature::service).into_iter().chain([BANK]).collect())
+            }
             (_, Some(Feature::Wallet)) => Some(vec![BANK]),
             (_, Some(_)) => Some(Vec::new()),
             (_, None) => None,
@@ -251,7 +259,7 @@ impl Mechanism for Shop {
 
     fn role(&self) -> Option<&'static str> {
         let bank = (self.me == BANK).then_some("bank");
-        Feature::of_service(self.me).map(Feature::name).or(bank)
+        Feature::from_service(self.me).map(Feature::name).or(bank)
     }
 
     fn fields(&self) -> Vec<Field> {
@@ -259,7 +267,7 @@ impl Mechanism for Shop {
     }
 
     fn panels(&self) -> Vec<Panel> {
-        if self.me == GATEWAY { vec![view::page(&self.gateway)] } else { Vec::new() }
+        if self.me == GATEWAY { vec![view::page_panel(&self.gateway)] } else { Vec::new() }
     }
 
     fn class_word(class: faultline_kit::path::Class) -> &'static str {
@@ -271,22 +279,26 @@ impl Shop {
     // ---- requests ----
 
     /// Fetches the page's remaining features, one at a time.
-    fn page(&mut self, job: &mut Job<Note>, cx: PathCx<Self>) -> Step<CallPurpose> {
-        job.note.begun = true;
-        while let Some(feature) = PAGE_FEATURES.get(job.note.next).copied() {
+    fn build_page(&mut self, job: &mut Job<RequestState>, cx: PathCx<Self>) -> Step<CallPurpose> {
+        job.note.has_started = true;
+        while let Some(feature) = PAGE_FEATURES.get(job.note.next_feature).copied() {
             match self.fetch_feature(feature, job, cx) {
                 Ok(Some(step)) => return step,
                 Ok(None) => {}
                 Err(outcome) => return Step::Answer(outcome),
             }
         }
-        Step::Answer(if job.note.simple { Outcome::Degraded } else { Outcome::Ok })
+        Step::Answer(if job.note.is_degraded { Outcome::Degraded } else { Outcome::Ok })
     }
 
     /// Pays with the wallet, or with the card.
-    fn start_purchase(&mut self, job: &mut Job<Note>, cx: PathCx<Self>) -> Step<CallPurpose> {
-        job.note.begun = true;
-        if !job.note.card {
+    fn start_purchase(
+        &mut self,
+        job: &mut Job<RequestState>,
+        cx: PathCx<Self>,
+    ) -> Step<CallPurpose> {
+        job.note.has_started = true;
+        if !job.note.pays_by_card {
             match self.fetch_feature(Feature::Wallet, job, cx) {
                 Ok(Some(step)) => return step,
                 Ok(None) => {}
@@ -307,7 +319,7 @@ impl Shop {
     fn fetch_feature(
         &mut self,
         feature: Feature,
-        job: &mut Job<Note>,
+        job: &mut Job<RequestState>,
         cx: PathCx<Self>,
     ) -> Result<Option<Step<CallPurpose>>, Outcome> {
         let ticket = match &self.gateway.printed {
@@ -327,7 +339,7 @@ impl Shop {
         let (rule, why) = match toggle.admit(now, &settings) {
             Source::Primary(ticket) => {
                 let crowd = matches!(toggle.health, Health::Probing { in_flight: 2.., .. });
-                let rule = match (ticket.trial, crowd) {
+                let rule = match (ticket.is_probe, crowd) {
                     (false, _) => Rule::CallPrimary,
                     (true, false) => Rule::TryAgain,
                     (true, true) => Rule::TrialsUnbounded,
@@ -335,7 +347,7 @@ impl Shop {
                 fire(cx, rule, || {
                     format!(
                         "the operator wants {name}, and its service is {}",
-                        view::health(toggle.health)
+                        view::health_label(toggle.health)
                     )
                 });
                 return Some(ticket);
@@ -362,14 +374,14 @@ impl Shop {
         None
     }
 
-    fn serve_full(&mut self, feature: Feature, job: &mut Job<Note>) {
+    fn serve_full(&mut self, feature: Feature, job: &mut Job<RequestState>) {
         self.counts.good[feature.index()] += 1;
-        job.note.worth += feature.worth().0;
-        job.note.next += 1;
+        job.note.value_served += feature.value_points().0;
+        job.note.next_feature += 1;
         if feature == Feature::Reviews {
-            self.gateway.stars = (self.gateway.stars + 1).min(STARS_MAX);
+            self.gateway.cached_ratings = (self.gateway.cached_ratings + 1).min(CACHED_RATINGS_MAX);
             if let Some(printed) = &mut self.gateway.printed {
-                let cache = Fallback::Cache(self.gateway.stars);
+                let cache = Fallback::Cache(self.gateway.cached_ratings);
                 printed.fallback_behaviors.insert(feature.name(), cache);
             }
         }
@@ -380,13 +392,13 @@ impl Shop {
     fn serve_simple(
         &mut self,
         feature: Feature,
-        job: &mut Job<Note>,
+        job: &mut Job<RequestState>,
         failed: Option<Outcome>,
         cx: PathCx<Self>,
     ) -> Result<(), Outcome> {
         let (key, name, simple) = (job.key, feature.name(), feature.labels().1);
         if let Some(printed) = &self.gateway.printed {
-            if !printed.falls_back(name) {
+            if !printed.has_fallback(name) {
                 fire(cx, Rule::PrintedFalsy, || {
                     format!(
                         "the cache of {name} is empty, which ends {key} with a FeatureUnavailableError"
@@ -401,24 +413,24 @@ impl Shop {
             });
         }
         self.counts.bad[feature.index()] += 1;
-        job.note.worth += feature.worth().1;
-        job.note.simple = true;
-        job.note.card = feature == Feature::Wallet;
-        job.note.next += 1;
+        job.note.value_served += feature.value_points().1;
+        job.note.is_degraded = true;
+        job.note.pays_by_card = feature == Feature::Wallet;
+        job.note.next_feature += 1;
         Ok(())
     }
 
     // ---- call results ----
 
-    fn record(
+    fn record_call_result(
         &mut self,
         feature: Feature,
         ticket: Ticket,
-        over: &CallResult<CallPurpose>,
-        job: &Job<Note>,
+        result: &CallResult<CallPurpose>,
+        job: &Job<RequestState>,
         cx: PathCx<Self>,
     ) {
-        let failed = match over.outcome {
+        let failed = match result.outcome {
             Outcome::Ok | Outcome::Degraded => Some(false),
             Outcome::Invalid | Outcome::Cancelled => None,
             Outcome::Failed
@@ -429,42 +441,43 @@ impl Shop {
         };
         self.gateway.failures[feature.index()] += u32::from(failed == Some(true));
         if self.gateway.printed.is_some() {
-            return self.record_printed(feature, over, job, cx);
+            return self.record_printed(feature, result, job, cx);
         }
         if failed == Some(true) {
-            self.gateway.causes[feature.index()] = Some(over.outcome);
+            self.gateway.last_failure_causes[feature.index()] = Some(result.outcome);
         }
         let (now, settings) = (cx.now(), cx.config().settings());
         let toggle = &mut self.gateway.toggles[feature.index()];
         let decision = toggle.record(now, ticket, failed, &settings);
-        let (key, name, ended) = (job.key, feature.name(), over.outcome.ended());
+        let (key, name, ended) = (job.key, feature.name(), result.outcome.ended());
         match decision {
-            Decision::Counted | Decision::OneMore(_) if failed == Some(false) => {}
-            Decision::Counted | Decision::OneMore(_) => {
+            HealthDecision::Counted | HealthDecision::ProbeSucceeded(_)
+                if failed == Some(false) => {}
+            HealthDecision::Counted | HealthDecision::ProbeSucceeded(_) => {
                 fire(cx, Rule::RecordFailure, || format!("the call for {name} {ended}"));
             }
-            Decision::Ignored => fire(cx, Rule::IgnoreOutcome, || {
+            HealthDecision::Ignored => fire(cx, Rule::IgnoreOutcome, || {
                 format!("{key} {ended}, which says nothing about {name}")
             }),
-            Decision::Stale => fire(cx, Rule::StaleOutcome, || {
+            HealthDecision::Stale => fire(cx, Rule::StaleOutcome, || {
                 format!("the call for {name} {ended}, but started before the toggle last changed")
             }),
-            Decision::Off { failed, calls } => {
+            HealthDecision::Disabled { failed, calls } => {
                 let few = failed < settings.failures_needed();
                 let rule = if few { Rule::OneFailure } else { Rule::SwitchOff };
                 fire(cx, rule, || format!("{failed} of the last {calls} calls for {name} failed"));
-                self.gateway.switched_off = Some(feature);
+                self.gateway.last_disabled = Some(feature);
                 // After a timeout, the path's own silence detection decides whether to suspect the service.
-                if over.outcome != Outcome::TimedOut {
+                if result.outcome != Outcome::TimedOut {
                     cx.suspect(feature.service());
                 }
             }
-            Decision::StillOff => {
+            HealthDecision::ProbeFailed => {
                 fire(cx, Rule::StillOff, || format!("the probe of {name} {ended}"))
             }
-            Decision::On => {
+            HealthDecision::Enabled => {
                 fire(cx, Rule::SwitchOn, || {
-                    format!("{} probes of {name} in a row succeeded", settings.trials)
+                    format!("{} probes of {name} in a row succeeded", settings.probes_needed)
                 });
                 self.gateway.failures[feature.index()] = 0;
                 cx.trust(feature.service());
@@ -481,13 +494,13 @@ impl Shop {
             Command::Off(_) => false,
             Command::On(_) => true,
             Command::Register(_) => {
-                let word = if toggle.wanted { "on" } else { "off" };
+                let word = if toggle.enabled_by_operator { "on" } else { "off" };
                 fire(cx, Rule::RegisterAgain, || format!("the operator has turned {name} {word}"));
                 return;
             }
         };
-        toggle.set_wanted(wanted, now, &settings);
-        self.gateway.wanted[feature.index()] = wanted;
+        toggle.set_enabled_by_operator(wanted, now, &settings);
+        self.gateway.enabled_by_operator[feature.index()] = wanted;
         let rule = match (settings.flaw == Some(Flaw::OneSwitch), wanted) {
             (true, _) => Rule::OneSwitch,
             (false, true) => Rule::SetOn,
@@ -501,7 +514,7 @@ impl Shop {
     // ---- as printed ----
 
     fn admit_printed(&self, enabled: bool, feature: Feature, cx: PathCx<Self>) -> Option<Ticket> {
-        let ticket = Ticket { generation: 0, trial: false };
+        let ticket = Ticket { generation: 0, is_probe: false };
         if enabled {
             fire(cx, Rule::PrintedPrimary, || format!("{} is enabled", feature.name()));
         }
@@ -511,21 +524,21 @@ impl Shop {
     fn record_printed(
         &mut self,
         feature: Feature,
-        over: &CallResult<CallPurpose>,
-        job: &Job<Note>,
+        result: &CallResult<CallPurpose>,
+        job: &Job<RequestState>,
         cx: PathCx<Self>,
     ) {
-        let (took, limit) = (over.took, cx.config().timeout);
-        let (key, name, ended) = (job.key, feature.name(), over.outcome.ended());
+        let (took, limit) = (result.took, cx.config().timeout);
+        let (key, name, ended) = (job.key, feature.name(), result.outcome.ended());
         if took > limit {
             fire(cx, Rule::PrintedWaits, || format!("{name} took {took} for {key}"));
         }
-        if over.outcome.is_good() {
+        if result.outcome.is_good() {
             return;
         }
         let Some(printed) = &mut self.gateway.printed else { return };
         if printed.is_enabled(name) {
-            self.gateway.switched_off = Some(feature);
+            self.gateway.last_disabled = Some(feature);
             cx.suspect(feature.service());
         }
         printed.disable_feature(name);
@@ -543,7 +556,7 @@ impl Shop {
     ) {
         let Some(printed) = &mut self.gateway.printed else { return };
         let (Command::Off(name) | Command::On(name) | Command::Register(name)) = command;
-        let Name(name) = name;
+        let FeatureName(name) = name;
         let wanted = match (command, feature) {
             (Command::Off(_), None) => {
                 printed.disable_feature(name);
@@ -569,15 +582,15 @@ impl Shop {
             (Command::Register(_), None) => return,
         };
         if let Some(feature) = feature {
-            self.gateway.wanted[feature.index()] = wanted;
+            self.gateway.enabled_by_operator[feature.index()] = wanted;
         }
     }
 }
 
 /// Returns the course's manager with all features registered.
-fn printed_at_start() -> Printed {
-    let mut printed = Printed::default();
-    for feature in ALL {
+fn initial_printed_manager() -> PrintedManager {
+    let mut printed = PrintedManager::default();
+    for feature in ALL_FEATURES {
         let fallback = match feature {
             Feature::Reviews => Fallback::Cache(0),
             Feature::Recommendations | Feature::Delivery | Feature::Wallet => Fallback::Function,

@@ -12,7 +12,7 @@ use faultline_sim::{
     Audience, Belief, Broken, Metric, NodeId, Panel, RequestLog, Span, Spec, Value, World,
 };
 
-use super::feature::{ALL, Feature};
+use super::feature::{ALL_FEATURES, Feature};
 use super::mechanism::Health;
 use super::rules::Rule;
 use super::shop::{
@@ -80,52 +80,50 @@ pub struct ToggleSpec {
     pages: Shares,
     users: Shares,
     /// Number of duplicate charges, across restarts of the bank.
-    again: LifetimeCount,
+    duplicate_charges: LifetimeCount,
 }
 
-type Path = World<PathNode<Shop>>;
+type ToggleWorld = World<PathNode<Shop>>;
 
 impl Spec<PathNode<Shop>> for ToggleSpec {
-    fn new(world: &Path) -> ToggleSpec {
+    fn new(world: &ToggleWorld) -> ToggleSpec {
         let flow = Flow::new(world);
         ToggleSpec {
             flow,
             pages: Shares::default(),
             users: Shares::default(),
-            again: LifetimeCount::default(),
+            duplicate_charges: LifetimeCount::default(),
         }
     }
 
-    fn observe(&mut self, world: &Path) -> Result<(), Broken> {
+    fn observe(&mut self, world: &ToggleWorld) -> Result<(), Broken> {
         self.flow.observe(world);
-        let Some((id, part)) = flow::active_node(world) else { return Ok(()) };
-        if part.is_client() {
-            self.users.observe(world.now(), &part.mech.counts);
+        let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
+        if node.is_client() {
+            self.users.observe(world.now(), &node.mech.counts);
         }
-        let rooms = self.flow.within_capacity(world);
+        let capacity_check = self.flow.within_capacity(world);
         if id == GATEWAY {
-            self.pages.observe(world.now(), &part.mech.counts);
-            check_calls(world, part)?;
-            check_toggles(world, part)?;
+            self.pages.observe(world.now(), &node.mech.counts);
+            check_calls(world, node)?;
+            check_toggles(world, node)?;
         }
         if id == BANK {
-            let again = part.mech.bank.again;
-            self.again.see(again);
+            let again = node.mech.bank.duplicate_charges;
+            self.duplicate_charges.observe(again);
             if again > 0 {
-                return check_invariants(
-                    "charged-once",
-                    format!("the bank made {again} extra charges"),
-                );
+                return violation("charged-once", format!("the bank made {again} extra charges"));
             }
         }
-        rooms
+        capacity_check
     }
 
-    fn error(&self, world: &Path) -> Option<Cow<'static, str>> {
+    fn error(&self, world: &ToggleWorld) -> Option<Cow<'static, str>> {
         let gateway = world.node(GATEWAY)?;
         let shop = &gateway.mech.gateway;
-        let off = |feature: &Feature| shop.wanted[feature.index()] && !shop.is_on(*feature);
-        if let Some(feature) = ALL.into_iter().find(off) {
+        let off =
+            |feature: &Feature| shop.enabled_by_operator[feature.index()] && !shop.is_on(*feature);
+        if let Some(feature) = ALL_FEATURES.into_iter().find(off) {
             return Some(format!("a feature is off: {}", feature.name()).into());
         }
         let full = gateway.pools.iter().any(|pool| {
@@ -134,15 +132,15 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         full.then(|| "the gateway has no free thread".into())
     }
 
-    fn audience(&self, _: &Path) -> Audience {
+    fn audience(&self, _: &ToggleWorld) -> Audience {
         faultline_kit::path::USERS
     }
 
-    fn record(&mut self, world: &Path, log: &mut RequestLog) {
+    fn record(&mut self, world: &ToggleWorld, log: &mut RequestLog) {
         faultline_kit::path::record_requests(world, log);
     }
 
-    fn settle(&self, world: &Path) -> Span {
+    fn settle(&self, world: &ToggleWorld) -> Span {
         world.config().settings().off_for + Span::from_secs(3)
     }
 
@@ -150,7 +148,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         invariant == "charged-once"
     }
 
-    fn holds(&self, goal: &str, world: &Path) -> Option<bool> {
+    fn holds(&self, goal: &str, world: &ToggleWorld) -> Option<bool> {
         let now = world.now();
         Some(match Goal::named(goal)? {
             Goal::Serving => self.flow.serves(now),
@@ -171,30 +169,32 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
                 let (worth, possible) = self.served_and_requested_value(world);
                 worth * 5 >= possible * 4
             }
-            Goal::AllOn => world.node(GATEWAY).is_some_and(|part| {
-                let shop = &part.mech.gateway;
-                ALL.into_iter().all(|it| !shop.wanted[it.index()] || shop.is_on(it))
+            Goal::AllOn => world.node(GATEWAY).is_some_and(|node| {
+                let shop = &node.mech.gateway;
+                ALL_FEATURES
+                    .into_iter()
+                    .all(|it| !shop.enabled_by_operator[it.index()] || shop.is_on(it))
             }),
         })
     }
 
-    fn find(&self, selector: &str, world: &Path) -> Option<NodeId> {
+    fn find(&self, selector: &str, world: &ToggleWorld) -> Option<NodeId> {
         match selector {
             "gateway" => Some(GATEWAY),
             "switched-off" => {
                 let shop = &world.node(GATEWAY)?.mech.gateway;
-                ALL.into_iter().find(|feature| !shop.is_on(*feature)).map(Feature::service)
+                ALL_FEATURES.into_iter().find(|feature| !shop.is_on(*feature)).map(Feature::service)
             }
             "ailing" => flow::unhealthy_node(world),
             _ => None,
         }
     }
 
-    fn beliefs(&self, _: &Path, _: NodeId) -> Vec<Belief> {
+    fn beliefs(&self, _: &ToggleWorld, _: NodeId) -> Vec<Belief> {
         Vec::new()
     }
 
-    fn metrics(&self, _: &Path) -> Vec<Metric> {
+    fn metrics(&self, _: &ToggleWorld) -> Vec<Metric> {
         let possible = self.users.total.good[REQUESTED_VALUE_INDEX];
         // A page has no value if its user has already left.
         let worth = self.pages.total.good[SERVED_VALUE_INDEX].min(possible);
@@ -206,15 +206,19 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
                 unit: "pages",
                 value: self.pages.total.bad[Feature::Recommendations.index()],
             },
-            Metric { name: "charged twice", unit: "purchases", value: self.again.total() },
+            Metric {
+                name: "charged twice",
+                unit: "purchases",
+                value: self.duplicate_charges.total(),
+            },
         ]
     }
 
-    fn node_panels(&self, world: &Path, node: NodeId) -> Vec<Panel> {
+    fn node_panels(&self, world: &ToggleWorld, node: NodeId) -> Vec<Panel> {
         path::panels(world, node)
     }
 
-    fn stage(&self, world: &Path) -> Stage {
+    fn stage(&self, world: &ToggleWorld) -> Stage {
         stage::stage(
             world,
             self.flow.last_second(world.now()),
@@ -222,7 +226,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         )
     }
 
-    fn panels(&self, world: &Path) -> Vec<Panel> {
+    fn panels(&self, world: &ToggleWorld) -> Vec<Panel> {
         let (worth, possible) = self.served_and_requested_value(world);
         let utility = Panel::Gauge {
             title: "Value for users, last second",
@@ -232,17 +236,20 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
             marks: Vec::new(),
         };
         let row = |feature: Feature| {
-            let place = feature.index();
-            let (full, simple) = self.pages.last_second(world.now(), place..place + 1);
+            let index = feature.index();
+            let (full, simple) = self.pages.last_second(world.now(), index..index + 1);
             vec![Value::Word(feature.name()), full.into(), simple.into()]
         };
         let features = Panel::Table {
             title: "Features, last second",
             columns: vec!["feature", "full", "simple"],
-            rows: ALL.into_iter().map(row).collect(),
+            rows: ALL_FEATURES.into_iter().map(row).collect(),
         };
-        let mut panels: Vec<Panel> =
-            world.node(GATEWAY).map(|part| view::page(&part.mech.gateway)).into_iter().collect();
+        let mut panels: Vec<Panel> = world
+            .node(GATEWAY)
+            .map(|node| view::page_panel(&node.mech.gateway))
+            .into_iter()
+            .collect();
         let threads = path::pools(world, GATEWAY, "Threads of the gateway");
         panels.extend([utility, threads, self.flow.panel(world.now()), features]);
         panels
@@ -251,7 +258,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
 
 impl ToggleSpec {
     /// Returns the value served in the last second, and the value requested.
-    fn served_and_requested_value(&self, world: &Path) -> (u64, u64) {
+    fn served_and_requested_value(&self, world: &ToggleWorld) -> (u64, u64) {
         let worth =
             self.pages.last_second(world.now(), SERVED_VALUE_INDEX..SERVED_VALUE_INDEX + 1).0;
         let possible =
@@ -260,31 +267,31 @@ impl ToggleSpec {
     }
 }
 
-fn check_invariants(invariant: &'static str, why: String) -> Result<(), Broken> {
+fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {
     Err(Broken { invariant, why })
 }
 
 /// Checks that the gateway respects the operator's decisions and sends one probe at a time.
-fn check_calls(world: &Path, part: &PathNode<Shop>) -> Result<(), Broken> {
-    let shop = &part.mech.gateway;
+fn check_calls(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broken> {
+    let shop = &node.mech.gateway;
     for (flight, _) in world.last_sent() {
-        if let Some(feature) = Feature::of_service(flight.to)
-            && !shop.wanted[feature.index()]
+        if let Some(feature) = Feature::from_service(flight.to)
+            && !shop.enabled_by_operator[feature.index()]
         {
             let why =
                 format!("{} was called, although the operator has turned it off", feature.name());
-            return check_invariants("operators-off-wins", why);
+            return violation("operators-off-wins", why);
         }
     }
-    for feature in ALL {
+    for feature in ALL_FEATURES {
         let toggle = &shop.toggles[feature.index()];
         if !matches!(toggle.health, Health::Probing { .. }) {
             continue;
         }
-        let trial = |pass: &CallPurpose| matches!(pass, CallPurpose::Feature(of, it) if *of == feature && it.trial);
-        let trials = part.calls.values().filter(|call| trial(&call.ticket)).count();
+        let trial = |pass: &CallPurpose| matches!(pass, CallPurpose::Feature(of, it) if *of == feature && it.is_probe);
+        let trials = node.calls.values().filter(|call| trial(&call.ticket)).count();
         if trials > 1 {
-            return check_invariants(
+            return violation(
                 "one-trial-at-a-time",
                 format!("{trials} requests test {} at the same time", feature.name()),
             );
@@ -294,51 +301,48 @@ fn check_calls(world: &Path, part: &PathNode<Shop>) -> Result<(), Broken> {
 }
 
 /// Checks the invariants on the state of the gateway's toggles.
-fn check_toggles(world: &Path, part: &PathNode<Shop>) -> Result<(), Broken> {
-    let (config, shop) = (world.config(), &part.mech.gateway);
+fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broken> {
+    let (config, shop) = (world.config(), &node.mech.gateway);
     let off = |rule| {
         use Rule::{OneFailure, PrintedException, SwitchOff};
         matches!(rule, PathRule::Own(OneFailure | PrintedException | SwitchOff))
     };
-    if let Some(feature) = shop.switched_off
+    if let Some(feature) = shop.last_disabled
         && world.fired().any(off)
     {
         let (failures, needed) =
             (shop.failures[feature.index()], config.settings().failures_needed());
         if failures < needed {
             let why = format!("{} was turned off after {failures} failures", feature.name());
-            return check_invariants("off-only-for-cause", why);
+            return violation("off-only-for-cause", why);
         }
     }
     if shop.page_errors > 0 {
-        return check_invariants(
+        return violation(
             "fallback-used",
             format!("{} pages ended with an error", shop.page_errors),
         );
     }
-    for feature in ALL {
-        let place = feature.index();
-        if shop.failures[place] > 0 && shop.causes[place].is_none() {
-            return check_invariants(
+    for feature in ALL_FEATURES {
+        let index = feature.index();
+        if shop.failures[index] > 0 && shop.last_failure_causes[index].is_none() {
+            return violation(
                 "cause-kept",
                 format!("{} failed, and the error was not kept", feature.name()),
             );
         }
     }
-    if shop.toggle_count() != ALL.len() {
-        return check_invariants(
-            "known-features",
-            format!("there are {} toggles", shop.toggle_count()),
-        );
+    if shop.toggle_count() != ALL_FEATURES.len() {
+        return violation("known-features", format!("there are {} toggles", shop.toggle_count()));
     }
-    let dimmed = config.order.sorted().map(|feature| shop.toggles[feature.index()].dimmed);
+    let dimmed = config.order.sorted_features().map(|feature| shop.toggles[feature.index()].dimmed);
     if !dimmed.is_sorted_by(|before, after| before >= after) {
-        let given: Vec<&str> = ALL
+        let given: Vec<&str> = ALL_FEATURES
             .into_iter()
             .filter(|feature| shop.toggles[feature.index()].dimmed)
             .map(Feature::name)
             .collect();
-        return check_invariants("least-loss-first", format!("turned off: {}", given.join(", ")));
+        return violation("least-loss-first", format!("turned off: {}", given.join(", ")));
     }
     Ok(())
 }

@@ -10,14 +10,14 @@ use faultline_sim::stage::{
 };
 use faultline_sim::{Input, NodeId, World};
 
-use super::feature::{ALL, Feature};
+use super::feature::{ALL_FEATURES, Feature};
 use super::shop::{GATEWAY, Gateway, Shop};
 use super::view;
 
-type Path = World<PathNode<Shop>>;
+type ToggleWorld = World<PathNode<Shop>>;
 
 /// Builds the stage. `worth` holds the value served in the last second, and the value requested.
-pub fn stage(world: &Path, last: Counts, worth: (u64, u64)) -> Stage {
+pub fn stage(world: &ToggleWorld, last: Counts, worth: (u64, u64)) -> Stage {
     let client = NodeId::client(1);
     let (sign, tone) =
         if last.bad > 0 { (Sign::Wrong, Tone::Bad) } else { (Sign::Right, Tone::Good) };
@@ -33,12 +33,12 @@ pub fn stage(world: &Path, last: Counts, worth: (u64, u64)) -> Stage {
         return Stage { parts, acts: actions(world), sayings: Vec::new() };
     };
     let shop = &gateway.mech.gateway;
-    let Panel::Page { blocks, .. } = view::page(shop) else {
+    let Panel::Page { blocks, .. } = view::page_panel(shop) else {
         unreachable!("view::page returns a page panel")
     };
-    let features = || ALL.into_iter().zip(&blocks);
-    let threads = stage::threads(world, GATEWAY, 0, stage::plain);
-    let room = stage::room(world, GATEWAY, 0);
+    let features = || ALL_FEATURES.into_iter().zip(&blocks);
+    let threads = stage::threads(world, GATEWAY, 0, stage::no_letter);
+    let room = stage::pool_usage(world, GATEWAY, 0);
     let (note, tone) = match (room.lost, room.waiting) {
         (0, 0) => (String::new(), Tone::Plain),
         (0, waiting) => (stage::counted(waiting, "call waits", "calls wait"), Tone::Doubt),
@@ -52,9 +52,9 @@ pub fn stage(world: &Path, last: Counts, worth: (u64, u64)) -> Stage {
 
     let row = |(feature, block)| {
         vec![
-            switch(shop, feature, block),
-            cost(feature, block),
-            service(world, feature),
+            feature_switch(shop, feature, block),
+            cost_gauge(feature, block),
+            service_figure(world, feature),
             page_block(feature, block),
         ]
     };
@@ -75,8 +75,9 @@ pub fn stage(world: &Path, last: Counts, worth: (u64, u64)) -> Stage {
         parts.extend(wires.map(|wire| wire.route(Route::Level).part().only(When::Wide)));
     }
 
-    let band =
-        |(feature, block)| Unit::band(tone_of(block), vec![switch(shop, feature, block)]).into();
+    let band = |(feature, block)| {
+        Unit::band(tone_of(block), vec![feature_switch(shop, feature, block)]).into()
+    };
     let upright =
         [Part::beside(vec![title, threads]), Part::stacked(features().map(band).collect()), page];
     parts.extend(upright.map(|part| part.only(When::Upright)));
@@ -95,10 +96,13 @@ fn tone_of(block: &Block) -> Tone {
     }
 }
 
-fn switch(shop: &Gateway, feature: Feature, block: &Block) -> Part {
+fn feature_switch(shop: &Gateway, feature: Feature, block: &Block) -> Part {
     let on = block.form == Form::Full;
-    let command =
-        format!("{} {}", if shop.wanted[feature.index()] { "off" } else { "on" }, feature.name());
+    let command = format!(
+        "{} {}",
+        if shop.enabled_by_operator[feature.index()] { "off" } else { "on" },
+        feature.name()
+    );
     let note = if on { String::new() } else { capitalized(&block.why) };
     Part::new(
         Key("feature", feature.index() as u64),
@@ -107,10 +111,12 @@ fn switch(shop: &Gateway, feature: Feature, block: &Block) -> Part {
     .touch(ClickAction::Do(Input::Command(GATEWAY, command)))
 }
 
-/// Returns the thread time that a feature takes, or saves.
-fn cost(feature: Feature, block: &Block) -> Part {
-    let (cost, max) =
-        (feature.cost(), ALL.into_iter().map(|feature| feature.cost().us()).max().unwrap_or(1));
+/// Returns a gauge of the thread time that a feature takes, or saves while it is off.
+fn cost_gauge(feature: Feature, block: &Block) -> Part {
+    let (cost, max) = (
+        feature.cost(),
+        ALL_FEATURES.into_iter().map(|feature| feature.cost().us()).max().unwrap_or(1),
+    );
     let (text, tone) = match block.form {
         Form::Full => (format!("{cost} of thread time"), Tone::Quiet),
         Form::Simple | Form::Gone => (format!("{cost} saved"), Tone::Pending),
@@ -119,7 +125,7 @@ fn cost(feature: Feature, block: &Block) -> Part {
     Part::new(Key("cost", feature.index() as u64), PartKind::Tank(tank))
 }
 
-fn service(world: &Path, feature: Feature) -> Part {
+fn service_figure(world: &ToggleWorld, feature: Feature) -> Part {
     let is_faulty = stage::state(world, feature.service()).1 == Tone::Bad;
     Figure::process(feature.service())
         .scale(Scale::Small)
@@ -143,15 +149,15 @@ fn page_block(feature: Feature, block: &Block) -> Part {
     Unit::band(tone, vec![figure.into()]).part(Key("block", feature.index() as u64))
 }
 
-fn actions(world: &Path) -> Vec<SuggestedAction> {
+fn actions(world: &ToggleWorld) -> Vec<SuggestedAction> {
     let first = Feature::Recommendations.service();
     let cured = stage::repair_action(world, first, "the recommendations");
     let Some(gateway) = world.node(GATEWAY) else {
         return stage::repair_action(world, GATEWAY, "the gateway").into_iter().collect();
     };
-    let room = stage::room(world, GATEWAY, 0);
+    let room = stage::pool_usage(world, GATEWAY, 0);
     let mut acts = Vec::new();
-    if room.lost > 0 || !gateway.health.is_well() {
+    if room.lost > 0 || !gateway.health.is_healthy() {
         acts.push(SuggestedAction::new(
             "Give the threads back",
             vec![Input::Command(GATEWAY, "mend".into())],
@@ -170,10 +176,13 @@ fn actions(world: &Path) -> Vec<SuggestedAction> {
     acts
 }
 
-fn headline(world: &Path, shop: &Gateway, last: Counts) -> Option<Headline> {
-    let simple: Vec<&str> =
-        ALL.into_iter().filter(|feature| !shop.is_on(*feature)).map(display_name).collect();
-    let lost = stage::room(world, GATEWAY, 0).lost;
+fn headline(world: &ToggleWorld, shop: &Gateway, last: Counts) -> Option<Headline> {
+    let simple: Vec<&str> = ALL_FEATURES
+        .into_iter()
+        .filter(|feature| !shop.is_on(*feature))
+        .map(display_name)
+        .collect();
+    let lost = stage::pool_usage(world, GATEWAY, 0).lost;
     if last.good + last.bad == 0 {
         return None;
     }

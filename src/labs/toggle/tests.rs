@@ -4,13 +4,13 @@ use faultline_kit::path::{Config as _, Work};
 use faultline_kit::{Run, Setup};
 use faultline_sim::{Input, NodeId, Ppm, Span, Time};
 
-use super::feature::{ALL, Feature};
+use super::feature::{ALL_FEATURES, Feature};
 use super::mechanism::{Source, Toggle};
-use super::printed::{Fallback, Printed};
+use super::printed::{Fallback, PrintedManager};
 use super::shop::{BANK, GATEWAY, QUICK_USERS_INDEX, REQUESTED_VALUE_INDEX, SERVED_VALUE_INDEX};
 use super::{LAB, config, running};
 
-const ML: NodeId = NodeId::new('s', 1);
+const RECOMMENDATION_SERVICE: NodeId = NodeId::new('s', 1);
 
 fn setup(seed: u64, params: &[(&str, &str)]) -> Setup {
     let mut setup = Setup::new(&LAB, seed);
@@ -31,7 +31,7 @@ fn run_for(run: &mut dyn Run, span: Span) {
 
 /// Reduces the gateway's threads to the fraction `left`. Returns the value served over 15 s, as a percentage of the
 /// value requested.
-fn worth_with_capacity(order: &str, left: Ppm, seed: u64) -> u64 {
+fn value_served_with_capacity(order: &str, left: Ppm, seed: u64) -> u64 {
     let mut run = running(&setup(seed, &[("order", order)]));
     run_for(&mut run, Span::from_secs(1));
     run.apply(&Input::Fault(GATEWAY, format!("capacity {left}"))).unwrap();
@@ -39,9 +39,9 @@ fn worth_with_capacity(order: &str, left: Ppm, seed: u64) -> u64 {
     let sum = |run: &dyn Fn(NodeId) -> u64| (run(GATEWAY), run(NodeId::client(1)));
     let count = |world: &faultline_sim::World<_>| {
         sum(&|id| {
-            let place = if id == GATEWAY { SERVED_VALUE_INDEX } else { REQUESTED_VALUE_INDEX };
+            let index = if id == GATEWAY { SERVED_VALUE_INDEX } else { REQUESTED_VALUE_INDEX };
             let part: &faultline_kit::path::PathNode<super::shop::Shop> = world.node(id).unwrap();
-            part.mech.counts.good[place]
+            part.mech.counts.good[index]
         })
     };
     let before = count(run.world());
@@ -53,7 +53,7 @@ fn worth_with_capacity(order: &str, left: Ppm, seed: u64) -> u64 {
 #[test]
 fn ordering_by_loss_per_ms_preserves_the_most_value() {
     for seed in 0..5 {
-        let worth = |order| worth_with_capacity(order, Ppm::percent(60), seed);
+        let worth = |order| value_served_with_capacity(order, Ppm::percent(60), seed);
         let (best, wrong, none) = (worth("worth-per-ms"), worth("worth"), worth("nothing"));
         assert!(best >= 82, "seed {seed}: {best}");
         assert!(best > wrong + 5 && best > none + 5, "seed {seed}: {best} {wrong} {none}");
@@ -82,9 +82,9 @@ fn a_feature_outage_causes_no_errors_and_the_feature_recovers() {
     for seed in 0..5 {
         let mut run = running(&setup(seed, &[]));
         run_for(&mut run, Span::from_secs(3));
-        run.apply(&Input::Crash(ML)).unwrap();
+        run.apply(&Input::Crash(RECOMMENDATION_SERVICE)).unwrap();
         run_for(&mut run, Span::from_secs(10));
-        run.apply(&Input::Restart(ML)).unwrap();
+        run.apply(&Input::Restart(RECOMMENDATION_SERVICE)).unwrap();
         run_for(&mut run, Span::from_secs(5));
         assert_eq!(run.holds("recommends"), Some(true), "seed {seed}");
         let client = run.world().node(NodeId::client(1)).unwrap();
@@ -105,7 +105,7 @@ fn only_the_corrected_variant_avoids_double_charges() {
         run.apply(&Input::Fault(BANK, "slow 300ms".into())).unwrap();
         run_for(&mut run, Span::from_secs(5));
         let bank = &run.world().node(BANK).unwrap().mech.bank;
-        (bank.charges, bank.again)
+        (bank.charges, bank.duplicate_charges)
     };
     let (charges, twice) = again("corrected");
     assert!(charges > 20 && twice == 0, "{twice} of {charges}");
@@ -118,17 +118,17 @@ fn a_page_takes_as_long_as_its_features_together() {
     let config = config::Config::new(&setup(1, &[]));
     // The gateway takes 5 ms, and each feature adds a 4 ms round trip.
     assert_eq!(config.page_time(super::feature::PAGE_FEATURES.into_iter()), Span::from_ms(117));
-    for feature in ALL {
+    for feature in ALL_FEATURES {
         assert_eq!(config.work(feature.service()), (Work::Constant, feature.cost()));
     }
-    assert_eq!(Feature::named("wallet"), Some(Feature::Wallet));
-    assert_eq!(Feature::named("ghost"), None);
+    assert_eq!(Feature::from_name("wallet"), Some(Feature::Wallet));
+    assert_eq!(Feature::from_name("ghost"), None);
 }
 
 // ---- the course's class: reproductions of its listed flaws ----
 
 /// Sends four requests in sequence, and returns the source of each answer.
-fn printed_requests(printed: &mut Printed, raises: [bool; 4]) -> [&'static str; 4] {
+fn printed_requests(printed: &mut PrintedManager, raises: [bool; 4]) -> [&'static str; 4] {
     raises.map(|raises| {
         if printed.is_enabled("ml") {
             if !raises {
@@ -136,19 +136,19 @@ fn printed_requests(printed: &mut Printed, raises: [bool; 4]) -> [&'static str; 
             }
             printed.disable_feature("ml");
         }
-        if printed.falls_back("ml") { "fallback" } else { "error" }
+        if printed.has_fallback("ml") { "fallback" } else { "error" }
     })
 }
 
-fn registered() -> Printed {
-    let mut printed = Printed::default();
+fn manager_with_one_feature() -> PrintedManager {
+    let mut printed = PrintedManager::default();
     printed.register_feature("ml", Fallback::Function);
     printed
 }
 
 #[test]
 fn ft_1_one_invalid_request_disables_the_printed_feature_for_all_users() {
-    let shown = printed_requests(&mut registered(), [false, true, false, false]);
+    let shown = printed_requests(&mut manager_with_one_feature(), [false, true, false, false]);
     assert_eq!(shown, ["ml", "fallback", "fallback", "fallback"]);
     // In the corrected variant, only the invalid request falls back.
     let mut toggle = Toggle::new();
@@ -163,7 +163,7 @@ fn ft_1_one_invalid_request_disables_the_printed_feature_for_all_users() {
 
 #[test]
 fn ft_2_registering_again_enables_what_the_operator_has_disabled() {
-    let mut printed = registered();
+    let mut printed = manager_with_one_feature();
     printed.disable_feature("ml");
     printed.register_feature("ml", Fallback::Function);
     assert!(printed.is_enabled("ml"));
@@ -171,7 +171,7 @@ fn ft_2_registering_again_enables_what_the_operator_has_disabled() {
 
 #[test]
 fn ft_4_the_printed_code_ignores_a_fallback_of_length_zero() {
-    let mut printed = Printed::default();
+    let mut printed = PrintedManager::default();
     printed.register_feature("ml", Fallback::Cache(0));
     assert_eq!(printed_requests(&mut printed, [true; 4]), ["error"; 4]);
     printed.register_feature("ml", Fallback::Cache(1));
@@ -180,7 +180,7 @@ fn ft_4_the_printed_code_ignores_a_fallback_of_length_zero() {
 
 #[test]
 fn ft_6_disabling_an_unknown_feature_creates_a_toggle() {
-    let mut printed = registered();
+    let mut printed = manager_with_one_feature();
     printed.disable_feature("ghost");
     assert_eq!(printed.toggles.len(), 2);
     assert!(printed.is_enabled("ml"));

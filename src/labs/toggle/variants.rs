@@ -7,7 +7,7 @@ use faultline_kit::variants;
 variants! {
     corrected: "The operator's decision, failures and a lack of threads are separate reasons to turn a feature off, and each can end.",
     as_printed: "The course's class, line by line.",
-    witnesses: PRINTED,
+    witnesses: PRINTED_WITNESSES,
     mutations: {
         OneFailure {
             what: "One failure turns a feature off for all users.",
@@ -59,7 +59,7 @@ variants! {
 }
 
 /// Witnesses for each flaw in the course's code.
-const PRINTED: &[Witness] = &[
+const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "FT-1",
         shows: "One request for an unknown user turns recommendations off for everybody.",

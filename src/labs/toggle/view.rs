@@ -3,11 +3,11 @@
 use faultline_sim::panel::{Block, Form};
 use faultline_sim::{Field, Panel};
 
-use super::feature::{ALL, Feature};
+use super::feature::{ALL_FEATURES, Feature};
 use super::mechanism::Health;
 use super::shop::{BANK, GATEWAY, Gateway, Shop};
 
-pub fn health(health: Health) -> &'static str {
+pub fn health_label(health: Health) -> &'static str {
     match health {
         Health::Healthy => "healthy",
         Health::Unhealthy { .. } => "off",
@@ -33,19 +33,24 @@ impl Gateway {
     fn form(&self, feature: Feature) -> Form {
         match &self.printed {
             _ if self.is_on(feature) => Form::Full,
-            Some(printed) if !printed.falls_back(feature.name()) => Form::Gone,
+            Some(printed) if !printed.has_fallback(feature.name()) => Form::Gone,
             Some(_) | None => Form::Simple,
         }
     }
 
     /// Returns a short explanation of the feature's state.
-    fn why(&self, feature: Feature) -> String {
-        let place = feature.index();
+    fn status_text(&self, feature: Feature) -> String {
+        let index = feature.index();
         if self.printed.is_some() {
             return if self.is_on(feature) { "enabled" } else { "disabled" }.into();
         }
-        let toggle = &self.toggles[place];
-        match (toggle.wanted, toggle.dimmed, toggle.health, self.causes[place]) {
+        let toggle = &self.toggles[index];
+        match (
+            toggle.enabled_by_operator,
+            toggle.dimmed,
+            toggle.health,
+            self.last_failure_causes[index],
+        ) {
             (false, _, _, _) => "off: operator".into(),
             (true, true, _, _) => "off to save threads".into(),
             (true, false, Health::Healthy, _) => "on".into(),
@@ -62,28 +67,28 @@ pub fn fields(shop: &Shop) -> Vec<Field> {
     if shop.me == BANK {
         return vec![
             Field::new("charges", shop.bank.charges),
-            Field::notable("charged twice", shop.bank.again),
+            Field::notable("charged twice", shop.bank.duplicate_charges),
         ];
     }
     if shop.me != GATEWAY {
         return Vec::new();
     }
     let word = |feature| if shop.gateway.is_on(feature) { "full" } else { "simple" };
-    ALL.into_iter().map(|feature| Field::notable(feature.name(), word(feature))).collect()
+    ALL_FEATURES.into_iter().map(|feature| Field::notable(feature.name(), word(feature))).collect()
 }
 
 /// Returns the shop's page as its users see it.
-pub fn page(gateway: &Gateway) -> Panel {
+pub fn page_panel(gateway: &Gateway) -> Panel {
     let block = |feature: Feature| {
-        let ((full, simple), (whole, less)) = (feature.worth(), feature.labels());
+        let ((full, simple), (whole, less)) = (feature.value_points(), feature.labels());
         let form = gateway.form(feature);
         let (shows, worth) = match form {
             Form::Full => (whole, full),
             Form::Simple => (less, simple),
             Form::Gone => ("an error", 0),
         };
-        let (name, why) = (feature.name(), gateway.why(feature));
+        let (name, why) = (feature.name(), gateway.status_text(feature));
         Block { name, form, shows, why, worth: (worth, full) }
     };
-    Panel::Page { title: "The page", blocks: ALL.into_iter().map(block).collect() }
+    Panel::Page { title: "The page", blocks: ALL_FEATURES.into_iter().map(block).collect() }
 }

@@ -9,7 +9,7 @@ use super::programs::Numbers;
 use super::variants::Flaw;
 
 choices! {
-    /// How wrong answers are kept from reaching the users.
+    /// The method that stops wrong answers from reaching the users.
     pub enum Method {
         /// All versions answer, and a majority decides.
         Vote,
@@ -19,7 +19,7 @@ choices! {
 }
 
 choices! {
-    /// How a version's mistake shows.
+    /// How a version fails when its bug is triggered.
     pub enum Mistakes {
         /// The version returns a wrong answer that looks like any other.
         WrongAnswers,
@@ -97,12 +97,12 @@ impl Config {
         Span(4 * self.timeout().0)
     }
 
-    pub fn votes_on_middle(&self) -> bool {
+    pub fn votes_on_median(&self) -> bool {
         self.vote_on == VoteOn::Middle
     }
 
     /// Returns whether two answers count as the same vote.
-    pub fn agree(&self, one: &Numbers, other: &Numbers) -> bool {
+    pub fn answers_agree(&self, one: &Numbers, other: &Numbers) -> bool {
         match (self.vote_on, one.as_slice(), other.as_slice()) {
             (VoteOn::Middle, [one], [other]) => u64::from(one.abs_diff(*other)) <= self.tolerance,
             _ => one == other,
@@ -131,13 +131,13 @@ impl Config {
 }
 
 impl Test {
-    /// Returns the reason why this test refuses `answer` for the input `before`, or `None` if it passes.
-    pub fn rejection_reason(self, before: &Numbers, answer: &Numbers) -> Option<&'static str> {
+    /// Returns the reason why this test refuses `answer` for `input`, or `None` if it passes.
+    pub fn rejection_reason(self, input: &Numbers, answer: &Numbers) -> Option<&'static str> {
         let has_pair = |predicate: fn(&i16, &i16) -> bool| {
             answer.as_slice().windows(2).any(|pair| predicate(&pair[0], &pair[1]))
         };
-        let as_many = before.as_slice().len() == answer.as_slice().len();
-        let same = before.sorted() == answer.sorted();
+        let as_many = input.as_slice().len() == answer.as_slice().len();
+        let same = input.sorted() == answer.sorted();
         match self {
             Test::Off => None,
             _ if has_pair(i16::gt) => Some("not in order"),

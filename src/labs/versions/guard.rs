@@ -18,9 +18,9 @@ pub struct Guard {
     /// The method in use when the request arrived. A later change of the setting does not affect it.
     pub method: Method,
     /// The original input, which is the recovery block's checkpoint.
-    pub saved: Numbers,
+    pub checkpoint: Numbers,
     /// The working copy of the input, which each version of a recovery block modifies in place.
-    pub memory: Numbers,
+    pub working_copy: Numbers,
     /// The input that each version received.
     pub inputs: [Numbers; 3],
     /// The status of each version.
@@ -31,23 +31,23 @@ pub struct Guard {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Attempt {
     #[default]
-    NotAsked,
+    NotStarted,
     Working,
     Answered(Numbers),
     /// The acceptance test has refused this answer.
     Refused(Numbers),
     /// The version threw an exception and left the numbers in this state.
     Threw(Numbers),
-    Silent,
+    TimedOut,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Decision {
     /// No decision has been made yet.
-    Open,
+    Pending,
     Answer(Numbers),
     /// The users get no answer.
-    Nothing,
+    NoAnswer,
 }
 
 impl Guard {
@@ -55,11 +55,11 @@ impl Guard {
         Guard {
             request: 0,
             method,
-            saved: Numbers::default(),
-            memory: Numbers::default(),
+            checkpoint: Numbers::default(),
+            working_copy: Numbers::default(),
             inputs: Default::default(),
             attempts: Default::default(),
-            decision: Decision::Open,
+            decision: Decision::Pending,
         }
     }
 
@@ -68,23 +68,28 @@ impl Guard {
             return cx.fire(Rule::OldRequest, || "it has already received this request".into());
         }
         let method = cx.config().method();
-        *self = Guard { request, saved: numbers.clone(), memory: numbers, ..Guard::new(method) };
+        *self = Guard {
+            request,
+            checkpoint: numbers.clone(),
+            working_copy: numbers,
+            ..Guard::new(method)
+        };
         match method {
             Method::Vote => {
-                cx.fire(Rule::AskAll, || format!("{} goes to all three", self.saved));
-                (0..VERSIONS.len()).for_each(|version| self.ask(version, cx));
+                cx.fire(Rule::AskAll, || format!("{} goes to all three", self.checkpoint));
+                (0..VERSIONS.len()).for_each(|version| self.start_version(version, cx));
             }
             Method::RecoveryBlock => {
-                cx.fire(Rule::SaveNumbers, || format!("{} is saved", self.saved));
-                self.ask(0, cx);
+                cx.fire(Rule::SaveNumbers, || format!("{} is saved", self.checkpoint));
+                self.start_version(0, cx);
             }
         }
     }
 
-    fn ask(&mut self, version: usize, cx: &mut Cx<'_, Node>) {
+    fn start_version(&mut self, version: usize, cx: &mut Cx<'_, Node>) {
         self.attempts[version] = Attempt::Working;
-        let middle = self.method == Method::Vote && cx.config().votes_on_middle();
-        let numbers = self.memory.clone();
+        let middle = self.method == Method::Vote && cx.config().votes_on_median();
+        let numbers = self.working_copy.clone();
         self.inputs[version] = numbers.clone();
         cx.send(VERSIONS[version], Msg::Sort { request: self.request, numbers, middle });
         cx.set_timer(Timer::Wait, exactly(cx.config().timeout()));
@@ -118,7 +123,7 @@ impl Guard {
         let timeout = cx.config().timeout();
         for (version, node) in VERSIONS.into_iter().enumerate() {
             if self.attempts[version] == Attempt::Working {
-                self.attempts[version] = Attempt::Silent;
+                self.attempts[version] = Attempt::TimedOut;
                 cx.fire(Rule::Silent, || format!("{node} has not answered for {timeout}"));
                 cx.time_out(node, timeout);
                 cx.suspect(node);
@@ -133,9 +138,8 @@ impl Guard {
     // ---- Voting ----
 
     /// Returns the number of versions that agree with `answer`.
-    pub fn votes(&self, answer: &Numbers, config: &Config) -> usize {
-        let agrees =
-            |it: &&Attempt| matches!(it, Attempt::Answered(other) if config.agree(answer, other));
+    pub fn votes_for(&self, answer: &Numbers, config: &Config) -> usize {
+        let agrees = |it: &&Attempt| matches!(it, Attempt::Answered(other) if config.answers_agree(answer, other));
         self.attempts.iter().filter(agrees).count()
     }
 
@@ -143,8 +147,8 @@ impl Guard {
         let config = cx.config();
         let answers = || self.attempts.iter().filter_map(Attempt::answer);
         // Among answers that differ slightly, the middle one gets the most votes. Ties go to the first version.
-        let best = answers().rev().max_by_key(|answer| self.votes(answer, config)).cloned();
-        let votes = best.as_ref().map_or(0, |answer| self.votes(answer, config));
+        let best = answers().rev().max_by_key(|answer| self.votes_for(answer, config)).cloned();
+        let votes = best.as_ref().map_or(0, |answer| self.votes_for(answer, config));
         let voters = match config.has(Flaw::CountsPresent) {
             true => answers().count(),
             false => VERSIONS.len(),
@@ -175,20 +179,20 @@ impl Guard {
             Attempt::Answered(answer) => answer.clone(),
             Attempt::Threw(left) => {
                 cx.fire(Rule::Catch, || format!("{node} left the numbers as {left}"));
-                self.memory = left.clone();
+                self.working_copy = left.clone();
                 return self.try_next(version, cx);
             }
-            Attempt::NotAsked | Attempt::Working | Attempt::Refused(_) | Attempt::Silent => {
+            Attempt::NotStarted | Attempt::Working | Attempt::Refused(_) | Attempt::TimedOut => {
                 panic!("the version has no result to test")
             }
         };
-        self.memory = answer.clone();
+        self.working_copy = answer.clone();
         let is_last = version + 1 == VERSIONS.len();
         if cx.config().is_printed() || is_last && cx.config().has(Flaw::TrustsLast) {
             cx.fire(Rule::NoTest, || format!("{node} threw no exception"));
             return self.reply(answer, cx);
         }
-        let Some(rejection_reason) = test.rejection_reason(&self.saved, &answer) else {
+        let Some(rejection_reason) = test.rejection_reason(&self.checkpoint, &answer) else {
             cx.fire(Rule::Accept, || format!("{answer}: {}", test.description()));
             return self.reply(answer, cx);
         };
@@ -203,13 +207,13 @@ impl Guard {
         let next = failed + 1;
         let is_left = next < VERSIONS.len();
         if cx.config().is_printed() || cx.config().has(Flaw::SkipsRestore) {
-            cx.fire(Rule::LeaveNumbers, || format!("the numbers are now {}", self.memory));
+            cx.fire(Rule::LeaveNumbers, || format!("the numbers are now {}", self.working_copy));
         } else if is_left || !cx.config().has(Flaw::LeavesMess) {
-            cx.fire(Rule::Restore, || format!("the numbers are {} again", self.saved));
-            self.memory = self.saved.clone();
+            cx.fire(Rule::Restore, || format!("the numbers are {} again", self.checkpoint));
+            self.working_copy = self.checkpoint.clone();
         }
         if is_left {
-            return self.ask(next, cx);
+            return self.start_version(next, cx);
         }
         cx.fire(Rule::AllFailed, || "no version is left".into());
         self.reply_with_error(cx);
@@ -226,17 +230,19 @@ impl Guard {
     fn reply_with_error(&mut self, cx: &mut Cx<'_, Node>) {
         cx.cancel_timer(Timer::Wait);
         cx.send(USERS, Msg::Sorry(self.request));
-        self.decision = Decision::Nothing;
+        self.decision = Decision::NoAnswer;
     }
 
     /// Returns whether this version was outvoted, failed the acceptance test, or threw an exception.
     pub fn is_rejected(&self, version: usize, config: &Config) -> bool {
         match (&self.attempts[version], &self.decision) {
-            (Attempt::Answered(own), Decision::Answer(answer)) => !config.agree(own, answer),
-            (Attempt::Answered(_), Decision::Nothing)
+            (Attempt::Answered(own), Decision::Answer(answer)) => {
+                !config.answers_agree(own, answer)
+            }
+            (Attempt::Answered(_), Decision::NoAnswer)
             | (Attempt::Refused(_) | Attempt::Threw(_), _) => true,
-            (Attempt::Answered(_), Decision::Open)
-            | (Attempt::NotAsked | Attempt::Working | Attempt::Silent, _) => false,
+            (Attempt::Answered(_), Decision::Pending)
+            | (Attempt::NotStarted | Attempt::Working | Attempt::TimedOut, _) => false,
         }
     }
 }
@@ -246,11 +252,11 @@ impl Attempt {
     pub fn answer(&self) -> Option<&Numbers> {
         match self {
             Attempt::Answered(answer) => Some(answer),
-            Attempt::NotAsked
+            Attempt::NotStarted
             | Attempt::Working
             | Attempt::Refused(_)
             | Attempt::Threw(_)
-            | Attempt::Silent => None,
+            | Attempt::TimedOut => None,
         }
     }
 }

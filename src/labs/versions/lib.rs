@@ -117,7 +117,7 @@ pub static LAB: Lab = Lab {
     goals: spec::GOALS,
     recovers_to: "served",
     promises: &[Promise::new("Give users a wrong answer", "not wrong-answer")
-        .within(Span::from_secs(60))
+        .with_effect_delay(Span::from_secs(60))
         .with_actions(&["program", "crash", "pause"])],
     selectors: spec::SELECTORS,
     commands: &[

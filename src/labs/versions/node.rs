@@ -21,7 +21,7 @@ pub fn version_index(version: NodeId) -> usize {
 }
 
 /// Returns the program that a version starts with.
-pub fn own_program(version: NodeId) -> Program {
+pub fn initial_program(version: NodeId) -> Program {
     Program::ALL[version_index(version)]
 }
 
@@ -51,7 +51,7 @@ impl Protocol for Node {
             USERS => Node::Users(Users::start(cx)),
             GUARD => Node::Guard(Guard::new(cx.config().method())),
             version => {
-                let (program, mistakes) = saved.unwrap_or((own_program(version), None));
+                let (program, mistakes) = saved.unwrap_or((initial_program(version), None));
                 Node::Version(Version::new(program, mistakes))
             }
         }
@@ -81,17 +81,17 @@ impl Protocol for Node {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match (self, timer) {
-            (Node::Users(users), Timer::Ask) => users.ask_next(cx),
-            (Node::Users(users), Timer::GiveUp) => users.give_up(cx),
+            (Node::Users(users), Timer::Ask) => users.send_next_request(cx),
+            (Node::Users(users), Timer::GiveUp) => users.on_timeout(cx),
             (Node::Guard(guard), Timer::Wait) => guard.on_timeout(cx),
-            (Node::Version(version), Timer::Work) => version.answer(cx),
+            (Node::Version(version), Timer::Work) => version.finish_task(cx),
             (_, timer) => panic!("{} has no timer {timer}", cx.me()),
         }
     }
 
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         match (self, command) {
-            (Node::Users(users), Command::Sort(numbers)) => users.ask(numbers, cx),
+            (Node::Users(users), Command::Sort(numbers)) => users.send_request(numbers, cx),
             (Node::Version(version), Command::Mend) => version.fix(cx),
             (_, command) => panic!("{} does not understand {command:?}", cx.me()),
         }
@@ -149,9 +149,9 @@ impl Protocol for Node {
                 fields: vec![Field::new(
                     "decision",
                     match guard.decision {
-                        Decision::Open => "none yet",
+                        Decision::Pending => "none yet",
                         Decision::Answer(_) => "an answer",
-                        Decision::Nothing => "no answer",
+                        Decision::NoAnswer => "no answer",
                     },
                 )],
             },
@@ -161,7 +161,7 @@ impl Protocol for Node {
                 badge: "sorts",
                 fields: vec![
                     Field::notable("sorts", version.program.technique()),
-                    Field::notable("has mistakes", version.mistakes.is_some()),
+                    Field::notable("has mistakes", version.bugs_injected_at.is_some()),
                 ],
             },
         }

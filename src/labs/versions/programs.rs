@@ -32,7 +32,7 @@ impl Numbers {
     }
 
     /// Describes the range of acceptable medians, for example "from 4 to 8".
-    pub fn describe_middle(&self) -> String {
+    pub fn describe_median_range(&self) -> String {
         match self.as_slice() {
             [] => "that there is".into(),
             _ => {
@@ -43,7 +43,7 @@ impl Numbers {
     }
 
     /// Returns whether this is a single number that is an acceptable median of `input`.
-    pub fn is_middle_of(&self, input: &Numbers) -> bool {
+    pub fn is_median_of(&self, input: &Numbers) -> bool {
         let (lower, upper) = input.sorted().middle_values();
         matches!(self.as_slice(), [middle] if (lower..=upper).contains(middle))
     }
@@ -110,7 +110,7 @@ impl Program {
     }
 
     /// Returns the name of the fault that installs this program.
-    pub fn fault(self) -> &'static str {
+    pub fn fault_name(self) -> &'static str {
         match self {
             Program::Set => "program set",
             Program::Text => "program text",
@@ -119,7 +119,7 @@ impl Program {
     }
 
     /// Returns a short description of the program's mistake.
-    pub fn mistake(self) -> &'static str {
+    pub fn bug_description(self) -> &'static str {
         match self {
             Program::Set => "drops duplicates",
             Program::Text => "puts 12 before 3",
@@ -129,7 +129,7 @@ impl Program {
 
     /// Sorts `numbers` with the program's mistakes enabled.
     pub fn sort(self, numbers: &Numbers) -> Numbers {
-        let mut numbers = read(numbers);
+        let mut numbers = read_dropping_signs(numbers);
         match self {
             Program::Set => numbers.into_iter().collect::<BTreeSet<i16>>().into_iter().collect(),
             Program::Text => {
@@ -153,7 +153,7 @@ impl Program {
 
     /// Returns this program's median of `sorted`. A list of even length has two middle values, and each program
     /// resolves that differently.
-    pub fn middle(self, sorted: &Numbers) -> Numbers {
+    pub fn median(self, sorted: &Numbers) -> Numbers {
         let (lower, upper) = sorted.middle_values();
         let middle = match self {
             Program::Set => lower,
@@ -165,7 +165,7 @@ impl Program {
 }
 
 /// The shared library with which all three programs read numbers. Its bug is that it drops minus signs.
-fn read(numbers: &Numbers) -> Vec<i16> {
+fn read_dropping_signs(numbers: &Numbers) -> Vec<i16> {
     numbers.as_slice().iter().map(|number| number.abs()).collect()
 }
 
@@ -173,17 +173,21 @@ impl FromStr for Program {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Program, String> {
-        let program = Program::ALL.into_iter().find(|program| program.fault() == text);
+        let program = Program::ALL.into_iter().find(|program| program.fault_name() == text);
         program.ok_or_else(|| {
             format!("there is no fault `{text}`; there are `program set`, `program text` and `program swaps`")
         })
     }
 }
 
-/// Generates the users' next request. Each program's mistake is triggered independently with a probability of `errs`
-/// percent. In `common` percent of the requests, only the shared mistake can be triggered, with the same probability.
-/// `pick(n)` draws a number below `n`.
-pub fn request(errs: u64, common: u64, pick: &mut dyn FnMut(u64) -> u64) -> Numbers {
+/// Generates the users' next request. Each program's bug is triggered independently with a probability of
+/// `error_percent`. In `common_percent` of the requests, only the shared bug can be triggered, with the same
+/// probability. `pick(n)` draws a number below `n`.
+pub fn generate_request(
+    error_percent: u64,
+    common_percent: u64,
+    pick: &mut dyn FnMut(u64) -> u64,
+) -> Numbers {
     let mut digits: Vec<i16> = (1..=9).collect();
     let mut numbers: Vec<i16> =
         (0..4).map(|_| digits.remove(pick(digits.len() as u64) as usize)).collect();
@@ -192,9 +196,9 @@ pub fn request(errs: u64, common: u64, pick: &mut dyn FnMut(u64) -> u64) -> Numb
     let first = pick(3) as usize;
     numbers.swap(least, first);
     let [one, other, third] = [1, 2, 3].map(|after| (first + after) % 4);
-    let is_common = pick(100) < common;
+    let is_common = pick(100) < common_percent;
     // Make the same number of draws for every request, so that the settings do not shift the random stream.
-    let hits = [0; 4].map(|_| pick(100) < errs);
+    let hits = [0; 4].map(|_| pick(100) < error_percent);
     if is_common {
         if hits[3] {
             numbers[one] = -numbers[one];
@@ -215,7 +219,7 @@ pub fn request(errs: u64, common: u64, pick: &mut dyn FnMut(u64) -> u64) -> Numb
 
 #[cfg(test)]
 mod tests {
-    use super::{Numbers, Program, request};
+    use super::{Numbers, Program, generate_request};
 
     fn sorted(program: Program, text: &str) -> String {
         program.sort(&text.parse().expect("these are numbers")).to_string()
@@ -248,7 +252,7 @@ mod tests {
             };
             let (mut each, mut all_or_two) = ([0; 3], 0);
             for _ in 0..10_000 {
-                let numbers = request(10, common, &mut pick);
+                let numbers = generate_request(10, common, &mut pick);
                 let wrong = Program::ALL.map(|it| it.sort(&numbers) != numbers.sorted());
                 for (count, wrong) in each.iter_mut().zip(wrong) {
                     *count += u64::from(wrong);
@@ -262,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_are_read_as_people_write_them() {
+    fn numbers_parse_with_commas_and_unicode_minus_signs() {
         let read = |text: &str| text.parse::<Numbers>().map(|numbers| numbers.to_string());
         assert_eq!(read("4, 2,7 −4"), Ok("4 2 7 -4".into()));
         assert_eq!(read("4 x"), Err("`x` is not a whole number from -999 to 999".into()));

@@ -69,14 +69,14 @@ pub struct VersionsSpec {
 }
 
 /// Number of recent requests whose individual results are kept.
-pub const RECENT: usize = 100;
+pub const RECENT_RESULTS_MAX: usize = 100;
 
 /// The result of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestResult {
-    Right,
+    Correct,
     Wrong,
-    Nothing,
+    NoAnswer,
 }
 
 /// How the versions together compare with a single version.
@@ -94,21 +94,27 @@ pub enum Comparison {
 pub struct Tally {
     pub requests: u64,
     pub wrong: u64,
-    none: u64,
+    unanswered: u64,
     /// Ring buffer of the latest results, indexed by request count.
-    pub recent: [Option<RequestResult>; RECENT],
+    pub recent: [Option<RequestResult>; RECENT_RESULTS_MAX],
     /// Number of correct answers that the acceptance test has refused.
-    refused: u64,
+    correct_but_refused: u64,
 }
 
 impl Tally {
-    const NEW: Tally = Tally { requests: 0, wrong: 0, none: 0, recent: [None; RECENT], refused: 0 };
+    const EMPTY: Tally = Tally {
+        requests: 0,
+        wrong: 0,
+        unanswered: 0,
+        recent: [None; RECENT_RESULTS_MAX],
+        correct_but_refused: 0,
+    };
 
     fn add(&mut self, result: RequestResult) {
-        self.recent[self.requests as usize % RECENT] = Some(result);
+        self.recent[self.requests as usize % RECENT_RESULTS_MAX] = Some(result);
         self.requests += 1;
         self.wrong += u64::from(result == RequestResult::Wrong);
-        self.none += u64::from(result == RequestResult::Nothing);
+        self.unanswered += u64::from(result == RequestResult::NoAnswer);
     }
 
     /// Compares the users' failure rate with that of a single version. Returns `None` if the sample is too small or no
@@ -116,7 +122,7 @@ impl Tally {
     pub fn compare_with_single(&self, config: &Config) -> Option<Comparison> {
         // Require a sample large enough that a few unlucky requests do not decide the result.
         let is_significant = self.requests >= 200 && config.errs > 0;
-        let tenths = self.failures() / config.errs.max(1);
+        let tenths = self.failures_per_thousand() / config.errs.max(1);
         is_significant.then_some(match tenths {
             0..5 => Comparison::FarBetter,
             5..8 => Comparison::Better,
@@ -125,8 +131,8 @@ impl Tally {
     }
 
     /// Returns the number of requests per 1,000 that got no correct answer.
-    pub fn failures(&self) -> u64 {
-        ((self.wrong + self.none) * 1_000 + self.requests / 2)
+    pub fn failures_per_thousand(&self) -> u64 {
+        ((self.wrong + self.unanswered) * 1_000 + self.requests / 2)
             .checked_div(self.requests)
             .unwrap_or(0)
     }
@@ -142,26 +148,26 @@ fn settings(config: &Config) -> Settings {
 impl Spec<Node> for VersionsSpec {
     fn new(world: &World<Node>) -> VersionsSpec {
         let settings = settings(world.config());
-        VersionsSpec { tally: Tally::NEW, settings, requests: 0, failed: 0 }
+        VersionsSpec { tally: Tally::EMPTY, settings, requests: 0, failed: 0 }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         for rule in world.fired() {
             match rule {
-                Rule::GetAnswer | Rule::GetNothing | Rule::GiveUp => self.count(world),
+                Rule::GetAnswer | Rule::GetNothing | Rule::GiveUp => self.count_result(world),
                 Rule::Refuse => self.count_refused(world),
-                Rule::NewProgram | Rule::Mend => self.tally = Tally::NEW,
+                Rule::NewProgram | Rule::Mend => self.tally = Tally::EMPTY,
                 _ => {}
             }
         }
         match guard(world) {
-            Some(guard) if world.last().node == Some(GUARD) => check(guard, world),
+            Some(guard) if world.last().node == Some(GUARD) => check_guard_messages(guard, world),
             Some(_) | None => Ok(()),
         }
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let erring = wrong_version(world)?;
+        let erring = first_wrong_version(world)?;
         Some(format!("{erring} has made a mistake").into())
     }
 
@@ -188,7 +194,8 @@ impl Spec<Node> for VersionsSpec {
         }
     }
 
-    /// A mistake that has had no effect by the time the next request is answered will have none.
+    /// Returns the pause plus the request timeout: a bug that has had no effect by the time the next request is
+    /// answered will have none later.
     fn settle(&self, world: &World<Node>) -> Span {
         world.config().pause + world.config().request_timeout()
     }
@@ -202,7 +209,7 @@ impl Spec<Node> for VersionsSpec {
             Goal::NoAnswer => last.is_some_and(|it| it.answer.is_none()),
             Goal::Unanimous => guard(world).is_some_and(|guard| {
                 let first = guard.attempts[0].answer();
-                first.is_some_and(|first| guard.votes(first, world.config()) == VERSIONS.len())
+                first.is_some_and(|first| guard.votes_for(first, world.config()) == VERSIONS.len())
             }),
             Goal::FarBetter => {
                 self.tally.compare_with_single(world.config()) == Some(Comparison::FarBetter)
@@ -211,13 +218,13 @@ impl Spec<Node> for VersionsSpec {
                 self.tally.compare_with_single(world.config()) == Some(Comparison::NoBetter)
             }
             Goal::NoneWrong => self.tally.wrong == 0,
-            Goal::FewRefused => self.tally.refused <= 2,
+            Goal::FewRefused => self.tally.correct_but_refused <= 2,
         })
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         match selector {
-            "erring" => wrong_version(world),
+            "erring" => first_wrong_version(world),
             "rejected" => {
                 let guard = guard(world)?;
                 VERSIONS
@@ -235,9 +242,9 @@ impl Spec<Node> for VersionsSpec {
         vec![Belief {
             about: "the answer",
             believes: answer.to_string().into(),
-            truth: guard.saved.sorted().to_string().into(),
-            right: is_right(&guard.saved, answer, world.config()),
-            note: format!("{} was to be sorted", guard.saved),
+            truth: guard.checkpoint.sorted().to_string().into(),
+            right: is_correct(&guard.checkpoint, answer, world.config()),
+            note: format!("{} was to be sorted", guard.checkpoint),
         }]
     }
 
@@ -256,62 +263,67 @@ impl Spec<Node> for VersionsSpec {
 }
 
 impl VersionsSpec {
-    fn count(&mut self, world: &World<Node>) {
+    fn count_result(&mut self, world: &World<Node>) {
         let Some(last) = users(world).and_then(|users| users.last.as_ref()) else { return };
         self.reset_on_change(world);
         let result = match &last.answer {
-            None => RequestResult::Nothing,
-            Some(answer) if is_right(&last.input, answer, world.config()) => RequestResult::Right,
+            None => RequestResult::NoAnswer,
+            Some(answer) if is_correct(&last.input, answer, world.config()) => {
+                RequestResult::Correct
+            }
             Some(_) => RequestResult::Wrong,
         };
         self.requests += 1;
-        self.failed += u64::from(result != RequestResult::Right);
+        self.failed += u64::from(result != RequestResult::Correct);
         self.tally.add(result);
     }
 
     fn count_refused(&mut self, world: &World<Node>) {
         self.reset_on_change(world);
         let Some(guard) = guard(world) else { return };
-        // The latest refusal belongs to the last version that was refused.
+        // Versions run in order, so the last refused attempt is the one that was just refused.
         let refused = guard.attempts.iter().rev().find_map(|it| match it {
             Attempt::Refused(answer) => Some(answer),
             _ => None,
         });
-        let right = refused.is_some_and(|answer| *answer == guard.saved.sorted());
-        self.tally.refused += u64::from(right);
+        let right = refused.is_some_and(|answer| *answer == guard.checkpoint.sorted());
+        self.tally.correct_but_refused += u64::from(right);
     }
 
     /// Resets the tally if the settings have changed.
     fn reset_on_change(&mut self, world: &World<Node>) {
         let now = settings(world.config());
         if now != self.settings {
-            (self.settings, self.tally) = (now, Tally::NEW);
+            (self.settings, self.tally) = (now, Tally::EMPTY);
         }
     }
 }
 
 /// Checks the messages that the guard has just sent against the input and the results that it received.
-fn check(guard: &Guard, world: &World<Node>) -> Result<(), Broken> {
+fn check_guard_messages(guard: &Guard, world: &World<Node>) -> Result<(), Broken> {
     let config = world.config();
     let broken = |invariant, why| Err(Broken { invariant, why });
     for (_, msg) in world.last_sent() {
         match (guard.method, msg) {
-            (Method::Vote, Msg::Answer(_, answer)) if guard.votes(answer, config) < 2 => {
+            (Method::Vote, Msg::Answer(_, answer)) if guard.votes_for(answer, config) < 2 => {
                 return broken("two-agree", format!("{answer} has only one vote"));
             }
             (Method::RecoveryBlock, Msg::Answer(_, answer))
-                if config.test.rejection_reason(&guard.saved, answer).is_some() =>
+                if config.test.rejection_reason(&guard.checkpoint, answer).is_some() =>
             {
-                let why = format!("{answer} was returned for {}", guard.saved);
+                let why = format!("{answer} was returned for {}", guard.checkpoint);
                 return broken("tested-only", why);
             }
-            (Method::RecoveryBlock, Msg::Sort { numbers, .. }) if *numbers != guard.saved => {
-                let why = format!("a version starts from {numbers} instead of {}", guard.saved);
+            (Method::RecoveryBlock, Msg::Sort { numbers, .. }) if *numbers != guard.checkpoint => {
+                let why =
+                    format!("a version starts from {numbers} instead of {}", guard.checkpoint);
                 return broken("same-start", why);
             }
-            (Method::RecoveryBlock, Msg::Sorry(_)) if guard.memory != guard.saved => {
-                let why =
-                    format!("the numbers are left as {} instead of {}", guard.memory, guard.saved);
+            (Method::RecoveryBlock, Msg::Sorry(_)) if guard.working_copy != guard.checkpoint => {
+                let why = format!(
+                    "the numbers are left as {} instead of {}",
+                    guard.working_copy, guard.checkpoint
+                );
                 return broken("as-it-was", why);
             }
             _ => {}
@@ -321,16 +333,16 @@ fn check(guard: &Guard, world: &World<Node>) -> Result<(), Broken> {
 }
 
 /// Returns whether `answer` is the sorted input or, when voting on the median, an acceptable median.
-pub fn is_right(input: &Numbers, answer: &Numbers, config: &Config) -> bool {
-    *answer == input.sorted() || config.votes_on_middle() && answer.is_middle_of(input)
+pub fn is_correct(input: &Numbers, answer: &Numbers, config: &Config) -> bool {
+    *answer == input.sorted() || config.votes_on_median() && answer.is_median_of(input)
 }
 
 /// Returns whether a request got a wrong answer or none.
 fn is_failure(last: &FinishedRequest, config: &Config) -> bool {
-    last.answer.as_ref().is_none_or(|answer| !is_right(&last.input, answer, config))
+    last.answer.as_ref().is_none_or(|answer| !is_correct(&last.input, answer, config))
 }
 
-fn wrong_version(world: &World<Node>) -> Option<NodeId> {
+fn first_wrong_version(world: &World<Node>) -> Option<NodeId> {
     VERSIONS.into_iter().find(|node| version(world, *node).is_some_and(|it| it.was_wrong))
 }
 

@@ -10,16 +10,18 @@ use faultline_sim::{Condition, Input, NodeId, Span, World};
 
 use super::config::{Config, Method, Mistakes, Test};
 use super::guard::{Attempt, Decision, Guard};
-use super::node::{GUARD, Node, USERS, VERSIONS, own_program, version_index};
+use super::node::{GUARD, Node, USERS, VERSIONS, initial_program, version_index};
 use super::programs::Numbers;
-use super::spec::{Comparison, RECENT, RequestResult, Tally, guard, is_right, version};
+use super::spec::{
+    Comparison, RECENT_RESULTS_MAX, RequestResult, Tally, guard, is_correct, version,
+};
 
 /// Pause between requests below which single requests are too fast to follow.
 const FAST_PAUSE_MAX: Span = Span::from_ms(200);
 
-/// A request that triggers the first version's mistake. [`TRIP_ALL`] triggers all three mistakes.
-const TRIP_ONE: &str = "sort 4 2 7 4";
-const TRIP_ALL: &str = "sort 4 17 4 2";
+/// A request that triggers the first version's mistake. [`TRIGGER_ALL_BUGS`] triggers all three mistakes.
+const TRIGGER_FIRST_BUG: &str = "sort 4 2 7 4";
+const TRIGGER_ALL_BUGS: &str = "sort 4 17 4 2";
 
 /// The state that the stage is built from.
 struct View<'a> {
@@ -31,55 +33,60 @@ struct View<'a> {
 
 pub fn stage(world: &World<Node>, tally: &Tally) -> Stage {
     let Some(guard) = guard(world) else {
-        let cards = Part::across(VERSIONS.map(|node| card(world, node).node(node)).into());
+        let cards = Part::across(VERSIONS.map(|node| version_card(world, node).node(node)).into());
         let parts = vec![Part::along(vec![
             cards,
             Figure::process(GUARD).title("The voter is down", Tone::Bad).node(GUARD),
         ])];
-        return Stage { parts, acts: restart(world).into_iter().collect(), sayings: Vec::new() };
+        return Stage {
+            parts,
+            acts: restart_action(world).into_iter().collect(),
+            sayings: Vec::new(),
+        };
     };
     let view = View { world, config: world.config(), guard, tally };
-    let parts = if view.is_fast() { view.statistics() } else { view.single_request() };
-    let acts = restart(world).map_or_else(|| view.suggested_actions(), |action| vec![action]);
+    let parts = if view.shows_statistics() { view.statistics() } else { view.single_request() };
+    let acts =
+        restart_action(world).map_or_else(|| view.suggested_actions(), |action| vec![action]);
     let headline =
-        if view.is_fast() { view.statistics_headline() } else { view.request_headline() };
+        if view.shows_statistics() { view.statistics_headline() } else { view.request_headline() };
     Stage { parts, acts, sayings: headline.into_iter().collect() }
 }
 
-fn restart(world: &World<Node>) -> Option<SuggestedAction> {
+fn restart_action(world: &World<Node>) -> Option<SuggestedAction> {
     let nodes = [GUARD, VERSIONS[0], VERSIONS[1], VERSIONS[2], USERS];
     let down = nodes.into_iter().find(|it| world.condition(*it) == Some(Condition::Down))?;
     Some(SuggestedAction::new(format!("Restart {down}"), vec![Input::Restart(down)]))
 }
 
-fn card(world: &World<Node>, node: NodeId) -> Unit {
+fn version_card(world: &World<Node>, node: NodeId) -> Unit {
     let unit = Unit::card(format!("Version {node}"));
     match version(world, node) {
         None => unit.note("Is down", Tone::Bad),
-        Some(it) if it.mistakes.is_some() => {
-            unit.note(format!("Bug: {}", it.program.mistake()), Tone::Bad).sign(Sign::Fault)
+        Some(it) if it.bugs_injected_at.is_some() => {
+            unit.note(format!("Bug: {}", it.program.bug_description()), Tone::Bad).sign(Sign::Fault)
         }
         Some(it) => unit.note(format!("Sorts {}", it.program.technique()), Tone::Quiet),
     }
 }
 
-fn set(param: &str, value: u64) -> Input {
+fn set_param_input(param: &str, value: u64) -> Input {
     Input::Set(param.into(), value)
 }
 
-fn ask(numbers: &str) -> Input {
+fn request_input(numbers: &str) -> Input {
     Input::Command(USERS, numbers.into())
 }
 
-/// Returns an action that applies `inputs` and then sends [`TRIP_ONE`], so that the effect is visible immediately.
-fn then_ask(label: impl Into<String>, mut inputs: Vec<Input>) -> SuggestedAction {
-    inputs.push(ask(TRIP_ONE));
+/// Returns an action that applies `inputs` and then sends [`TRIGGER_FIRST_BUG`], so that the effect is visible immediately.
+fn action_with_request(label: impl Into<String>, mut inputs: Vec<Input>) -> SuggestedAction {
+    inputs.push(request_input(TRIGGER_FIRST_BUG));
     SuggestedAction::new(label, inputs)
 }
 
-/// Returns the input that gives `node` the program of version `whose`, with its mistakes.
-fn install_program(node: NodeId, whose: NodeId) -> Input {
-    Input::Fault(node, own_program(whose).fault().into())
+/// Returns the input that installs the program of version `source`, with its bugs, on `node`.
+fn install_program(node: NodeId, source: NodeId) -> Input {
+    Input::Fault(node, initial_program(source).fault_name().into())
 }
 
 fn cells(name: &'static str, numbers: &Numbers, tone: Tone, text: &str) -> Part {
@@ -96,7 +103,7 @@ fn cells(name: &'static str, numbers: &Numbers, tone: Tone, text: &str) -> Part 
 }
 
 impl View<'_> {
-    fn is_fast(&self) -> bool {
+    fn shows_statistics(&self) -> bool {
         self.config.pause < FAST_PAUSE_MAX
     }
 
@@ -107,12 +114,12 @@ impl View<'_> {
     // ---- Single requests ----
 
     fn single_request(&self) -> Vec<Part> {
-        let asked = match self.guard.saved.as_slice() {
+        let asked = match self.guard.checkpoint.as_slice() {
             [] => self.empty_cells("asked"),
-            _ if self.config.votes_on_middle() => {
-                cells("asked", &self.guard.saved, Tone::Plain, "Find the median")
+            _ if self.config.votes_on_median() => {
+                cells("asked", &self.guard.checkpoint, Tone::Plain, "Find the median")
             }
-            _ => cells("asked", &self.guard.saved, Tone::Plain, "To be sorted"),
+            _ => cells("asked", &self.guard.checkpoint, Tone::Plain, "To be sorted"),
         };
         let input = asked.key;
         let (mut units, mut wires) = (Vec::new(), Vec::new());
@@ -130,14 +137,12 @@ impl View<'_> {
                     )
                 },
             );
-            let mut unit = card(self.world, node).corner(answer).tone(if tone == Tone::Bad {
-                Tone::Bad
-            } else {
-                Tone::Plain
-            });
-            let is_asked = self.guard.attempts[version_index(node)] != Attempt::NotAsked;
+            let mut unit = version_card(self.world, node)
+                .corner(answer)
+                .tone(if tone == Tone::Bad { Tone::Bad } else { Tone::Plain });
+            let is_asked = self.guard.attempts[version_index(node)] != Attempt::NotStarted;
             let inputs = &self.guard.inputs[version_index(node)];
-            if !self.is_vote() && is_asked && *inputs != self.guard.saved {
+            if !self.is_vote() && is_asked && *inputs != self.guard.checkpoint {
                 unit.inside.push(Part::note(format!("Got the damaged input {inputs}"), Tone::Bad));
             }
             if tone == Tone::Bad {
@@ -188,10 +193,10 @@ impl View<'_> {
     /// Returns the voter or the acceptance test.
     fn checker(&self) -> Part {
         let (name, tone) = match &self.guard.decision {
-            Decision::Open => ("?".into(), Tone::Plain),
-            Decision::Nothing => ("none".into(), Tone::Bad),
+            Decision::Pending => ("?".into(), Tone::Plain),
+            Decision::NoAnswer => ("none".into(), Tone::Bad),
             Decision::Answer(answer) if self.is_vote() => {
-                (format!("{} of 3", self.guard.votes(answer, self.config)), Tone::Special)
+                (format!("{} of 3", self.guard.votes_for(answer, self.config)), Tone::Special)
             }
             Decision::Answer(_) => ("OK".into(), Tone::Special),
         };
@@ -211,7 +216,7 @@ impl View<'_> {
 
     /// Returns empty cells, one for each number in the request.
     fn empty_cells(&self, name: &'static str) -> Part {
-        let count = self.guard.saved.as_slice().len().max(4);
+        let count = self.guard.checkpoint.as_slice().len().max(4);
         let cell = |index| Cell {
             key: Key(name, index),
             value: String::new(),
@@ -229,13 +234,13 @@ impl View<'_> {
         let (guard, config) = (self.guard, self.config);
         let rejected = guard.is_rejected(version, config);
         let (numbers, tone, text) = match &guard.attempts[version] {
-            Attempt::NotAsked if self.is_vote() => (None, Tone::Quiet, String::new()),
-            Attempt::NotAsked => (None, Tone::Quiet, "is not asked".into()),
+            Attempt::NotStarted if self.is_vote() => (None, Tone::Quiet, String::new()),
+            Attempt::NotStarted => (None, Tone::Quiet, "is not asked".into()),
             Attempt::Working => (None, Tone::Quiet, "sorts".into()),
-            Attempt::Silent => (None, Tone::Bad, "no answer in time".into()),
+            Attempt::TimedOut => (None, Tone::Bad, "no answer in time".into()),
             Attempt::Threw(left) => (Some(left), Tone::Bad, "threw an exception".into()),
             Attempt::Refused(answer) => {
-                let rejection_reason = config.test.rejection_reason(&guard.saved, answer);
+                let rejection_reason = config.test.rejection_reason(&guard.checkpoint, answer);
                 (
                     Some(answer),
                     Tone::Bad,
@@ -243,19 +248,19 @@ impl View<'_> {
                 )
             }
             Attempt::Answered(answer) => {
-                let votes = guard.votes(answer, config);
+                let votes = guard.votes_for(answer, config);
                 let text = match (self.is_vote(), &guard.decision) {
-                    (true, Decision::Open) => "waits for the others".into(),
-                    (true, Decision::Nothing) => "no majority".into(),
+                    (true, Decision::Pending) => "waits for the others".into(),
+                    (true, Decision::NoAnswer) => "no majority".into(),
                     (true, Decision::Answer(_)) if rejected => "outvoted".into(),
                     (true, Decision::Answer(_)) => format!("{votes} of 3 agree"),
                     (false, _) if config.is_printed() => "threw nothing".into(),
                     (false, _) => format!("passed: {}", config.test.description()),
                 };
                 let tone = match guard.decision {
-                    Decision::Open => Tone::Quiet,
+                    Decision::Pending => Tone::Quiet,
                     Decision::Answer(_) if !rejected => Tone::Good,
-                    Decision::Answer(_) | Decision::Nothing => Tone::Bad,
+                    Decision::Answer(_) | Decision::NoAnswer => Tone::Bad,
                 };
                 (Some(answer), tone, text)
             }
@@ -265,16 +270,16 @@ impl View<'_> {
 
     /// Returns the user, with the answer that they received.
     fn outcome(&self) -> Part {
-        let truth = match self.is_vote() && self.config.votes_on_middle() {
-            true => format!("a number {}", self.guard.saved.describe_middle()),
-            false => self.guard.saved.sorted().to_string(),
+        let truth = match self.is_vote() && self.config.votes_on_median() {
+            true => format!("a number {}", self.guard.checkpoint.describe_median_range()),
+            false => self.guard.checkpoint.sorted().to_string(),
         };
         let (answer, sign, note, tone) = match &self.guard.decision {
-            Decision::Open => (self.empty_cells("result"), None, "waits".into(), Tone::Quiet),
-            Decision::Nothing => {
+            Decision::Pending => (self.empty_cells("result"), None, "waits".into(), Tone::Quiet),
+            Decision::NoAnswer => {
                 (self.empty_cells("result"), Some(Sign::Wrong), "gets no answer".into(), Tone::Bad)
             }
-            Decision::Answer(answer) if self.is_right(answer) => (
+            Decision::Answer(answer) if self.is_correct(answer) => (
                 cells("result", answer, Tone::Special, ""),
                 Some(Sign::Right),
                 "gets the right answer".into(),
@@ -301,20 +306,22 @@ impl View<'_> {
             computed: false,
             tone: match result {
                 None => Tone::Pending,
-                Some(RequestResult::Right) => Tone::Good,
+                Some(RequestResult::Correct) => Tone::Good,
                 Some(RequestResult::Wrong) => Tone::Bad,
-                Some(RequestResult::Nothing) => Tone::Gone,
+                Some(RequestResult::NoAnswer) => Tone::Gone,
             },
-            sign: result.filter(|result| *result != RequestResult::Right).map(|_| Sign::Wrong),
+            sign: result.filter(|result| *result != RequestResult::Correct).map(|_| Sign::Wrong),
             touch: None,
         };
         let cells = self.tally.recent.iter().enumerate().map(cell).collect();
         let count = |what| self.tally.recent.iter().filter(|result| **result == Some(what)).count();
-        let (wrong, none) = (count(RequestResult::Wrong), count(RequestResult::Nothing));
-        let text =
-            format!("The last {RECENT} requests: {wrong} wrong answers, {none} without an answer");
+        let (wrong, none) = (count(RequestResult::Wrong), count(RequestResult::NoAnswer));
+        let text = format!(
+            "The last {RECENT_RESULTS_MAX} requests: {wrong} wrong answers, {none} without an answer"
+        );
         let board = Part::new(Key("board", 0), PartKind::Cells(Cells { cells, across: 20, text }));
-        let cards = Part::across(VERSIONS.map(|node| card(self.world, node).node(node)).into());
+        let cards =
+            Part::across(VERSIONS.map(|node| version_card(self.world, node).node(node)).into());
         let checker = Figure::process(GUARD)
             .title(if self.is_vote() { "Voter" } else { "Test" }, Tone::Plain)
             .node(GUARD)
@@ -330,7 +337,7 @@ impl View<'_> {
     /// Returns a gauge that compares the users' failure rate with that of a single version.
     fn failure_gauge(&self) -> Option<Part> {
         self.tally.compare_with_single(self.config)?;
-        let (failures, alone) = (self.tally.failures(), self.config.errs * 10);
+        let (failures, alone) = (self.tally.failures_per_thousand(), self.config.errs * 10);
         let tank = Tank {
             value: failures,
             max: alone * 3 / 2,
@@ -346,13 +353,14 @@ impl View<'_> {
 
     /// Returns the versions that have mistakes.
     fn flawed_versions(&self) -> Vec<NodeId> {
-        let has_mistakes =
-            |node: &NodeId| version(self.world, *node).is_some_and(|it| it.mistakes.is_some());
+        let has_mistakes = |node: &NodeId| {
+            version(self.world, *node).is_some_and(|it| it.bugs_injected_at.is_some())
+        };
         VERSIONS.into_iter().filter(has_mistakes).collect()
     }
 
     /// Returns the first version that has the same mistakes as an earlier one.
-    fn copy(&self) -> Option<NodeId> {
+    fn first_duplicate_version(&self) -> Option<NodeId> {
         let program = |node: &NodeId| version(self.world, *node).map(|version| version.program);
         let flawed = self.flawed_versions();
         let is_copy = |index: &usize| {
@@ -361,12 +369,13 @@ impl View<'_> {
         (0..flawed.len()).find(is_copy).map(|index| flawed[index])
     }
 
-    /// Returns the inputs that give each `(node, whose)` pair's node the faulty program of `whose`, unless it already
-    /// has it.
+    /// Returns an input for each `(node, source)` pair that installs the faulty program of `source` on `node`, unless
+    /// it already has that program.
     fn install_programs(&self, pairs: &[(NodeId, NodeId)]) -> Vec<Input> {
         let lacks = |(node, whose): &&(NodeId, NodeId)| {
-            version(self.world, *node)
-                .is_none_or(|it| it.mistakes.is_none() || it.program != own_program(*whose))
+            version(self.world, *node).is_none_or(|it| {
+                it.bugs_injected_at.is_none() || it.program != initial_program(*whose)
+            })
         };
         pairs.iter().filter(lacks).map(|(node, whose)| install_program(*node, *whose)).collect()
     }
@@ -376,38 +385,41 @@ impl View<'_> {
         let each = self.install_programs(&[(v1, v1), (v2, v2), (v3, v3)]);
         if self.flawed_versions().is_empty() {
             return vec![
-                then_ask("Give each version a mistake", each),
-                then_ask(
+                action_with_request("Give each version a mistake", each),
+                action_with_request(
                     "Give two versions the same mistake",
                     self.install_programs(&[(v1, v1), (v2, v1)]),
                 ),
-                self.other_method(),
+                self.switch_method_action(),
             ];
         }
         let is_printed = self.config.is_printed();
-        if self.is_fast() {
+        if self.shows_statistics() {
             let (label, common) = match self.config.common {
                 100 => ("Let no mistake be shared", 0),
                 _ => ("Let all mistakes be shared", 100),
             };
-            let slow = vec![set("pause_ms", 4_000), set("work_ms", 500)];
+            let slow = vec![set_param_input("pause_ms", 4_000), set_param_input("work_ms", 500)];
             let mut actions = vec![
-                SuggestedAction::new(label, vec![set("common_percent", common)]),
+                SuggestedAction::new(label, vec![set_param_input("common_percent", common)]),
                 SuggestedAction::new("One request after the other", slow),
             ];
-            actions.extend((!is_printed).then(|| self.other_method()));
+            actions.extend((!is_printed).then(|| self.switch_method_action()));
             return actions;
         }
-        let fast = each.into_iter().chain([set("pause_ms", 20), set("work_ms", 2)]).collect();
+        let fast = each
+            .into_iter()
+            .chain([set_param_input("pause_ms", 20), set_param_input("work_ms", 2)])
+            .collect();
         vec![
-            if self.is_vote() { self.vote_action() } else { self.block_action() },
+            if self.is_vote() { self.vote_action() } else { self.recovery_block_action() },
             SuggestedAction::new("Send 40 requests a second", fast),
             match is_printed {
                 true => SuggestedAction::new(
                     "Send an input that triggers every bug",
-                    vec![ask(TRIP_ALL)],
+                    vec![request_input(TRIGGER_ALL_BUGS)],
                 ),
-                false => self.other_method(),
+                false => self.switch_method_action(),
             },
         ]
     }
@@ -415,12 +427,12 @@ impl View<'_> {
     /// Returns the action that makes two versions share a mistake, or that reverts this.
     fn vote_action(&self) -> SuggestedAction {
         let [v1, v2, _] = VERSIONS;
-        match self.copy() {
-            Some(copy) => then_ask(
+        match self.first_duplicate_version() {
+            Some(copy) => action_with_request(
                 format!("Give {copy} its own program again"),
                 vec![install_program(copy, copy)],
             ),
-            None => then_ask(
+            None => action_with_request(
                 "Let v2 copy the program of v1",
                 self.install_programs(&[(v1, v1), (v2, v1)]),
             ),
@@ -429,27 +441,31 @@ impl View<'_> {
 
     /// Returns the action that toggles the acceptance test. The `as-printed` variant has no test, so it toggles
     /// exceptions instead.
-    fn block_action(&self) -> SuggestedAction {
+    fn recovery_block_action(&self) -> SuggestedAction {
         let (label, input) =
             match (self.config.is_printed(), self.config.mistakes, self.config.test) {
-                (true, Mistakes::WrongAnswers, _) => {
-                    ("Let mistakes throw exceptions", set("mistakes", Mistakes::Exceptions as u64))
+                (true, Mistakes::WrongAnswers, _) => (
+                    "Let mistakes throw exceptions",
+                    set_param_input("mistakes", Mistakes::Exceptions as u64),
+                ),
+                (true, Mistakes::Exceptions, _) => (
+                    "Let mistakes go unnoticed",
+                    set_param_input("mistakes", Mistakes::WrongAnswers as u64),
+                ),
+                (false, _, Test::Off) => {
+                    ("Test every answer", set_param_input("test", Test::Full as u64))
                 }
-                (true, Mistakes::Exceptions, _) => {
-                    ("Let mistakes go unnoticed", set("mistakes", Mistakes::WrongAnswers as u64))
-                }
-                (false, _, Test::Off) => ("Test every answer", set("test", Test::Full as u64)),
-                (false, _, _) => ("Take the test away", set("test", Test::Off as u64)),
+                (false, _, _) => ("Take the test away", set_param_input("test", Test::Off as u64)),
             };
-        then_ask(label, vec![input])
+        action_with_request(label, vec![input])
     }
 
-    fn other_method(&self) -> SuggestedAction {
+    fn switch_method_action(&self) -> SuggestedAction {
         let (label, method) = match self.config.method() {
             Method::Vote => ("Use a recovery block", Method::RecoveryBlock),
             Method::RecoveryBlock => ("Use a vote", Method::Vote),
         };
-        then_ask(label, vec![set("method", method as u64)])
+        action_with_request(label, vec![set_param_input("method", method as u64)])
     }
 
     fn statistics_headline(&self) -> Option<Headline> {
@@ -465,7 +481,7 @@ impl View<'_> {
             }
             Comparison::NoBetter => format!("{what} is no better than one version alone"),
         };
-        let (failures, alone) = (self.tally.failures(), self.config.errs * 10);
+        let (failures, alone) = (self.tally.failures_per_thousand(), self.config.errs * 10);
         let more =
             format!("It fails on {failures} of 1000 requests, and a single version on {alone}.");
         Some(Headline::new(Priority::Point, text, more))
@@ -473,7 +489,7 @@ impl View<'_> {
 
     fn request_headline(&self) -> Option<Headline> {
         let (text, more) =
-            if self.is_vote() { self.vote_headline()? } else { self.block_headline()? };
+            if self.is_vote() { self.vote_headline()? } else { self.recovery_block_headline()? };
         Some(Headline::new(Priority::Point, text, more))
     }
 
@@ -482,17 +498,17 @@ impl View<'_> {
         VERSIONS.into_iter().find(|node| self.guard.is_rejected(version_index(*node), self.config))
     }
 
-    fn is_right(&self, answer: &Numbers) -> bool {
-        is_right(&self.guard.saved, answer, self.config)
+    fn is_correct(&self, answer: &Numbers) -> bool {
+        is_correct(&self.guard.checkpoint, answer, self.config)
     }
 
     fn vote_headline(&self) -> Option<(String, &'static str)> {
         let answer = match &self.guard.decision {
-            Decision::Open => return None,
+            Decision::Pending => return None,
             Decision::Answer(answer) => answer,
-            Decision::Nothing => {
+            Decision::NoAnswer => {
                 let is_right =
-                    |it: &Attempt| it.answer().is_some_and(|answer| self.is_right(answer));
+                    |it: &Attempt| it.answer().is_some_and(|answer| self.is_correct(answer));
                 return Some(match self.guard.attempts.iter().all(is_right) {
                     true => (
                         "Every version is right, but no two agree".into(),
@@ -506,7 +522,7 @@ impl View<'_> {
             }
         };
         let rejected = self.first_rejected();
-        let text = match (self.is_right(answer), self.guard.votes(answer, self.config)) {
+        let text = match (self.is_correct(answer), self.guard.votes_for(answer, self.config)) {
             (_, 0 | 1) => "The answer comes from a single version",
             (true, _) => {
                 let outvoted = rejected?;
@@ -515,7 +531,7 @@ impl View<'_> {
                     "",
                 ));
             }
-            (false, _) if self.config.votes_on_middle() => {
+            (false, _) if self.config.votes_on_median() => {
                 "Most versions are wrong, and so is the vote"
             }
             (false, 3) => "All versions make the same mistake, so the voter cannot detect it",
@@ -527,11 +543,11 @@ impl View<'_> {
         Some((text.into(), ""))
     }
 
-    fn block_headline(&self) -> Option<(String, &'static str)> {
+    fn recovery_block_headline(&self) -> Option<(String, &'static str)> {
         let guard = self.guard;
         Some(match &guard.decision {
-            Decision::Open => return None,
-            Decision::Answer(answer) if self.is_right(answer) => {
+            Decision::Pending => return None,
+            Decision::Answer(answer) if self.is_correct(answer) => {
                 let first = self.first_rejected()?;
                 let what = match guard.attempts[version_index(first)] {
                     Attempt::Threw(_) => format!("{first} has thrown an exception"),
@@ -544,12 +560,12 @@ impl View<'_> {
                 "There is no acceptance test: only exceptions are caught.",
             ),
             Decision::Answer(_) => ("A wrong answer has passed the test".into(), ""),
-            Decision::Nothing
-                if guard.attempts.contains(&Attempt::Refused(guard.saved.sorted())) =>
+            Decision::NoAnswer
+                if guard.attempts.contains(&Attempt::Refused(guard.checkpoint.sorted())) =>
             {
                 ("The test has rejected the right answer, so users get none".into(), "")
             }
-            Decision::Nothing => ("Every version has failed, so users get no answer".into(), ""),
+            Decision::NoAnswer => ("Every version has failed, so users get no answer".into(), ""),
         })
     }
 }

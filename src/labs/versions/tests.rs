@@ -5,7 +5,7 @@ use faultline_sim::{Input, Span, Time};
 
 use super::LAB;
 use super::config::{Config, Test};
-use super::node::{GUARD, USERS, VERSIONS, own_program};
+use super::node::{GUARD, USERS, VERSIONS, initial_program};
 
 fn setup(params: &[(&str, u64)]) -> Setup {
     let mut setup = Setup::new(&LAB, 1);
@@ -20,14 +20,14 @@ fn start_faulty(setup: &Setup) -> Box<dyn Run> {
     let mut run = setup.start().expect("the setup is valid");
     run_until(run.as_mut(), Time(1));
     for node in VERSIONS {
-        run.apply(&Input::Fault(node, own_program(node).fault().into()))
+        run.apply(&Input::Fault(node, initial_program(node).fault_name().into()))
             .expect("a version accepts this fault");
     }
     run
 }
 
 /// Returns the measured and the predicted failures per 1,000 requests, after at least `requests` requests.
-fn measured(params: &[(&str, u64)], requests: u64) -> (u64, u64) {
+fn measured_and_predicted_failures(params: &[(&str, u64)], requests: u64) -> (u64, u64) {
     let mut setup = setup(params);
     for (name, value) in [("pause_ms", 1), ("work_ms", 1)] {
         setup.set_param(name, value).expect("the value is in range");
@@ -47,7 +47,8 @@ fn measured(params: &[(&str, u64)], requests: u64) -> (u64, u64) {
 #[test]
 fn a_vote_fails_28_of_1000_requests_and_100_if_all_mistakes_are_shared() {
     for (common, expected) in [(0, 28), (50, 64), (100, 100)] {
-        let (measured, formula) = measured(&[("common_percent", common)], 20_000);
+        let (measured, formula) =
+            measured_and_predicted_failures(&[("common_percent", common)], 20_000);
         assert_eq!(formula, expected);
         assert!(measured.abs_diff(expected) <= 5, "{common} % shared: {measured}, not {expected}");
     }
@@ -63,7 +64,7 @@ fn a_recovery_block_is_only_as_good_as_its_acceptance_test() {
                 ("mistakes", mistakes),
                 ("errs_percent", 20),
             ];
-            let (measured, formula) = measured(&params, 4_000);
+            let (measured, formula) = measured_and_predicted_failures(&params, 4_000);
             assert!(
                 measured.abs_diff(formula) <= 20,
                 "{test:?} {mistakes}: {measured}, not {formula}"

@@ -4,7 +4,7 @@ use faultline_sim::{Cx, Span, exactly};
 
 use super::message::{Msg, Timer};
 use super::node::{GUARD, Node};
-use super::programs::{Numbers, request};
+use super::programs::{Numbers, generate_request};
 use super::rules::Rule;
 
 /// Maximum delay before the first request.
@@ -13,11 +13,11 @@ const FIRST_REQUEST_DELAY: Span = Span::from_ms(500);
 #[derive(Clone, Debug, Default)]
 pub struct Users {
     /// Sequence number and input of the pending request.
-    open: Option<(u64, Numbers)>,
+    pending: Option<(u64, Numbers)>,
     /// The latest finished request.
     pub last: Option<FinishedRequest>,
     /// Position in the users' random stream.
-    drawn: u64,
+    rng_position: u64,
 }
 
 /// A finished request with its result.
@@ -32,28 +32,28 @@ impl Users {
     pub fn start(cx: &mut Cx<'_, Node>) -> Users {
         cx.set_timer(Timer::Ask, exactly(cx.config().pause.min(FIRST_REQUEST_DELAY)));
         // Start at a new position, so that requests do not repeat after a restart.
-        Users { drawn: cx.unique() << 16, ..Users::default() }
+        Users { rng_position: cx.unique() << 16, ..Users::default() }
     }
 
     /// Generates and sends the next request.
-    pub fn ask_next(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn send_next_request(&mut self, cx: &mut Cx<'_, Node>) {
         let (errs, common) = (cx.config().errs, cx.config().common);
-        let drawn = &mut self.drawn;
-        let numbers = request(errs, common, &mut |below| cx.pick_for_users(drawn, below));
-        self.ask(numbers, cx);
+        let drawn = &mut self.rng_position;
+        let numbers = generate_request(errs, common, &mut |below| cx.pick_for_users(drawn, below));
+        self.send_request(numbers, cx);
     }
 
-    pub fn ask(&mut self, numbers: Numbers, cx: &mut Cx<'_, Node>) {
+    pub fn send_request(&mut self, numbers: Numbers, cx: &mut Cx<'_, Node>) {
         let number = cx.unique();
         cx.fire(Rule::Ask, || format!("the input is {numbers}"));
         cx.send(GUARD, Msg::Request(number, numbers.clone()));
-        self.open = Some((number, numbers));
+        self.pending = Some((number, numbers));
         cx.cancel_timer(Timer::Ask);
         cx.set_timer(Timer::GiveUp, exactly(cx.config().request_timeout()));
     }
 
     pub fn on_answer(&mut self, number: u64, answer: Option<Numbers>, cx: &mut Cx<'_, Node>) {
-        if self.open.as_ref().is_none_or(|(open, _)| *open != number) {
+        if self.pending.as_ref().is_none_or(|(open, _)| *open != number) {
             return cx.fire(Rule::LateAnswer, || "the request is no longer pending".into());
         }
         match &answer {
@@ -63,14 +63,14 @@ impl Users {
         self.finish(answer, cx);
     }
 
-    pub fn give_up(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let request_timeout = cx.config().request_timeout();
         cx.fire(Rule::GiveUp, || format!("no answer after {request_timeout}"));
         self.finish(None, cx);
     }
 
     fn finish(&mut self, answer: Option<Numbers>, cx: &mut Cx<'_, Node>) {
-        self.last = self.open.take().map(|(_, input)| FinishedRequest { input, answer });
+        self.last = self.pending.take().map(|(_, input)| FinishedRequest { input, answer });
         cx.cancel_timer(Timer::GiveUp);
         cx.set_timer(Timer::Ask, exactly(cx.config().pause));
     }

@@ -6,7 +6,7 @@ use faultline_kit::variants;
 variants! {
     corrected: "A vote needs a majority of all versions. A recovery block tests each answer and restores the numbers.",
     as_printed: "The course's try and catch: no acceptance test, and nothing is restored.",
-    witnesses: PRINTED,
+    witnesses: PRINTED_WITNESSES,
     mutations: {
         CountsPresent {
             what: "A majority of the versions that have answered is enough.",
@@ -43,7 +43,7 @@ variants! {
     }
 }
 
-const PRINTED: &[Witness] = &[
+const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "no-test",
         shows: "The first version loses a number without throwing an exception, and the users get \

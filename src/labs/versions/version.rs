@@ -4,15 +4,15 @@ use faultline_sim::{Cx, Span, StepIndex};
 
 use super::config::Mistakes;
 use super::message::{Msg, Timer};
-use super::node::{Durable, GUARD, Node, own_program};
+use super::node::{Durable, GUARD, Node, initial_program};
 use super::programs::{Numbers, Program};
 use super::rules::Rule;
 
 #[derive(Clone, Debug)]
 pub struct Version {
     pub program: Program,
-    /// The step that injected its mistakes, if it has any.
-    pub mistakes: Option<StepIndex>,
+    /// The step that injected the version's bugs, or `None` if it has none.
+    pub bugs_injected_at: Option<StepIndex>,
     task: Option<Task>,
     /// Whether its last answer was wrong.
     pub was_wrong: bool,
@@ -23,60 +23,62 @@ pub struct Version {
 struct Task {
     request: u64,
     numbers: Numbers,
-    middle: bool,
+    wants_median: bool,
 }
 
 impl Version {
     pub fn new(program: Program, mistakes: Option<StepIndex>) -> Version {
-        Version { program, mistakes, task: None, was_wrong: false }
+        Version { program, bugs_injected_at: mistakes, task: None, was_wrong: false }
     }
 
     pub fn on_sort(&mut self, request: u64, numbers: Numbers, middle: bool, cx: &mut Cx<'_, Node>) {
         let technique = self.program.technique();
         cx.fire(Rule::BeginSort, || format!("{numbers}, {technique}"));
-        self.task = Some(Task { request, numbers, middle });
+        self.task = Some(Task { request, numbers, wants_median: middle });
         let work = cx.config().work;
         cx.set_timer(Timer::Work, Span(work.0.div_ceil(2))..Span(work.0 + 1));
     }
 
     /// Finishes the current task, and sends the result or an exception to the guard.
-    pub fn answer(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(Task { request, numbers, middle }) = self.task.take() else { return };
+    pub fn finish_task(&mut self, cx: &mut Cx<'_, Node>) {
+        let Some(Task { request, numbers, wants_median: middle }) = self.task.take() else {
+            return;
+        };
         let right = numbers.sorted();
-        let sorted = match self.mistakes {
+        let sorted = match self.bugs_injected_at {
             Some(_) => self.program.sort(&numbers),
             None => right.clone(),
         };
         self.was_wrong = sorted != right;
-        if let Some(injected_at) = self.mistakes.filter(|_| self.was_wrong) {
+        if let Some(injected_at) = self.bugs_injected_at.filter(|_| self.was_wrong) {
             cx.activate_dormant_fault(injected_at);
         }
         if self.was_wrong && cx.config().mistakes == Mistakes::Exceptions {
             cx.fire(Rule::Throw, || format!("it has turned {numbers} into {sorted}"));
             return cx.send(GUARD, Msg::Exception(request, sorted));
         }
-        let answer = if middle { self.program.middle(&sorted) } else { sorted };
+        let answer = if middle { self.program.median(&sorted) } else { sorted };
         cx.fire(Rule::Answer, || format!("{numbers} gives {answer}"));
         cx.send(GUARD, Msg::Result(request, answer));
     }
 
     /// Installs `program` with its mistakes, which are dormant until a request triggers them.
     pub fn install(&mut self, program: Program, cx: &mut Cx<'_, Node>) {
-        if let Some(before) = self.mistakes {
+        if let Some(before) = self.bugs_injected_at {
             cx.cure_dormant_fault(before);
         }
-        (self.program, self.mistakes) = (program, Some(cx.unique()));
+        (self.program, self.bugs_injected_at) = (program, Some(cx.unique()));
         cx.fire(Rule::NewProgram, || {
-            format!("it sorts {}, and {}", program.technique(), program.mistake())
+            format!("it sorts {}, and {}", program.technique(), program.bug_description())
         });
         self.save(cx);
     }
 
     /// Reinstalls the version's own program, without mistakes.
     pub fn fix(&mut self, cx: &mut Cx<'_, Node>) {
-        match self.mistakes.take() {
+        match self.bugs_injected_at.take() {
             Some(injected_at) => {
-                self.program = own_program(cx.me());
+                self.program = initial_program(cx.me());
                 cx.cure_dormant_fault(injected_at);
                 cx.fire(Rule::Mend, || "all of its mistakes are fixed".into());
                 self.save(cx);
@@ -86,6 +88,6 @@ impl Version {
     }
 
     fn save(&self, cx: &mut Cx<'_, Node>) {
-        cx.save(Durable(Some((self.program, self.mistakes))));
+        cx.save(Durable(Some((self.program, self.bugs_injected_at))));
     }
 }

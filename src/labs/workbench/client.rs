@@ -32,10 +32,10 @@ pub enum Operation {
 /// A request of a client.
 #[derive(Clone, Copy, Debug)]
 pub struct ClientRequest {
-    /// The step that sent it.
+    /// Index of the step that sent the request, which serves as its id.
     pub id: u64,
     pub to: NodeId,
-    pub sent: Time,
+    pub sent_at: Time,
     pub operation: Operation,
 }
 
@@ -43,20 +43,26 @@ pub struct ClientRequest {
 pub struct Client {
     /// The latest request.
     pub request: Option<ClientRequest>,
-    /// The answer to it, once there is one.
+    /// The answer to the latest request, once it has arrived.
     pub answer: Option<Data>,
     is_waiting: bool,
     /// Whether the last finished request was served.
     pub was_served: Option<bool>,
-    /// The number of requests so far. The client takes the nodes in turn.
-    count: usize,
+    /// Request counter, which selects the target node in round-robin order.
+    request_count: usize,
 }
 
 impl Client {
     pub fn start(cx: Context<'_, '_>) -> Client {
         cx.set_timer(Timer::Wake, Span::from_ms(1)..THINK_TIME.start);
         let count = usize::from(cx.me().number()) - 1;
-        Client { request: None, answer: None, is_waiting: false, was_served: None, count }
+        Client {
+            request: None,
+            answer: None,
+            is_waiting: false,
+            was_served: None,
+            request_count: count,
+        }
     }
 
     pub fn on_timer(&mut self, cx: Context<'_, '_>) {
@@ -65,9 +71,9 @@ impl Client {
             (self.is_waiting, self.was_served) = (false, Some(false));
             return cx.set_timer(Timer::Wake, THINK_TIME);
         }
-        // A program cannot guess such a value.
+        // Derive the value from the seed and the step, so that a program cannot guess it.
         let value = 100_000 + mix(cx.config().seed ^ mix(cx.unique())) % 900_000;
-        let mut to = cx.all(COMPUTERS)[self.count % cx.all(COMPUTERS).len()];
+        let mut to = cx.all(COMPUTERS)[self.request_count % cx.all(COMPUTERS).len()];
         let class = cx.config().class;
         let operation = match class {
             Class::Broadcast if cx.pick(3) == 0 => Operation::Broadcast(value),
@@ -81,13 +87,13 @@ impl Client {
                 (key, _) => Operation::Get(key),
             },
         };
-        let request = ClientRequest { id: cx.unique(), to, sent: cx.now(), operation };
+        let request = ClientRequest { id: cx.unique(), to, sent_at: cx.now(), operation };
         let msg = request.message();
         cx.fire(Rule::Request, || format!("{msg} at {to}"));
         cx.send(to, msg);
         cx.set_timer(Timer::Wake, exactly(TIMEOUT));
         (self.request, self.answer, self.is_waiting) = (Some(request), None, true);
-        self.count += 1;
+        self.request_count += 1;
     }
 
     pub fn on_message(&mut self, msg: Msg, cx: Context<'_, '_>) {
@@ -103,7 +109,7 @@ impl Client {
         let rule = if is_served { Rule::Served } else { Rule::NotServed };
         cx.fire(rule, || format!("the answer is {value}"));
         (self.answer, self.is_waiting, self.was_served) = (Some(value), false, Some(is_served));
-        // After an error it backs off, which also limits the number of writes whose outcome is unknown.
+        // After an error the client backs off, which also limits the number of writes whose outcome is unknown.
         cx.set_timer(Timer::Wake, if is_served { THINK_TIME } else { exactly(TIMEOUT) });
     }
 
@@ -133,21 +139,26 @@ impl ClientRequest {
             }
             Operation::Get(name) => ("get", key(name)),
         };
-        Msg::Word { word: Word::of(kind), value: Data::plain(value), call: Some(self.id) }
+        Msg::Word {
+            word: Word::from_static(kind),
+            value: Data::new_unchecked(value),
+            call: Some(self.id),
+        }
     }
 
-    /// Returns whether an answer reports success. The judges decide whether it is also true.
+    /// Returns whether an answer reports success. The workload's checker decides whether that report is true.
     fn is_served_by(&self, answer: &Data, cx: Context<'_, '_>) -> bool {
         match self.operation {
-            Operation::Broadcast(_) | Operation::Put(..) => answer.is_word("ok"),
+            Operation::Broadcast(_) | Operation::Put(..) => answer.eq_ignore_case("ok"),
             Operation::Read => answer.items().is_some(),
             Operation::Get(_) => {
                 matches!(answer.value(), MontyObject::None | MontyObject::Int(0..))
             }
             Operation::Transaction => {
-                let refuses = |node: &NodeId| cx.config().refuses(*node, self.id);
-                answer.is_word("committed")
-                    || answer.is_word("aborted") && cx.all(COMPUTERS)[1..].iter().any(refuses)
+                let refuses = |node: &NodeId| cx.config().votes_against(*node, self.id);
+                answer.eq_ignore_case("committed")
+                    || answer.eq_ignore_case("aborted")
+                        && cx.all(COMPUTERS)[1..].iter().any(refuses)
             }
         }
     }

@@ -12,7 +12,7 @@ use super::node::{COMPUTERS, SERVICE, USERS};
 use super::variants::Flaw;
 
 choices! {
-    /// The kinds of program. Each has its own nodes, initial text and judge.
+    /// The kinds of program. Each has its own nodes, initial source code and checker.
     pub enum Class {
         /// The Bully election.
         Bully,
@@ -40,7 +40,7 @@ choices! {
     pub enum Checks {
         /// Trust what `show()` returns.
         Basic,
-        /// Also compare it with the messages.
+        /// Also compare the result of `show()` with the messages.
         Strict,
     }
 }
@@ -49,11 +49,11 @@ choices! {
 const REFUSES_ONE_IN: u64 = 12;
 
 impl Class {
-    pub fn elects(self) -> bool {
+    pub fn is_election(self) -> bool {
         matches!(self, Class::Bully | Class::Raft)
     }
 
-    /// Returns whether its clients are [`Client`](crate::client::Client)s.
+    /// Returns whether this class has workload clients ([`Client`](crate::client::Client)).
     pub fn has_workload(self) -> bool {
         matches!(self, Class::Broadcast | Class::Commit | Class::Store)
     }
@@ -111,7 +111,7 @@ impl Config {
     }
 
     /// Returns whether a participant's database votes against a transaction.
-    pub fn refuses(&self, node: NodeId, transaction: u64) -> bool {
+    pub fn votes_against(&self, node: NodeId, transaction: u64) -> bool {
         mix(mix(self.seed ^ mix(transaction)) ^ u64::from(node.number()))
             .is_multiple_of(REFUSES_ONE_IN)
     }
@@ -120,7 +120,7 @@ impl Config {
     pub fn warning(&self) -> Option<String> {
         let (answer, timeout) = (self.latency + self.latency, self.call_timeout);
         let makes_calls =
-            self.class.elects() || matches!(self.class, Class::Breaker | Class::Retry);
+            self.class.is_election() || matches!(self.class, Class::Breaker | Class::Retry);
         (makes_calls && timeout <= answer).then(|| {
             format!("call_timeout_ms is {timeout}, and an answer takes {answer}: every call fails")
         })

@@ -30,8 +30,8 @@ mod names;
 mod node;
 mod payments;
 mod python;
+mod reported_state;
 mod rules;
-mod shown;
 mod spec;
 #[cfg(test)]
 mod tests;
@@ -65,7 +65,7 @@ pub static LAB: Lab = Lab {
         Promise::new("Elect two leaders at once", "not two-lead")
             .lasting(Span::from_secs(1))
             .with_actions(&["crash", "cut", "partition", "link"])
-            .so_that("two nodes both consider themselves the leader"),
+            .with_outcome("two nodes both consider themselves the leader"),
         Promise::new("Charge a card twice", "charged-once"),
         Promise::new("Make a transaction both commit and abort", "atomic"),
         Promise::new("Make the store return a stale value", "linearizable"),
@@ -110,7 +110,7 @@ pub static LAB: Lab = Lab {
         "one-crash-too-many" from "523e26e";
     },
     notes: include_str!("notes.md"),
-    program: Some(variants::text),
+    program: Some(variants::program_source),
     ring_only: true,
     start,
     ..Lab::EMPTY

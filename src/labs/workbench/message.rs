@@ -12,7 +12,7 @@ use crate::python::size_of;
 /// Maximum size of a message or a saved value, in bytes as [`size_of`] counts them.
 const SIZE_MAX: usize = 400_000;
 /// Maximum length of a value in the text of an event, in characters.
-const SHOWN_MAX: usize = 300;
+const DISPLAY_CHARS_MAX: usize = 300;
 
 /// The kind of message with which a monitor starts the recovery of a worker.
 pub const RECOVER: &str = "RECOVER";
@@ -24,20 +24,20 @@ pub struct Data(Rc<MontyObject>);
 impl Data {
     /// Copies a value. Refuses objects, which would mean nothing on another computer, and very large values.
     pub fn new(value: &MontyObject) -> Result<Data, MontyException> {
-        let (kind, message) = if !is_plain(value) {
+        let (kind, message) = if !is_plain_data(value) {
             let what =
                 "only numbers, strings, lists, tuples, sets and dictionaries can be sent or saved";
             (ExcType::TypeError, format!("{what}: convert other collections with list(value)"))
         } else if size_of(value) > SIZE_MAX {
             (ExcType::MemoryError, format!("at most {} kB can be sent or saved", SIZE_MAX / 1_000))
         } else {
-            return Ok(Data::plain(value.clone()));
+            return Ok(Data::new_unchecked(value.clone()));
         };
         Err(MontyException::new(kind, Some(message)))
     }
 
     /// Wraps a value that the lab has built.
-    pub fn plain(value: MontyObject) -> Data {
+    pub fn new_unchecked(value: MontyObject) -> Data {
         Data(Rc::new(value))
     }
 
@@ -46,7 +46,7 @@ impl Data {
     }
 
     /// Returns whether this is the given string, in any case.
-    pub fn is_word(&self, word: &str) -> bool {
+    pub fn eq_ignore_case(&self, word: &str) -> bool {
         matches!(&*self.0, MontyObject::String(text) if text.eq_ignore_ascii_case(word))
     }
 
@@ -85,15 +85,16 @@ impl Data {
     }
 }
 
-/// Formats a value as `str` does, up to about `limit` characters. It takes no longer for a large value.
+/// Formats a value as Python's `str` does, truncated to about `limit` characters. The cost does not depend on the
+/// value's size.
 pub fn format_truncated(value: &MontyObject, limit: usize) -> String {
     struct LimitedWriter(String, usize);
 
     impl Write for LimitedWriter {
         fn write_str(&mut self, text: &str) -> fmt::Result {
-            for letter in text.chars() {
+            for character in text.chars() {
                 self.1 = self.1.checked_sub(1).ok_or(fmt::Error)?;
-                self.0.push(letter);
+                self.0.push(character);
             }
             Ok(())
         }
@@ -103,7 +104,7 @@ pub fn format_truncated(value: &MontyObject, limit: usize) -> String {
     if write!(limited, "{value}").is_ok() { limited.0 } else { limited.0 + "…" }
 }
 
-fn is_plain(value: &MontyObject) -> bool {
+fn is_plain_data(value: &MontyObject) -> bool {
     match value {
         MontyObject::None
         | MontyObject::Bool(_)
@@ -116,9 +117,9 @@ fn is_plain(value: &MontyObject) -> bool {
         | MontyObject::Tuple(values)
         | MontyObject::Set(values)
         | MontyObject::NamedTuple { values, .. }
-        | MontyObject::FrozenSet(values) => values.iter().all(is_plain),
+        | MontyObject::FrozenSet(values) => values.iter().all(is_plain_data),
         MontyObject::Dict(pairs) => {
-            pairs.into_iter().all(|(key, value)| is_plain(key) && is_plain(value))
+            pairs.into_iter().all(|(key, value)| is_plain_data(key) && is_plain_data(value))
         }
         _ => false,
     }
@@ -133,7 +134,7 @@ impl Hash for Data {
 
 impl fmt::Display for Data {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&format_truncated(&self.0, SHOWN_MAX))
+        f.write_str(&format_truncated(&self.0, DISPLAY_CHARS_MAX))
     }
 }
 
@@ -146,7 +147,7 @@ pub struct Word {
 }
 
 impl Word {
-    pub fn of(kind: &'static str) -> Word {
+    pub fn from_static(kind: &'static str) -> Word {
         Word { text: kind.into(), kind: Some(kind) }
     }
 }
@@ -184,7 +185,7 @@ pub enum Error {
 
 impl Error {
     /// Returns the name of its event in `runtime/world.py`.
-    pub fn word(self) -> &'static str {
+    pub fn event_name(self) -> &'static str {
         match self {
             Error::Invalid => "invalid",
             Error::Unavailable => "unavailable",
@@ -220,7 +221,7 @@ impl Message for Msg {
         RECOVER,
     ];
 
-    /// The names are those of the learner's code.
+    /// Labels a message with the kind that the learner's code gave it.
     fn label(&self) -> Option<MessageLabel> {
         Some(match self {
             Msg::Word { .. } => MessageLabel::request(Topic::Work, self.kind()),

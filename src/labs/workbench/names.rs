@@ -17,12 +17,13 @@ static INTERNED: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
 pub struct Names(Rc<BTreeSet<&'static str>>);
 
 impl Names {
-    /// Returns a text as a name, unless it is not a short word or the node has too many.
+    /// Interns `text`. Returns `None` if it is not a short word, or if the node has reached its limit of names.
     pub fn intern(&mut self, text: &str) -> Option<&'static str> {
         if let Some(known) = self.0.get(text) {
             return Some(known);
         }
-        let is_word = text.chars().all(|letter| letter.is_alphanumeric() || "_-".contains(letter));
+        let is_word =
+            text.chars().all(|character| character.is_alphanumeric() || "_-".contains(character));
         if !is_word || !(1..=LENGTH_MAX).contains(&text.len()) || self.0.len() == COUNT_MAX {
             return None;
         }

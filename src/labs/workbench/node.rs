@@ -17,7 +17,7 @@ use super::payments::{Charge, Payments};
 use super::rules::Rule;
 use super::user::User;
 
-/// The letter of the nodes that run the program.
+/// ID prefix of the nodes that run the program.
 pub const COMPUTERS: char = 'n';
 pub const USERS: char = 'c';
 pub const SERVICE: NodeId = NodeId::new('s', 1);
@@ -53,7 +53,7 @@ pub enum Node {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A sleep or a call has lasted long enough.
+    /// A sleep has ended, or a call has timed out.
     Wake,
     /// Set by `signal.alarm`.
     Alarm,
@@ -162,11 +162,11 @@ impl Protocol for Node {
 
     fn on_command(&mut self, command: Command, cx: Context<'_, '_>) {
         match (self, command) {
-            (Node::Computer(computer), Command::Ask(word)) => computer.ask(&word, cx),
+            (Node::Computer(computer), Command::Ask(word)) => computer.on_ask_command(&word, cx),
             (Node::User(user), Command::OrderInvalid) => user.send_order(false, cx),
             // The clients of a workload place no orders.
             (Node::Client(_), Command::OrderInvalid) => {}
-            (Node::Payments(payments), Command::Mend) => payments.set_failing(Ppm::NEVER),
+            (Node::Payments(payments), Command::Mend) => payments.set_failure_rate(Ppm::NEVER),
             _ => unreachable!("`accepts_command` has refused it"),
         }
     }
@@ -181,14 +181,14 @@ impl Protocol for Node {
 
     fn on_fault(&mut self, fault: Fault, _: Context<'_, '_>) {
         match (self, fault) {
-            (Node::Computer(computer), Fault::ClockBack(span)) => computer.clock_back += span,
-            (Node::Payments(payments), Fault::Failing(share)) => payments.set_failing(share),
+            (Node::Computer(computer), Fault::ClockBack(span)) => computer.clock_offset += span,
+            (Node::Payments(payments), Fault::Failing(share)) => payments.set_failure_rate(share),
             _ => unreachable!("`accepts_fault` has refused it"),
         }
     }
 
     fn has_active_fault(&self) -> bool {
-        matches!(self, Node::Payments(payments) if payments.failing != Ppm::NEVER)
+        matches!(self, Node::Payments(payments) if payments.failure_rate != Ppm::NEVER)
     }
 
     fn can_harm(command: &Command) -> bool {
@@ -216,7 +216,7 @@ impl Protocol for Node {
     }
 
     fn panels(&self) -> Vec<Panel> {
-        self.computer().map(Computer::position).into_iter().collect()
+        self.computer().map(Computer::position_panel).into_iter().collect()
     }
 
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {

@@ -13,9 +13,9 @@ use super::rules::Rule;
 pub struct Payments {
     pub charges: SharedVec<Charge>,
     /// The share of calls that fails.
-    pub failing: Ppm,
+    pub failure_rate: Ppm,
     /// Grows by the share of successes with each call; a call succeeds whenever it reaches 100 %.
-    credit: u32,
+    success_credit: u32,
     /// The order of the last call, if that call had one.
     pub last_order: Option<u64>,
 }
@@ -34,11 +34,11 @@ pub fn receipt(order: u64) -> Data {
 
 impl Payments {
     pub fn start(charges: SharedVec<Charge>) -> Payments {
-        Payments { charges, failing: Ppm::NEVER, credit: 0, last_order: None }
+        Payments { charges, failure_rate: Ppm::NEVER, success_credit: 0, last_order: None }
     }
 
-    pub fn set_failing(&mut self, share: Ppm) {
-        (self.failing, self.credit) = (share, 0);
+    pub fn set_failure_rate(&mut self, share: Ppm) {
+        (self.failure_rate, self.success_credit) = (share, 0);
     }
 
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: Context<'_, '_>) {
@@ -61,13 +61,13 @@ impl Payments {
             return Err(Error::Invalid);
         };
         let all = Ppm::percent(100).0;
-        self.credit += all.saturating_sub(self.failing.0);
-        if self.credit < all {
+        self.success_credit += all.saturating_sub(self.failure_rate.0);
+        if self.success_credit < all {
             cx.activate_fault("failing");
-            cx.fire(Rule::Unavailable, || format!("{} of its calls fail", self.failing));
+            cx.fire(Rule::Unavailable, || format!("{} of its calls fail", self.failure_rate));
             return Err(Error::Unavailable);
         }
-        self.credit -= all;
+        self.success_credit -= all;
         let key = request.get("key").cloned();
         if key.is_some()
             && let Some(earlier) = self.charges.iter().rfind(|charge| charge.key == key)
@@ -82,7 +82,7 @@ impl Payments {
     }
 
     pub fn view(&self) -> NodeView {
-        let role = if self.failing == Ppm::NEVER { "payments" } else { "failing" };
+        let role = if self.failure_rate == Ppm::NEVER { "payments" } else { "failing" };
         let fields = vec![Field::new("charges", self.charges.len() as u64)];
         NodeView { role, look: Look::Server, badge: "", fields }
     }

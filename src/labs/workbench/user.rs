@@ -16,7 +16,7 @@ pub struct User {
     /// The node that takes this user's orders.
     pub shop: NodeId,
     /// The order that has no answer yet.
-    waiting: Option<u64>,
+    pending_order: Option<u64>,
     /// Whether the last order was served; `None` before the first one has ended.
     pub was_served: Option<bool>,
 }
@@ -25,16 +25,16 @@ impl User {
     pub fn start(cx: Context<'_, '_>) -> User {
         let number = if cx.config().class == Class::Breaker { 1 } else { cx.me().number() };
         cx.set_timer(Timer::Wake, Span::from_ms(1)..THINK_TIME.start);
-        User { shop: NodeId::new(COMPUTERS, number), waiting: None, was_served: None }
+        User { shop: NodeId::new(COMPUTERS, number), pending_order: None, was_served: None }
     }
 
     pub fn on_timer(&mut self, cx: Context<'_, '_>) {
-        if let Some(order) = self.waiting {
+        if let Some(order) = self.pending_order {
             cx.fire(Rule::NotServed, || format!("order {order} has no answer"));
-            return self.finish(false, cx);
+            return self.finish_order(false, cx);
         }
         self.send_order(true, cx);
-        self.waiting = Some(cx.unique());
+        self.pending_order = Some(cx.unique());
         cx.set_timer(Timer::Wake, exactly(cx.config().user_timeout()));
     }
 
@@ -44,33 +44,36 @@ impl User {
             format!("order {order}{}", if is_valid { "" } else { ", invalid" })
         });
         let value = Data::order(order, is_valid);
-        cx.send(self.shop, Msg::Word { word: Word::of("order"), value, call: Some(order) });
+        cx.send(
+            self.shop,
+            Msg::Word { word: Word::from_static("order"), value, call: Some(order) },
+        );
     }
 
     pub fn on_message(&mut self, msg: Msg, cx: Context<'_, '_>) {
         match msg {
-            Msg::Answer { value, call } if self.waiting == Some(call) => {
+            Msg::Answer { value, call } if self.pending_order == Some(call) => {
                 let is_served = value == receipt(call);
                 if is_served {
                     cx.fire(Rule::Served, || format!("{value} for order {call}"));
                 } else {
                     cx.fire(Rule::NotServed, || format!("the answer is \"{value}\""));
                 }
-                self.finish(is_served, cx);
+                self.finish_order(is_served, cx);
             }
             _ => cx.fire(Rule::TooLate, || "it is not waiting for it".into()),
         }
     }
 
-    fn finish(&mut self, is_served: bool, cx: Context<'_, '_>) {
-        (self.waiting, self.was_served) = (None, Some(is_served));
+    fn finish_order(&mut self, is_served: bool, cx: Context<'_, '_>) {
+        (self.pending_order, self.was_served) = (None, Some(is_served));
         cx.set_timer(Timer::Wake, THINK_TIME);
     }
 
     pub fn view(&self) -> NodeView {
         let last =
             self.was_served.map_or("none", |served| if served { "served" } else { "failed" });
-        let role = if self.waiting.is_some() { "waiting" } else { "user" };
+        let role = if self.pending_order.is_some() { "waiting" } else { "user" };
         NodeView {
             role,
             look: Look::Client,

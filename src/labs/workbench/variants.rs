@@ -11,7 +11,7 @@ use super::config::Class;
 variants! {
     corrected: "A corrected program that survives crashes, lost messages and cut links.",
     as_printed: "The course's class as printed, plus the few functions that it lacks. Where the course has none, a first draft.",
-    witnesses: PRINTED,
+    witnesses: AS_PRINTED_WITNESSES,
     mutations: {
         LooksOnce {
             what: "A node holds one election when it starts, and never checks that the leader is still up.",
@@ -35,7 +35,7 @@ variants! {
 }
 
 /// The flaws of the printed classes that violate an invariant or a goal of this lab. `flaws/` also shows the others.
-static PRINTED: &[Witness] = &[
+static AS_PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "BU-9",
         shows: "No node notices that the leader has crashed, so all keep following it.",
@@ -81,7 +81,7 @@ static PRINTED: &[Witness] = &[
 ];
 
 /// Returns the text that a mutation replaces in the corrected program, and its replacement.
-fn change(flaw: Flaw) -> (&'static str, &'static str) {
+fn mutation_edit(flaw: Flaw) -> (&'static str, &'static str) {
     match flaw {
         Flaw::LooksOnce => ("time.monotonic() - self.last_heard > 1", "False"),
         Flaw::FollowsAnybody => ("if leader_id < self.node_id:", "if False:"),
@@ -98,7 +98,7 @@ pub fn class(setup: &Setup) -> Class {
 }
 
 /// The initial and the corrected program of each class, in the order of [`Class`]. The first five are the course's.
-const TEXTS: [[&str; 2]; 9] = [
+const PROGRAMS: [[&str; 2]; 9] = [
     [include_str!("texts/bully.py"), include_str!("texts/bully_corrected.py")],
     [include_str!("texts/raft.py"), include_str!("texts/raft_corrected.py")],
     [include_str!("texts/breaker.py"), include_str!("texts/breaker_corrected.py")],
@@ -111,16 +111,16 @@ const TEXTS: [[&str; 2]; 9] = [
 ];
 
 /// Returns whether a program is one of the course's, whose message kinds are known.
-pub fn is_from_the_course(text: &str) -> bool {
-    TEXTS[..5].as_flattened().contains(&text)
+pub fn is_course_program(text: &str) -> bool {
+    PROGRAMS[..5].as_flattened().contains(&text)
 }
 
 /// Returns the program that comes with the lab for this setup.
-pub fn text(setup: &Setup) -> Arc<str> {
-    let [printed, corrected] = TEXTS[class(setup) as usize];
+pub fn program_source(setup: &Setup) -> Arc<str> {
+    let [printed, corrected] = PROGRAMS[class(setup) as usize];
     match Flaw::of(setup.variant()) {
         Some(flaw) => {
-            let (right, wrong) = change(flaw);
+            let (right, wrong) = mutation_edit(flaw);
             corrected.replace(right, wrong).into()
         }
         None if setup.variant().kind == VariantKind::AsPrinted => printed.into(),

@@ -50,17 +50,18 @@ pub struct Tick {
 impl Chart {
     /// Lays out the distributions on a shared x-axis. The chart is empty if no run has a value.
     pub fn new(distributions: &[Distribution], measure: &Measure) -> Chart {
-        let Some(axis) = Axis::over(distributions) else { return Chart::default() };
+        let Some(axis) = Axis::covering(distributions) else { return Chart::default() };
         let binned: Vec<Vec<usize>> =
             distributions.iter().map(|distribution| axis.bins(distribution)).collect();
         let tallest = binned.iter().flatten().copied().max().unwrap_or(0).max(1);
         let shape = |(distribution, bins): (&Distribution, &Vec<usize>)| Shape {
             bars: bars(bins, tallest),
             line: line(distribution, axis),
-            median: distribution.quantile(50).map(|median| axis.place(median)),
+            median: distribution.quantile(50).map(|median| axis.coordinate(median)),
         };
         let ticks = axis.ticks().into_iter();
-        let ticks = ticks.map(|value| Tick { at: axis.place(value), label: measure.words(value) });
+        let ticks =
+            ticks.map(|value| Tick { at: axis.coordinate(value), label: measure.words(value) });
         Chart {
             shapes: distributions.iter().zip(&binned).map(shape).collect(),
             ticks: ticks.collect(),
@@ -73,29 +74,29 @@ impl Chart {
 /// A linear or logarithmic scale from values to chart coordinates.
 #[derive(Clone, Copy)]
 pub(super) struct Axis {
-    pub least: u64,
-    pub most: u64,
+    pub min: u64,
+    pub max: u64,
     pub logarithmic: bool,
 }
 
 impl Axis {
-    fn over(distributions: &[Distribution]) -> Option<Axis> {
+    fn covering(distributions: &[Distribution]) -> Option<Axis> {
         let least =
             distributions.iter().filter_map(|distribution| distribution.values().first()).min()?;
         let most =
             distributions.iter().filter_map(|distribution| distribution.values().last()).max()?;
         let (least, most) = (*least, (*most).max(least + 1));
         let logarithmic = least > 0 && most / least >= LOG_AXIS_RATIO_MIN;
-        Some(Axis { least, most, logarithmic })
+        Some(Axis { min: least, max: most, logarithmic })
     }
 
-    pub fn place(self, value: u64) -> u32 {
-        let value = value.clamp(self.least, self.most);
+    pub fn coordinate(self, value: u64) -> u32 {
+        let value = value.clamp(self.min, self.max);
         let share = if self.logarithmic {
-            let ratio = |value: u64| libm::log(value as f64 / self.least as f64);
-            ratio(value) / ratio(self.most)
+            let ratio = |value: u64| libm::log(value as f64 / self.min as f64);
+            ratio(value) / ratio(self.max)
         } else {
-            (value - self.least) as f64 / (self.most - self.least) as f64
+            (value - self.min) as f64 / (self.max - self.min) as f64
         };
         (share * f64::from(SIDE) + 0.5) as u32
     }
@@ -104,7 +105,7 @@ impl Axis {
     fn bins(self, distribution: &Distribution) -> Vec<usize> {
         let mut bins = vec![0; BIN_COUNT];
         for value in distribution.values() {
-            let place = self.place(*value) as usize * BIN_COUNT / SIDE as usize;
+            let place = self.coordinate(*value) as usize * BIN_COUNT / SIDE as usize;
             bins[place.min(BIN_COUNT - 1)] += 1;
         }
         bins
@@ -116,29 +117,29 @@ impl Axis {
             let mut step = 1;
             let mut steps = [2, 5, 10].into_iter().cycle();
             let mut unit = 1;
-            while (self.most - self.least) / step > 6 {
+            while (self.max - self.min) / step > 6 {
                 let next = steps.next().expect("the iterator cycles forever");
                 step = unit * next;
                 if next == 10 {
                     unit *= 10;
                 }
             }
-            return (self.least.div_ceil(step)..=self.most / step).map(|n| n * step).collect();
+            return (self.min.div_ceil(step)..=self.max / step).map(|n| n * step).collect();
         }
-        let fine = self.most / self.least < 1_000;
+        let fine = self.max / self.min < 1_000;
         let factors: &[u64] = if fine { &[1, 2, 5] } else { &[1] };
         let units = std::iter::successors(Some(1_u64), |unit| unit.checked_mul(10));
         let values =
             units.flat_map(|unit| factors.iter().filter_map(move |f| unit.checked_mul(*f)));
-        values.filter(|value| (self.least..=self.most).contains(value)).collect()
+        values.filter(|value| (self.min..=self.max).contains(value)).collect()
     }
 }
 
 fn bars(bins: &[usize], tallest: usize) -> String {
     let mut path = String::new();
     let width = SIDE as usize / BIN_COUNT;
-    for (place, count) in bins.iter().enumerate().filter(|(_, count)| **count > 0) {
-        let (left, height) = (place * width, count * SIDE as usize / tallest);
+    for (index, count) in bins.iter().enumerate().filter(|(_, count)| **count > 0) {
+        let (left, height) = (index * width, count * SIDE as usize / tallest);
         path.push_str(&format!("M{left} {SIDE}v-{height}h{width}v{height}z"));
     }
     path
@@ -149,8 +150,9 @@ fn line(distribution: &Distribution, axis: Axis) -> String {
     let mut path = format!("M0 {SIDE}");
     let mut last = None;
     let all = distribution.runs().max(1);
-    for (place, value) in distribution.values().iter().enumerate() {
-        let (across, up) = (axis.place(*value), SIDE as usize - (place + 1) * SIDE as usize / all);
+    for (index, value) in distribution.values().iter().enumerate() {
+        let (across, up) =
+            (axis.coordinate(*value), SIDE as usize - (index + 1) * SIDE as usize / all);
         if last != Some(across) {
             path.push_str(&format!("H{across}"));
         }

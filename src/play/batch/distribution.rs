@@ -8,7 +8,7 @@ pub struct Distribution {
     /// Sorted in ascending order.
     values: Vec<u64>,
     /// Number of runs without a value, because the measured event never occurred.
-    never: usize,
+    runs_without_value: usize,
 }
 
 /// Histogram buckets of equal width. Values beyond the last bucket are counted separately.
@@ -29,7 +29,7 @@ impl Distribution {
         for value in values {
             match value {
                 Some(value) => distribution.values.push(value),
-                None => distribution.never += 1,
+                None => distribution.runs_without_value += 1,
             }
         }
         distribution.values.sort_unstable();
@@ -43,12 +43,12 @@ impl Distribution {
 
     /// Returns the number of runs without a value.
     pub fn never(&self) -> usize {
-        self.never
+        self.runs_without_value
     }
 
     /// Returns the total number of runs, with or without a value.
     pub fn runs(&self) -> usize {
-        self.values.len() + self.never
+        self.values.len() + self.runs_without_value
     }
 
     /// Returns the nearest-rank percentile. Runs without a value rank above all others; the result is `None` if the
@@ -63,8 +63,8 @@ impl Distribution {
         let mut counts = vec![0; buckets.count];
         let mut beyond = 0;
         for value in &self.values {
-            let place = value.saturating_sub(buckets.first) / buckets.width;
-            match usize::try_from(place).ok().and_then(|place| counts.get_mut(place)) {
+            let index = value.saturating_sub(buckets.first) / buckets.width;
+            match usize::try_from(index).ok().and_then(|index| counts.get_mut(index)) {
                 Some(count) => *count += 1,
                 None => beyond += 1,
             }
@@ -80,10 +80,10 @@ impl Distribution {
 }
 
 impl Buckets {
-    /// Chooses at most `most` buckets of a round width (1, 2 or 5 times a power of ten), starting at the smallest
+    /// Chooses at most `max_count` buckets of a round width (1, 2 or 5 times a power of ten), starting at the smallest
     /// value. They span at most twice the range of the lowest 90 % of the values, so that a long tail does not compress
     /// the rest.
-    pub fn fitting(distribution: &Distribution, most: usize) -> Buckets {
+    pub fn fitting(distribution: &Distribution, max_count: usize) -> Buckets {
         let values = &distribution.values;
         let (least, last) = match (values.first(), values.last()) {
             (Some(&least), Some(&last)) => {
@@ -92,21 +92,21 @@ impl Buckets {
             }
             (None, _) | (_, None) => (0, 0),
         };
-        let most = most.max(2) as u64;
-        let mut width = round_up((last - least) / most + 1);
+        let max_count = max_count.max(2) as u64;
+        let mut width = round_up_to_1_2_5((last - least) / max_count + 1);
         loop {
             let first = least / width * width;
             let count = (last - first) / width + 1;
-            if count <= most {
+            if count <= max_count {
                 return Buckets { first, width, count: count as usize };
             }
-            width = round_up(width + 1);
+            width = round_up_to_1_2_5(width + 1);
         }
     }
 
     /// Returns the lower bound of the bucket with this index.
-    pub fn start(&self, place: usize) -> u64 {
-        self.first + self.width * place as u64
+    pub fn start(&self, index: usize) -> u64 {
+        self.first + self.width * index as u64
     }
 
     /// Returns the upper bound of the last bucket.
@@ -116,7 +116,7 @@ impl Buckets {
 }
 
 /// Rounds `least` up to the next of 1, 2, 5, 10, 20, 50, …
-fn round_up(least: u64) -> u64 {
+fn round_up_to_1_2_5(least: u64) -> u64 {
     let mut unit: u64 = 1;
     loop {
         for step in [1, 2, 5] {

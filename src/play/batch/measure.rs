@@ -196,14 +196,14 @@ struct ConditionHistory {
     /// The time and new value of each change.
     changes: Vec<(Time, bool)>,
     /// Whether only the first time that it holds after the last action is needed.
-    once: bool,
+    needs_first_only: bool,
 }
 
 impl ConditionHistory {
     /// Returns whether the condition needs no further checks until the script's next action.
-    fn is_known(&self, now: Time, last_action_at: Time) -> bool {
+    fn is_complete(&self, now: Time, last_action_at: Time) -> bool {
         let held = self.changes.last().is_some_and(|(_, held)| *held);
-        self.changes.len() >= CHANGES_MAX || (self.once && held && now > last_action_at)
+        self.changes.len() >= CHANGES_MAX || (self.needs_first_only && held && now > last_action_at)
     }
 }
 
@@ -219,10 +219,14 @@ impl Recorder {
                 let Moment::Holds(condition) = moment else { continue };
                 let once = *from == Moment::LastAct;
                 match conditions.iter_mut().find(|known| known.condition == *condition) {
-                    Some(known) => known.once &= once,
+                    Some(known) => known.needs_first_only &= once,
                     None => {
                         let condition = condition.clone();
-                        conditions.push(ConditionHistory { condition, changes: Vec::new(), once });
+                        conditions.push(ConditionHistory {
+                            condition,
+                            changes: Vec::new(),
+                            needs_first_only: once,
+                        });
                     }
                 }
             }
@@ -231,13 +235,14 @@ impl Recorder {
     }
 
     /// Updates the recorded conditions after a step. `acted` is true if the step was one of the script's actions.
-    pub fn look(&mut self, run: &dyn Run, acted: bool) {
+    pub fn observe(&mut self, run: &dyn Run, acted: bool) {
         let now = run.now();
         if acted {
             self.last_action_at = Some(now);
         }
         let last_action_at = self.last_action_at.unwrap_or(Time::ZERO);
-        for watched in self.conditions.iter_mut().filter(|it| !it.is_known(now, last_action_at)) {
+        for watched in self.conditions.iter_mut().filter(|it| !it.is_complete(now, last_action_at))
+        {
             let held = watched.changes.last().is_some_and(|(_, held)| *held);
             if holds(&watched.condition, run) != held {
                 watched.changes.push((now, !held));
@@ -249,19 +254,19 @@ impl Recorder {
     pub fn value(&self, measure: &Measure, run: &dyn Run, end: &FinalState) -> Option<u64> {
         match measure {
             Measure::Figure(name, _) => {
-                let figure = end.figures.iter().find(|figure| figure.name == *name);
+                let figure = end.metrics.iter().find(|figure| figure.name == *name);
                 figure.map(|figure| figure.value)
             }
             Measure::Violations => Some(run.violations().len() as u64),
             Measure::Between(from, to) => {
-                let from = self.first(from, Time::ZERO, end)?;
-                Some(self.first(to, from, end)?.since(from).us())
+                let from = self.first_occurrence(from, Time::ZERO, end)?;
+                Some(self.first_occurrence(to, from, end)?.since(from).us())
             }
         }
     }
 
     /// Returns the first occurrence of `moment` at or after `since`.
-    fn first(&self, moment: &Moment, since: Time, end: &FinalState) -> Option<Time> {
+    fn first_occurrence(&self, moment: &Moment, since: Time, end: &FinalState) -> Option<Time> {
         match moment {
             Moment::Start => (since == Time::ZERO).then_some(since),
             Moment::LastAct => {
@@ -287,6 +292,6 @@ impl Recorder {
 
 /// The metrics and fault records at the end of a run.
 pub(super) struct FinalState {
-    pub figures: Vec<Metric>,
+    pub metrics: Vec<Metric>,
     pub faults: Vec<FaultRecord>,
 }

@@ -40,8 +40,8 @@ pub struct Batch {
     runs: Range<usize>,
     limits: Limits,
     /// Results so far, ordered by seed and then by setup.
-    played: Vec<RunResult>,
-    playing: Option<(Player, Recorder)>,
+    results: Vec<RunResult>,
+    current_run: Option<(Player, Recorder)>,
 }
 
 /// The result of one run in a batch.
@@ -66,9 +66,15 @@ pub struct RunResult {
 
 impl RunResult {
     /// Returns the index of the first measure at or after `from` that has a nonzero value, or `from` if there is none.
-    pub fn telling(&self, from: usize) -> usize {
+    pub fn first_nonzero_measure(&self, from: usize) -> usize {
         let tells = |value: &Option<u64>| value.is_some_and(|value| value > 0);
         self.values.iter().skip(from).position(tells).map_or(from, |place| from + place)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `first_nonzero_measure`")]
+    pub fn telling(&self, from: usize) -> usize {
+        self.first_nonzero_measure(from)
     }
 }
 
@@ -112,7 +118,16 @@ impl Batch {
         let runs = 0..seeds as usize * setups.len();
         let script = Script { digest: None, ..script };
         let (played, playing) = (Vec::new(), None);
-        Ok(Batch { script, setups, sweep: None, measures, runs, limits, played, playing })
+        Ok(Batch {
+            script,
+            setups,
+            sweep: None,
+            measures,
+            runs,
+            limits,
+            results: played,
+            current_run: playing,
+        })
     }
 
     /// Creates a batch that runs each setup at each value of a sweep. [`Batch::setups`] lists the first setup with
@@ -139,36 +154,43 @@ impl Batch {
     pub fn advance(&mut self, steps: u64) -> bool {
         let mut left = steps;
         while left > 0 {
-            let Some((mut player, mut recorder)) = self.playing.take().or_else(|| self.next())
+            let Some((mut player, mut recorder)) =
+                self.current_run.take().or_else(|| self.start_next_run())
             else {
                 return false;
             };
             loop {
                 let Some(turn) = player.turn() else {
-                    self.keep(player, &recorder);
+                    self.record_result(player, &recorder);
                     left -= 1;
                     break;
                 };
                 let acted = matches!(turn, Turn::Step { scripted: Some(_), .. });
-                recorder.look(player.run(), acted);
+                recorder.observe(player.run(), acted);
                 left -= 1;
                 if left == 0 {
-                    self.playing = Some((player, recorder));
+                    self.current_run = Some((player, recorder));
                     break;
                 }
             }
         }
-        self.played.len() < self.all()
+        self.results.len() < self.total_runs()
     }
 
     /// Returns the total number of runs, including those not yet played.
-    pub fn all(&self) -> usize {
+    pub fn total_runs(&self) -> usize {
         self.runs.len()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `total_runs`")]
+    pub fn all(&self) -> usize {
+        self.total_runs()
     }
 
     /// Returns the results so far, ordered by seed and then by setup.
     pub fn played(&self) -> &[RunResult] {
-        &self.played
+        &self.results
     }
 
     /// Returns the setups, starting with the script's own. The batch overrides their seeds.
@@ -187,9 +209,15 @@ impl Batch {
     }
 
     /// Returns the distribution so far of one measure under one setup, both given by index.
-    pub fn spread(&self, setup: usize, measure: usize) -> Distribution {
-        let under = self.played.iter().filter(|played| played.setup == setup);
+    pub fn distribution(&self, setup: usize, measure: usize) -> Distribution {
+        let under = self.results.iter().filter(|played| played.setup == setup);
         Distribution::new(under.map(|played| played.values[measure]))
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `distribution`")]
+    pub fn spread(&self, setup: usize, measure: usize) -> Distribution {
+        self.distribution(setup, measure)
     }
 
     /// Returns the script that reproduces one run of the batch.
@@ -201,28 +229,28 @@ impl Batch {
     }
 
     /// Returns the setup index and the seed of the next run.
-    fn place(&self) -> (usize, u64) {
-        let (done, setups) = (self.runs.start + self.played.len(), self.setups.len());
+    fn next_setup_and_seed(&self) -> (usize, u64) {
+        let (done, setups) = (self.runs.start + self.results.len(), self.setups.len());
         (done % setups, self.script.setup.seed.wrapping_add((done / setups) as u64))
     }
 
-    fn next(&self) -> Option<(Player, Recorder)> {
-        if self.played.len() == self.all() {
+    fn start_next_run(&self) -> Option<(Player, Recorder)> {
+        if self.results.len() == self.total_runs() {
             return None;
         }
-        let (setup, seed) = self.place();
+        let (setup, seed) = self.next_setup_and_seed();
         let player = Player::new(&self.script(setup, seed), self.limits, false);
         let player = player.expect("a valid setup is valid with any seed");
         Some((player, Recorder::new(&self.measures)))
     }
 
-    fn keep(&mut self, player: Player, recorder: &Recorder) {
+    fn record_result(&mut self, player: Player, recorder: &Recorder) {
         let outcome = player.finish();
-        let (setup, seed) = self.place();
-        let end = FinalState { figures: outcome.run.scene().metrics, faults: outcome.run.faults() };
+        let (setup, seed) = self.next_setup_and_seed();
+        let end = FinalState { metrics: outcome.run.scene().metrics, faults: outcome.run.faults() };
         let values = self.measures.iter();
         let values = values.map(|measure| recorder.value(measure, outcome.run.as_ref(), &end));
-        self.played.push(RunResult {
+        self.results.push(RunResult {
             setup,
             seed,
             values: values.collect(),

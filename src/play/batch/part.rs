@@ -11,15 +11,15 @@ use super::{Batch, Measure, RunResult, figures};
 use crate::jobs::{Job, Task, pause, wire};
 use crate::{Limits, Script};
 
-/// A batch is split into about this many parts, unless they would be longer than [`PART_MAX`] runs.
-const PARTS: usize = 200;
-const PART_MAX: usize = 25;
+/// A batch is split into about this many parts, unless they would be longer than [`RUNS_PER_PART_MAX`] runs.
+const TARGET_PART_COUNT: usize = 200;
+const RUNS_PER_PART_MAX: usize = 25;
 /// Number of steps in a slice of work.
-const SLICE: u64 = 200;
+const STEPS_PER_SLICE: u64 = 200;
 
 /// Some consecutive runs of a [`Batch`].
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-#[serde(into = "PartText", try_from = "PartText")]
+#[serde(into = "SerializedPart", try_from = "SerializedPart")]
 pub struct BatchPart {
     /// The indexes of the runs in the whole batch.
     runs: Range<usize>,
@@ -55,10 +55,10 @@ impl Task for BatchPart {
             measures,
             runs,
             limits,
-            played: Vec::new(),
-            playing: None,
+            results: Vec::new(),
+            current_run: None,
         };
-        while batch.advance(SLICE) {
+        while batch.advance(STEPS_PER_SLICE) {
             pause().await;
         }
         let result = |RunResult { values, violations, problems, steps, time, .. }| PartResult {
@@ -68,7 +68,7 @@ impl Task for BatchPart {
             steps,
             time,
         };
-        batch.played.into_iter().map(result).collect()
+        batch.results.into_iter().map(result).collect()
     }
 }
 
@@ -76,8 +76,9 @@ impl Job for Batch {
     type Task = BatchPart;
 
     fn upcoming(&self) -> impl Iterator<Item = BatchPart> {
-        let (length, end) = ((self.all() / PARTS).clamp(1, PART_MAX), self.runs.end);
-        (self.runs.start + self.played.len()..end).step_by(length).map(move |first| BatchPart {
+        let (length, end) =
+            ((self.total_runs() / TARGET_PART_COUNT).clamp(1, RUNS_PER_PART_MAX), self.runs.end);
+        (self.runs.start + self.results.len()..end).step_by(length).map(move |first| BatchPart {
             runs: first..end.min(first + length),
             script: self.script.clone(),
             setups: self.setups.clone(),
@@ -87,49 +88,49 @@ impl Job for Batch {
     }
 
     fn accept(&mut self, results: Vec<PartResult>) {
-        self.playing = None;
+        self.current_run = None;
         let invariants = self.script.setup.lab().invariants;
         let declared = |name: &String| {
             invariants.iter().find(|it| it.name == name).map_or("an invariant", |it| it.name)
         };
         for PartResult { values, violations, problems, steps, time } in results {
             let ((setup, seed), violations) =
-                (self.place(), violations.iter().map(declared).collect());
-            self.played.push(RunResult { setup, seed, values, violations, problems, steps, time });
+                (self.next_setup_and_seed(), violations.iter().map(declared).collect());
+            self.results.push(RunResult { setup, seed, values, violations, problems, steps, time });
         }
     }
 }
 
 #[derive(Serialize, Deserialize)]
-struct PartText {
+struct SerializedPart {
     runs: Range<usize>,
     #[serde(with = "wire::script")]
     script: Script,
-    setups: Vec<SetupText>,
+    setups: Vec<SerializedSetup>,
     measures: Vec<String>,
     limits: (StepIndex, Span, Span),
 }
 
 #[derive(Serialize, Deserialize)]
-struct SetupText(#[serde(with = "wire::setup")] Setup);
+struct SerializedSetup(#[serde(with = "wire::setup")] Setup);
 
-impl From<BatchPart> for PartText {
-    fn from(BatchPart { runs, script, setups, measures, limits }: BatchPart) -> PartText {
-        PartText {
+impl From<BatchPart> for SerializedPart {
+    fn from(BatchPart { runs, script, setups, measures, limits }: BatchPart) -> SerializedPart {
+        SerializedPart {
             runs,
             script,
-            setups: setups.into_iter().map(SetupText).collect(),
+            setups: setups.into_iter().map(SerializedSetup).collect(),
             measures: measures.iter().map(Measure::to_string).collect(),
             limits: (limits.steps, limits.settle, limits.wait),
         }
     }
 }
 
-impl TryFrom<PartText> for BatchPart {
+impl TryFrom<SerializedPart> for BatchPart {
     type Error = String;
 
     fn try_from(
-        PartText { runs, script, setups, measures, limits }: PartText,
+        SerializedPart { runs, script, setups, measures, limits }: SerializedPart,
     ) -> Result<BatchPart, String> {
         let (figures, (steps, settle, wait)) = (figures(&script.setup)?, limits);
         let measures =

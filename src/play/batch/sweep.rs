@@ -49,9 +49,9 @@ impl Sweep {
     }
 
     /// Returns every combination of a setup and a value, grouped by setup.
-    pub fn setups(&self, of: &[Setup]) -> Result<Vec<Setup>, String> {
+    pub fn setups(&self, bases: &[Setup]) -> Result<Vec<Setup>, String> {
         let mut all = Vec::new();
-        for setup in of {
+        for setup in bases {
             for value in &self.values {
                 let mut setup = setup.clone();
                 setup.set_param(self.param.name, *value)?;
@@ -101,13 +101,13 @@ impl Curve {
 }
 
 impl Curves {
-    /// Plots a batch's results so far, or returns `None` if it has no sweep. `over` is the index of the measure for the
-    /// x-axis, if any.
+    /// Plots a batch's results so far, or returns `None` if it has no sweep. `measure` is the index of the measure on
+    /// the y-axis. `over` is the index of the measure on the x-axis, or `None` to plot against the parameter.
     pub fn new(batch: &Batch, measure: usize, over: Option<usize>) -> Option<Curves> {
         let sweep = batch.sweep()?;
         let values = sweep.values();
         let medians = |measure: usize| -> Vec<Option<u64>> {
-            let median = |setup| batch.spread(setup, measure).quantile(50);
+            let median = |setup| batch.distribution(setup, measure).quantile(50);
             (0..batch.setups().len()).map(median).collect()
         };
         let heights = medians(measure);
@@ -128,7 +128,7 @@ impl Curves {
             for (median, place) in heights.iter().zip(places) {
                 let (Some(median), Some(place)) = (median, place) else { continue };
                 let verb = if path.is_empty() { 'M' } else { 'L' };
-                let (x, y) = (right.place(*place), SIDE - up.place(*median));
+                let (x, y) = (right.coordinate(*place), SIDE - up.coordinate(*median));
                 path.push_str(&format!("{verb}{x} {y}"));
                 if over.is_some() {
                     crosses.push_str(&format!("M{x} {y}m-6 0h12m-6 -15v30"));
@@ -139,7 +139,7 @@ impl Curves {
         };
         let lines = heights.chunks(values.len()).zip(places.chunks(values.len()));
         let named =
-            |value: &u64| Tick { at: right.place(*value), label: sweep.param().text(*value) };
+            |value: &u64| Tick { at: right.coordinate(*value), label: sweep.param().text(*value) };
         Some(Curves {
             lines: lines.map(line).collect(),
             expected: formula.map(|it| (it.name, line((&expected, &places[..values.len()])))),
@@ -162,11 +162,11 @@ fn formula(batch: &Batch, measure: &Measure) -> Option<&'static Formula> {
 /// Returns a linear axis from `least` to the largest of `values`.
 fn axis(least: u64, values: &[Option<u64>]) -> Axis {
     let most = values.iter().flatten().copied().max().unwrap_or(0).max(least + 1);
-    Axis { least, most, logarithmic: false }
+    Axis { min: least, max: most, logarithmic: false }
 }
 
 /// Returns ticks at round values, labelled in the measure's unit.
 fn ticks(axis: Axis, measure: &Measure, at: impl Fn(u32) -> u32) -> Vec<Tick> {
-    let tick = |value| Tick { at: at(axis.place(value)), label: measure.words(value) };
+    let tick = |value| Tick { at: at(axis.coordinate(value)), label: measure.words(value) };
     axis.ticks().into_iter().map(tick).collect()
 }

@@ -41,10 +41,12 @@ impl Comparison {
         let told: Vec<_> = self.sides.iter_mut().map(|side| side.act(&inputs)).collect();
         let mut changed_past = false;
         if told.iter().any(Result::is_ok) {
-            self.actions += 1;
+            self.action_count += 1;
             for (side, &(run, step)) in self.sides.iter_mut().zip(&before) {
-                side.session
-                    .number_action(self.actions, (side.session.position() > step).then_some(step));
+                side.session.number_action(
+                    self.action_count,
+                    (side.session.position() > step).then_some(step),
+                );
                 changed_past |= side.session.run_id() != run;
             }
             self.invalidate_differences(
@@ -62,8 +64,17 @@ impl Comparison {
     }
 
     /// Returns each side's name and the learner's actions in it, excluding undone ones.
+    pub fn learner_actions(&mut self) -> Vec<(String, Vec<ScheduledAction>)> {
+        self.sides
+            .iter_mut()
+            .map(|side| (side.name.clone(), side.session.learner_actions()))
+            .collect()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `learner_actions`")]
     pub fn deeds(&mut self) -> Vec<(String, Vec<ScheduledAction>)> {
-        self.sides.iter_mut().map(|side| (side.name.clone(), side.session.deeds())).collect()
+        self.learner_actions()
     }
 
     /// Returns whether any run has an action of the learner that has not been undone.
@@ -74,8 +85,8 @@ impl Comparison {
     /// Discards the differences found at or after the step `from`, so that they are recomputed.
     pub(super) fn invalidate_differences(&mut self, from: StepIndex) {
         for side in &mut self.sides {
-            side.same = side.same.min(from);
-            side.differs.take_if(|difference| difference.step >= from);
+            side.matching_steps = side.matching_steps.min(from);
+            side.first_difference.take_if(|difference| difference.step >= from);
         }
     }
 }
@@ -111,15 +122,15 @@ impl Side {
         Ok(sentences.join(" "))
     }
 
-    /// Makes the track follow the session after an action, an undo or a redo at `place`. `left` was the current run
-    /// before. A run without a track of its own gets the part before `place`.
-    pub(super) fn switch_track(&mut self, left: RunId, place: (StepIndex, Time)) {
+    /// Switches to the track of the session's current run after an action, an undo or a redo at `fork_point`. The old
+    /// track is stored under `previous_run`. A run without a track gets a copy of the old one up to `fork_point`.
+    pub(super) fn switch_track(&mut self, previous_run: RunId, fork_point: (StepIndex, Time)) {
         let current = self.session.run_id();
         let track = match self.other_tracks.iter().position(|(run, _)| *run == current) {
             Some(index) => self.other_tracks.swap_remove(index).1,
-            None => self.track.before(place),
+            None => self.track.fork_at(fork_point),
         };
-        self.other_tracks.push((left, std::mem::replace(&mut self.track, track)));
+        self.other_tracks.push((previous_run, std::mem::replace(&mut self.track, track)));
         let stored = self.session.runs();
         self.other_tracks
             .retain(|(run, _)| *run != current && stored.iter().any(|it| it.id == *run));

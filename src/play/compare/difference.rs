@@ -63,12 +63,18 @@ impl Outcome {
 impl Comparison {
     /// Returns the first recorded time at which the runs' outcomes differ. Runs start up at different speeds, so a
     /// divergence before the first action is reported only if there is none after it.
-    pub fn parting(&self) -> Option<Divergence> {
+    pub fn first_divergence(&self) -> Option<Divergence> {
         let first = self.sides().iter().filter_map(|side| Some(side.session.inputs().next()?.time));
         first
             .min()
             .and_then(|act| self.divergence_from(act))
             .or_else(|| self.divergence_from(Time::ZERO))
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `first_divergence`")]
+    pub fn parting(&self) -> Option<Divergence> {
+        self.first_divergence()
     }
 
     fn divergence_from(&self, from: Time) -> Option<Divergence> {
@@ -93,30 +99,30 @@ impl Comparison {
 
 /// Searches the steps that both runs have computed so far for the first difference.
 pub(super) fn find_difference(first: &mut Side, other: &mut Side) {
-    if other.differs.is_some() {
+    if other.first_difference.is_some() {
         return;
     }
     let both = first.session.end().0.min(other.session.end().0);
-    while other.same < both {
-        let until = both.min(other.same + 256);
-        let range = other.same..until;
+    while other.matching_steps < both {
+        let until = both.min(other.matching_steps + 256);
+        let range = other.matching_steps..until;
         let (ours, theirs) =
             (first.session.steps(range.clone()), other.session.steps(range.clone()));
         match ours.iter().zip(&theirs).position(|(one, two)| !steps_match(one, two)) {
             Some(place) => {
-                other.same += place as StepIndex;
-                other.differs = describe(first, other);
+                other.matching_steps += place as StepIndex;
+                other.first_difference = describe_difference(first, other);
                 return;
             }
-            None => other.same = until,
+            None => other.matching_steps = until,
         }
     }
-    other.differs = describe(first, other);
+    other.first_difference = describe_difference(first, other);
 }
 
 /// Describes the first step after the matching prefix, or returns `None` if a run has not reached it yet.
-fn describe(first: &mut Side, other: &mut Side) -> Option<Difference> {
-    let step = other.same;
+fn describe_difference(first: &mut Side, other: &mut Side) -> Option<Difference> {
+    let step = other.matching_steps;
     let ours = first.session.step_at(step);
     let theirs = other.session.step_at(step);
     let times = [ours.as_ref().map(|step| step.time), theirs.as_ref().map(|step| step.time)];

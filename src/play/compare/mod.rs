@@ -7,7 +7,7 @@
 
 mod actions;
 mod difference;
-mod figures;
+mod metrics;
 pub mod pairs;
 mod playback;
 mod request;
@@ -26,7 +26,7 @@ use super::{ActionFilter, CHANGE_MAX, Halt, RunId, STEPS_MAX, Session};
 
 pub use actions::ActionResults;
 pub use difference::{Difference, Divergence};
-pub use figures::{Figure, FigureCell, NOT_APPLICABLE};
+pub use metrics::{Figure, FigureCell, NOT_APPLICABLE};
 pub use playback::Move;
 pub use request::{Request, story_for};
 pub use table::{AspectRow, Measured, MeasuredRun, Sweep};
@@ -42,10 +42,10 @@ pub const SIDES_MAX: usize = 4;
 const SETTLE_TIME: Span = Span::from_secs(3);
 
 /// Time limit for precomputing a run, unless its script is waiting for a later, fixed time.
-const READY_MAX: Time = Time(60_000_000);
+const PRECOMPUTE_TIME_MAX: Time = Time(60_000_000);
 
-/// Step limit for precomputing a run beyond [`READY_MAX`].
-const READY_STEPS: StepIndex = 200_000;
+/// Step limit for precomputing a run beyond [`PRECOMPUTE_TIME_MAX`].
+const PRECOMPUTE_STEPS_MAX: StepIndex = 200_000;
 
 /// The name and script of one side of a comparison.
 #[derive(Clone, PartialEq)]
@@ -75,9 +75,9 @@ pub struct Comparison {
     pub kind: Kind,
     sides: Vec<Side>,
     /// Number of actions applied so far, which is also the number of the latest one.
-    actions: u32,
+    action_count: u32,
     /// The time up to which the runs are precomputed, once it is known.
-    ready_at: Option<Time>,
+    precompute_target: Option<Time>,
 }
 
 /// One run in a comparison.
@@ -87,13 +87,14 @@ pub struct Side {
     /// Short description, from [`SideSetup::what`].
     pub what: String,
     session: Session,
-    /// The current run's track. Only [`Comparison::seek`] and its callers start it, so a lab has no cost for it.
+    /// The current run's track. Recording starts with the first [`Comparison::seek`], so a single run pays nothing for
+    /// it.
     track: Track,
     /// The tracks of the session's other runs, to which undo and redo may return.
     other_tracks: Vec<(RunId, Track)>,
     /// Number of initial steps known to match the first side.
-    same: StepIndex,
-    differs: Option<Difference>,
+    matching_steps: StepIndex,
+    first_difference: Option<Difference>,
 }
 
 impl Comparison {
@@ -104,13 +105,13 @@ impl Comparison {
         }
         let parts = &parts[..parts.len().min(SIDES_MAX)];
         let sides = parts.iter().map(Side::new).collect::<Result<Vec<Side>, String>>()?;
-        Ok(Comparison { kind, sides, actions: 0, ready_at: None })
+        Ok(Comparison { kind, sides, action_count: 0, precompute_target: None })
     }
 
     /// Wraps a single session as a comparison with one side.
     pub fn of_one(session: Session) -> Comparison {
-        let sides = vec![Side::of(String::new(), String::new(), session)];
-        Comparison { kind: Kind::Runs, sides, actions: 0, ready_at: None }
+        let sides = vec![Side::from_session(String::new(), String::new(), session)];
+        Comparison { kind: Kind::Runs, sides, action_count: 0, precompute_target: None }
     }
 
     /// Returns the sides in display order.
@@ -138,7 +139,8 @@ impl Comparison {
     pub fn prepare(&mut self, max_steps: u64) -> bool {
         let mut left = max_steps;
         while let Some(side) = self.sides.iter_mut().find(|side| !side.is_precomputed()) {
-            let next = side.session.next_at().unwrap_or(READY_MAX).min(side.ready_until());
+            let next =
+                side.session.next_at().unwrap_or(PRECOMPUTE_TIME_MAX).min(side.precompute_limit());
             if left == 0 || !side.advance(next, &mut left) {
                 return false;
             }
@@ -149,7 +151,7 @@ impl Comparison {
         };
         let through = self.sides.iter().map(|side| side.script_end()).max().unwrap_or(Time::ZERO);
         // Fix the target once, or every further slice would add the settling time again.
-        let ready_at = *self.ready_at.get_or_insert((through + settle).max(self.end()));
+        let ready_at = *self.precompute_target.get_or_insert((through + settle).max(self.end()));
         self.advance(ready_at, &mut left)
     }
 
@@ -176,7 +178,7 @@ impl Comparison {
     /// Seeks back to the latest event before the current time.
     pub fn back(&mut self) {
         let now = self.clock();
-        let last = self.sides.iter().filter_map(|side| side.last_before(now)).max();
+        let last = self.sides.iter().filter_map(|side| side.last_event_before(now)).max();
         self.seek(last.unwrap_or(Time::ZERO), u64::MAX);
     }
 
@@ -211,9 +213,9 @@ impl Comparison {
 
     /// Advances to the next event of `node` on the given side, by at most [`CHANGE_MAX`].
     pub fn next_event_of(&mut self, side: usize, node: NodeId) {
-        self.step_until(|place, session, from| {
+        self.step_until(|index, session, from| {
             let mut passed = session.marks().range(from..session.position());
-            place == side && passed.any(|(_, mark)| mark.node == Some(node))
+            index == side && passed.any(|(_, mark)| mark.node == Some(node))
         });
     }
 
@@ -228,7 +230,7 @@ impl Comparison {
                 return false;
             }
             let mut sides = self.sides.iter_mut().zip(from).enumerate();
-            if sides.any(|(place, (side, from))| met(place, &mut side.session, from)) {
+            if sides.any(|(index, (side, from))| met(index, &mut side.session, from)) {
                 return true;
             }
         }
@@ -272,12 +274,12 @@ impl Side {
     fn new(part: &SideSetup) -> Result<Side, String> {
         let SideSetup { name, what, script } = part.clone();
         let session = Session::play_script(&script).map_err(|why| format!("{name}: {why}"))?;
-        Ok(Side::of(name, what, session))
+        Ok(Side::from_session(name, what, session))
     }
 
-    fn of(name: String, what: String, session: Session) -> Side {
+    fn from_session(name: String, what: String, session: Session) -> Side {
         let (track, other_tracks) = (Track::default(), Vec::new());
-        Side { name, what, session, track, other_tracks, same: 0, differs: None }
+        Side { name, what, session, track, other_tracks, matching_steps: 0, first_difference: None }
     }
 
     /// Returns this side's session.
@@ -292,26 +294,30 @@ impl Side {
 
     /// Returns the first step that differs from the first side, if one has been found.
     pub fn differs(&self) -> Option<&Difference> {
-        self.differs.as_ref()
+        self.first_difference.as_ref()
     }
 
     /// Returns whether precomputation is finished, because the script has ended or a limit was reached.
     fn is_precomputed(&self) -> bool {
         self.session.waits_for().is_none()
-            || self.track.until() >= self.ready_until()
+            || self.track.until() >= self.precompute_limit()
             || self.session.position() >= STEPS_MAX
     }
 
     /// Returns the time limit for precomputation. A timed line is awaited however late it is, but a condition may never
     /// become true.
-    fn ready_until(&self) -> Time {
+    fn precompute_limit(&self) -> Time {
         let timed = |line: &Line| matches!(line.trigger, Trigger::At(_) | Trigger::After(_));
         let comes = self.session.waits_for().is_some_and(timed);
-        if comes && self.session.position() < READY_STEPS { TIME_MAX } else { READY_MAX }
+        if comes && self.session.position() < PRECOMPUTE_STEPS_MAX {
+            TIME_MAX
+        } else {
+            PRECOMPUTE_TIME_MAX
+        }
     }
 
     fn script_end(&self) -> Time {
-        self.session.end().1.min(READY_MAX)
+        self.session.end().1.min(PRECOMPUTE_TIME_MAX)
     }
 
     /// Advances the run to `time` and records new steps in the track. Returns false if the step budget `left` ran out.
@@ -352,7 +358,7 @@ impl Side {
         steps.len() as u64
     }
 
-    fn last_before(&self, now: Time) -> Option<Time> {
+    fn last_event_before(&self, now: Time) -> Option<Time> {
         let before = Time(now.0.checked_sub(1)?);
         let last = self.session.marks().after(before).checked_sub(1)?;
         Some(self.session.marks().get(last)?.time)

@@ -61,7 +61,7 @@ impl Comparison {
             Move::NextMessage => self.next_message(node),
             Move::LastMessage => self.last_message(node),
             Move::NextChange => return self.next_change(),
-            Move::LastChange => self.last_change(),
+            Move::LastChange => self.seek_previous_change(),
         }
         Halt::There
     }
@@ -121,7 +121,7 @@ impl Comparison {
     }
 
     /// Seeks back to the latest turning point in any run before the current time.
-    fn last_change(&mut self) {
+    fn seek_previous_change(&mut self) {
         let now = self.clock();
         let last = self.sides.iter().filter_map(|side| {
             let marks = side.session.marks();

@@ -24,13 +24,14 @@ use faultline_sim::Time;
 use super::{Comparison, Kind, SIDES_MAX, SideSetup};
 
 /// The query parameters that hold the sides.
-const SIDES: [&str; SIDES_MAX] = ["a", "b", "c", "d"];
+const SIDE_PARAMS: [&str; SIDES_MAX] = ["a", "b", "c", "d"];
 
 /// The other query parameters of a comparison, apart from the [display options](Embed::knows).
-const NAMES: [&str; 8] = ["script", "scenario", "witness", "story", "seed", "at", "sum", "end"];
+const COMPARISON_PARAMS: [&str; 8] =
+    ["script", "scenario", "witness", "story", "seed", "at", "sum", "end"];
 
 /// Query parameters that the page accepts on every route.
-const PAGE: [&str; 5] = ["v", "view", "fuzz", "fuzzboard", "fail"];
+const GLOBAL_PARAMS: [&str; 5] = ["v", "view", "fuzz", "fuzzboard", "fail"];
 
 /// A description of the runs to compare.
 #[derive(Clone, PartialEq)]
@@ -52,22 +53,22 @@ pub struct Request {
 }
 
 impl Request {
-    /// Parses a URL whose path `what` names a lab or a pair from `labs`. For an unknown name, the error lists the valid
+    /// Parses a URL whose path `id` names a lab or a pair from `labs`. For an unknown name, the error lists the valid
     /// ones.
     pub fn read(
-        what: &str,
+        id: &str,
         query: &[(String, String)],
         labs: &[&'static Lab],
     ) -> Result<Request, String> {
         let (opened, arrival) = unseal(query);
-        let (address, query) = ((what.to_string(), query.to_vec()), &opened[..]);
-        let lab = labs.iter().copied().find(|lab| lab.id == what);
-        let mut request = match (find_pair(what), lab) {
-            (Some(pair), _) => of_pair(pair, query, labs)?,
-            (None, Some(lab)) => of_lab(lab, query)?,
-            (None, None) => return Err(unknown_name_error(what)),
+        let (address, query) = ((id.to_string(), query.to_vec()), &opened[..]);
+        let lab = labs.iter().copied().find(|lab| lab.id == id);
+        let mut request = match (find_pair(id), lab) {
+            (Some(pair), _) => parse_pair_request(pair, query, labs)?,
+            (None, Some(lab)) => parse_lab_request(lab, query)?,
+            (None, None) => return Err(unknown_name_error(id)),
         };
-        if let Some(at) = value(query, "at") {
+        if let Some(at) = query_value(query, "at") {
             match values::time(at, "ms") {
                 Ok(at) => request.at = Some(at),
                 Err(_) => request.notices.push(format!("`at={at}` is not a time in ms")),
@@ -76,7 +77,7 @@ impl Request {
         if arrival == Arrival::Cut {
             request.notices.push(CUT.to_string());
         }
-        let is_choice = |name: &str| lab.is_some_and(|lab| is_choice(lab, name));
+        let is_choice = |name: &str| lab.is_some_and(|lab| is_setup_param(lab, name));
         let unknown = query.iter().filter(|(name, _)| !is_known(name) && !is_choice(name));
         request.notices.extend(unknown.map(|(name, _)| {
             format!("a comparison has no `{name:.30}`; to change a side's setup, write for example `b=nodes=7`")
@@ -121,7 +122,10 @@ impl Request {
         for (id, name, what) in ids {
             parts.push(SideSetup { name, what, script: session.script_of(id)? });
         }
-        let query = parts.iter().zip(SIDES).map(|(part, side)| pair(side, part.script.to_string()));
+        let query = parts
+            .iter()
+            .zip(SIDE_PARAMS)
+            .map(|(part, side)| query_pair(side, part.script.to_string()));
         let address = (session.lab().id.to_string(), seal(query.collect()));
         let (story, notices, is_other) = (None, Vec::new(), false);
         Some(Request { kind: Kind::Runs, parts, at, story, notices, is_other, address })
@@ -130,13 +134,15 @@ impl Request {
     /// Compares one script under several setups of its lab.
     pub fn of_setups(script: &Script, setups: &[Setup]) -> Request {
         let part = |setup: &Setup| SideSetup {
-            name: name_of(setup, setups),
+            name: distinguishing_name(setup, setups),
             what: setup.variant().what.to_string(),
             script: Script { setup: setup.clone(), digest: None, ..script.clone() },
         };
-        let mut query = vec![pair("script", script.to_string())];
-        let sides = setups.iter().zip(SIDES);
-        query.extend(sides.map(|(setup, side)| pair(side, describe_changes(setup, &script.setup))));
+        let mut query = vec![query_pair("script", script.to_string())];
+        let sides = setups.iter().zip(SIDE_PARAMS);
+        query.extend(
+            sides.map(|(setup, side)| query_pair(side, describe_changes(setup, &script.setup))),
+        );
         let parts: Vec<SideSetup> = setups.iter().take(SIDES_MAX).map(part).collect();
         // A program cannot be written as a change of the setup, so each side needs its whole script.
         if setups.iter().any(|setup| setup.program() != script.setup.program())
@@ -144,8 +150,8 @@ impl Request {
         {
             query = parts
                 .iter()
-                .zip(SIDES)
-                .map(|(part, side)| pair(side, part.script.to_string()))
+                .zip(SIDE_PARAMS)
+                .map(|(part, side)| query_pair(side, part.script.to_string()))
                 .collect();
         }
         let address = (script.setup.lab().id.to_string(), seal(query));
@@ -163,16 +169,17 @@ impl Comparison {
         }
         // Keep the scenario or script that a pair of labs shares, and any unknown parameters.
         let told = |(name, value): &&(String, String)| {
-            let is_own = SIDES.contains(&name.as_str()) || NAMES.contains(&name.as_str());
+            let is_own =
+                SIDE_PARAMS.contains(&name.as_str()) || COMPARISON_PARAMS.contains(&name.as_str());
             name == "story" || name == "script" && !value.starts_with("lab ") || !is_own
         };
-        let scripts = self.sides().iter().zip(SIDES).map(|(side, name)| {
+        let scripts = self.sides().iter().zip(SIDE_PARAMS).map(|(side, name)| {
             let session = side.session();
             let left = session.waits_for().is_some();
             let script = if left { session.resumable() } else { session.script() };
-            pair(name, script.to_string())
+            query_pair(name, script.to_string())
         });
-        let at = pair("at", self.clock().0.div_ceil(1_000).to_string());
+        let at = query_pair("at", self.clock().0.div_ceil(1_000).to_string());
         seal(opened.iter().filter(told).cloned().chain(scripts).chain([at]).collect())
     }
 }
@@ -183,60 +190,64 @@ pub fn story_for(pair: &'static Pair, id: Option<&str>) -> &'static Story {
 }
 
 /// Returns whether a query parameter changes the base setup of all sides.
-fn is_choice(lab: &Lab, name: &str) -> bool {
+fn is_setup_param(lab: &Lab, name: &str) -> bool {
     name == "seed" || name == "variant" || lab.param(name).is_some()
 }
 
 fn is_known(name: &str) -> bool {
-    SIDES.contains(&name) || NAMES.contains(&name) || PAGE.contains(&name) || Embed::knows(name)
+    SIDE_PARAMS.contains(&name)
+        || COMPARISON_PARAMS.contains(&name)
+        || GLOBAL_PARAMS.contains(&name)
+        || Embed::knows(name)
 }
 
-fn unknown_name_error(what: &str) -> String {
+fn unknown_name_error(id: &str) -> String {
     let pairs = PAIRS.iter().map(|pair| pair.id);
     let all: Vec<&str> = catalogue::listing().iter().map(|lab| lab.id).chain(pairs).collect();
-    format!("There is nothing called “{what}” to compare. There are: {}.", all.join(", "))
+    format!("There is nothing called “{id}” to compare. There are: {}.", all.join(", "))
 }
 
-fn value<'a>(query: &'a [(String, String)], name: &str) -> Option<&'a str> {
+fn query_value<'a>(query: &'a [(String, String)], name: &str) -> Option<&'a str> {
     query.iter().find(|(own, _)| own == name).map(|(_, value)| value.as_str())
 }
 
-fn pair(name: &str, value: String) -> (String, String) {
+fn query_pair(name: &str, value: String) -> (String, String) {
     (name.to_string(), value)
 }
 
 // ---- one lab ----
 
-fn of_lab(lab: &'static Lab, query: &[(String, String)]) -> Result<Request, String> {
-    let mut sides: Vec<&str> = SIDES.iter().filter_map(|side| value(query, side)).collect();
-    if value(query, SIDES[0]).is_none() && !sides.is_empty() {
+fn parse_lab_request(lab: &'static Lab, query: &[(String, String)]) -> Result<Request, String> {
+    let mut sides: Vec<&str> =
+        SIDE_PARAMS.iter().filter_map(|side| query_value(query, side)).collect();
+    if query_value(query, SIDE_PARAMS[0]).is_none() && !sides.is_empty() {
         sides.insert(0, "");
     }
     if !sides.is_empty() && sides.iter().all(|text| text.starts_with("lab ")) {
-        return of_scripts(lab, &sides);
+        return request_from_scripts(lab, &sides);
     }
     let mut notices = Vec::new();
-    let mut script = base(lab, query, &mut notices)?;
-    for (name, value) in query.iter().filter(|(name, _)| is_choice(lab, name)) {
+    let mut script = base_script(lab, query, &mut notices)?;
+    for (name, value) in query.iter().filter(|(name, _)| is_setup_param(lab, name)) {
         notices.extend(choose(&mut script.setup, name, value).err());
     }
     let mut setups: Vec<Setup> = Vec::new();
     for words in sides {
-        match setup_of(&script.setup, words) {
+        match changed_setup(&script.setup, words) {
             Ok(setup) => setups.push(setup),
             Err(why) => notices.push(why),
         }
     }
-    complete(lab, &script.setup, &mut setups);
+    add_default_setups(lab, &script.setup, &mut setups);
     let is_other = !notices.is_empty();
     Ok(Request { notices, is_other, ..Request::of_setups(&script, &setups) })
 }
 
 /// Builds a request from one complete script per side.
-fn of_scripts(lab: &'static Lab, sides: &[&str]) -> Result<Request, String> {
+fn request_from_scripts(lab: &'static Lab, sides: &[&str]) -> Result<Request, String> {
     let mut parts = Vec::new();
-    for (place, text) in sides.iter().enumerate() {
-        let name = RunId(place as u32).name();
+    for (index, text) in sides.iter().enumerate() {
+        let name = RunId(index as u32).name();
         let script = read_with(text, &[lab]).map_err(|why| format!("{name}: {why}"))?;
         parts.push(SideSetup { name, what: String::new(), script });
     }
@@ -244,24 +255,26 @@ fn of_scripts(lab: &'static Lab, sides: &[&str]) -> Result<Request, String> {
     let mut kind = Kind::Runs;
     if setups.iter().any(|setup| *setup != setups[0]) {
         kind = Kind::Setups;
-        parts.iter_mut().for_each(|part| part.name = name_of(&part.script.setup, &setups));
+        parts
+            .iter_mut()
+            .for_each(|part| part.name = distinguishing_name(&part.script.setup, &setups));
     }
     let (at, story, notices, address) = (None, None, Vec::new(), Default::default());
     Ok(Request { kind, parts, at, story, notices, is_other: false, address })
 }
 
 /// Returns the script that all setups share.
-fn base(
+fn base_script(
     lab: &'static Lab,
     query: &[(String, String)],
     notices: &mut Vec<String>,
 ) -> Result<Script, String> {
-    let scenario = value(query, "scenario").map(|id| {
+    let scenario = query_value(query, "scenario").map(|id| {
         let scenario = lab.scenario(id).map(|scenario| scenario.script.to_string());
         scenario.ok_or_else(|| no_scenario(lab, id))
     });
-    let witness = value(query, "witness").map(|name| witness(lab, name));
-    let own = value(query, "script").map(|text| Ok(text.to_string()));
+    let witness = query_value(query, "witness").map(|name| witness_script(lab, name));
+    let own = query_value(query, "script").map(|text| Ok(text.to_string()));
     let mut text = match own.or(witness).or(scenario) {
         Some(Ok(text)) => text,
         Some(Err(why)) => {
@@ -277,16 +290,16 @@ fn base(
 }
 
 /// Returns a witness script by name: `as-printed:2` is the second witness of the variant `as-printed`.
-fn witness(lab: &'static Lab, name: &str) -> Result<String, String> {
+fn witness_script(lab: &'static Lab, name: &str) -> Result<String, String> {
     let (variant, number) = name.split_once(':').unwrap_or((name, "1"));
-    let place = number.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
-    let found = lab.variant(variant).zip(place).and_then(|(v, place)| v.witnesses.get(place));
+    let index = number.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+    let found = lab.variant(variant).zip(index).and_then(|(v, index)| v.witnesses.get(index));
     let found = found.map(|witness| witness.script.to_string());
     found.ok_or_else(|| format!("{} has no witness `{name}`", lab.title))
 }
 
 /// Returns `base` with changes such as `seed=3 variant=as-printed heartbeat_ms=10` applied.
-fn setup_of(base: &Setup, words: &str) -> Result<Setup, String> {
+fn changed_setup(base: &Setup, words: &str) -> Result<Setup, String> {
     let mut setup = base.clone();
     change_setup(&mut setup, words)?;
     setup.start()?;
@@ -294,7 +307,7 @@ fn setup_of(base: &Setup, words: &str) -> Result<Setup, String> {
 }
 
 /// Fills `setups` up to two: the base setup, and the most instructive alternative to it.
-fn complete(lab: &'static Lab, base: &Setup, setups: &mut Vec<Setup>) {
+fn add_default_setups(lab: &'static Lab, base: &Setup, setups: &mut Vec<Setup>) {
     if setups.is_empty() {
         setups.push(base.clone());
     }
@@ -315,7 +328,7 @@ fn complete(lab: &'static Lab, base: &Setup, setups: &mut Vec<Setup>) {
 }
 
 /// Names a setup by what distinguishes it from the others: `as-printed`, `Heartbeat interval 10 ms`, `seed 7`.
-fn name_of(setup: &Setup, all: &[Setup]) -> String {
+fn distinguishing_name(setup: &Setup, all: &[Setup]) -> String {
     let mut words = Vec::new();
     if setup.lab().designer.is_some() && all.iter().any(|other| other.program() != setup.program())
     {
@@ -366,20 +379,20 @@ fn describe_changes(setup: &Setup, base: &Setup) -> String {
 
 // ---- two labs ----
 
-fn of_pair(
+fn parse_pair_request(
     pair: &'static Pair,
     query: &[(String, String)],
     labs: &[&'static Lab],
 ) -> Result<Request, String> {
     let mut notices = Vec::new();
-    let wanted = value(query, "story");
+    let wanted = query_value(query, "story");
     if let Some(id) = wanted.filter(|id| pair.story(id).is_none()) {
         let known: Vec<&str> = pair.stories.iter().map(|story| story.id).collect();
         notices.push(format!("There is no scenario `{id}`; there are {}", known.join(", ")));
     }
     let story = story_for(pair, wanted);
-    let own = value(query, "script");
-    let seed = match value(query, "seed").map(str::parse::<u64>) {
+    let own = query_value(query, "script");
+    let seed = match query_value(query, "seed").map(str::parse::<u64>) {
         None => story.seed,
         Some(Ok(seed)) => seed,
         Some(Err(_)) => {
@@ -392,12 +405,12 @@ fn of_pair(
         .both(labs)
         .ok_or_else(|| format!("“{}” needs a lab that is not available", pair.id))?;
     let mut parts = Vec::new();
-    for (lab, side) in both.into_iter().zip(SIDES) {
-        let words = value(query, side).unwrap_or_default();
+    for (lab, side) in both.into_iter().zip(SIDE_PARAMS) {
+        let words = query_value(query, side).unwrap_or_default();
         let script = if words.starts_with("lab ") {
             read_with(words, &[lab]).map_err(|why| format!("{}: {why}", lab.title))?
         } else {
-            let setup = setup_of(&Setup::new(lab, seed), words)?;
+            let setup = changed_setup(&Setup::new(lab, seed), words)?;
             parse_leniently(&setup, own.unwrap_or(story.script), &mut notices)?
         };
         parts.push(SideSetup {

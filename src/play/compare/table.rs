@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use crate::compare::pairs::{Aspect, Measure, Pair};
 use crate::script::{Action, read_with};
-use crate::words::brief;
+use crate::words::format_span;
 use crate::{Limits, Problem, ProblemKind, Script, watch_script};
 use faultline_kit::{Lab, Run};
 use faultline_sim::{Cause, Condition, Look, NodeId, Span, Step, Time};
@@ -20,13 +20,13 @@ const FAULT_TIME: &str = "2s";
 /// Runs all experiments of a comparison table, one at a time.
 pub struct Sweep {
     pair: &'static Pair,
-    jobs: Vec<Job>,
+    jobs: Vec<PlannedRun>,
     /// The results of the completed jobs, in order.
-    probes: Vec<Probe>,
+    observations: Vec<Observation>,
 }
 
 /// One run of an experiment.
-struct Job {
+struct PlannedRun {
     /// Index of the lab within the pair.
     lab: usize,
     experiment: Experiment,
@@ -45,7 +45,7 @@ enum Experiment {
 }
 
 /// The observations from one run.
-struct Probe {
+struct Observation {
     /// Time from the leader's crash to the next agreement.
     recovery: Option<Span>,
     /// Number of messages between nodes during that time.
@@ -53,8 +53,8 @@ struct Probe {
     /// Number of leaders at the end.
     leaders: u64,
     /// Number of expectations met before the first failure, not counting the initial one.
-    met: u64,
-    broken: Vec<&'static str>,
+    expectations_met: u64,
+    violations: Vec<&'static str>,
     rules: BTreeSet<&'static str>,
     kinds: BTreeSet<&'static str>,
 }
@@ -107,26 +107,26 @@ impl Sweep {
         }
         let mut jobs = Vec::new();
         for experiment in experiments {
-            for (place, lab) in both.into_iter().enumerate() {
+            for (index, lab) in both.into_iter().enumerate() {
                 for text in scripts(lab, experiment) {
                     let script =
                         read_with(&text, &[lab]).map_err(|why| format!("{text}: {why}"))?;
-                    jobs.push(Job { lab: place, experiment, script });
+                    jobs.push(PlannedRun { lab: index, experiment, script });
                 }
             }
         }
-        Ok(Sweep { pair, jobs, probes: Vec::new() })
+        Ok(Sweep { pair, jobs, observations: Vec::new() })
     }
 
     /// Returns the number of completed runs and the total.
     pub fn progress(&self) -> (usize, usize) {
-        (self.probes.len(), self.jobs.len())
+        (self.observations.len(), self.jobs.len())
     }
 
     /// Executes the next run. Returns false if all runs were already complete.
     pub fn run_next(&mut self) -> Result<bool, String> {
-        let Some(job) = self.jobs.get(self.probes.len()) else { return Ok(false) };
-        self.probes.push(probe(&job.script)?);
+        let Some(job) = self.jobs.get(self.observations.len()) else { return Ok(false) };
+        self.observations.push(observe_run(&job.script)?);
         Ok(true)
     }
 
@@ -141,14 +141,15 @@ impl Sweep {
         rows.collect()
     }
 
-    /// The source calls the first lab faster. Returns an explanation if all runs are complete and show it to be slower.
+    /// Returns an explanation if all runs are complete and the first lab, which the course calls faster, recovered more
+    /// slowly.
     fn contradiction(&self, aspect: &Aspect) -> Option<String> {
         let usual = Measure::Recovery { alike: false };
-        if !aspect.measures.contains(&usual) || self.probes.len() < self.jobs.len() {
+        if !aspect.measures.contains(&usual) || self.observations.len() < self.jobs.len() {
             return None;
         }
         let median = |lab: usize| {
-            let times = self.of(usual, lab).filter_map(|(_, probe)| probe.recovery);
+            let times = self.runs_for(usual, lab).filter_map(|(_, probe)| probe.recovery);
             median(&sorted(times.map(Span::us).collect())).map(Span)
         };
         let (first, second) = (median(0)?, median(1)?);
@@ -158,29 +159,33 @@ impl Sweep {
                 "The course says {} versus {}, but the runs measure {} versus {}. {}",
                 words[0],
                 words[1],
-                brief(first),
-                brief(second),
+                format_span(first),
+                format_span(second),
                 aspect.reason
             )
         })
     }
 
     /// Returns the completed runs of one lab that `measure` uses.
-    fn of(&self, measure: Measure, lab: usize) -> impl Iterator<Item = (&Job, &Probe)> {
+    fn runs_for(
+        &self,
+        measure: Measure,
+        lab: usize,
+    ) -> impl Iterator<Item = (&PlannedRun, &Observation)> {
         let wanted = experiment(measure);
-        let fits = move |job: &Job| wanted.is_none_or(|wanted| wanted == job.experiment);
-        let all = self.jobs.iter().zip(&self.probes);
+        let fits = move |job: &PlannedRun| wanted.is_none_or(|wanted| wanted == job.experiment);
+        let all = self.jobs.iter().zip(&self.observations);
         all.filter(move |(job, _)| job.lab == lab && fits(job))
     }
 
     fn measured(&self, measure: Measure) -> Measured {
         let (mut figures, mut runs) = ([String::new(), String::new()], [Vec::new(), Vec::new()]);
         for lab in 0..2 {
-            let own: Vec<(&Job, &Probe)> = self.of(measure, lab).collect();
+            let own: Vec<(&PlannedRun, &Observation)> = self.runs_for(measure, lab).collect();
             figures[lab] = if own.is_empty() {
                 "not yet".to_string()
             } else {
-                self.figure(measure, lab, &own)
+                self.format_summary(measure, lab, &own)
             };
             runs[lab] = own
                 .iter()
@@ -190,13 +195,18 @@ impl Sweep {
                 })
                 .collect();
         }
-        Measured { what: what(measure), figures, runs }
+        Measured { what: describe_measure(measure), figures, runs }
     }
 
-    fn figure(&self, measure: Measure, lab: usize, runs: &[(&Job, &Probe)]) -> String {
+    fn format_summary(
+        &self,
+        measure: Measure,
+        lab: usize,
+        runs: &[(&PlannedRun, &Observation)],
+    ) -> String {
         let probes = || runs.iter().map(|(_, probe)| *probe);
         let count =
-            |wanted: &dyn Fn(&Probe) -> bool| probes().filter(|probe| wanted(probe)).count();
+            |wanted: &dyn Fn(&Observation) -> bool| probes().filter(|probe| wanted(probe)).count();
         match measure {
             Measure::Machinery => {
                 let rules: BTreeSet<&str> =
@@ -206,7 +216,7 @@ impl Sweep {
                 format!("{} rules, {} kinds of message", rules.len(), kinds.len())
             }
             Measure::CrashesBorne => {
-                let least = probes().map(|probe| probe.met).min().unwrap_or(0);
+                let least = probes().map(|probe| probe.expectations_met).min().unwrap_or(0);
                 format!("{least} of 5")
             }
             Measure::LeadersInCuts => {
@@ -216,7 +226,7 @@ impl Sweep {
                 None => "not applicable: no writes".to_string(),
                 Some(kept_by) => {
                     let lost =
-                        count(&|probe| probe.broken.iter().any(|name| kept_by.contains(name)));
+                        count(&|probe| probe.violations.iter().any(|name| kept_by.contains(name)));
                     format!("in {lost} of {}", runs.len())
                 }
             },
@@ -229,7 +239,7 @@ impl Sweep {
                 let times: Vec<u64> =
                     probes().filter_map(|probe| probe.recovery).map(Span::us).collect();
                 let never = runs.len() - times.len();
-                let told = median_and_range(times, |us| brief(Span(us)));
+                let told = median_and_range(times, |us| format_span(Span(us)));
                 if never == 0 { told } else { format!("{told}; never in {never}") }
             }
         }
@@ -247,7 +257,7 @@ fn experiment(measure: Measure) -> Option<Experiment> {
     }
 }
 
-fn what(measure: Measure) -> String {
+fn describe_measure(measure: Measure) -> String {
     let seeds = SEEDS.count();
     match measure {
         Measure::Machinery => {
@@ -281,17 +291,17 @@ fn what(measure: Measure) -> String {
     }
 }
 
-fn format_result(measure: Measure, probe: &Probe) -> String {
+fn format_result(measure: Measure, probe: &Observation) -> String {
     match measure {
         Measure::Machinery => {
             format!("{} rules, {} kinds", probe.rules.len(), probe.kinds.len())
         }
-        Measure::CrashesBorne => format!("{} crashes", probe.met),
+        Measure::CrashesBorne => format!("{} crashes", probe.expectations_met),
         Measure::LeadersInCuts => format!("{} leaders", probe.leaders),
-        Measure::WritesLost if probe.broken.is_empty() => "all invariants hold".to_string(),
-        Measure::WritesLost => format!("broken: {}", probe.broken.join(", ")),
+        Measure::WritesLost if probe.violations.is_empty() => "all invariants hold".to_string(),
+        Measure::WritesLost => format!("broken: {}", probe.violations.join(", ")),
         Measure::Messages { .. } => format!("{} messages", probe.messages),
-        Measure::Recovery { .. } => probe.recovery.map_or("never".to_string(), brief),
+        Measure::Recovery { .. } => probe.recovery.map_or("never".to_string(), format_span),
     }
 }
 
@@ -300,7 +310,7 @@ fn format_result(measure: Measure, probe: &Probe) -> String {
 fn scripts(lab: &Lab, experiment: Experiment) -> Vec<String> {
     match experiment {
         Experiment::Crash { nodes, alike } => {
-            SEEDS.map(|seed| crash(lab, nodes, alike, seed)).collect()
+            SEEDS.map(|seed| leader_crash_script(lab, nodes, alike, seed)).collect()
         }
         Experiment::Cut => all_partitions()
             .into_iter()
@@ -318,7 +328,7 @@ fn scripts(lab: &Lab, experiment: Experiment) -> Vec<String> {
     }
 }
 
-fn crash(lab: &Lab, nodes: u8, alike: bool, seed: u64) -> String {
+fn leader_crash_script(lab: &Lab, nodes: u8, alike: bool, seed: u64) -> String {
     let mut head = format!("lab {} seed={seed} nodes={nodes}", lab.id);
     // Disable clients below, so that only messages between nodes are counted.
     let mut choose = |name: &str, value: u64| {
@@ -354,13 +364,13 @@ fn all_partitions() -> Vec<String> {
 
 // ---- runs ----
 
-fn probe(script: &Script) -> Result<Probe, String> {
-    let mut probe = Probe {
+fn observe_run(script: &Script) -> Result<Observation, String> {
+    let mut probe = Observation {
         recovery: None,
         messages: 0,
         leaders: 0,
-        met: 0,
-        broken: Vec::new(),
+        expectations_met: 0,
+        violations: Vec::new(),
         rules: BTreeSet::new(),
         kinds: BTreeSet::new(),
     };
@@ -391,13 +401,13 @@ fn probe(script: &Script) -> Result<Probe, String> {
         .iter()
         .filter(|node| node.condition == Condition::Up && node.view.look == Look::Leader);
     probe.leaders = leads.count() as u64;
-    probe.met = met(script, &outcome.problems);
-    probe.broken = outcome.violations.iter().map(|violation| violation.invariant).collect();
+    probe.expectations_met = expectations_met(script, &outcome.problems);
+    probe.violations = outcome.violations.iter().map(|violation| violation.invariant).collect();
     Ok(probe)
 }
 
 /// Counts the expectations met before the first failure, not counting the initial one.
-fn met(script: &Script, problems: &[Problem]) -> u64 {
+fn expectations_met(script: &Script, problems: &[Problem]) -> u64 {
     let failed = problems.iter().filter(|problem| problem.kind == ProblemKind::Expectation);
     let first = failed.map(|problem| problem.line).min().unwrap_or(usize::MAX);
     let expects = script.lines.iter().filter(|line| match line.act {
@@ -408,13 +418,18 @@ fn met(script: &Script, problems: &[Problem]) -> u64 {
 }
 
 /// Formats the median and the range of `values`.
-fn median_and_range(values: Vec<u64>, say: impl Fn(u64) -> String) -> String {
+fn median_and_range(values: Vec<u64>, format_value: impl Fn(u64) -> String) -> String {
     let values = sorted(values);
     match (median(&values), &values[..]) {
         (Some(median), [first, .., last]) if first != last => {
-            format!("{} ({} to {})", say(median), say(*first), say(*last))
+            format!(
+                "{} ({} to {})",
+                format_value(median),
+                format_value(*first),
+                format_value(*last)
+            )
         }
-        (_, [first, ..]) => say(*first),
+        (_, [first, ..]) => format_value(*first),
         (_, []) => "never".to_string(),
     }
 }

@@ -129,7 +129,7 @@ impl Track {
     }
 
     /// Returns a copy of the track up to a position and time, for a run that forks there.
-    pub fn before(&self, (position, time): (StepIndex, Time)) -> Track {
+    pub fn fork_at(&self, (position, time): (StepIndex, Time)) -> Track {
         let kept = self.samples.partition_point(|it| it.time <= time && it.position <= position);
         Track {
             samples: self.samples[..kept].to_vec(),

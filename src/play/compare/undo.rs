@@ -3,7 +3,7 @@
 use faultline_sim::{InputError, StepIndex, Time};
 
 use super::Comparison;
-use crate::session::OwnAction;
+use crate::session::LearnerAction;
 use crate::{RunId, Session};
 
 /// The result of an undo or redo.
@@ -20,13 +20,13 @@ impl Comparison {
     /// Undoes the learner's last action in all runs and returns its description. Scripted actions are unaffected.
     pub fn undo(&mut self) -> Option<String> {
         let clock = self.clock();
-        let mut actions = self.actions_on_top(Session::last_action);
+        let mut actions = self.top_actions(Session::last_action);
         let latest = actions.iter().map(|(_, action)| action.number).max()?;
         actions.retain(|(_, action)| action.number == latest);
         let words = self.reverse(actions, |session, action| {
             session.seek_step(action.end);
             let is_undone = session.undo().is_ok();
-            session.back_to(action.place);
+            session.back_to(action.start);
             is_undone
         });
         self.seek(clock, u64::MAX);
@@ -36,9 +36,9 @@ impl Comparison {
     /// Restores the last undone action, seeks to it if it is in the future, and returns its description.
     pub fn redo(&mut self) -> Option<String> {
         let clock = self.clock();
-        let mut actions = self.actions_on_top(Session::undone_action);
+        let mut actions = self.top_actions(Session::undone_action);
         let first = actions.iter().map(|(_, action)| action).min_by_key(|action| action.number);
-        let (number, time) = first.map(|it| (it.number, it.place.1)).filter(|_| self.can_redo())?;
+        let (number, time) = first.map(|it| (it.number, it.start.1)).filter(|_| self.can_redo())?;
         actions.retain(|(_, action)| action.number == number);
         // Switch runs at a time that their tracks cover.
         self.seek(time, u64::MAX);
@@ -55,7 +55,9 @@ impl Comparison {
             let (what, kept) = (undone.what, Some(undone.kept));
             return Ok(Reversal { what, kept, refused: undone.refused });
         }
-        self.undo().map(in_all).ok_or_else(|| InputError("there is nothing to undo".into()))
+        self.undo()
+            .map(multi_run_reversal)
+            .ok_or_else(|| InputError("there is nothing to undo".into()))
     }
 
     /// Reverts the last [`undo_last`](Self::undo_last).
@@ -64,7 +66,9 @@ impl Comparison {
             let run = session.redo()?;
             return Ok(Reversal { what: String::new(), kept: Some(run), refused: Vec::new() });
         }
-        self.redo().map(in_all).ok_or_else(|| InputError("there is nothing to redo".into()))
+        self.redo()
+            .map(multi_run_reversal)
+            .ok_or_else(|| InputError("there is nothing to redo".into()))
     }
 
     /// Returns whether [`undo_last`](Self::undo_last) has an action to undo.
@@ -120,7 +124,10 @@ impl Comparison {
     }
 
     /// Returns the index of each side for which `top` finds an action, with that action.
-    fn actions_on_top(&self, top: fn(&Session) -> Option<OwnAction>) -> Vec<(usize, OwnAction)> {
+    fn top_actions(
+        &self,
+        top: fn(&Session) -> Option<LearnerAction>,
+    ) -> Vec<(usize, LearnerAction)> {
         let sides = self.sides.iter().enumerate();
         sides.filter_map(|(index, side)| Some((index, top(&side.session)?))).collect()
     }
@@ -129,24 +136,24 @@ impl Comparison {
     /// action's description if any did.
     fn reverse(
         &mut self,
-        actions: Vec<(usize, OwnAction)>,
-        switch: fn(&mut Session, &OwnAction) -> bool,
+        actions: Vec<(usize, LearnerAction)>,
+        switch: fn(&mut Session, &LearnerAction) -> bool,
     ) -> Option<String> {
         let mut words = None;
         for (index, action) in actions {
             let side = &mut self.sides[index];
             let left = side.session.run_id();
             if switch(&mut side.session, &action) {
-                side.switch_track(left, action.place);
-                self.invalidate_differences(action.place.0);
-                words = words.or(Some(action.words));
+                side.switch_track(left, action.start);
+                self.invalidate_differences(action.start.0);
+                words = words.or(Some(action.text));
             }
         }
         words
     }
 }
 
-fn in_all(what: String) -> Reversal {
+fn multi_run_reversal(what: String) -> Reversal {
     Reversal { what, kept: None, refused: Vec::new() }
 }
 

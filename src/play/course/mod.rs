@@ -46,6 +46,6 @@ pub fn tasks() -> impl Iterator<Item = &'static Listed> {
 }
 
 /// Returns everything in which progress is tracked: the course's tasks, followed by the outages.
-pub fn tracked() -> impl Iterator<Item = &'static Listed> {
+pub fn tracked_tasks() -> impl Iterator<Item = &'static Listed> {
     tasks().chain(catalogue::outages().into_iter().map(|outage| &outage.listed))
 }

@@ -29,7 +29,7 @@ pub fn weeks(count: usize) -> Vec<&'static [Listing]> {
     let count = count.clamp(*lengths.start(), *lengths.end());
     let labs_max = catalogue::listing().len().div_ceil(count.max(1)) + 1;
     let cost = |labs: &[Listing]| {
-        cost(labs) + CROWDED_WEEK_PENALTY * labs.len().saturating_sub(labs_max) as u64
+        week_cost(labs) + CROWDED_WEEK_PENALTY * labs.len().saturating_sub(labs_max) as u64
     };
     // Dynamic programming: `best[n]` is the cheapest split of the first `n` labs into the weeks so far, as its cost
     // and the end index of each week.
@@ -53,7 +53,7 @@ pub fn weeks(count: usize) -> Vec<&'static [Listing]> {
 }
 
 /// Returns the cost of one week. It is quadratic in minutes, which favours even workloads.
-fn cost(labs: &[Listing]) -> u64 {
+fn week_cost(labs: &[Listing]) -> u64 {
     let minutes =
         DEMO_MINUTES * labs.len() as u64 + tasks_of(labs).map(|task| task.minutes).sum::<u64>();
     let sections = labs.chunk_by(|lab, next| lab.section == next.section).count() as u64;

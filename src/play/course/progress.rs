@@ -14,7 +14,7 @@ use crate::lesson::{Listed, listed};
 use crate::script::clean;
 use faultline_kit::catalogue;
 
-use super::{lessons_of, tasks, tracked};
+use super::{lessons_of, tasks, tracked_tasks};
 
 /// A learner's progress in each lesson and challenge that they have started, keyed by task id.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -60,7 +60,7 @@ impl FromStr for Place {
 impl fmt::Display for Progress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "# What I have done in Faultline")?;
-        for task in tracked() {
+        for task in tracked_tasks() {
             if let Some(place) = self.0.get(task.id) {
                 writeln!(f, "{}: {place}  # {}", task.id, task.title)?;
             }

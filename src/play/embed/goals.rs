@@ -5,8 +5,8 @@ use faultline_kit::{Definition, Lab};
 
 /// Returns one sentence per graded expectation, in the order in which they are checked.
 pub fn goals(lab: &Lab, lines: &[Line]) -> Vec<String> {
-    let expected = lines.iter().filter(|line| line.is_look());
-    expected.filter_map(|line| Some(goal(lab, line, expectation(line)?))).collect()
+    let expected = lines.iter().filter(|line| line.is_one_time_expectation());
+    expected.filter_map(|line| Some(describe_goal(lab, line, expectation(line)?))).collect()
 }
 
 fn expectation(line: &Line) -> Option<&Condition> {
@@ -17,20 +17,20 @@ fn expectation(line: &Line) -> Option<&Condition> {
 }
 
 /// Describes when an expectation is checked and what must hold then.
-fn goal(lab: &Lab, line: &Line, condition: &Condition) -> String {
-    let what = sentence(lab, condition);
+fn describe_goal(lab: &Lab, line: &Line, condition: &Condition) -> String {
+    let what = describe_condition(lab, condition);
     match &line.trigger {
         Trigger::At(time) => format!("At {time}: {what}"),
         Trigger::After(span) => format!("{span} later: {what}"),
         Trigger::Before(step) => format!("Before step {step}: {what}"),
         Trigger::When(when) | Trigger::Every(when) => {
-            format!("As soon as this is true: {} Then: {what}", sentence(lab, when))
+            format!("As soon as this is true: {} Then: {what}", describe_condition(lab, when))
         }
     }
 }
 
 /// Describes a condition as a complete sentence.
-fn sentence(lab: &Lab, condition: &Condition) -> String {
+fn describe_condition(lab: &Lab, condition: &Condition) -> String {
     match condition {
         Condition::Goal(name) => description_of(lab.goals, name).to_string(),
         Condition::Means(selector, node) => {
@@ -40,7 +40,7 @@ fn sentence(lab: &Lab, condition: &Condition) -> String {
         Condition::Sent { kind, from, to } => format!("{from} sends {kind} to {to}."),
         Condition::Shows(node, what) => format!("{node} shows “{what}”."),
         Condition::Verdict(verdict) => verdict.sentence(),
-        Condition::Not(other) => format!("This is false: {}", sentence(lab, other)),
+        Condition::Not(other) => format!("This is false: {}", describe_condition(lab, other)),
     }
 }
 

@@ -224,7 +224,7 @@ impl Default for Embed {
 
 /// The names of all options. They are listed apart from the parser because every lab must recognize them, but only a
 /// frame needs the parsing code.
-const NAMES: [&str; 17] = [
+const OPTION_NAMES: [&str; 17] = [
     "ui", "panels", "controls", "actions", "theme", "motion", "keys", "lang", "t", "step", "until",
     "speed", "play", "lock", "answers", "origin", "id",
 ];
@@ -283,7 +283,7 @@ impl Embed {
         let ui = query.iter().filter(|(name, _)| name == "ui");
         let others = query.iter().filter(|(name, _)| name != "ui");
         for (name, value) in ui.chain(others) {
-            match parsed.embed.take(name, value) {
+            match parsed.embed.apply_param(name, value) {
                 Ok(true) => {}
                 Ok(false) => parsed.rest.push((name.clone(), value.clone())),
                 Err(notice) => parsed.notices.push(notice),
@@ -294,11 +294,11 @@ impl Embed {
 
     /// Returns whether a query parameter is an embedding option.
     pub fn knows(name: &str) -> bool {
-        NAMES.contains(&name)
+        OPTION_NAMES.contains(&name)
     }
 
     /// Applies one query parameter. Returns false if it is not an embedding option.
-    fn take(&mut self, name: &str, value: &str) -> Result<bool, String> {
+    fn apply_param(&mut self, name: &str, value: &str) -> Result<bool, String> {
         match name {
             _ if !Embed::knows(name) => return Ok(false),
             "ui" => {
@@ -313,13 +313,15 @@ impl Embed {
             "motion" => self.motion = parse_one(name, value, Motion::ALL)?,
             "keys" => self.keys = parse_one(name, value, Keys::ALL)?,
             "lang" => parse_one(name, value, &[((), "en")])?,
-            "t" => self.open = Open::Moment(Time(ms(name, value)?.0)),
-            "step" => self.open = Open::Position(number(name, value)?),
-            "until" => self.until = Some(Time(ms(name, value)?.0)),
+            "t" => self.open = Open::Moment(Time(parse_ms(name, value)?.0)),
+            "step" => self.open = Open::Position(parse_number(name, value)?),
+            "until" => self.until = Some(Time(parse_ms(name, value)?.0)),
             "speed" => self.speed = Some(parse_speed(name, value)?),
-            "play" => self.play = flag(name, value)?,
-            "lock" => self.lock = flag(name, value)?,
-            "answers" => answers(parse_one(name, value, &[(false, "hide"), (true, "show")])?)?,
+            "play" => self.play = parse_flag(name, value)?,
+            "lock" => self.lock = parse_flag(name, value)?,
+            "answers" => {
+                reject_show_answers(parse_one(name, value, &[(false, "hide"), (true, "show")])?)?
+            }
             "origin" => {
                 let origin = origin(value);
                 // Fail closed: an invalid origin admits no host, rather than every host.
@@ -343,12 +345,12 @@ impl Embed {
             }
         };
         say("ui", self.ui != usual.ui, self.ui.word().into());
-        say("panels", self.panels != panels, list(&self.panels, Part::word));
-        say("controls", self.controls != controls, list(&self.controls, Control::word));
+        say("panels", self.panels != panels, join_keywords(&self.panels, Part::word));
+        say("controls", self.controls != controls, join_keywords(&self.controls, Control::word));
         let actions = if self.actions.is_empty() {
             "none".to_string()
         } else {
-            list(&self.actions, Action::word)
+            join_keywords(&self.actions, Action::word)
         };
         say("actions", self.actions != usual.actions, actions);
         say("theme", self.theme != usual.theme, self.theme.word().into());
@@ -356,14 +358,14 @@ impl Embed {
         say("keys", self.keys != usual.keys, self.keys.word().into());
         match self.open {
             Open::Beginning => {}
-            Open::Moment(time) => say("t", true, milliseconds(time.0)),
+            Open::Moment(time) => say("t", true, format_ms(time.0)),
             Open::Position(step) => say("step", true, step.to_string()),
         }
         if let Some(until) = self.until {
-            say("until", true, milliseconds(until.0));
+            say("until", true, format_ms(until.0));
         }
         if let Some(speed) = self.speed {
-            say("speed", true, milliseconds(speed.0));
+            say("speed", true, format_ms(speed.0));
         }
         say("play", self.play, "1".into());
         say("lock", self.lock, "1".into());
@@ -375,9 +377,9 @@ impl Embed {
 
     /// Converts a route to an embedded route with these options: `/lab/raft?seed=4` becomes
     /// `/embed/lab/raft?seed=4&ui=min`. The opening position is left to the route.
-    pub fn around(&self, place: &str) -> String {
+    pub fn around(&self, route: &str) -> String {
         let frame = Embed { open: Open::Beginning, ..self.clone() };
-        let mut address = format!("/embed{place}");
+        let mut address = format!("/embed{route}");
         for (name, value) in frame.query() {
             address.push(if address.contains('?') { '&' } else { '?' });
             address.push_str(&format!("{name}={}", encode(&value)));
@@ -401,11 +403,11 @@ impl Embed {
 pub const LOCKED: &str = "this frame is view-only; open the run in its own page to change it";
 
 /// Rejects `answers=show`, which is not supported, instead of silently ignoring it.
-fn answers(show: bool) -> Result<(), String> {
+fn reject_show_answers(show: bool) -> Result<(), String> {
     if show { Err("`answers=show` is not supported".into()) } else { Ok(()) }
 }
 
-fn list<T: Copy>(values: &[T], word: impl Fn(T) -> &'static str) -> String {
+fn join_keywords<T: Copy>(values: &[T], word: impl Fn(T) -> &'static str) -> String {
     values.iter().map(|value| word(*value)).collect::<Vec<_>>().join(",")
 }
 
@@ -426,11 +428,11 @@ fn parse_list<T: Copy>(
     words.map(|word| parse_one(name, word, all)).collect()
 }
 
-fn number(name: &str, value: &str) -> Result<u64, String> {
+fn parse_number(name: &str, value: &str) -> Result<u64, String> {
     values::whole(value).map_err(|_| format!("`{name}` must be a whole number, not `{value}`"))
 }
 
-fn ms(name: &str, value: &str) -> Result<Span, String> {
+fn parse_ms(name: &str, value: &str) -> Result<Span, String> {
     let span = values::span(value, "ms");
     span.map_err(|_| {
         format!("`{name}` must be a number of milliseconds such as 1250, not `{value}`")
@@ -439,19 +441,19 @@ fn ms(name: &str, value: &str) -> Result<Span, String> {
 
 /// Parses a playback speed between 0.1 ms and one minute of simulated time per second.
 fn parse_speed(name: &str, value: &str) -> Result<Span, String> {
-    let span = ms(name, value)?;
+    let span = parse_ms(name, value)?;
     if SPEEDS.contains(&span) {
         return Ok(span);
     }
     Err(format!("`{name}` must be from 0.1 to 60000 milliseconds per second, not {value}"))
 }
 
-fn milliseconds(us: u64) -> String {
+fn format_ms(us: u64) -> String {
     let (whole, rest) = (us / 1_000, us % 1_000);
     if rest == 0 { whole.to_string() } else { format!("{whole}.{rest:03}") }
 }
 
-fn flag(name: &str, value: &str) -> Result<bool, String> {
+fn parse_flag(name: &str, value: &str) -> Result<bool, String> {
     parse_one(name, value, &[(false, "0"), (true, "1")])
 }
 
@@ -491,8 +493,8 @@ mod tests {
 
     #[test]
     fn every_listed_option_is_parsed() {
-        for name in NAMES {
-            assert_ne!(Embed::default().take(name, ""), Ok(false), "{name}");
+        for name in OPTION_NAMES {
+            assert_ne!(Embed::default().apply_param(name, ""), Ok(false), "{name}");
         }
     }
     use crate::link::pairs;

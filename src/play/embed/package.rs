@@ -53,7 +53,7 @@ pub struct Task {
 /// The link parameters that supply a script.
 const SCRIPT_PARAMS: [&str; 4] = ["f", "z", "script", "scenario"];
 
-const SCRIPTS: [(&str, &str); 3] = [
+const JS_FILES: [(&str, &str); 3] = [
     ("scorm.js", include_str!("package/scorm.js")),
     ("xapi.js", include_str!("package/xapi.js")),
     ("lms.js", include_str!("package/lms.js")),
@@ -62,7 +62,7 @@ const SCRIPTS: [(&str, &str); 3] = [
 /// File name of the single-file build within a package.
 const PROGRAM_FILE: &str = "faultline.html";
 
-const INDEX: &str = include_str!("package/index.html");
+const INDEX_TEMPLATE: &str = include_str!("package/index.html");
 
 impl Package<'_> {
     /// Builds the zip without instructions. The output is deterministic.
@@ -79,24 +79,24 @@ impl Package<'_> {
             ids: ("lab".into(), "page".into()),
             pass_mark: self.graded.then_some(1.0),
         }];
-        let shared = [SCRIPTS.map(|(name, _)| name).as_slice(), &[PROGRAM_FILE]].concat();
+        let shared = [JS_FILES.map(|(name, _)| name).as_slice(), &[PROGRAM_FILE]].concat();
         let texts = [
             ("imsmanifest.xml", manifests::scorm(&self.name(), self.title, &units, &shared)),
             ("cmi5.xml", manifests::cmi5(&self.name(), self.title, &units)),
             ("tincan.xml", manifests::tincan(&units[0])),
-            ("index.html", self.index(task)),
+            ("index.html", self.launch_page(task)),
         ];
         let files = texts.iter().map(|(name, text)| (*name, text.as_bytes()));
-        let files = files.chain(SCRIPTS.map(|(name, text)| (name, text.as_bytes())));
+        let files = files.chain(JS_FILES.map(|(name, text)| (name, text.as_bytes())));
         zip(files.chain([(PROGRAM_FILE, self.page)]))
     }
 
     /// Returns a unique name for this exercise that does not depend on its title: `raft-1b2f09c7`.
     pub fn name(&self) -> String {
-        name_of(self.id, self.hash)
+        name_with_digest(self.id, self.hash)
     }
 
-    fn index(&self, task: &Task) -> String {
+    fn launch_page(&self, task: &Task) -> String {
         let is_free = !pairs(self.hash.split_once('?').map_or("", |(_, query)| query))
             .iter()
             .any(|(name, _)| SCRIPT_PARAMS.contains(&name.as_str()));
@@ -110,12 +110,12 @@ impl Package<'_> {
             ("{task}", escape_markup(&task.text)),
             ("{goals}", goals),
         ];
-        fill_template(INDEX, &fields)
+        fill_template(INDEX_TEMPLATE, &fields)
     }
 }
 
 /// Returns `id` followed by a short digest of `content`.
-fn name_of(id: &str, content: &str) -> String {
+fn name_with_digest(id: &str, content: &str) -> String {
     let mut digest = Digest::default();
     digest.write(content.as_bytes());
     format!("{id}-{}", &digest.text()[..8])
@@ -156,10 +156,10 @@ mod tests {
     }
 
     fn file(name: &str) -> String {
-        file_of(&package(), name)
+        read_packaged_file(&package(), name)
     }
 
-    fn file_of(package: &Package<'_>, name: &str) -> String {
+    fn read_packaged_file(package: &Package<'_>, name: &str) -> String {
         let mut zip = zip::ZipArchive::new(Cursor::new(package.zip())).unwrap();
         let mut text = String::new();
         zip.by_name(name).unwrap().read_to_string(&mut text).unwrap();
@@ -211,7 +211,7 @@ mod tests {
     #[test]
     fn an_ungraded_unit_only_has_to_be_completed() {
         let package = Package { graded: false, ..package() };
-        let structure = file_of(&package, "cmi5.xml");
+        let structure = read_packaged_file(&package, "cmi5.xml");
         let document = roxmltree::Document::parse(&structure).unwrap();
         let unit = document.descendants().find(|node| node.tag_name().name() == "au").unwrap();
         assert_eq!(unit.attribute("moveOn"), Some("Completed"));
@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn two_exercises_of_one_lab_are_two_activities_whatever_their_titles() {
+    fn the_activity_id_depends_on_the_link_but_not_the_title() {
         let named = |hash: &'static str| Package { hash, ..package() }.name();
         let name = named("/embed/lab/raft?seed=4");
         assert_ne!(name, named("/embed/lab/raft?seed=5"));
@@ -251,9 +251,9 @@ mod tests {
     }
 
     #[test]
-    fn only_a_lab_without_a_script_is_completed_by_playing_with_it() {
+    fn only_a_lab_without_a_script_is_marked_as_free_play() {
         let is_free = |hash: &str| {
-            file_of(&Package { hash, ..package() }, "index.html").contains("data-free")
+            read_packaged_file(&Package { hash, ..package() }, "index.html").contains("data-free")
         };
         assert!(is_free("/embed/lab/raft?seed=4&lock=1") && is_free("/embed/lab/raft"));
         for story in ["f=k1@1000", "z=AAAA", "scenario=minority-cut", "script=lab%20raft"] {

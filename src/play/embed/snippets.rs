@@ -45,29 +45,29 @@ pub static SNIPPETS: &[Snippet] = &[
         place: "Jupyter Book",
         how: "As a separate block in a chapter. The book sets the frame's height. Before version 2, use the \
             HTML snippet.",
-        write: myst,
+        write: myst_directive,
     },
     Snippet {
         place: "reveal.js",
         how: "As its own slide. A presentation remote still advances the slides.",
-        write: reveal,
+        write: reveal_js_slide,
     },
     Snippet {
         place: "Open edX",
         how: "In Studio add an advanced blank problem, open its editor, and paste. The grade is the share \
               of goals that are met.",
-        write: jsinput,
+        write: open_edx_problem,
     },
     Snippet {
         place: "Notion, Google Sites, Confluence",
         how: "Wherever they ask for a URL: /embed in Notion, Insert → Embed in Google Sites, the Iframe \
             macro in Confluence.",
-        write: address,
+        write: bare_url,
     },
 ];
 
 /// Returns the bare URL.
-fn address(frame: &Frame) -> String {
+fn bare_url(frame: &Frame) -> String {
     frame.url.clone()
 }
 
@@ -77,8 +77,8 @@ fn iframe(frame: &Frame) -> String {
     format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height=\"{height}\" loading=\"lazy\" \
          allow=\"clipboard-write\"></iframe>",
-        attribute(url),
-        attribute(title),
+        escape_attribute(url),
+        escape_attribute(title),
     )
 }
 
@@ -87,8 +87,8 @@ fn jsx(frame: &Frame) -> String {
     format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height={{{height}}} loading=\"lazy\" \
          allow=\"clipboard-write\" />",
-        attribute(url),
-        attribute(title),
+        escape_attribute(url),
+        escape_attribute(title),
     )
 }
 
@@ -97,26 +97,26 @@ fn quarto(frame: &Frame) -> String {
 }
 
 /// Returns a MyST directive, because MyST turns an HTML `<iframe>` into a link. The arguments need no escaping.
-fn myst(frame: &Frame) -> String {
+fn myst_directive(frame: &Frame) -> String {
     format!("```{{iframe}} {}\n:width: 100%\n:title: {}\n```", frame.url, frame.title)
 }
 
 /// Returns a reveal.js slide. A clicked frame receives the presenter's key presses, so it must forward them.
-fn reveal(frame: &Frame) -> String {
+fn reveal_js_slide(frame: &Frame) -> String {
     let keys = if frame.url.contains("keys=") { "" } else { "&keys=forward" };
     format!(
         "<section data-background-iframe=\"{}\" data-background-interactive \
          aria-label=\"{}\"></section>",
-        attribute(&format!("{}{keys}", frame.url)),
-        attribute(&frame.title),
+        escape_attribute(&format!("{}{keys}", frame.url)),
+        escape_attribute(&frame.title),
     )
 }
 
 /// Returns an Open edX problem with its grader. `jsinput.html`, next to the page, communicates with the platform.
-fn jsinput(frame: &Frame) -> String {
+fn open_edx_problem(frame: &Frame) -> String {
     let (page, hash) = frame.url.split_once('#').unwrap_or((&frame.url, ""));
     let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder);
-    let (url, title) = (format!("{folder}/jsinput.html#{hash}"), attribute(&frame.title));
+    let (url, title) = (format!("{folder}/jsinput.html#{hash}"), escape_attribute(&frame.title));
     format!(
         r#"<problem>
 <script type="loncapa/python">
@@ -134,13 +134,13 @@ def grade(expected, answer):
   gradefn="getGrade" get_statefn="getState" set_statefn="setState"/>
 </customresponse>
 </problem>"#,
-        attribute(&url),
+        escape_attribute(&url),
         frame.height,
     )
 }
 
 /// Escapes text for a double-quoted HTML attribute.
-fn attribute(text: &str) -> String {
+fn escape_attribute(text: &str) -> String {
     text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
 }
 
@@ -182,16 +182,16 @@ mod tests {
 
     #[test]
     fn a_slide_forwards_keys_unless_the_url_sets_them() {
-        assert!(reveal(&frame()).contains("f=k1@1000&amp;keys=forward\""));
+        assert!(reveal_js_slide(&frame()).contains("f=k1@1000&amp;keys=forward\""));
         let off = Frame { url: "https://host/#/embed/lab/raft?keys=off".into(), ..frame() };
-        assert!(reveal(&off).contains("raft?keys=off\""));
+        assert!(reveal_js_slide(&off).contains("raft?keys=off\""));
     }
 
     #[test]
     fn the_open_edx_problem_is_valid_xml_and_opens_the_jsinput_page() {
         for page in ["https://host/faultline/", "https://host/faultline/index.html"] {
             let url = format!("{page}#/embed/lab/raft?seed=42&f=k1@1000");
-            let problem = jsinput(&Frame { url, ..frame() });
+            let problem = open_edx_problem(&Frame { url, ..frame() });
             let problem = roxmltree::Document::parse(&problem).unwrap();
             let input = problem.descendants().find(|node| node.has_tag_name("jsinput")).unwrap();
             let file = "https://host/faultline/jsinput.html#/embed/lab/raft?seed=42&f=k1@1000";
@@ -203,6 +203,6 @@ mod tests {
     fn a_jupyter_book_gets_a_directive() {
         let expected = "```{iframe} https://host/#/embed/lab/raft?seed=42&f=k1@1000\n:width: 100%\n\
                         :title: Raft: \"kill\" the leader\n```";
-        assert_eq!(myst(&frame()), expected);
+        assert_eq!(myst_directive(&frame()), expected);
     }
 }

@@ -14,7 +14,7 @@ pub fn metrics(session: &mut Session) -> String {
     let here = (session.position(), session.clock());
     let end = session.end().0;
     let stride = end.div_ceil(ROWS_MAX).max(1);
-    let mut table = head(&session.scene().metrics);
+    let mut table = header_row(&session.scene().metrics);
     let mut last = String::new();
     for position in (0..end).step_by(stride as usize).chain([end]) {
         session.seek_step(position);
@@ -31,7 +31,7 @@ pub fn metrics(session: &mut Session) -> String {
     table
 }
 
-fn head(metrics: &[Metric]) -> String {
+fn header_row(metrics: &[Metric]) -> String {
     let mut head = String::from("step,time_us");
     for metric in metrics {
         let name = match metric.unit {

@@ -29,7 +29,7 @@ impl Clocks {
     pub fn event(&mut self, step: &Step, narrator: &Narrator) -> String {
         let clock =
             step.node.filter(|_| is_an_event(&step.cause)).map(|node| self.tick(node, step));
-        self.follow(step);
+        self.track_messages(step);
         let (Some(node), Some(clock)) = (step.node, clock) else { return String::new() };
         let counts: Vec<String> =
             clock.iter().map(|(node, count)| format!("\"{node}\":{count}")).collect();
@@ -53,7 +53,7 @@ impl Clocks {
     }
 
     /// Attaches clocks to the messages that a step sent, and drops the clock of a message that arrived or was lost.
-    fn follow(&mut self, step: &Step) {
+    fn track_messages(&mut self, step: &Step) {
         for sent in &step.sent {
             let clock = match sent.copy_of {
                 Some(original) => self.messages.get(&original).cloned(),

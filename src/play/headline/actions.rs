@@ -6,7 +6,7 @@ use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Input, Look, Scene};
 
 /// Maximum number of suggested actions.
-pub const ACTS_MAX: usize = 3;
+pub const SUGGESTIONS_MAX: usize = 3;
 
 /// Returns the actions to suggest for this scene, most instructive first.
 pub fn suggested_actions(lab: &Lab, scene: &Scene) -> Vec<SuggestedAction> {
@@ -15,7 +15,7 @@ pub fn suggested_actions(lab: &Lab, scene: &Scene) -> Vec<SuggestedAction> {
         true => Vec::new(),
         false => scene.stage.acts.clone(),
     };
-    acts.truncate(ACTS_MAX);
+    acts.truncate(SUGGESTIONS_MAX);
     acts
 }
 

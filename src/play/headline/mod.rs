@@ -23,28 +23,28 @@ pub use actions::suggested_actions;
 pub use phrase::key_phrase;
 
 /// How long an invariant violation stays in the headline.
-const VIOLATION_SHOWN_FOR: Span = Span::from_secs(5);
+const VIOLATION_DISPLAY_TIME: Span = Span::from_secs(5);
 
 /// Returns the headline for a scene. Its `text` is a sentence or two, and `more` is an optional reason or statistic.
 pub fn headline(lab: &Lab, scene: &Scene) -> Headline {
-    let mut sayings = vec![fallback_headline(scene)];
-    sayings.extend(faults(scene));
-    sayings.extend(damage(scene));
-    sayings.extend(error(scene));
-    sayings.extend(service(scene));
+    let mut candidates = vec![fallback_headline(scene)];
+    candidates.extend(fault_headline(scene));
+    candidates.extend(damage_headline(scene));
+    candidates.extend(error_headline(scene));
+    candidates.extend(service_headline(scene));
     // A lab with its own headlines decides for itself whether to mention the leader.
     if has_leaders(lab) && scene.stage.sayings.is_empty() {
-        sayings.extend(leaders(scene));
+        candidates.extend(leader_headline(scene));
     }
-    sayings.extend(violation(lab, scene));
-    sayings.extend(scene.stage.sayings.iter().cloned());
+    candidates.extend(violation_headline(lab, scene));
+    candidates.extend(scene.stage.sayings.iter().cloned());
     // On a tie the later headline wins, because it is more specific.
-    let highest = sayings
+    let highest = candidates
         .into_iter()
         .reduce(|best, next| if next.weight >= best.weight { next } else { best });
     let mut chosen = highest.expect("there is always a fallback headline");
-    finish(&mut chosen.text);
-    finish(&mut chosen.more);
+    add_full_stop(&mut chosen.text);
+    add_full_stop(&mut chosen.more);
     chosen
 }
 
@@ -69,7 +69,7 @@ fn has_leaders(lab: &Lab) -> bool {
 }
 
 /// Appends a full stop unless the text is empty or already ends a sentence.
-fn finish(text: &mut String) {
+fn add_full_stop(text: &mut String) {
     if !text.is_empty() && !text.trim_end_matches('"').ends_with(['.', '!', '?']) {
         text.push('.');
     }
@@ -78,7 +78,7 @@ fn finish(text: &mut String) {
 /// Returns the fallback headline, for when nothing notable is happening.
 fn fallback_headline(scene: &Scene) -> Headline {
     let quiet = crate::strip::concern(scene).is_none() && !scene.service.failed;
-    let is_healthy = quiet && down_or_paused(scene).is_empty() && !is_cut(scene);
+    let is_healthy = quiet && down_or_paused(scene).is_empty() && !has_cut_link(scene);
     // An active fault is a concern, so any fault that is present in a healthy system is dormant.
     let is_dormant = scene.faults.iter().any(|fault| fault.present);
     let text = match (is_healthy, scene.faults.is_empty()) {
@@ -102,19 +102,19 @@ fn down_or_paused(scene: &Scene) -> Vec<&SceneNode> {
     scene.nodes.iter().filter(|node| node.condition != Condition::Up).collect()
 }
 
-fn is_cut(scene: &Scene) -> bool {
+fn has_cut_link(scene: &Scene) -> bool {
     scene.links.iter().any(|link| link.cut)
 }
 
 /// Reports crashed nodes, paused nodes or cut links.
-fn faults(scene: &Scene) -> Option<Headline> {
+fn fault_headline(scene: &Scene) -> Option<Headline> {
     let of = |condition| {
         scene.nodes.iter().filter(move |node| node.condition == condition).map(|node| node.id)
     };
     let (down, paused): (Vec<_>, Vec<_>) =
         (of(Condition::Down).collect(), of(Condition::Paused).collect());
-    let served = if have_noticed(scene) { "" } else { ", and users do not notice" };
-    let text = match (down.len(), paused.len(), is_cut(scene)) {
+    let served = if users_are_affected(scene) { "" } else { ", and users do not notice" };
+    let text = match (down.len(), paused.len(), has_cut_link(scene)) {
         (0, 0, false) => return None,
         (0, 0, true) => format!("Some links are cut{served}"),
         (0, 1, _) => format!("{} is paused{served}", list_nodes(&paused)),
@@ -136,29 +136,29 @@ fn list_nodes(nodes: &[NodeId]) -> String {
 }
 
 /// Returns whether users are affected now, or have not yet recovered from an earlier failure.
-fn have_noticed(scene: &Scene) -> bool {
+fn users_are_affected(scene: &Scene) -> bool {
     let is_noticed = |it: &FaultRecord| it.harms() && it.has(FaultStage::Failure);
     scene.service.failed || scene.faults.iter().any(is_noticed)
 }
 
 /// Reports damage that remains after the service has resumed.
-fn damage(scene: &Scene) -> Option<Headline> {
+fn damage_headline(scene: &Scene) -> Option<Headline> {
     let damage = scene.damage.as_ref()?;
     Some(Headline::new(Priority::Wrong, "The damage remains", capitalized(damage)))
 }
 
 /// Reports the internal error that the lab describes, if any.
-fn error(scene: &Scene) -> Option<Headline> {
+fn error_headline(scene: &Scene) -> Option<Headline> {
     let error = scene.error.as_ref()?;
     let has_failed =
         scene.faults.iter().any(|it| (it.present || it.harms()) && it.has(FaultStage::Failure));
     let more =
-        if has_failed || have_noticed(scene) { "" } else { "Users have not noticed so far." };
+        if has_failed || users_are_affected(scene) { "" } else { "Users have not noticed so far." };
     Some(Headline::new(Priority::Wrong, capitalized(error), more))
 }
 
 /// Reports a service failure, worded for the lab's kind of users: requests, pages or nodes.
-fn service(scene: &Scene) -> Option<Headline> {
+fn service_headline(scene: &Scene) -> Option<Headline> {
     let service = &scene.service;
     if !service.failed {
         return None;
@@ -168,7 +168,7 @@ fn service(scene: &Scene) -> Option<Headline> {
     let why = match scene.error.as_deref().filter(|error| *error != NOT_SERVED) {
         Some(error) => capitalized(error),
         None if let Some(damage) = &scene.damage => capitalized(damage),
-        None => faults(scene).map_or_else(String::new, |ill| ill.text),
+        None => fault_headline(scene).map_or_else(String::new, |ill| ill.text),
     };
     let of = format!("{failing} of {total}");
     let (is, does) = if failing == 1 { ("is", "does") } else { ("are", "do") };
@@ -190,14 +190,14 @@ fn service(scene: &Scene) -> Option<Headline> {
 }
 
 /// Reports who the leader is, or why there is none.
-fn leaders(scene: &Scene) -> Option<Headline> {
+fn leader_headline(scene: &Scene) -> Option<Headline> {
     let with = |look: Look| {
         let of = move |node: &&SceneNode| node.condition == Condition::Up && node.view.look == look;
         scene.nodes.iter().filter(of).collect::<Vec<_>>()
     };
     let (leading, standing) = (with(Look::Leader), with(Look::Candidate));
     // A stopped node keeps its last view, so this finds a node that was the leader when it stopped.
-    let led = scene
+    let former_leader = scene
         .nodes
         .iter()
         .find(|node| node.condition != Condition::Up && node.view.look == Look::Leader);
@@ -205,12 +205,15 @@ fn leaders(scene: &Scene) -> Option<Headline> {
         [] => {}
         [leader] => {
             let id = leader.id;
-            let term = term(&leader.view);
-            let (weight, text, more) = match led {
-                Some(led) => {
-                    let what =
-                        if led.condition == Condition::Down { "has crashed" } else { "is paused" };
-                    let more = format!("{} led before, and {what}.", led.id);
+            let term = term_suffix(&leader.view);
+            let (weight, text, more) = match former_leader {
+                Some(former_leader) => {
+                    let what = if former_leader.condition == Condition::Down {
+                        "has crashed"
+                    } else {
+                        "is paused"
+                    };
+                    let more = format!("{} led before, and {what}.", former_leader.id);
                     (Priority::Wrong, format!("{id} is the new leader{term}"), more)
                 }
                 // The picture already shows the crown, so this must outrank the lab's error that nobody leads.
@@ -227,21 +230,25 @@ fn leaders(scene: &Scene) -> Option<Headline> {
         }
         [..] => {
             let names: Vec<NodeId> = leading.iter().map(|node| node.id).collect();
-            let text = format!("Split brain: {} believe that they lead", both(&names));
-            let terms: Vec<String> =
-                leading.iter().map(|node| format!("{}{}", node.id, term(&node.view))).collect();
+            let text =
+                format!("Split brain: {} believe that they lead", list_nodes_with_both(&names));
+            let terms: Vec<String> = leading
+                .iter()
+                .map(|node| format!("{}{}", node.id, term_suffix(&node.view)))
+                .collect();
             return Some(Headline::new(Priority::Point, text, format!("{}.", terms.join(", "))));
         }
     }
-    if let Some(led) = led {
-        let noticed =
-            !standing.is_empty() || scene.nodes.iter().any(|node| node.suspects.contains(&led.id));
-        let what = if led.condition == Condition::Down { "has crashed" } else { "is paused" };
+    if let Some(former_leader) = former_leader {
+        let noticed = !standing.is_empty()
+            || scene.nodes.iter().any(|node| node.suspects.contains(&former_leader.id));
+        let what =
+            if former_leader.condition == Condition::Down { "has crashed" } else { "is paused" };
         // Do not promise that the election will finish: a node may be stuck in it.
         let text = match noticed {
-            false => format!("The leader {} {what}. Nobody has noticed yet", led.id),
-            true => describe_campaign(led, &standing).unwrap_or_else(|| {
-                format!("The leader {} {what}, and there is no new one yet", led.id)
+            false => format!("The leader {} {what}. Nobody has noticed yet", former_leader.id),
+            true => describe_campaign(former_leader, &standing).unwrap_or_else(|| {
+                format!("The leader {} {what}, and there is no new one yet", former_leader.id)
             }),
         };
         let candidates: Vec<NodeId> = standing.iter().map(|node| node.id).collect();
@@ -254,7 +261,7 @@ fn leaders(scene: &Scene) -> Option<Headline> {
     }
     let text = match standing[..] {
         [] => "Nobody leads yet".to_string(),
-        [one] => format!("{} wants to become leader{}", one.id, term(&one.view)),
+        [one] => format!("{} wants to become leader{}", one.id, term_suffix(&one.view)),
         [..] => {
             let names: Vec<NodeId> = standing.iter().map(|node| node.id).collect();
             format!("{} want to become leader", list_nodes(&names))
@@ -270,17 +277,17 @@ fn is_unannounced(scene: &Scene, leader: &SceneNode) -> bool {
     let follows =
         |node: &&SceneNode| node.beliefs.iter().any(|it| it.about == "leader" && it.right);
     down_or_paused(scene).is_empty()
-        && !is_cut(scene)
+        && !has_cut_link(scene)
         && own.is_some()
         && peers.clone().all(|node| term_of(&node.view) <= own)
         && 2 * peers.clone().filter(follows).count() <= peers.count()
 }
 
 /// Describes how many votes the only candidate still needs, if the lab counts votes.
-fn describe_campaign(led: &SceneNode, candidates: &[&SceneNode]) -> Option<String> {
+fn describe_campaign(former_leader: &SceneNode, candidates: &[&SceneNode]) -> Option<String> {
     let [candidate] = candidates else { return None };
     let (has, needs) = candidate.caption.as_ref()?.progress?;
-    let state = if led.condition == Condition::Down { "down" } else { "paused" };
+    let state = if former_leader.condition == Condition::Down { "down" } else { "paused" };
     let votes = match needs - has {
         1 => "one more vote".to_string(),
         missing => format!("{missing} more votes"),
@@ -288,7 +295,7 @@ fn describe_campaign(led: &SceneNode, candidates: &[&SceneNode]) -> Option<Strin
     Some(format!("The leader is {state}, and {} needs {votes} to replace it", candidate.id))
 }
 
-fn both(names: &[NodeId]) -> String {
+fn list_nodes_with_both(names: &[NodeId]) -> String {
     match names {
         [_, _] => format!("both {}", list_nodes(names)),
         _ => list_nodes(names),
@@ -296,7 +303,7 @@ fn both(names: &[NodeId]) -> String {
 }
 
 /// Returns a suffix such as ` (term 2)`, or an empty string if the lab has no terms.
-fn term(view: &NodeView) -> String {
+fn term_suffix(view: &NodeView) -> String {
     term_of(view).map(|(name, number)| format!(" ({name} {number})")).unwrap_or_default()
 }
 
@@ -310,9 +317,9 @@ fn term_of(view: &NodeView) -> Option<(&'static str, u64)> {
 }
 
 /// Reports a recent invariant violation.
-fn violation(lab: &Lab, scene: &Scene) -> Option<Headline> {
+fn violation_headline(lab: &Lab, scene: &Scene) -> Option<Headline> {
     let violation = scene.violations.last()?;
-    if scene.time.since(violation.time) > VIOLATION_SHOWN_FOR {
+    if scene.time.since(violation.time) > VIOLATION_DISPLAY_TIME {
         return None;
     }
     let definition =

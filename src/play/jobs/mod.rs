@@ -98,7 +98,7 @@ pub async fn pause() {
 pub fn run_through_json<J: Job>(job: &mut J) {
     loop {
         let Some(task) = job.upcoming().next() else { return };
-        let output = answer::<J::Task>(&encode(&task)).expect("the task can be read");
+        let output = run_serialized::<J::Task>(&encode(&task)).expect("the task can be read");
         job.accept(decode(&output).expect("the output can be read"));
     }
 }
@@ -114,6 +114,6 @@ pub fn decode<T: DeserializeOwned>(text: &str) -> serde_json::Result<T> {
 }
 
 /// Runs a serialized task and returns its serialized output.
-pub fn answer<T: Task>(task: &str) -> serde_json::Result<String> {
+pub fn run_serialized<T: Task>(task: &str) -> serde_json::Result<String> {
     Ok(encode(&Work::new(decode::<T>(task)?.run()).finish()))
 }

@@ -6,12 +6,12 @@ use serde::{Deserialize, Serialize};
 
 use super::{Job, Schedule, Task, Work, pause, run, run_through_json};
 
-/// Computes the next number of a Collatz sequence. It panics at `FATAL`, and never ends at `ENDLESS`.
+/// Computes the next number of a Collatz sequence. It panics at `PANICKING_INPUT`, and never ends at `NONTERMINATING_INPUT`.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 struct Collatz(u64);
 
-const FATAL: u64 = 1_000_000;
-const ENDLESS: u64 = 0;
+const PANICKING_INPUT: u64 = 1_000_000;
+const NONTERMINATING_INPUT: u64 = 0;
 
 impl Task for Collatz {
     type Output = u64;
@@ -21,9 +21,9 @@ impl Task for Collatz {
     }
 
     async fn run(self) -> u64 {
-        assert_ne!(self.0, FATAL, "the task failed");
+        assert_ne!(self.0, PANICKING_INPUT, "the task failed");
         pause().await;
-        if self.0 == ENDLESS {
+        if self.0 == NONTERMINATING_INPUT {
             loop {
                 pause().await;
             }
@@ -48,24 +48,25 @@ impl Job for Sequence {
     }
 }
 
-const FROM_SEVEN: [u64; 17] = [7, 22, 11, 34, 17, 52, 26, 13, 40, 20, 10, 5, 16, 8, 4, 2, 1];
+const COLLATZ_FROM_SEVEN: [u64; 17] =
+    [7, 22, 11, 34, 17, 52, 26, 13, 40, 20, 10, 5, 16, 8, 4, 2, 1];
 
 #[test]
 fn the_result_is_the_same_on_any_number_of_threads() {
     for threads in [0, 1, 2, 7] {
         let mut job = Sequence(vec![7], 1);
         run(&mut job, threads, |_| ControlFlow::Continue(()));
-        assert_eq!(job.0, FROM_SEVEN);
+        assert_eq!(job.0, COLLATZ_FROM_SEVEN);
     }
     let mut job = Sequence(vec![7], 1);
     run_through_json(&mut job);
-    assert_eq!(job.0, FROM_SEVEN);
+    assert_eq!(job.0, COLLATZ_FROM_SEVEN);
 }
 
 #[test]
 fn cancelling_stops_the_tasks_that_are_running() {
     // The guesses for 7 are 3, 1 and the endless task.
-    let mut job = Sequence(vec![7], ENDLESS);
+    let mut job = Sequence(vec![7], NONTERMINATING_INPUT);
     run(&mut job, 4, |_| ControlFlow::Break(()));
     assert_eq!(job.0, [7, 22]);
 }
@@ -73,7 +74,7 @@ fn cancelling_stops_the_tasks_that_are_running() {
 #[test]
 #[should_panic(expected = "the task failed")]
 fn a_panic_in_a_task_reaches_the_caller() {
-    run(&mut Sequence(vec![FATAL], FATAL), 2, |_| ControlFlow::Continue(()));
+    run(&mut Sequence(vec![PANICKING_INPUT], PANICKING_INPUT), 2, |_| ControlFlow::Continue(()));
 }
 
 proptest! {
@@ -91,6 +92,6 @@ proptest! {
                 schedule.finish(&task, Work::new(task.clone().run()).finish());
             }
         }
-        prop_assert_eq!(job.0, FROM_SEVEN);
+        prop_assert_eq!(job.0, COLLATZ_FROM_SEVEN);
     }
 }

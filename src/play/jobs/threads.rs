@@ -9,7 +9,7 @@ use std::thread;
 use super::{Job, Schedule, Task, Work};
 
 /// Stack size of a thread, in bytes. It is large because the Python interpreter is recursive.
-const STACK: usize = 32 << 20;
+const STACK_SIZE: usize = 32 << 20;
 
 /// Returns the number of cores that this process may use.
 pub fn cores() -> usize {
@@ -29,13 +29,15 @@ pub fn run<J: Job>(job: &mut J, threads: usize, mut watch: impl FnMut(&mut J) ->
                 while let Ok(task) =
                     { tasks.lock().expect("no thread panics with the lock").recv() }
                 {
-                    let result = catch_unwind(AssertUnwindSafe(|| complete(task.clone(), is_over)));
+                    let result = catch_unwind(AssertUnwindSafe(|| {
+                        run_unless_cancelled(task.clone(), is_over)
+                    }));
                     // The receiver is gone once the job is over.
                     _ = send_output.send((task, result));
                 }
             };
             thread::Builder::new()
-                .stack_size(STACK)
+                .stack_size(STACK_SIZE)
                 .spawn_scoped(scope, serve)
                 .expect("a thread starts");
         }
@@ -67,7 +69,7 @@ pub fn run<J: Job>(job: &mut J, threads: usize, mut watch: impl FnMut(&mut J) ->
 }
 
 /// Runs a task to its end, unless the job ends first.
-fn complete<T: Task>(task: T, is_over: &AtomicBool) -> Option<T::Output> {
+fn run_unless_cancelled<T: Task>(task: T, is_over: &AtomicBool) -> Option<T::Output> {
     let mut work = Work::new(task.run());
     while !is_over.load(Ordering::Relaxed) {
         if let Some(output) = work.advance() {

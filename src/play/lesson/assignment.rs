@@ -17,7 +17,8 @@ pub struct Assignment {
     pub variations: Vec<Variation>,
     /// How long an adversary attacks each of the other runs after its script.
     pub adversary: Option<Span>,
-    /// Whether a run can pass although a scripted fault could not happen, as in the released assignments.
+    /// Whether a run can pass even if a scripted fault could not be applied. This is true for assignment texts from
+    /// earlier releases.
     pub is_lenient: bool,
 }
 
@@ -32,7 +33,7 @@ pub struct Version {
 
 /// Returns the program described by the arguments of `solution` or `attempt`. For `program` the result is empty,
 /// because the source follows on the next lines.
-pub(super) fn program_of(
+pub(super) fn parse_program(
     words: &str,
     setup: &Setup,
     solution: Option<&str>,
@@ -85,7 +86,7 @@ impl Card {
     }
 
     /// Returns a copy of the card that runs `program`, or an unchanged copy for `None`.
-    pub(super) fn running(&self, program: Option<&str>) -> Result<Card, String> {
+    pub(super) fn with_optional_program(&self, program: Option<&str>) -> Result<Card, String> {
         program.map_or_else(|| Ok(self.clone()), |text| self.with_program(text))
     }
 

@@ -2,16 +2,16 @@
 
 use crate::outage;
 use crate::script::{Condition, ScriptError};
-use crate::script_runner::shows;
+use crate::script_runner::field_matches;
 use faultline_kit::{Lab, Run};
 
 use super::checks::Checks;
 use super::criterion::nodes_of;
-use super::judge::{end_of, open, permits, verdict};
+use super::judge::{action_filter, answer_key, open_session, script_end};
 use super::library::{listed, text_of};
 use super::read::read_all;
 use super::submission::{LessonRef, name_seed_error};
-use super::trial::reaches;
+use super::trial::reaches_goals;
 use super::{
     Assignment, Card, Criterion, Lesson, Offers, Prompt, Question, Spotlight, Task, Version,
 };
@@ -57,12 +57,12 @@ pub fn errors_in(lesson: &Lesson) -> Vec<ScriptError> {
         return outage::check_seed(outage);
     }
     let errors = lesson.cards.iter().flat_map(|card| {
-        if let Err(why) = end_of(&card.script) {
+        if let Err(why) = script_end(&card.script) {
             return vec![error(card.line, why)];
         }
         let own = match &card.then {
             Prompt::Read => Vec::new(),
-            Prompt::Ask(question) => ask(card, question),
+            Prompt::Ask(question) => check_question(card, question),
             Prompt::Try(task) => check_task(card, task),
         };
         [own, errors_in_help(card)].concat()
@@ -78,12 +78,13 @@ fn errors_in_help(card: &Card) -> Vec<ScriptError> {
     {
         return Vec::new();
     }
-    let Ok(session) = open(card, None) else { return Vec::new() };
+    let Ok(session) = open_session(card, None) else { return Vec::new() };
     let hints = task.iter().flat_map(|task| &task.hints).map(|hint| (hint.line, &hint.spotlight));
     let unknown = |(line, targets): (usize, &Vec<String>)| {
         Some(error(
             line,
-            Spotlight::new(targets, session.now()).unknown_target_error(session.now())?,
+            Spotlight::new(targets, session.current_run())
+                .unknown_target_error(session.current_run())?,
         ))
     };
     let mut errors: Vec<ScriptError> =
@@ -91,7 +92,8 @@ fn errors_in_help(card: &Card) -> Vec<ScriptError> {
     for (task, button) in
         task.iter().flat_map(|task| task.buttons.iter().map(move |button| (task, button)))
     {
-        if session.input_of(&button.action).is_ok_and(|input| permits(task)(&input).is_some()) {
+        if session.input_of(&button.action).is_ok_and(|input| action_filter(task)(&input).is_some())
+        {
             errors.push(error(button.line, "the task does not `allow` what this button does"));
         }
     }
@@ -102,7 +104,7 @@ fn error(line: usize, message: impl Into<String>) -> ScriptError {
     ScriptError { line, column: 1, message: message.into() }
 }
 
-fn ask(card: &Card, question: &Question) -> Vec<ScriptError> {
+fn check_question(card: &Card, question: &Question) -> Vec<ScriptError> {
     if let Offers::Choices(choices) = &question.offers {
         let unknown = choices.iter().filter_map(|choice| {
             Some(error(choice.line, unknown_name_error(card, &choice.proof)?))
@@ -112,16 +114,16 @@ fn ask(card: &Card, question: &Question) -> Vec<ScriptError> {
             return unknown;
         }
     }
-    let verdict = match verdict(card, question) {
+    let verdict = match answer_key(card, question) {
         Ok(verdict) => verdict,
         Err(why) => return vec![error(question.line, why)],
     };
-    let line = |place: usize| match &question.offers {
-        Offers::Choices(choices) => choices[place].line,
+    let line = |index: usize| match &question.offers {
+        Offers::Choices(choices) => choices[index].line,
         Offers::Rule(_) => question.line,
     };
-    match verdict.right.as_slice() {
-        [_] if verdict.offers.len() > 1 => Vec::new(),
+    match verdict.right_indexes.as_slice() {
+        [_] if verdict.options.len() > 1 => Vec::new(),
         [_] => vec![error(question.line, "this question has only one choice")],
         [] => vec![error(
             question.line,
@@ -146,19 +148,19 @@ fn check_task(card: &Card, task: &Task) -> Vec<ScriptError> {
         return unknown;
     }
     if let Some(assignment) = &task.assignment {
-        return try_programs(card, task, assignment);
+        return check_assignment(card, task, assignment);
     }
     let mut errors = Vec::new();
-    match reaches(card, task, &task.solution) {
+    match reaches_goals(card, task, &task.solution) {
         _ if task.solution.is_empty() => {
             errors.push(error(task.line, "this task has no `solution`"))
         }
         Ok(true) => {}
-        Ok(false) => errors.push(error(task.solution[0].line, why_failed(task))),
+        Ok(false) => errors.push(error(task.solution[0].line, solution_failure_message(task))),
         Err((line, why)) => errors.push(error(line, why)),
     }
     if let Some(first) = task.attempt.first() {
-        match reaches(card, task, &task.attempt) {
+        match reaches_goals(card, task, &task.attempt) {
             Ok(false) => {}
             Ok(true) => {
                 errors.push(error(first.line, "this attempt should fail, but reaches the goals"))
@@ -170,7 +172,7 @@ fn check_task(card: &Card, task: &Task) -> Vec<ScriptError> {
 }
 
 /// Checks that the solution passes, and that the attempts and the starting program fail.
-fn try_programs(card: &Card, task: &Task, assignment: &Assignment) -> Vec<ScriptError> {
+fn check_assignment(card: &Card, task: &Task, assignment: &Assignment) -> Vec<ScriptError> {
     let Some(solution) = &assignment.solution else {
         return vec![error(task.line, "this task has no `solution`")];
     };
@@ -181,12 +183,12 @@ fn try_programs(card: &Card, task: &Task, assignment: &Assignment) -> Vec<Script
         };
         let Some(checks) = Checks::new(&card) else {
             let Prompt::Try(task) = &card.then else { return None };
-            return match reaches(&card, task, &[]) {
+            return match reaches_goals(&card, task, &[]) {
                 Ok(passed) => (passed != passes).then(|| error(version.line, otherwise)),
                 Err((line, why)) => Some(error(line, why)),
             };
         };
-        match (checks.quick(0..=task.seeds).first_failure(), passes) {
+        match (checks.fail_fast(0..=task.seeds).first_failure(), passes) {
             (Some(failure), true) => {
                 Some(error(version.line, format!("{otherwise}: {}", failure.summary())))
             }
@@ -200,7 +202,7 @@ fn try_programs(card: &Card, task: &Task, assignment: &Assignment) -> Vec<Script
     };
     let mut errors = Vec::new();
     errors.extend(expect(&unchanged, false, "the program reaches the goals without any change"));
-    errors.extend(expect(solution, true, &why_failed(task)));
+    errors.extend(expect(solution, true, &solution_failure_message(task)));
     for attempt in &assignment.attempts {
         errors.extend(expect(attempt, false, "this attempt should fail, but reaches the goals"));
     }
@@ -208,7 +210,7 @@ fn try_programs(card: &Card, task: &Task, assignment: &Assignment) -> Vec<Script
 }
 
 /// Returns the likely reason why a task's solution failed.
-fn why_failed(task: &Task) -> String {
+fn solution_failure_message(task: &Task) -> String {
     let count = task.solution.len() as u64;
     match (task.acts, task.time) {
         (Some(acts), _) if acts < count => {
@@ -247,7 +249,7 @@ fn unknown_name_error(card: &Card, proof: &Criterion) -> Option<String> {
 
 fn unknown_field(condition: &Condition, run: &dyn Run) -> Option<String> {
     match condition {
-        Condition::Shows(node, what) if shows(*node, what, run).is_none() => {
+        Condition::Shows(node, what) if field_matches(*node, what, run).is_none() => {
             let scene = run.scene();
             let shown = scene.nodes.iter().find(|shown| shown.id == *node)?;
             let fields: Vec<&str> = shown.view.fields.iter().map(|field| field.name).collect();

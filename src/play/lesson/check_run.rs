@@ -1,4 +1,4 @@
-//! One run of an assignment's checks: its script as the seed varies it, and then the adversary.
+//! One run of an assignment's checks: the script, varied by the seed, followed by the adversary's random faults.
 
 use std::rc::Rc;
 
@@ -7,8 +7,8 @@ use faultline_sim::{Input, Span, StepIndex, Time, Violation};
 
 use super::checks::Failure;
 use super::judge::deadline;
-use super::variation::varied;
-use super::watch::Watch;
+use super::variation::apply_variations;
+use super::watch::CriteriaTracker;
 use super::{Assignment, Card, Criterion, MissedGoal, Task};
 use crate::headline::headline;
 use crate::runner::{self, Turn};
@@ -31,23 +31,24 @@ pub struct CheckRun {
     runner: ScriptRunner,
     /// The script so far, including the adversary's actions.
     script: Script,
-    /// The times at which the goals begin and cease to count.
+    /// The time from which the goals count.
     begin: Time,
     end: Time,
-    watch: Option<Watch>,
-    /// The adversary, and the time at which it gives up once it has begun.
+    watch: Option<CriteriaTracker>,
+    /// The adversary and, once it has started, the time at which its attack ends.
     adversary: Option<(Adversary, Option<Time>)>,
     failures: Vec<Option<Failure>>,
 }
 
 impl CheckRun {
-    /// Prepares the run whose seed is `offset` after the assignment's own. That one is played as it is written.
+    /// Prepares a run with the assignment's seed plus `offset`. Offset 0 plays the script unchanged, without variations
+    /// or an adversary.
     pub fn new(card: &Card, task: &Task, offset: u64) -> Result<CheckRun, ScriptError> {
         let mut task = task.clone();
         let assignment = task.assignment.take().unwrap_or_default();
         task.meanwhile.setup.seed += offset;
         if offset > 0 {
-            task = varied(task, &assignment.variations);
+            task = apply_variations(task, &assignment.variations);
         }
         let script = task.meanwhile.clone();
         let run = runner::start(&script)?;
@@ -77,7 +78,8 @@ impl CheckRun {
         })
     }
 
-    /// Continues for a moment. At the end, returns for each goal how it was missed.
+    /// Does one slice of work. Once the run is over, returns each goal's failure, or `None` for a goal that has not
+    /// failed.
     pub fn advance(&mut self, is_thorough: bool) -> Option<Vec<Option<Failure>>> {
         for _ in 0..TURNS_PER_SLICE {
             let has_failed = self.failures.iter().any(Option::is_some);
@@ -104,7 +106,7 @@ impl CheckRun {
     /// Returns the indexes of the goals that are neither reached nor missed.
     fn open_goals(&self) -> impl Iterator<Item = usize> {
         let is_reached = |index: usize| {
-            self.watch.as_ref().is_some_and(|it| it.statuses()[index].reached.is_some())
+            self.watch.as_ref().is_some_and(|it| it.statuses()[index].reached_at.is_some())
         };
         (0..self.failures.len())
             .filter(move |index| self.failures[*index].is_none() && !is_reached(*index))
@@ -125,8 +127,9 @@ impl CheckRun {
             (Turn::Step { step, .. }, Some(watch)) => watch.observe(step, run),
             (_, Some(watch)) => watch.update_statuses(run.now()),
             (_, None) if is_quiet => {
-                let mut watch = Watch::new(self.task.goals.iter().map(|goal| &goal.proof), run);
-                watch.count();
+                let mut watch =
+                    CriteriaTracker::new(self.task.goals.iter().map(|goal| &goal.proof), run);
+                watch.start_counting();
                 self.watch = Some(watch);
             }
             (_, None) => {}
@@ -142,20 +145,21 @@ impl CheckRun {
             _ => None,
         };
         for index in self.open_goals().collect::<Vec<_>>() {
-            let is_lost = self.watch.as_ref().is_some_and(|watch| watch.statuses()[index].is_lost);
+            let is_lost =
+                self.watch.as_ref().is_some_and(|watch| watch.statuses()[index].has_failed);
             if is_lost || is_out_of_time || obstacle.is_some() {
                 self.fail(index, obstacle.clone());
             }
         }
         if self.open_goals().next().is_none() {
-            self.require_triggers();
+            self.fail_if_trigger_pending();
         }
     }
 
     /// Fails a run that has reached its goals while a fault is still waiting for its condition.
-    fn require_triggers(&mut self) {
+    fn fail_if_trigger_pending(&mut self) {
         let waiting =
-            self.runner.waits_for().filter(|line| matches!(line.trigger, Trigger::When(_)));
+            self.runner.next_line().filter(|line| matches!(line.trigger, Trigger::When(_)));
         if let Some(line) = waiting.filter(|_| !self.assignment().is_lenient)
             && self.failures.iter().all(Option::is_none)
         {
@@ -172,14 +176,14 @@ impl CheckRun {
         let Some((adversary, end)) = &mut self.adversary else { return false };
         let run = self.run.as_mut();
         let (end, known) = (*end.get_or_insert(run.now() + duration), run.violations().len());
-        let time = run.now() + adversary.pause();
+        let time = run.now() + adversary.next_delay();
         while run.next_at().is_some_and(|next| next <= time) && run.violations().len() == known {
             run.skip();
         }
         if run.violations().len() == known {
             run.wait_until(time);
             if let Some(input) =
-                adversary.choose(run).filter(|it| is_fair(it) && run.apply(it).is_ok())
+                adversary.choose(run).filter(|it| is_allowed_fault(it) && run.apply(it).is_ok())
             {
                 self.script.lines.push(Line {
                     number: 0,
@@ -228,9 +232,9 @@ impl Criterion {
     }
 }
 
-/// Returns whether every program has to expect an action: crashes and an unreliable network, but no wrong clocks,
-/// lost disks or commands.
-fn is_fair(input: &Input) -> bool {
+/// Returns whether the adversary may use this input. Every program must tolerate crashes and an unreliable network, but
+/// not clock errors, lost disks or commands.
+fn is_allowed_fault(input: &Input) -> bool {
     use Input::{Crash, Cut, Heal, HealAll, Link, Partition, Restart};
     input.message().is_some()
         || matches!(

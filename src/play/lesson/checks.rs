@@ -10,7 +10,7 @@ use super::check_run::CheckRun;
 use super::{Card, MissedGoal, Prompt, Task};
 use crate::Script;
 
-/// The checks of one program, which advance a little at a time.
+/// The checks of one program, run incrementally.
 pub struct Checks {
     card: Card,
     task: Task,
@@ -30,7 +30,7 @@ pub struct Report {
     pub finished: u64,
     /// The number of runs that reached every goal.
     pub passed: u64,
-    /// The number of all runs.
+    /// The total number of runs.
     pub total: u64,
     /// One entry for each goal of the assignment.
     pub goals: Vec<GoalReport>,
@@ -43,7 +43,7 @@ pub struct GoalReport {
     pub text: String,
     /// The number of runs that missed it.
     pub failures: u64,
-    /// The first of these runs.
+    /// The first run that missed the goal.
     pub failure: Option<Failure>,
 }
 
@@ -52,7 +52,7 @@ pub struct GoalReport {
 pub struct ChecksView {
     /// The number of finished runs.
     pub finished: u64,
-    /// The number of all runs.
+    /// The total number of runs.
     pub total: u64,
     /// For each goal, the number of runs that missed it, and what happened in the first.
     pub failures: Vec<(u64, String)>,
@@ -96,7 +96,7 @@ impl Checks {
     }
 
     /// Ends each run at its first missed goal, and uses only the seeds at these offsets. The counts of runs stay exact.
-    pub fn quick(mut self, offsets: RangeInclusive<u64>) -> Checks {
+    pub fn fail_fast(mut self, offsets: RangeInclusive<u64>) -> Checks {
         (self.report.total, self.remaining, self.is_thorough) =
             (offsets.clone().count() as u64, offsets, false);
         self
@@ -113,13 +113,13 @@ impl Checks {
                 Some(failures) => self.report.add(failures),
                 None => self.running = Some(run),
             },
-            // A setup that cannot start passes nothing.
+            // A run whose setup cannot start counts as finished but not passed.
             Some(Err(_)) => self.report.finished += 1,
         }
         !self.report.is_complete()
     }
 
-    /// Lists the offsets of the runs that can be played elsewhere.
+    /// Lists the seed offsets of the runs that can be handed to workers.
     pub(super) fn upcoming(&self) -> impl Iterator<Item = u64> {
         self.remaining.clone().filter(|_| self.running.is_none())
     }
@@ -195,7 +195,7 @@ impl Report {
 }
 
 impl Failure {
-    /// Describes it in one line: the seed, the goal and the event.
+    /// Describes the failure in one line: the seed, the goal and the event.
     pub fn summary(&self) -> String {
         let event = self.missed.event.as_ref().map_or("", |(_, event)| event);
         format!("with seed={} it misses “{}” ({event})", self.script.setup.seed, self.missed.goal)

@@ -1,7 +1,7 @@
 //! Parses the criterion of a choice or a goal.
 
-use crate::script::action::{ParseError, Read, Word};
-use crate::script::parse::{end, joined, lenient_condition, node_id, wrong};
+use crate::script::action::{ParseError, ParseResult, Word};
+use crate::script::parse::{end_column, error_at_column, joined, lenient_condition, node_id};
 use crate::script::{Condition, suggest, values};
 use faultline_kit::Lab;
 use faultline_sim::{NodeId, Span};
@@ -9,9 +9,15 @@ use faultline_sim::{NodeId, Span};
 use super::{Criterion, DesignGoal};
 
 /// Parses a line of the form `KEYWORD CRITERION: TEXT`.
-pub(super) fn proof_and_text(words: &[Word<'_>], lab: &'static Lab) -> Read<(Criterion, String)> {
+pub(super) fn parse_criterion_and_text(
+    words: &[Word<'_>],
+    lab: &'static Lab,
+) -> ParseResult<(Criterion, String)> {
     let Some(last) = words.iter().position(|word| word.text.contains(':')) else {
-        return wrong(end(words), "expected a `:` between the condition and the text");
+        return error_at_column(
+            end_column(words),
+            "expected a `:` between the condition and the text",
+        );
     };
     let (before, after) = words[last].text.split_once(':').expect("the word contains a colon");
     let mut condition = words[1..last.max(1)].to_vec();
@@ -24,26 +30,32 @@ pub(super) fn proof_and_text(words: &[Word<'_>], lab: &'static Lab) -> Read<(Cri
         text.push_str(word.text);
     }
     if text.is_empty() {
-        return wrong(end(words), "expected a text after the condition");
+        return error_at_column(end_column(words), "expected a text after the condition");
     }
-    Ok((proof(&condition, end(&words[..1]), lab)?, text))
+    Ok((parse_criterion(&condition, end_column(&words[..1]), lab)?, text))
 }
 
-fn proof(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Criterion> {
+fn parse_criterion(words: &[Word<'_>], column: usize, lab: &'static Lab) -> ParseResult<Criterion> {
     let is = |word: Option<&Word<'_>>, known: &str| {
         word.is_some_and(|word| word.text.eq_ignore_ascii_case(known))
     };
     let not = usize::from(is(words.first(), "not"));
     if is(words.get(not), "fired") {
         let [rule, node] = &words[not + 1..] else {
-            return wrong(column, "expected `fired`, a rule and a node: `fired commit n1`");
+            return error_at_column(
+                column,
+                "expected `fired`, a rule and a node: `fired commit n1`",
+            );
         };
         let book = lab.rulebook();
         if book.get(rule.text).is_none() {
             let near =
                 suggest::nearest(rule.text, book.rules.iter().map(|rule| rule.name.as_str()));
             let near = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));
-            return wrong(rule.column, format!("{} has no rule `{}`{near}", lab.title, rule.text));
+            return error_at_column(
+                rule.column,
+                format!("{} has no rule `{}`{near}", lab.title, rule.text),
+            );
         }
         let node = node_id(lab, node.text)
             .or_else(|_| values::node(node.text))
@@ -61,7 +73,7 @@ fn proof(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Criterion
         });
         let expected = "expected a time range, such as `took 1s..5s`";
         return span.map_or_else(
-            || wrong(column, expected),
+            || error_at_column(column, expected),
             |(least, most)| Ok(Criterion::Took(least, most)),
         );
     }
@@ -73,7 +85,9 @@ fn proof(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Criterion
     {
         return match is(words.get(2), "until") {
             true => Ok(Criterion::Unviolated(time(&words[3..])?)),
-            false => wrong(column, "expected an end time, such as `no violation until 20s`"),
+            false => {
+                error_at_column(column, "expected an end time, such as `no violation until 20s`")
+            }
         };
     }
     let invariant = |word: &Word<'_>| {
@@ -91,9 +105,13 @@ fn proof(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Criterion
     {
         let (begin, end) = (time(&words[from + 1..to])?, time(&words[to + 1..])?);
         if end < begin {
-            return wrong(words[to].column, "the second time is before the first");
+            return error_at_column(words[to].column, "the second time is before the first");
         }
-        return Ok(Criterion::During(state(&words[..from], column, lab)?, begin, end));
+        return Ok(Criterion::During(
+            parse_state_condition(&words[..from], column, lab)?,
+            begin,
+            end,
+        ));
     }
     let (condition, span) = match last("for") {
         Some(place) => {
@@ -104,22 +122,27 @@ fn proof(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Criterion
         }
         None => (words, Span::ZERO),
     };
-    Ok(Criterion::Holds(state(condition, column, lab)?, span))
+    Ok(Criterion::Holds(parse_state_condition(condition, column, lab)?, span))
 }
 
 /// Parses a condition on the state, rejecting instantaneous events such as sending a message.
-fn state(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Condition> {
+fn parse_state_condition(
+    words: &[Word<'_>],
+    column: usize,
+    lab: &'static Lab,
+) -> ParseResult<Condition> {
     match lenient_condition(words, column, lab)? {
-        Condition::Sent { .. } => {
-            wrong(column, "a message is sent at one moment; use `fired` and the rule that sends it")
-        }
+        Condition::Sent { .. } => error_at_column(
+            column,
+            "a message is sent at one moment; use `fired` and the rule that sends it",
+        ),
         condition => Ok(condition),
     }
 }
 
 /// Returns the nodes that a criterion refers to.
-pub fn nodes_of(proof: &Criterion) -> Vec<NodeId> {
-    match proof {
+pub fn nodes_of(criterion: &Criterion) -> Vec<NodeId> {
+    match criterion {
         Criterion::Fired(_, node, _) => vec![*node],
         Criterion::Design(_)
         | Criterion::Took(..)
@@ -127,15 +150,15 @@ pub fn nodes_of(proof: &Criterion) -> Vec<NodeId> {
         | Criterion::Unviolated(_)
         | Criterion::Upheld(..) => Vec::new(),
         Criterion::Holds(condition, _) | Criterion::During(condition, ..) => {
-            in_condition(condition)
+            nodes_in_condition(condition)
         }
     }
 }
 
-fn in_condition(condition: &Condition) -> Vec<NodeId> {
+fn nodes_in_condition(condition: &Condition) -> Vec<NodeId> {
     match condition {
         Condition::Means(_, node) | Condition::Shows(node, _) => vec![*node],
-        Condition::Not(condition) => in_condition(condition),
+        Condition::Not(condition) => nodes_in_condition(condition),
         Condition::Sent { .. }
         | Condition::MeansSome(_)
         | Condition::Goal(_)

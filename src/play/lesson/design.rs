@@ -18,14 +18,14 @@ type StartedAudit = Result<Box<dyn Audit>, String>;
 #[derive(Clone, Debug, PartialEq)]
 pub struct DesignGoal {
     requirement: String,
-    /// The design that the lesson gives, once the learner's has replaced it in the task.
-    given: Option<Arc<str>>,
+    /// The lesson's original design. It is set when the learner's design replaces it in the task.
+    given_design: Option<Arc<str>>,
 }
 
 impl DesignGoal {
     /// Parses the words after `design`.
     pub(super) fn parse(requirement: String, lab: &'static Lab) -> Result<DesignGoal, String> {
-        let goal = DesignGoal { requirement, given: None };
+        let goal = DesignGoal { requirement, given_design: None };
         goal.start(&Setup::new(lab, 1))?;
         Ok(goal)
     }
@@ -33,17 +33,17 @@ impl DesignGoal {
     fn start(&self, actual: &Setup) -> StartedAudit {
         let designer = actual.lab().designer.ok_or("this lab has no designs")?;
         let mut given = actual.clone();
-        if let Some(text) = &self.given {
+        if let Some(text) = &self.given_design {
             given.set_program(text)?;
         }
         (designer.audit)(&self.requirement, &given, actual)
     }
 }
 
-/// Lets a task's goals remember its present design as the given one.
+/// Stores the task's current design in its design goals as the original, unless they already have one.
 pub(super) fn store_given_design(task: &mut Task) {
     for goal in &mut task.goals {
-        if let Criterion::Design(DesignGoal { given: given @ None, .. }) = &mut goal.proof {
+        if let Criterion::Design(DesignGoal { given_design: given @ None, .. }) = &mut goal.proof {
             *given = task.meanwhile.setup.program();
         }
     }
@@ -88,7 +88,7 @@ impl Audits {
         self.pending.front()?.1.as_ref().ok()?.search()
     }
 
-    /// Passes the result of a run on to that search.
+    /// Passes the result of a run to the search that the current check is waiting for.
     pub fn accept_trial(&mut self, result: &[u64]) {
         if let Some((_, Ok(audit))) = self.pending.front_mut() {
             audit.accept_trial(result);

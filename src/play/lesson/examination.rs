@@ -33,8 +33,8 @@ impl LessonSource {
     }
 }
 
-/// The long part of [`LessonPlayer::examine`]. Call that whenever this job has nothing to do: it draws the conclusions,
-/// and repeats a failed run so that it can be shown.
+/// The expensive part of [`LessonPlayer::examine`], as a job. Call `examine` whenever this job is idle: it applies the
+/// results, and replays a failed run so that it can be shown.
 pub struct Examination<'a> {
     /// The lesson in progress.
     pub player: &'a mut LessonPlayer,
@@ -120,14 +120,20 @@ impl Task for LessonCheck {
 
 impl CardSource {
     fn card(&self) -> Option<Card> {
-        self.lesson.read().ok()?.cards.get(self.place)?.running(self.program.as_deref()).ok()
+        self.lesson
+            .read()
+            .ok()?
+            .cards
+            .get(self.place)?
+            .with_optional_program(self.program.as_deref())
+            .ok()
     }
 
     async fn passes(&self, actions: Vec<SolutionStep>, offset: u64) -> Option<bool> {
         let card = self.card()?;
         let Prompt::Try(task) = &card.then else { return None };
         let mut test = SeedTest::new(task, actions);
-        (test.passed, test.of) = (offset - 1, offset);
+        (test.passed, test.total) = (offset - 1, offset);
         while !test.is_over() {
             test.advance(&card);
             pause().await;

@@ -4,7 +4,7 @@ use std::hash::Hasher;
 
 use faultline_sim::Digest;
 
-use super::judge::verdict;
+use super::judge::answer_key;
 use super::{Card, Lesson, Offers, Prompt};
 use crate::script::ScriptError;
 
@@ -81,7 +81,7 @@ pub fn giveaway_warnings(lesson: &Lesson) -> Vec<ScriptError> {
     let warning = |card: &Card| {
         let Card { then: Prompt::Ask(question), .. } = card else { return None };
         let Offers::Choices(choices) = &question.offers else { return None };
-        let [right] = verdict(card, question).ok()?.right[..] else { return None };
+        let [right] = answer_key(card, question).ok()?.right_indexes[..] else { return None };
         let own = &choices[right].text;
         let others = || {
             choices

@@ -5,7 +5,7 @@ use faultline_sim::NodeId;
 use faultline_sim::stage::{Key, Part};
 
 /// Keywords of the lines that give help. They do not affect grading, so they are excluded from a lesson's checksum.
-pub(super) const WORDS: [&str; 6] = ["hint", "look", "offer", "spotlight", "open", "recap"];
+pub(super) const HELP_KEYWORDS: [&str; 6] = ["hint", "look", "offer", "spotlight", "open", "recap"];
 
 /// The "Look inside" panels that a card can open.
 pub const PANELS: [&str; 7] = ["messages", "state", "rules", "events", "why", "charts", "script"];
@@ -56,19 +56,19 @@ pub struct Guidance {
 
 /// The recap and the score at the end of a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Ending {
+pub struct LessonSummary {
     /// The summary, one point per entry.
     pub recap: Vec<String>,
     /// The number of questions in the lesson.
     pub questions: usize,
     /// The number of questions whose first answer was right.
-    pub right: usize,
+    pub right_answers: usize,
     /// The number of tasks in the lesson.
     pub tasks: usize,
     /// The number of tasks that the learner solved.
     pub solved: usize,
     /// The number of tasks that were completed by showing the solution.
-    pub shown: usize,
+    pub solutions_shown: usize,
 }
 
 impl Spotlight {

@@ -12,7 +12,7 @@ use faultline_sim::{Input, NodeId, Span, StepIndex, Time};
 
 use super::design::Audits;
 use super::fairness::shuffled;
-use super::watch::Watch;
+use super::watch::CriteriaTracker;
 use super::{Card, Criterion, MissedGoal, Offers, Question, SolutionStep, Task};
 
 /// Time after the last action at which an attempt counts as failed, unless the task has its own limit.
@@ -23,38 +23,38 @@ const RULES_MAX: usize = 5;
 /// A question's choices and its right answer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct AnswerKey {
-    pub offers: Vec<Offer>,
+    pub options: Vec<AnswerOption>,
     /// Indexes of the right choices. A valid lesson has exactly one.
-    pub right: Vec<usize>,
+    pub right_indexes: Vec<usize>,
     pub answer: Vec<String>,
     /// Simulated time from the question to the answer.
-    pub took: Span,
+    pub time_to_answer: Span,
     /// The question as displayed, and the indexes of the choices in display order.
     pub text: String,
     pub order: Vec<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Offer {
+pub struct AnswerOption {
     pub text: String,
     /// The rule's code, if the choice is a rule.
     pub code: Vec<String>,
-    pub but: Option<String>,
+    pub feedback: Option<String>,
     /// The step that decided whether the choice is right.
-    pub turned: StepIndex,
+    pub deciding_step: StepIndex,
 }
 
 /// Plays a card's run up to the answer and evaluates the choices. Fails if a trigger never fires.
-pub fn verdict(card: &Card, question: &Question) -> Result<AnswerKey, String> {
-    let asked = end_of(&card.script)?;
+pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String> {
+    let asked = script_end(&card.script)?;
     let mut player = player(&question.until)?;
     let no_choices = Vec::new();
     let choices = match &question.offers {
         Offers::Choices(choices) => choices,
         Offers::Rule(_) => &no_choices,
     };
-    let mut watch = Watch::new(choices.iter().map(|choice| &choice.proof), player.run());
-    watch.ask(asked.0);
+    let mut watch = CriteriaTracker::new(choices.iter().map(|choice| &choice.proof), player.run());
+    watch.set_asked_at(asked.0);
     let mut rules: Vec<(&'static str, StepIndex)> = Vec::new();
     while let Some(turn) = player.turn() {
         let Turn::Step { step, .. } = turn else { continue };
@@ -69,34 +69,45 @@ pub fn verdict(card: &Card, question: &Question) -> Result<AnswerKey, String> {
         }
     }
     let run = finished_run(player, &question.until)?;
-    let (now, name) = (run.now(), |text: &String| named(text, run.as_ref()));
-    let (offers, right): (Vec<Offer>, _) = match &question.offers {
+    let (now, name) = (run.now(), |text: &String| expand_placeholders(text, run.as_ref()));
+    let (offers, right): (Vec<AnswerOption>, _) = match &question.offers {
         Offers::Choices(choices) => {
             let right =
-                (0..choices.len()).filter(|place| watch.is_satisfied(*place, now)).collect();
+                (0..choices.len()).filter(|index| watch.is_satisfied(*index, now)).collect();
             let offer =
-                |(choice, status): (&super::Choice, &super::watch::CriterionStatus)| Offer {
+                |(choice, status): (&super::Choice, &super::watch::CriterionStatus)| AnswerOption {
                     text: name(&choice.text),
                     code: Vec::new(),
-                    but: choice.but.as_ref().map(name),
-                    turned: status.turned.as_ref().map_or(asked.1, |step| step.index.max(asked.1)),
+                    feedback: choice.but.as_ref().map(name),
+                    deciding_step: status
+                        .changed_by
+                        .as_ref()
+                        .map_or(asked.1, |step| step.index.max(asked.1)),
                 };
             (choices.iter().zip(watch.statuses()).map(offer).collect(), right)
         }
-        Offers::Rule(node) => rules_of(&question.until, *node, &rules),
+        Offers::Rule(node) => rule_options(&question.until, *node, &rules),
     };
     let answer = question.answer.iter().map(name).collect();
-    let order = shuffled(&question.text, offers.iter().map(|offer: &Offer| offer.text.as_str()));
-    let text = named(&question.text, open(card, None)?.now());
-    Ok(AnswerKey { offers, right, answer, took: now.since(asked.0), text, order })
+    let order =
+        shuffled(&question.text, offers.iter().map(|offer: &AnswerOption| offer.text.as_str()));
+    let text = expand_placeholders(&question.text, open_session(card, None)?.current_run());
+    Ok(AnswerKey {
+        options: offers,
+        right_indexes: right,
+        answer,
+        time_to_answer: now.since(asked.0),
+        text,
+        order,
+    })
 }
 
 /// Returns the rules that a node fired most recently as choices, in rulebook order, and the index of the right one.
-fn rules_of(
+fn rule_options(
     script: &Script,
     node: NodeId,
     rules: &[(&'static str, StepIndex)],
-) -> (Vec<Offer>, Vec<usize>) {
+) -> (Vec<AnswerOption>, Vec<usize>) {
     let newest = &rules[rules.len().saturating_sub(RULES_MAX)..];
     let last = newest.last().map(|(rule, _)| *rule);
     let (mut offers, mut right) = (Vec::new(), Vec::new());
@@ -109,13 +120,13 @@ fn rules_of(
         }
         let (text, but) =
             (say_why(&rule.say, ""), Some(format!("{node} ran that before: {}", rule.why)));
-        offers.push(Offer { text, code: rule.code, but, turned: *step });
+        offers.push(AnswerOption { text, code: rule.code, feedback: but, deciding_step: *step });
     }
     (offers, right)
 }
 
 /// Returns the time and position at which a script reaches its final `stop`.
-pub fn end_of(script: &Script) -> Result<(Time, StepIndex), String> {
+pub fn script_end(script: &Script) -> Result<(Time, StepIndex), String> {
     let mut player = player(script)?;
     while player.turn().is_some() {}
     let run = finished_run(player, script)?;
@@ -152,10 +163,10 @@ fn finished_run(player: Player, script: &Script) -> Result<Box<dyn Run>, String>
 
 /// Expands a text for display: `{leader}` becomes the current leader, `{{` and `}}` become braces, and `\#` becomes
 /// `#`.
-pub fn named(text: &str, run: &dyn Run) -> String {
-    let (mut named, mut rest) = (String::new(), text);
+pub fn expand_placeholders(text: &str, run: &dyn Run) -> String {
+    let (mut expanded, mut rest) = (String::new(), text);
     while let Some(index) = rest.find(['{', '}', '\\']) {
-        named.push_str(&rest[..index]);
+        expanded.push_str(&rest[..index]);
         rest = &rest[index..];
         let (shown, length) = match (rest.get(..2), rest.find('}')) {
             (Some(pair @ ("{{" | "}}" | "\\#")), _) => (pair[1..].to_string(), 2),
@@ -164,25 +175,25 @@ pub fn named(text: &str, run: &dyn Run) -> String {
             }
             _ => (rest[..1].to_string(), 1),
         };
-        named.push_str(&shown);
+        expanded.push_str(&shown);
         rest = &rest[length..];
     }
-    named + rest
+    expanded + rest
 }
 
 /// One attempt at a task, by the learner or by the lesson checker.
 pub struct Attempt {
     task: Task,
-    watch: Watch,
+    watch: CriteriaTracker,
     audits: Audits,
-    /// A copy that replays the session's run, whose id is `of`.
-    copy: Box<dyn Run>,
-    of: RunId,
-    begin: Box<dyn Run>,
+    /// A private copy of the session's run, on which new steps are replayed for evaluation.
+    replay: Box<dyn Run>,
+    run_id: RunId,
+    initial_run: Box<dyn Run>,
 }
 
 /// Returns the longest time for which any of a task's goals must hold.
-pub fn lasts(task: &Task) -> Span {
+pub fn longest_hold_time(task: &Task) -> Span {
     let spans = task.goals.iter().map(|goal| match goal.proof {
         Criterion::Holds(_, span) => span,
         Criterion::Fired(..)
@@ -205,60 +216,63 @@ impl Attempt {
     /// Starts an attempt where the card's run stopped. The session continues with the task's script.
     pub fn begin(task: &Task, session: &mut Session) -> Attempt {
         session.continue_with(task.meanwhile.clone());
-        let begin = session.copy();
-        let mut watch = Watch::new(task.goals.iter().map(|goal| &goal.proof), begin.as_ref());
+        let begin = session.snapshot();
+        let mut watch =
+            CriteriaTracker::new(task.goals.iter().map(|goal| &goal.proof), begin.as_ref());
         if task.assignment.is_some() {
-            watch.count();
+            watch.start_counting();
         }
         let copy = begin.snapshot();
         Attempt {
             task: task.clone(),
             watch,
             audits: Audits::new(task),
-            copy,
-            of: session.run_id(),
-            begin,
+            replay: copy,
+            run_id: session.run_id(),
+            initial_run: begin,
         }
     }
 
     /// Processes the session's new steps. Returns true if the set of reached goals changed.
     pub fn follow(&mut self, session: &Session) -> bool {
         let before = self.reached();
-        if session.run_id() != self.of {
-            self.of = session.run_id();
-            self.copy = self.begin.snapshot();
+        if session.run_id() != self.run_id {
+            self.run_id = session.run_id();
+            self.replay = self.initial_run.snapshot();
             let goals = self.task.goals.iter().map(|goal| &goal.proof);
-            self.watch = Watch::new(goals, self.copy.as_ref());
+            self.watch = CriteriaTracker::new(goals, self.replay.as_ref());
         }
         let first = self.first_counted_step(session);
         // An assignment's run fails when one of its faults cannot happen.
         let is_strict = self.task.assignment.as_ref().is_some_and(|it| !it.is_lenient)
             && session.lab().designer.is_none();
         let refused = session.problems().find(|it| is_strict && it.kind == ProblemKind::Refused);
-        let fail_if_refused = |watch: &mut Watch, position: StepIndex| {
+        let fail_if_refused = |watch: &mut CriteriaTracker, position: StepIndex| {
             if let Some(problem) = refused.filter(|problem| problem.step <= position) {
                 watch.update_statuses(problem.time);
                 watch.abandon();
             }
         };
-        while let Some(step) = session.again(self.copy.as_mut()) {
+        while let Some(step) = session.replay_step(self.replay.as_mut()) {
             fail_if_refused(&mut self.watch, step.index);
             // Goals count only from the learner's first action on.
-            if first.is_some_and(|first| first <= step.index) && self.is_within(session, step.time)
+            if first.is_some_and(|first| first <= step.index)
+                && self.is_within_limits(session, step.time)
             {
-                self.watch.observe(&step, self.copy.as_ref());
-                self.watch.count();
+                self.watch.observe(&step, self.replay.as_ref());
+                self.watch.start_counting();
             }
         }
-        fail_if_refused(&mut self.watch, self.copy.next_step());
+        fail_if_refused(&mut self.watch, self.replay.next_step());
         let mut now = session.end().1;
         if session.next_at().is_none() && session.waits_for().is_none() {
             // No events remain, so whatever holds now will hold long enough.
-            now = (now + lasts(&self.task)).max(deadline(&self.task).unwrap_or_default());
+            now =
+                (now + longest_hold_time(&self.task)).max(deadline(&self.task).unwrap_or_default());
         }
         // A run that ends exactly at the time limit is judged there; see `judge_at_limit`.
         now = self.time_limit().filter(|limit| *limit == session.end().1).unwrap_or(now);
-        if first.is_some() && self.is_within(session, now) {
+        if first.is_some() && self.is_within_limits(session, now) {
             self.watch.update_statuses(now);
         }
         self.reached() != before
@@ -269,7 +283,7 @@ impl Attempt {
         self.audits.is_running()
     }
 
-    /// Lists the runs of the design's check that can be played elsewhere.
+    /// Lists the runs of the design check that can be handed to workers.
     pub fn upcoming_trials(&self) -> impl Iterator<Item = DesignTrial> {
         let search = self.audits.search();
         search
@@ -277,7 +291,7 @@ impl Attempt {
             .flat_map(|search| DesignTrial::upcoming(&self.task.meanwhile.setup, search))
     }
 
-    /// Accepts the result of the first of those runs.
+    /// Accepts the result of the first upcoming trial.
     pub fn accept_trial(&mut self, result: &[u64]) {
         self.audits.accept_trial(result);
     }
@@ -299,40 +313,40 @@ impl Attempt {
     pub fn judge_at_limit(&mut self, session: &Session) -> Option<Time> {
         let limit = self.time_limit().filter(|limit| *limit < session.end().1)?;
         let last = session.inputs().filter(|made| !made.is_scripted()).last()?.time;
-        (last <= limit && self.is_within(session, limit)).then(|| {
+        (last <= limit && self.is_within_limits(session, limit)).then(|| {
             self.watch.update_statuses(limit);
             limit
         })
     }
 
     fn time_limit(&self) -> Option<Time> {
-        self.task.time.map(|limit| self.begin.now() + limit)
+        self.task.time.map(|limit| self.initial_run.now() + limit)
     }
 
     /// Returns, for each goal, whether it has been reached.
     pub fn reached(&self) -> Vec<bool> {
-        self.watch.statuses().iter().map(|status| status.reached.is_some()).collect()
+        self.watch.statuses().iter().map(|status| status.reached_at.is_some()).collect()
     }
 
     /// Returns a missed goal and the event that decided it. Returns `None` before the learner's first action.
-    pub fn missed(&self, session: &Session) -> Option<MissedGoal> {
+    pub fn missed_goal(&self, session: &Session) -> Option<MissedGoal> {
         self.first_counted_step(session)?;
         let goals = self.task.goals.iter().zip(self.watch.statuses());
-        let open = goals.filter(|(_, status)| status.reached.is_none());
+        let open = goals.filter(|(_, status)| status.reached_at.is_none());
         // Prefer a violation, such as an error in the program: it explains more than the goals that failed because of
         // it.
         let (goal, status) = open.min_by_key(|(goal, status)| {
             (
-                !status.is_lost,
-                !(status.is_lost
+                !status.has_failed,
+                !(status.has_failed
                     && matches!(goal.proof, Criterion::Unviolated(_) | Criterion::Upheld(..))),
             )
         })?;
-        let event = status.turned.as_ref().map(|step| {
+        let event = status.changed_by.as_ref().map(|step| {
             (step.index, format!("{}: {}", format_clock(step.time), session.sentence(step)))
         });
         // A program with a syntax error stops before the task begins.
-        let earlier = self.begin.violations().iter().find(|it| goal.proof.forbids(it));
+        let earlier = self.initial_run.violations().iter().find(|it| goal.proof.forbids(it));
         let event = event.or_else(|| {
             earlier.map(|it| (it.step, format!("{}: {}", format_clock(it.time), it.why)))
         });
@@ -346,7 +360,7 @@ impl Attempt {
 
     /// Returns the learner's actions as solution steps.
     pub fn actions(&self, session: &Session) -> Vec<SolutionStep> {
-        let mut before = self.begin.now();
+        let mut before = self.initial_run.now();
         let own = session.inputs().filter(|made| !made.is_scripted());
         let action = |made: &Recorded| {
             let after = made.time.since(before);
@@ -359,13 +373,14 @@ impl Attempt {
     /// Returns whether the goals are overdue: the task has no time limit, and the learner's last action was long ago.
     pub fn is_overdue(&self, session: &Session) -> bool {
         let last = session.inputs().filter(|made| !made.is_scripted()).last().map(|made| made.time);
-        let is_old = |time: Time| session.clock().since(time) > lasts(&self.task) + GOAL_TIMEOUT;
+        let is_old =
+            |time: Time| session.clock().since(time) > longest_hold_time(&self.task) + GOAL_TIMEOUT;
         self.task.time.is_none() && last.is_some_and(is_old)
     }
 
     /// Whether a goal can no longer be reached in this run.
     pub fn is_lost(&self) -> bool {
-        self.watch.statuses().iter().any(|status| status.is_lost)
+        self.watch.statuses().iter().any(|status| status.has_failed)
     }
 
     /// Returns the step from which goals count: the learner's first action, or the start in a programming assignment.
@@ -374,19 +389,19 @@ impl Attempt {
     }
 
     pub fn is_done(&self) -> bool {
-        self.watch.statuses().iter().all(|status| status.reached.is_some())
+        self.watch.statuses().iter().all(|status| status.reached_at.is_some())
     }
 
     /// Returns the number of actions over the limit, and whether the time limit has passed.
     pub fn over_limits(&self, session: &Session) -> (u64, bool) {
         let acts = self.learner_steps(session).count() as u64;
-        let time = session.clock().since(self.begin.now());
+        let time = session.clock().since(self.initial_run.now());
         let over = self.task.time.is_some_and(|limit| time > limit);
         (acts.saturating_sub(self.task.acts.unwrap_or(acts)), over)
     }
 
-    fn is_within(&self, session: &Session, time: Time) -> bool {
-        let late = self.task.time.is_some_and(|limit| time.since(self.begin.now()) > limit);
+    fn is_within_limits(&self, session: &Session, time: Time) -> bool {
+        let late = self.task.time.is_some_and(|limit| time.since(self.initial_run.now()) > limit);
         self.over_limits(session).0 == 0 && !late
     }
 
@@ -398,7 +413,7 @@ impl Attempt {
 }
 
 /// Returns a session played up to the point where the card is shown. The run ends there.
-pub fn open(card: &Card, forbids: Option<ActionFilter>) -> Result<Session, String> {
+pub fn open_session(card: &Card, forbids: Option<ActionFilter>) -> Result<Session, String> {
     let mut session = Session::play_script(&card.script).map_err(|why| why.message)?;
     session.end_at_stop();
     if let Some(forbids) = forbids {
@@ -419,13 +434,13 @@ pub fn perform_all(actions: &[SolutionStep], session: &mut Session) -> Result<()
         if action.after > Span::ZERO {
             session.play_for(action.after, u64::MAX);
         }
-        session.act_in_words(&action.words).map_err(|why| (action.line, why.0))?;
+        session.act_from_text(&action.words).map_err(|why| (action.line, why.0))?;
     }
     Ok(())
 }
 
 /// Returns a filter that rejects the actions that a task does not allow.
-pub fn permits(task: &Task) -> ActionFilter {
+pub fn action_filter(task: &Task) -> ActionFilter {
     if task.assignment.is_some() {
         return Rc::new(|_: &Input| {
             Some("this task injects its own faults: change the program".into())

@@ -97,7 +97,7 @@ pub use design::DesignGoal;
 pub use examination::{CheckOutcome, Examination, LessonCheck, LessonSource, NameSeedCheck};
 pub use fairness::{Strategy, giveaway_warnings, shuffled};
 pub use faultline_kit::catalogue::Listed;
-pub use guidance::{Button, Ending, Guidance, Hint, PANELS, Spotlight};
+pub use guidance::{Button, Guidance, Hint, LessonSummary, PANELS, Spotlight};
 pub use homework::without_solutions;
 pub use library::{earlier_texts, listed, text_of};
 pub use outline::{Outline, outline};

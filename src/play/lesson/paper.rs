@@ -5,7 +5,7 @@ use crate::link::Link;
 use crate::script::{Action, Script};
 use faultline_sim::{Span, StepIndex, Time};
 
-use super::judge::{Attempt, named, open, perform_all, verdict};
+use super::judge::{Attempt, answer_key, expand_placeholders, open_session, perform_all};
 use super::{Card, Lesson, Prompt, Question, Task};
 
 /// How long to run after a solution's last action, unless the task has a time limit.
@@ -88,7 +88,7 @@ pub fn paper_cards(lesson: &Lesson) -> Result<Vec<PaperCard>, (usize, String)> {
     let mut step = None;
     let mut paper_card = |card: &Card| {
         let begins = step.replace(card.step) != Some(card.step) && lesson.steps.len() > 1;
-        let run = open(card, None)?;
+        let run = open_session(card, None)?;
         let here = (run.position(), run.clock());
         let then = match &card.then {
             Prompt::Read => PaperPrompt::Nothing,
@@ -99,7 +99,11 @@ pub fn paper_cards(lesson: &Lesson) -> Result<Vec<PaperCard>, (usize, String)> {
         };
         Ok(PaperCard {
             heading: begins.then(|| lesson.steps[card.step].clone()),
-            texts: card.texts.iter().map(|text| named(text, run.now())).collect(),
+            texts: card
+                .texts
+                .iter()
+                .map(|text| expand_placeholders(text, run.current_run()))
+                .collect(),
             then,
         })
     };
@@ -115,30 +119,30 @@ fn paper_question(
     question: &Question,
     asked: (StepIndex, Time),
 ) -> Result<PaperQuestion, String> {
-    let verdict = verdict(card, question)?;
-    if verdict.right.len() != 1 {
+    let verdict = answer_key(card, question)?;
+    if verdict.right_indexes.len() != 1 {
         return Err("this question does not have exactly one right choice: check the lesson".into());
     }
-    let choices = verdict.order.iter().map(|&place| {
-        let offer = verdict.offers[place].clone();
-        let is_right = verdict.right.contains(&place);
-        let but = offer.but.filter(|_| !is_right);
+    let choices = verdict.order.iter().map(|&index| {
+        let offer = verdict.options[index].clone();
+        let is_right = verdict.right_indexes.contains(&index);
+        let but = offer.feedback.filter(|_| !is_right);
         PaperChoice { text: offer.text, code: offer.code, is_right, but }
     });
     Ok(PaperQuestion {
         choices: choices.collect(),
         text: verdict.text,
         answer: verdict.answer,
-        run: open(&Card { script: question.until.clone(), ..card.clone() }, None)?,
+        run: open_session(&Card { script: question.until.clone(), ..card.clone() }, None)?,
         asked,
     })
 }
 
 fn paper_task(card: &Card, task: &Task) -> Result<PaperTask, String> {
     let program = card.solution().map(str::to_string);
-    let card = &card.running(card.solution())?;
+    let card = &card.with_optional_program(card.solution())?;
     let task = if let Prompt::Try(solved) = &card.then { solved } else { task };
-    let mut run = open(card, None)?;
+    let mut run = open_session(card, None)?;
     let mut attempt = Attempt::begin(task, &mut run);
     perform_all(&task.solution, &mut run).map_err(|(_, why)| why)?;
     let over = run.clock() + task.time.unwrap_or(SETTLE_TIME);
@@ -154,7 +158,7 @@ fn paper_task(card: &Card, task: &Task) -> Result<PaperTask, String> {
         time: task.time,
         goals: task.goals.iter().map(|goal| goal.text.clone()).collect(),
         solution: task.solution.iter().map(|action| action.words.clone()).collect(),
-        done: task.done.iter().map(|text| named(text, run.now())).collect(),
+        done: task.done.iter().map(|text| expand_placeholders(text, run.current_run())).collect(),
     })
 }
 

@@ -13,9 +13,10 @@ use crate::{ActionFilter, Session, labels};
 use faultline_sim::{Input, Span, StepIndex, Time};
 
 use super::checks::{Checks, ChecksView};
-use super::guidance::{Ending, Guidance, Spotlight};
+use super::guidance::{Guidance, LessonSummary, Spotlight};
 use super::judge::{
-    AnswerKey, Attempt, deadline, lasts, named, open, perform_all, permits, verdict,
+    AnswerKey, Attempt, action_filter, answer_key, deadline, expand_placeholders,
+    longest_hold_time, open_session, perform_all,
 };
 use super::submission::{CardWork, WorkRecorder};
 use super::trial::SeedTest;
@@ -25,7 +26,7 @@ use super::{Card, Lesson, Prompt, Task};
 pub struct LessonPlayer {
     lesson: Rc<Lesson>,
     /// Index of the current card.
-    pub(super) place: usize,
+    pub(super) card_index: usize,
     /// The current card. In an assignment, it includes the program being run.
     card: Card,
     /// The program in use, if it differs from the lesson's own.
@@ -42,12 +43,12 @@ pub struct LessonPlayer {
     /// The card's own spotlight, followed by that of each hint.
     spotlights: Vec<Spotlight>,
     /// The number of hints that the learner has asked for on this card.
-    hints: usize,
-    is_showing_how: bool,
+    hints_revealed: usize,
+    is_showing_solution: bool,
     /// The checks of an assignment's program, once the learner has run one.
     checks: Option<Checks>,
     /// The goal whose failing run is displayed instead of the assignment's own run.
-    watched: Option<usize>,
+    displayed_failed_goal: Option<usize>,
     /// The task's time limit, if the attempt has played past it and was judged there.
     judged_at: Option<Time>,
 }
@@ -59,9 +60,9 @@ enum Phase {
     /// The learner has chosen, and the run is playing up to the answer.
     Chosen(AnswerKey, usize),
     Answered(AnswerKey, usize),
-    Trying(Attempt),
+    Attempting(Attempt),
     /// The goals were reached with this seed, and the same actions are being tested with other seeds.
-    OnTrial(Attempt, Box<SeedTest>),
+    TestingSeeds(Attempt, Box<SeedTest>),
     Reached(Attempt),
 }
 
@@ -106,7 +107,7 @@ pub struct CardView {
     /// The panel that the card opens.
     pub panel: Option<&'static str>,
     /// The recap and score, once the last card is done.
-    pub ending: Option<Ending>,
+    pub ending: Option<LessonSummary>,
 }
 
 /// The current state of a question, for display.
@@ -230,7 +231,7 @@ impl LessonPlayer {
         let card = lesson.cards[place].clone();
         let mut playing = LessonPlayer {
             lesson: Rc::new(lesson),
-            place,
+            card_index: place,
             card,
             program: None,
             texts,
@@ -240,31 +241,31 @@ impl LessonPlayer {
             answers: BTreeMap::new(),
             results: BTreeMap::new(),
             spotlights: Vec::new(),
-            hints: 0,
-            is_showing_how: false,
+            hints_revealed: 0,
+            is_showing_solution: false,
             checks: None,
-            watched: None,
+            displayed_failed_goal: None,
             judged_at: None,
         };
-        let session = playing.open(false)?;
+        let session = playing.open_card(false)?;
         Ok((playing, session))
     }
 
     /// Performs a navigation command. Returns the new session to display, or `None` if the move is not possible.
     pub fn go(&mut self, to: Move) -> Result<Option<Session>, String> {
         match to {
-            Move::Next if self.place + 1 < self.lesson.cards.len() => self.place += 1,
-            Move::Back if self.place > 0 => self.place -= 1,
+            Move::Next if self.card_index + 1 < self.lesson.cards.len() => self.card_index += 1,
+            Move::Back if self.card_index > 0 => self.card_index -= 1,
             Move::Next | Move::Back => return Ok(None),
             Move::Failed if self.checks.is_some() => {
                 let goal = self.checks.as_ref().and_then(|it| it.report.view(None).explained);
                 return Ok(goal.and_then(|goal| self.failing_run(goal)));
             }
             Move::Failed => {
-                let Phase::OnTrial(_, seed_test) = &mut self.phase else { return Ok(None) };
-                let mut failed = seed_test.failed.take();
+                let Phase::TestingSeeds(_, seed_test) = &mut self.phase else { return Ok(None) };
+                let mut failed = seed_test.failed_run.take();
                 if let Some(run) = &mut failed {
-                    seed_test.is_seen = true;
+                    seed_test.failure_was_shown = true;
                     run.forbid(Rc::new(|_: &Input| {
                         Some("this run is view-only: restart the task to try something else".into())
                     }));
@@ -277,9 +278,9 @@ impl LessonPlayer {
             Move::Again | Move::ShowHow => {}
         }
         let is_new_card = matches!(to, Move::Next | Move::Back);
-        self.hints = if is_new_card { 0 } else { self.hints };
-        let mut session = self.open(to == Move::ShowHow)?;
-        if let (true, Some(&choice)) = (is_new_card, self.answers.get(&self.place)) {
+        self.hints_revealed = if is_new_card { 0 } else { self.hints_revealed };
+        let mut session = self.open_card(to == Move::ShowHow)?;
+        if let (true, Some(&choice)) = (is_new_card, self.answers.get(&self.card_index)) {
             self.choose(choice, &mut session);
             session.follow_script(crate::REPLAY_MAX);
             self.follow(&session);
@@ -297,9 +298,9 @@ impl LessonPlayer {
         // Running the unchanged solution counts as viewing it, and does not overwrite the learner's own program.
         let is_solution = self.card.is_solution(text);
         if !is_solution {
-            self.programs.insert(self.place, text.to_string());
+            self.programs.insert(self.card_index, text.to_string());
         }
-        self.open(is_solution)
+        self.open_card(is_solution)
     }
 
     /// Returns the program that the learner last ran for each assignment, by card index.
@@ -309,12 +310,13 @@ impl LessonPlayer {
 
     /// Reveals the next hint of the task, if there is one.
     pub fn hint(&mut self) {
-        self.hints = self.task().map_or(0, |task| task.hints.len()).min(self.hints + 1);
+        self.hints_revealed =
+            self.task().map_or(0, |task| task.hints.len()).min(self.hints_revealed + 1);
     }
 
     /// Returns the highlights and buttons that the player must show, and whether it must conceal the outcome.
     pub fn guidance(&self) -> Guidance {
-        let mut spotlights = self.spotlights.iter().take(self.hints + 1);
+        let mut spotlights = self.spotlights.iter().take(self.hints_revealed + 1);
         Guidance {
             spotlight: spotlights
                 .rfind(|it| **it != Spotlight::default())
@@ -328,18 +330,18 @@ impl LessonPlayer {
     /// Records the learner's answer and lets the run continue to the outcome. Returns the simulated time until then, or
     /// `None` if no question is open or `choice` is out of range.
     pub fn choose(&mut self, choice: usize, session: &mut Session) -> Option<Span> {
-        let Prompt::Ask(question) = &self.lesson.cards[self.place].then else { return None };
+        let Prompt::Ask(question) = &self.lesson.cards[self.card_index].then else { return None };
         let until = question.until.clone();
         match std::mem::replace(&mut self.phase, Phase::Reading) {
-            Phase::Asked(verdict) if choice < verdict.offers.len() => {
-                let took = verdict.took;
+            Phase::Asked(verdict) if choice < verdict.options.len() => {
+                let took = verdict.time_to_answer;
                 session.continue_with(until);
-                self.answers.insert(self.place, choice);
+                self.answers.insert(self.card_index, choice);
                 // Record the choice by its index in the lesson's text, not in the shuffled order.
                 let choice = verdict.order[choice];
-                self.record.answered(self.place, choice);
-                if let Some(CardWork::Answered(first)) = self.record.work.get(&self.place) {
-                    self.results.insert(self.place, verdict.right.contains(first));
+                self.record.answered(self.card_index, choice);
+                if let Some(CardWork::Answered(first)) = self.record.work.get(&self.card_index) {
+                    self.results.insert(self.card_index, verdict.right_indexes.contains(first));
                 }
                 self.phase = Phase::Chosen(verdict, choice);
                 Some(took)
@@ -357,25 +359,25 @@ impl LessonPlayer {
             Phase::Chosen(verdict, choice) if session.is_over() => {
                 (Phase::Answered(verdict, choice), true)
             }
-            Phase::Trying(mut attempt) if self.watched.is_none() => {
+            Phase::Attempting(mut attempt) if self.displayed_failed_goal.is_none() => {
                 let before = attempt.reached();
                 attempt.follow(session);
                 self.judged_at = attempt.judge_at_limit(session);
                 let changed = attempt.reached() != before;
-                let given = &self.lesson.cards[self.place].script.setup;
-                self.record.tried(self.place, session, given);
+                let given = &self.lesson.cards[self.card_index].script.setup;
+                self.record.tried(self.card_index, session, given);
                 match (attempt.is_done(), self.task()) {
-                    // The checks decide an assignment.
-                    _ if self.checks.is_some() => (Phase::Trying(attempt), changed),
+                    // An assignment is decided by its checks, not by the run on display.
+                    _ if self.checks.is_some() => (Phase::Attempting(attempt), changed),
                     (true, Some(task)) if task.seeds > 0 => {
                         let seed_test = Box::new(SeedTest::new(task, attempt.actions(session)));
-                        (Phase::OnTrial(attempt, seed_test), true)
+                        (Phase::TestingSeeds(attempt, seed_test), true)
                     }
                     (true, _) => {
-                        self.record.reached(self.place);
+                        self.record.reached(self.card_index);
                         (Phase::Reached(attempt), true)
                     }
-                    (false, _) => (Phase::Trying(attempt), changed),
+                    (false, _) => (Phase::Attempting(attempt), changed),
                 }
             }
             other => (other, false),
@@ -391,25 +393,25 @@ impl LessonPlayer {
         let more = self.checks.as_mut().is_some_and(Checks::advance);
         let has_passed = self.checks.as_ref().is_some_and(|checks| checks.report.has_passed());
         match std::mem::replace(&mut self.phase, Phase::Reading) {
-            Phase::Trying(attempt) if has_passed => {
-                self.record.reached(self.place);
+            Phase::Attempting(attempt) if has_passed => {
+                self.record.reached(self.card_index);
                 self.phase = Phase::Reached(attempt);
                 false
             }
-            Phase::Trying(mut attempt) => {
+            Phase::Attempting(mut attempt) => {
                 let more = attempt.audit() || more;
-                self.phase = Phase::Trying(attempt);
+                self.phase = Phase::Attempting(attempt);
                 more
             }
-            Phase::OnTrial(attempt, mut seed_test) => {
+            Phase::TestingSeeds(attempt, mut seed_test) => {
                 seed_test.advance(&self.card);
                 let more = !seed_test.is_over();
-                self.phase = match seed_test.passed == seed_test.of {
+                self.phase = match seed_test.passed == seed_test.total {
                     true => {
-                        self.record.reached(self.place);
+                        self.record.reached(self.card_index);
                         Phase::Reached(attempt)
                     }
-                    false => Phase::OnTrial(attempt, seed_test),
+                    false => Phase::TestingSeeds(attempt, seed_test),
                 };
                 self.end_work_at_limit();
                 more
@@ -428,7 +430,7 @@ impl LessonPlayer {
         let position = failure.missed.event.as_ref().map_or(0, |(step, _)| step + 1);
         while session.seek_step(position).halt == crate::Halt::Busy {}
         session.forbid(self.forbids());
-        self.watched = Some(goal);
+        self.displayed_failed_goal = Some(goal);
         Some(session)
     }
 
@@ -439,7 +441,7 @@ impl LessonPlayer {
 
     /// Returns whether the learner's design is waiting to be [examined](LessonPlayer::examine).
     pub fn is_auditing(&self) -> bool {
-        matches!(&self.phase, Phase::Trying(attempt) if attempt.is_auditing())
+        matches!(&self.phase, Phase::Attempting(attempt) if attempt.is_auditing())
     }
 
     /// Returns whether the run is playing towards the answer to a question.
@@ -449,11 +451,17 @@ impl LessonPlayer {
 
     /// Returns the task's time scale: the longest of its goals' durations, its latest deadline and a fifth of its time
     /// limit.
-    pub fn lasts(&self) -> Span {
+    pub fn time_scale(&self) -> Span {
         let Some(task) = self.task() else { return Span::ZERO };
         let part = task.time.map(|time| Span(time.us() / 5));
         let named = deadline(task).unwrap_or_default().since(Time::ZERO);
-        lasts(task).max(part.unwrap_or_default()).max(named)
+        longest_hold_time(task).max(part.unwrap_or_default()).max(named)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `time_scale`")]
+    pub fn lasts(&self) -> Span {
+        self.time_scale()
     }
 
     fn has_solution(&self) -> bool {
@@ -463,7 +471,7 @@ impl LessonPlayer {
     /// Returns the action filter for the current card.
     pub fn forbids(&self) -> ActionFilter {
         match self.task() {
-            Some(task) => permits(task),
+            Some(task) => action_filter(task),
             None => Rc::new(|_: &Input| {
                 Some("you cannot change the run yet: wait until the lesson gives you a task".into())
             }),
@@ -472,15 +480,15 @@ impl LessonPlayer {
 
     /// Returns the zero-based index of the current step.
     pub fn step(&self) -> usize {
-        self.lesson.cards[self.place].step
+        self.lesson.cards[self.card_index].step
     }
 
     /// Returns the view of the current card. `session` must be the session on display.
-    pub fn shown(&self, session: &Session) -> CardView {
-        let card = &self.lesson.cards[self.place];
+    pub fn card_view(&self, session: &Session) -> CardView {
+        let card = &self.lesson.cards[self.card_index];
         let is_done =
             matches!(self.phase, Phase::Reading | Phase::Answered(..) | Phase::Reached(_));
-        let is_last = self.place + 1 == self.lesson.cards.len();
+        let is_last = self.card_index + 1 == self.lesson.cards.len();
         CardView {
             title: self.lesson.title.clone(),
             step: card.step + 1,
@@ -490,11 +498,17 @@ impl LessonPlayer {
             question: self.question(),
             task: self.task_view(session),
             is_done,
-            is_first: self.place == 0,
+            is_first: self.card_index == 0,
             is_last,
             panel: card.panel,
             ending: (is_last && is_done).then(|| self.ending()),
         }
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `card_view`")]
+    pub fn shown(&self, session: &Session) -> CardView {
+        self.card_view(session)
     }
 
     /// Restores the work of an earlier visit, and evaluates its answers for the final score.
@@ -506,7 +520,8 @@ impl LessonPlayer {
             ) = (done, self.lesson.cards.get(place))
             {
                 self.results.extend(
-                    verdict(card, question).map(|verdict| (place, verdict.right.contains(choice))),
+                    answer_key(card, question)
+                        .map(|verdict| (place, verdict.right_indexes.contains(choice))),
                 );
             }
         }
@@ -518,55 +533,56 @@ impl LessonPlayer {
     /// Makes the recorded work end where the attempt was judged, so that its replay is judged there too.
     fn end_work_at_limit(&mut self) {
         if let (Some(limit), Some(CardWork::Tried(tried))) =
-            (self.judged_at, self.record.work.get_mut(&self.place))
+            (self.judged_at, self.record.work.get_mut(&self.card_index))
         {
             tried.until = tried.until.min(limit);
         }
     }
 
-    fn ending(&self) -> Ending {
+    fn ending(&self) -> LessonSummary {
         let count = |is_it: fn(&Prompt) -> bool| {
             self.lesson.cards.iter().filter(|card| is_it(&card.then)).count()
         };
         let reached = |was_shown: bool| {
             self.record.work.values().filter(|done| matches!(done, CardWork::Tried(it) if it.was_reached && it.was_shown == was_shown)).count()
         };
-        Ending {
+        LessonSummary {
             recap: self.lesson.recap.clone(),
             questions: count(|then| matches!(then, Prompt::Ask(_))),
-            right: self.results.values().filter(|is_right| **is_right).count(),
+            right_answers: self.results.values().filter(|is_right| **is_right).count(),
             tasks: count(|then| matches!(then, Prompt::Try(_))),
             solved: reached(false),
-            shown: reached(true),
+            solutions_shown: reached(true),
         }
     }
 
     /// Resets the current card and returns a fresh session for it.
-    fn open(&mut self, shows_how: bool) -> Result<Session, String> {
-        let given = &self.lesson.cards[self.place];
-        let own = self.programs.get(&self.place).map(String::as_str);
-        let program = if shows_how { given.solution() } else { own };
-        self.card = given.running(program)?;
+    fn open_card(&mut self, shows_solution: bool) -> Result<Session, String> {
+        let given = &self.lesson.cards[self.card_index];
+        let own = self.programs.get(&self.card_index).map(String::as_str);
+        let program = if shows_solution { given.solution() } else { own };
+        self.card = given.with_optional_program(program)?;
         self.program = program.map(Arc::from);
-        (self.checks, self.watched) = (program.and_then(|_| Checks::new(&self.card)), None);
+        (self.checks, self.displayed_failed_goal) =
+            (program.and_then(|_| Checks::new(&self.card)), None);
         // An earlier visit may have saved the solution as the learner's own program.
-        self.record.begin(shows_how || program.is_some_and(|text| given.is_solution(text)));
+        self.record.begin(shows_solution || program.is_some_and(|text| given.is_solution(text)));
         let card = &self.card;
-        let mut session = open(card, None)?;
-        let name = |text: &String| named(text, session.now());
+        let mut session = open_session(card, None)?;
+        let name = |text: &String| expand_placeholders(text, session.current_run());
         self.texts = card.texts.iter().map(name).collect();
         let hints =
             self.task().into_iter().flat_map(|task| &task.hints).map(|hint| &hint.spotlight);
         self.spotlights = [&card.spotlight]
             .into_iter()
             .chain(hints)
-            .map(|targets| Spotlight::new(targets, session.now()))
+            .map(|targets| Spotlight::new(targets, session.current_run()))
             .collect();
-        (self.is_showing_how, self.judged_at) = (shows_how, None);
+        (self.is_showing_solution, self.judged_at) = (shows_solution, None);
         self.phase = match &card.then {
             Prompt::Read => Phase::Reading,
-            Prompt::Ask(question) => Phase::Asked(verdict(card, question)?),
-            Prompt::Try(task) => Phase::Trying(Attempt::begin(task, &mut session)),
+            Prompt::Ask(question) => Phase::Asked(answer_key(card, question)?),
+            Prompt::Try(task) => Phase::Attempting(Attempt::begin(task, &mut session)),
         };
         session.forbid(self.forbids());
         Ok(session)
@@ -584,14 +600,14 @@ impl LessonPlayer {
             Phase::Asked(verdict) => (verdict, None, false),
             Phase::Chosen(verdict, choice) => (verdict, Some(*choice), false),
             Phase::Answered(verdict, choice) => (verdict, Some(*choice), true),
-            Phase::Reading | Phase::Trying(_) | Phase::OnTrial(..) | Phase::Reached(_) => {
+            Phase::Reading | Phase::Attempting(_) | Phase::TestingSeeds(..) | Phase::Reached(_) => {
                 return None;
             }
         };
-        let offer = |offer: &super::judge::Offer| (offer.text.clone(), offer.code.clone());
+        let offer = |offer: &super::judge::AnswerOption| (offer.text.clone(), offer.code.clone());
         Some(QuestionView {
             text: verdict.text.clone(),
-            offers: verdict.order.iter().map(|index| offer(&verdict.offers[*index])).collect(),
+            offers: verdict.order.iter().map(|index| offer(&verdict.options[*index])).collect(),
             chosen: chosen
                 .and_then(|chosen| verdict.order.iter().position(|index| *index == chosen)),
             outcome: chosen.filter(|_| over).map(|chosen| outcome(verdict, chosen)),
@@ -601,8 +617,8 @@ impl LessonPlayer {
     fn task_view(&self, session: &Session) -> Option<TaskView> {
         let task = self.task()?;
         let (attempt, seed_test, reached) = match &self.phase {
-            Phase::Trying(attempt) => (attempt, None, false),
-            Phase::OnTrial(attempt, seed_test) => (attempt, Some(seed_test.as_ref()), false),
+            Phase::Attempting(attempt) => (attempt, None, false),
+            Phase::TestingSeeds(attempt, seed_test) => (attempt, Some(seed_test.as_ref()), false),
             Phase::Reached(attempt) => (attempt, None, true),
             Phase::Reading | Phase::Asked(_) | Phase::Chosen(..) | Phase::Answered(..) => {
                 return None;
@@ -629,12 +645,17 @@ impl LessonPlayer {
             && !reached
             && !attempt.is_auditing()
             && (attempt.over_limits(session).1 || attempt.is_lost() || attempt.is_overdue(session));
-        let name = |text: &String| named(text, session.now());
+        let name = |text: &String| expand_placeholders(text, session.current_run());
         Some(TaskView {
             text: name(&task.text),
-            hints: task.hints.iter().take(self.hints).map(|hint| name(&hint.text)).collect(),
+            hints: task
+                .hints
+                .iter()
+                .take(self.hints_revealed)
+                .map(|hint| name(&hint.text))
+                .collect(),
             hint_count: task.hints.len(),
-            solution: self.is_showing_how.then(|| describe_solution(task, session)),
+            solution: self.is_showing_solution.then(|| describe_solution(task, session)),
             has_solution: self.has_solution(),
             has_buttons: !task.buttons.is_empty(),
             allowed: task.allowed.clone(),
@@ -643,11 +664,14 @@ impl LessonPlayer {
             settings: settings(task, session),
             is_auditing: attempt.is_auditing(),
             goals: goals.collect(),
-            seeds: seed_test.map(SeedTest::shown),
-            checks: self.checks.as_ref().map(|checks| checks.report.view(self.watched)),
+            seeds: seed_test.map(SeedTest::view),
+            checks: self
+                .checks
+                .as_ref()
+                .map(|checks| checks.report.view(self.displayed_failed_goal)),
             done: task.done.iter().filter(|_| reached).map(name).collect(),
             trouble,
-            missed: if is_late { attempt.missed(session) } else { None },
+            missed: if is_late { attempt.missed_goal(session) } else { None },
         })
     }
 }
@@ -709,16 +733,17 @@ fn settings(task: &Task, session: &Session) -> Vec<(&'static str, u64)> {
 }
 
 fn outcome(verdict: &AnswerKey, chosen: usize) -> Outcome {
-    let is_right = verdict.right.contains(&chosen);
-    let said = &verdict.offers[chosen];
-    let so = verdict.right.first().map_or(said, |right| &verdict.offers[*right]);
+    let is_right = verdict.right_indexes.contains(&chosen);
+    let picked = &verdict.options[chosen];
+    let right_option =
+        verdict.right_indexes.first().map_or(picked, |right| &verdict.options[*right]);
     Outcome {
         is_right,
-        said: said.text.clone(),
-        so: so.text.clone(),
-        reply: said.but.clone().filter(|_| !is_right),
+        said: picked.text.clone(),
+        so: right_option.text.clone(),
+        reply: picked.feedback.clone().filter(|_| !is_right),
         answer: verdict.answer.clone(),
         // A choice that never held was refuted when the right one became true.
-        turned: (!is_right).then(|| said.turned.max(so.turned)),
+        turned: (!is_right).then(|| picked.deciding_step.max(right_option.deciding_step)),
     }
 }

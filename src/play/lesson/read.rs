@@ -3,26 +3,26 @@
 mod help;
 mod roles;
 
-use crate::script::action::{ParseError, Read, Word};
+use crate::script::action::{ParseError, ParseResult, Word};
 use crate::script::clean;
-use crate::script::parse::{end, joined, lenient_line, text_statement, wrong};
+use crate::script::parse::{end_column, error_at_column, joined, lenient_line, text_statement};
 use crate::script::{
-    Action, LINES_MAX, Line, Script, ScriptError, TEXT_MAX, TEXT_MAX_IN_WORDS, Trigger, setup,
+    Action, LINES_MAX, Line, Script, ScriptError, TEXT_MAX, TEXT_MAX_LABEL, Trigger, setup,
     suggest, values,
 };
 use faultline_kit::{Lab, Setup};
 use faultline_sim::Span;
 
 use super::Variation;
-use super::assignment::{Assignment, Version, program_of};
-use super::criterion::proof_and_text;
-use super::suggestions::{self, check_names};
+use super::assignment::{Assignment, Version, parse_program};
+use super::criterion::parse_criterion_and_text;
+use super::suggestions::{self, check_placeholders};
 use super::{
     Card, Choice, Criterion, Goal, Lesson, Offers, Prompt, Question, STEPS_MAX, SolutionStep, Task,
 };
 
 /// The keywords that begin a lesson line, as opposed to a script line.
-pub(super) const WORDS: [&str; 30] = [
+pub(super) const LESSON_KEYWORDS: [&str; 30] = [
     "lesson",
     "challenge",
     "minutes",
@@ -61,7 +61,7 @@ const SEEDS_MAX: u64 = 20;
 /// Maximum number of cards in a lesson. Checking a card plays the run up to it.
 const CARDS_MAX: usize = 200;
 
-const PROGRAM_OR_ACTS: &str = "a task allows either `program` or actions, not both";
+const PROGRAM_OR_ACTIONS_ERROR: &str = "a task allows either `program` or actions, not both";
 
 /// The keywords that may be preceded by a time or a condition.
 pub(super) const TIMED_KEYWORDS: [&str; 4] = ["say", "ask", "answer", "try"];
@@ -70,8 +70,9 @@ pub(super) const TIMED_KEYWORDS: [&str; 4] = ["say", "ask", "answer", "try"];
 pub fn is_lesson(text: &str) -> bool {
     let first = first_word(text);
     // A misspelled keyword also counts, so that the lesson parser can report the typo.
-    first.is_some_and(|first| matches!(suggestions::word(&first), Some("lesson" | "challenge")))
-        || is_outage(text)
+    first.is_some_and(|first| {
+        matches!(suggestions::nearest_keyword(&first), Some("lesson" | "challenge"))
+    }) || is_outage(text)
 }
 
 fn is_outage(text: &str) -> bool {
@@ -98,13 +99,13 @@ pub(super) fn read_all(text: &str, labs: &[&'static Lab]) -> Result<Lesson, Vec<
     let too_long = || {
         missing((
             1,
-            format!("the lesson is too long: at most {LINES_MAX} lines and {TEXT_MAX_IN_WORDS}"),
+            format!("the lesson is too long: at most {LINES_MAX} lines and {TEXT_MAX_LABEL}"),
         ))
     };
     if text.len() > TEXT_MAX {
         return Err(vec![too_long()]);
     }
-    let mut reader = Reader { fixed_role: None, labs, ..Reader::default() };
+    let mut reader = LessonParser { fixed_role: None, labs, ..LessonParser::default() };
     for line in clean::lines(text) {
         if line.number > LINES_MAX {
             return Err(vec![too_long()]);
@@ -121,8 +122,8 @@ pub(super) fn read_all(text: &str, labs: &[&'static Lab]) -> Result<Lesson, Vec<
             continue;
         }
         let read = reader.finish_program().map_err(missing).and_then(|()| {
-            reader.number = line.number;
-            reader.line(words).map_err(|wrong| wrong.on(line.number))
+            reader.line_number = line.number;
+            reader.parse_line(words).map_err(|wrong| wrong.on_line(line.number))
         });
         if let Err(error) = read {
             errors.push(error);
@@ -161,27 +162,27 @@ pub(crate) fn strip_bullet<'a, 'b>(words: &'a [Word<'b>]) -> &'a [Word<'b>] {
 }
 
 #[derive(Default)]
-struct Reader<'a> {
+struct LessonParser<'a> {
     /// The line of the card in which a role was last resolved to a node, and that role.
     fixed_role: Option<(usize, &'static str)>,
     labs: &'a [&'static Lab],
     lesson: Option<Lesson>,
     /// The line number at which each step began.
-    steps: Vec<usize>,
+    step_lines: Vec<usize>,
     /// The current line number.
-    number: usize,
-    /// The setup and script so far, and the script lines to restore once the current task ends.
+    line_number: usize,
+    /// The current run's setup and its script lines so far.
     run: Option<(Setup, Vec<Line>)>,
-    back: Option<Vec<Line>>,
+    lines_before_task: Option<Vec<Line>>,
     /// The card under construction.
     card: Option<Card>,
     /// The program being parsed, and its lines so far.
-    program: Option<(ProgramFor, Vec<String>)>,
+    program: Option<(ProgramPurpose, Vec<String>)>,
 }
 
 /// The purpose of a program in a lesson.
 #[derive(Clone, Copy, PartialEq)]
-enum ProgramFor {
+enum ProgramPurpose {
     Run,
     Solution,
     Attempt,
@@ -190,8 +191,8 @@ enum ProgramFor {
 /// An error about an incomplete construct: the line where it began, and a message.
 type IncompleteError = (usize, String);
 
-impl Reader<'_> {
-    fn line(&mut self, words: &[Word<'_>]) -> Read<()> {
+impl LessonParser<'_> {
+    fn parse_line(&mut self, words: &[Word<'_>]) -> ParseResult<()> {
         // Accept a colon after the keyword, as in `goal: …`.
         let first = Word { text: words[0].text.trim_end_matches(':'), ..words[0] };
         let words = &[&[first], &words[1..]].concat()[..];
@@ -199,7 +200,7 @@ impl Reader<'_> {
         if self.lesson.is_none() {
             return match verb {
                 "lesson" | "challenge" => {
-                    let title = text(words)?;
+                    let title = text_after_keyword(words)?;
                     self.lesson = Some(Lesson {
                         title,
                         minutes: 0,
@@ -210,30 +211,31 @@ impl Reader<'_> {
                         outage: None,
                     });
                     match verb {
-                        "challenge" => self.step(words),
+                        "challenge" => self.begin_step(words),
                         _ => Ok(()),
                     }
                 }
                 _ => {
-                    let near =
-                        suggestions::word(verb).map(|near| format!("; did you mean `{near}`?"));
+                    let near = suggestions::nearest_keyword(verb)
+                        .map(|near| format!("; did you mean `{near}`?"));
                     let near = near.unwrap_or_default();
-                    wrong(
+                    error_at_column(
                         first.column,
                         format!("a lesson begins with `lesson` and its title{near}"),
                     )
                 }
             };
         }
-        let names = self.names_for_roles(verb, words)?;
-        let words = &roles::replaced(words, &names)[..];
+        let names = self.resolve_roles(verb, words)?;
+        let words = &roles::replace_words(words, &names)[..];
         let rest = &words[1..];
         match verb {
-            "lesson" | "challenge" => {
-                wrong(first.column, "a lesson has already begun; put each lesson in its own file")
-            }
+            "lesson" | "challenge" => error_at_column(
+                first.column,
+                "a lesson has already begun; put each lesson in its own file",
+            ),
             "minutes" => {
-                let minutes = text(words)?;
+                let minutes = text_after_keyword(words)?;
                 let minutes = values::whole(&minutes)
                     .map_err(|message| ParseError { column: first.column, message })?;
                 self.lesson().minutes = minutes;
@@ -242,7 +244,7 @@ impl Reader<'_> {
             "seed" => {
                 let from = joined(rest).to_lowercase();
                 if !["from name", "from names", "from the name"].contains(&from.as_str()) {
-                    return wrong(
+                    return error_at_column(
                         first.column,
                         "expected `seed from name`; a fixed seed goes in the `lab` line: `lab raft seed=1`",
                     );
@@ -250,43 +252,47 @@ impl Reader<'_> {
                 self.lesson().seed_from_name = true;
                 Ok(())
             }
-            "homework" => text(words).map(drop),
+            "homework" => text_after_keyword(words).map(drop),
             "lab" => {
                 self.close_card(first)?;
                 let setup = setup::first_line(words, self.labs)?;
-                self.program = setup.lab().program.map(|_| (ProgramFor::Run, Vec::new()));
-                (self.run, self.back) = (Some((setup, Vec::new())), None);
+                self.program = setup.lab().program.map(|_| (ProgramPurpose::Run, Vec::new()));
+                (self.run, self.lines_before_task) = (Some((setup, Vec::new())), None);
                 Ok(())
             }
-            "step" => self.step(words),
+            "step" => self.begin_step(words),
             "say" | "ask" | "answer" | "try" => {
-                let text = text(words)?;
-                self.prose_line(verb, None, text, first)
+                let text = text_after_keyword(words)?;
+                self.add_prose(verb, None, text, first)
             }
             "if" => {
-                let (proof, text) = proof_and_text(words, self.lab(first)?)?;
-                self.choice(proof, text, first)
+                let (proof, text) = parse_criterion_and_text(words, self.lab(first)?)?;
+                self.add_choice(proof, text, first)
             }
-            "right" | "wrong" => {
-                self.choice(Criterion::Given(verb == "right"), text(words)?, first)
+            "right" | "wrong" => self.add_choice(
+                Criterion::Given(verb == "right"),
+                text_after_keyword(words)?,
+                first,
+            ),
+            _ if super::guidance::HELP_KEYWORDS.contains(&verb) => {
+                self.parse_help_line(verb, words)
             }
-            _ if super::guidance::WORDS.contains(&verb) => self.help(verb, words),
             "but" => {
-                let (text, column) = (text(words)?, first.column);
+                let (text, column) = (text_after_keyword(words)?, first.column);
                 let choice = match self.question(column)? {
                     Question { offers: Offers::Choices(choices), .. } => choices.last_mut(),
                     Question { offers: Offers::Rule(_), .. } => None,
                 };
                 let Some(choice) = choice else {
-                    return wrong(column, "`but` needs a choice above it");
+                    return error_at_column(column, "`but` needs a choice above it");
                 };
                 choice.but = Some(text);
                 Ok(())
             }
-            "pick" => self.pick(rest, first),
-            "goal" => self.goal(words),
-            "allow" => self.allow(rest, first),
-            "limit" => self.limit(rest, first),
+            "pick" => self.parse_pick(rest, first),
+            "goal" => self.parse_goal(words),
+            "allow" => self.parse_allow(rest, first),
+            "limit" => self.parse_limit(rest, first),
             "seeds" => {
                 let wrong = |message| ParseError { column: first.column, message };
                 let seeds = values::whole(&joined(rest)).map_err(wrong)?;
@@ -296,19 +302,25 @@ impl Reader<'_> {
                 self.task("seeds", first.column)?.seeds = seeds;
                 self.refuse_roles_with_seeds(first)
             }
-            "vary" | "adversary" => self.vary(verb, &joined(rest), first),
+            "vary" | "adversary" => self.parse_variation(verb, &joined(rest), first),
             "solution" | "attempt" if self.task(verb, first.column)?.assignment.is_some() => {
                 let (setup, _) = self.run.as_ref().expect("a task has a run");
-                let text =
-                    program_of(&joined(rest), setup, self.card.as_ref().and_then(Card::solution))
-                        .map_err(|message| ParseError { column: first.column, message })?;
-                let purpose =
-                    if verb == "solution" { ProgramFor::Solution } else { ProgramFor::Attempt };
+                let text = parse_program(
+                    &joined(rest),
+                    setup,
+                    self.card.as_ref().and_then(Card::solution),
+                )
+                .map_err(|message| ParseError { column: first.column, message })?;
+                let purpose = if verb == "solution" {
+                    ProgramPurpose::Solution
+                } else {
+                    ProgramPurpose::Attempt
+                };
                 self.program = Some((purpose, text.lines().map(str::to_string).collect()));
                 Ok(())
             }
             "solution" | "attempt" => {
-                let solution_step = self.solution_step(rest, first)?;
+                let solution_step = self.parse_solution_step(rest, first)?;
                 let task = self.task(verb, first.column)?;
                 match verb {
                     "solution" => task.solution.push(solution_step),
@@ -316,58 +328,64 @@ impl Reader<'_> {
                 }
                 Ok(())
             }
-            _ => self.script_line(words),
+            _ => self.parse_script_line(words),
         }
     }
 
     /// Parses a script line, or a lesson line with a time or condition before its keyword.
-    fn script_line(&mut self, words: &[Word<'_>]) -> Read<()> {
-        let lab = self.lab(words[0]).map_err(|no_lab| match suggestions::word(words[0].text) {
-            Some(_) => suggestions::line(words, no_lab),
-            None => no_lab,
+    fn parse_script_line(&mut self, words: &[Word<'_>]) -> ParseResult<()> {
+        let lab = self.lab(words[0]).map_err(|no_lab| {
+            match suggestions::nearest_keyword(words[0].text) {
+                Some(_) => suggestions::improve_line_error(words, no_lab),
+                None => no_lab,
+            }
         })?;
         if let Some((trigger, place)) = text_statement(words, &TIMED_KEYWORDS, lab) {
             let verb = words[place].text.to_lowercase();
-            return self.prose_line(&verb, Some(trigger), joined(&words[place + 1..]), words[0]);
+            return self.add_prose(&verb, Some(trigger), joined(&words[place + 1..]), words[0]);
         }
-        let (trigger, act) =
-            lenient_line(words, lab).map_err(|wrong| suggestions::line(words, wrong))?;
+        let (trigger, act) = lenient_line(words, lab)
+            .map_err(|wrong| suggestions::improve_line_error(words, wrong))?;
         if act == Action::Stop {
-            return wrong(words[0].column, "a lesson ends with its last step, without `stop`");
+            return error_at_column(
+                words[0].column,
+                "a lesson ends with its last step, without `stop`",
+            );
         }
         self.push(trigger, act);
         Ok(())
     }
 
-    fn step(&mut self, words: &[Word<'_>]) -> Read<()> {
-        let title = text(words)?;
+    fn begin_step(&mut self, words: &[Word<'_>]) -> ParseResult<()> {
+        let title = text_after_keyword(words)?;
         self.close_card(words[0])?;
-        let number = self.number;
+        let number = self.line_number;
         let steps = &mut self.lesson().steps;
         steps.push(title);
         if steps.len() > STEPS_MAX {
-            return wrong(
+            return error_at_column(
                 words[0].column,
                 format!("a lesson has at most {STEPS_MAX} steps; begin another one"),
             );
         }
-        self.steps.push(number);
+        self.step_lines.push(number);
         Ok(())
     }
 
     /// Handles `say`, `ask`, `answer` and `try`, starting a new card where necessary.
-    fn prose_line(
+    fn add_prose(
         &mut self,
         verb: &str,
         trigger: Option<Trigger>,
         text: String,
         first: Word<'_>,
-    ) -> Read<()> {
+    ) -> ParseResult<()> {
         let lab = self.lab(first)?;
-        check_names(&text, lab).map_err(|message| ParseError { column: first.column, message })?;
+        check_placeholders(&text, lab)
+            .map_err(|message| ParseError { column: first.column, message })?;
         let column = first.column;
         if self.lesson().steps.is_empty() {
-            return wrong(column, "begin a step before this line: `step` and its title");
+            return error_at_column(column, "begin a step before this line: `step` and its title");
         }
         let timed = trigger.is_some();
         match (verb, self.card.as_mut().map(|card| (&mut card.then, card.texts.len()))) {
@@ -379,10 +397,10 @@ impl Reader<'_> {
                 return Ok(());
             }
             ("answer", _) => {
-                return wrong(column, "`answer` needs an `ask` above it");
+                return error_at_column(column, "`answer` needs an `ask` above it");
             }
             ("say", Some((Prompt::Ask(question), _))) if question.answer.is_empty() => {
-                return wrong(
+                return error_at_column(
                     column,
                     format!("the question of line {} has no `answer` yet", question.line),
                 );
@@ -392,7 +410,7 @@ impl Reader<'_> {
                 return Ok(());
             }
             ("say", Some((Prompt::Try(_), _))) if timed => {
-                return wrong(
+                return error_at_column(
                     column,
                     "after `try`, `say` waits for the goals: it cannot have a time",
                 );
@@ -408,7 +426,7 @@ impl Reader<'_> {
         if let Some(trigger) = trigger {
             self.push(trigger, Action::Say(text.clone()));
         }
-        let line = self.number;
+        let line = self.line_number;
         let script = self.script_so_far(first)?;
         let step = self.lesson().steps.len() - 1;
         let card = self.card.get_or_insert_with(|| Card {
@@ -445,7 +463,7 @@ impl Reader<'_> {
                     buttons: Vec::new(),
                     done,
                 });
-                self.back = self.run.as_ref().map(|(_, lines)| lines.clone());
+                self.lines_before_task = self.run.as_ref().map(|(_, lines)| lines.clone());
             }
             _ => card.texts.push(text),
         }
@@ -454,24 +472,24 @@ impl Reader<'_> {
 
     // ---- questions ----
 
-    fn choice(&mut self, proof: Criterion, text: String, first: Word<'_>) -> Read<()> {
-        let (lab, line, column) = (self.lab(first)?, self.number, first.column);
-        check_names(&text, lab).map_err(|message| ParseError { column, message })?;
+    fn add_choice(&mut self, proof: Criterion, text: String, first: Word<'_>) -> ParseResult<()> {
+        let (lab, line, column) = (self.lab(first)?, self.line_number, first.column);
+        check_placeholders(&text, lab).map_err(|message| ParseError { column, message })?;
         match self.question(column)? {
             question if !question.answer.is_empty() => {
-                wrong(column, "this choice comes after its `answer`")
+                error_at_column(column, "this choice comes after its `answer`")
             }
             Question { offers: Offers::Choices(choices), .. } => {
                 choices.push(Choice { line, proof, text, but: None });
                 Ok(())
             }
             Question { offers: Offers::Rule(_), .. } => {
-                wrong(column, "a question has either `pick` or choices, not both")
+                error_at_column(column, "a question has either `pick` or choices, not both")
             }
         }
     }
 
-    fn pick(&mut self, rest: &[Word<'_>], first: Word<'_>) -> Read<()> {
+    fn parse_pick(&mut self, rest: &[Word<'_>], first: Word<'_>) -> ParseResult<()> {
         let node = match rest {
             [rule, node] if rule.text.eq_ignore_ascii_case("rule") => match &self.run {
                 Some((setup, _)) if setup.lab().designer.is_some() => {
@@ -486,34 +504,34 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn question(&mut self, column: usize) -> Read<&mut Question> {
+    fn question(&mut self, column: usize) -> ParseResult<&mut Question> {
         match self.card.as_mut().map(|card| &mut card.then) {
             Some(Prompt::Ask(question)) => Ok(question),
             Some(Prompt::Read | Prompt::Try(_)) | None => {
-                wrong(column, "this line needs an `ask` above it")
+                error_at_column(column, "this line needs an `ask` above it")
             }
         }
     }
 
     // ---- tasks ----
 
-    fn task(&mut self, verb: &str, column: usize) -> Read<&mut Task> {
+    fn task(&mut self, verb: &str, column: usize) -> ParseResult<&mut Task> {
         match self.card.as_mut().map(|card| &mut card.then) {
             Some(Prompt::Try(task)) => Ok(task),
             Some(Prompt::Read | Prompt::Ask(_)) | None => {
-                wrong(column, format!("`{verb}` needs a `try` above it"))
+                error_at_column(column, format!("`{verb}` needs a `try` above it"))
             }
         }
     }
 
-    fn goal(&mut self, words: &[Word<'_>]) -> Read<()> {
-        let (lab, line, column) = (self.lab(words[0])?, self.number, words[0].column);
-        let (proof, text) = proof_and_text(words, lab)?;
+    fn parse_goal(&mut self, words: &[Word<'_>]) -> ParseResult<()> {
+        let (lab, line, column) = (self.lab(words[0])?, self.line_number, words[0].column);
+        let (proof, text) = parse_criterion_and_text(words, lab)?;
         self.task("goal", column)?.goals.push(Goal { line, proof, text });
         Ok(())
     }
 
-    fn allow(&mut self, rest: &[Word<'_>], first: Word<'_>) -> Read<()> {
+    fn parse_allow(&mut self, rest: &[Word<'_>], first: Word<'_>) -> ParseResult<()> {
         let lab = self.lab(first)?;
         let text = joined(rest).to_lowercase();
         if text.split(',').any(|act| act.trim() == "program") {
@@ -526,14 +544,14 @@ impl Reader<'_> {
             if !suggest::verbs().any(|known| known == verb) {
                 let near = suggest::nearest(verb, suggest::verbs());
                 let near = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));
-                return wrong(first.column, format!("`{verb}` is not an action{near}"));
+                return error_at_column(first.column, format!("`{verb}` is not an action{near}"));
             }
             if let Some(param) = act.strip_prefix("set ")
                 && lab.param(param).is_none_or(|param| !param.live)
             {
                 let live = lab.params.iter().filter(|param| param.live).map(|param| param.name);
                 let live: Vec<&str> = live.collect();
-                return wrong(
+                return error_at_column(
                     first.column,
                     format!(
                         "`{param}` cannot be set while the lab runs; there are {}",
@@ -545,17 +563,20 @@ impl Reader<'_> {
             allowed.push(format!("{verb}{more}"));
         }
         if allowed.is_empty() {
-            return wrong(end(&[first]), "expected actions such as `crash, cut`");
+            return error_at_column(end_column(&[first]), "expected actions such as `crash, cut`");
         }
         self.task("allow", first.column)?.allowed.extend(allowed);
         Ok(())
     }
 
     /// Parses `vary …` or `adversary SPAN`.
-    fn vary(&mut self, verb: &str, words: &str, first: Word<'_>) -> Read<()> {
+    fn parse_variation(&mut self, verb: &str, words: &str, first: Word<'_>) -> ParseResult<()> {
         let invalid = |message| ParseError { column: first.column, message };
         let Some(assignment) = &mut self.task(verb, first.column)?.assignment else {
-            return wrong(first.column, format!("`{verb}` needs `allow program` above it"));
+            return error_at_column(
+                first.column,
+                format!("`{verb}` needs `allow program` above it"),
+            );
         };
         match verb {
             "vary" => assignment.variations.push(Variation::parse(words).map_err(invalid)?),
@@ -564,21 +585,21 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn allow_program(&mut self, allowed: &str, first: Word<'_>) -> Read<()> {
+    fn allow_program(&mut self, allowed: &str, first: Word<'_>) -> ParseResult<()> {
         let lab = self.lab(first)?;
         let task = self.task("allow", first.column)?;
         let is_timed = |line: &Line| matches!(line.trigger, Trigger::At(_) | Trigger::After(_));
         if lab.program.is_none() {
-            return wrong(
+            return error_at_column(
                 first.column,
                 format!("the nodes of {} run no program; those of `lab workbench` do", lab.id),
             );
         }
         if allowed != "program" {
-            return wrong(first.column, PROGRAM_OR_ACTS);
+            return error_at_column(first.column, PROGRAM_OR_ACTIONS_ERROR);
         }
         if !task.meanwhile.lines.iter().all(is_timed) {
-            return wrong(
+            return error_at_column(
                 first.column,
                 "an assignment must begin at a time, not at a condition, which may never hold with another program",
             );
@@ -590,16 +611,16 @@ impl Reader<'_> {
     /// Stores the program whose lines have just ended, if any.
     fn finish_program(&mut self) -> Result<(), IncompleteError> {
         let Some((purpose, lines)) = self.program.take() else { return Ok(()) };
-        let (line, text) = (self.number, lines.join("\n"));
+        let (line, text) = (self.line_number, lines.join("\n"));
         match (purpose, &mut self.run, self.card.as_mut().map(|card| &mut card.then)) {
-            (ProgramFor::Run, _, _) if text.is_empty() => {}
-            (ProgramFor::Run, Some((setup, _)), _) => {
+            (ProgramPurpose::Run, _, _) if text.is_empty() => {}
+            (ProgramPurpose::Run, Some((setup, _)), _) => {
                 setup.set_program(&text).map_err(|why| (line, why))?
             }
             (_, _, Some(Prompt::Try(Task { assignment: Some(assignment), .. })))
                 if !text.is_empty() =>
             {
-                if purpose == ProgramFor::Attempt {
+                if purpose == ProgramPurpose::Attempt {
                     assignment.attempts.push(Version { line, text });
                 } else if assignment.solution.replace(Version { line, text }).is_some() {
                     return Err((
@@ -619,7 +640,7 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn limit(&mut self, rest: &[Word<'_>], first: Word<'_>) -> Read<()> {
+    fn parse_limit(&mut self, rest: &[Word<'_>], first: Word<'_>) -> ParseResult<()> {
         let text = joined(rest);
         let acts = text.trim_end_matches('s').strip_suffix("act").map(values::whole);
         let task = self.task("limit", first.column)?;
@@ -636,10 +657,14 @@ impl Reader<'_> {
     }
 
     /// Parses an action with an optional delay: `crash n3` or `+100ms crash n3`.
-    fn solution_step(&mut self, words: &[Word<'_>], first: Word<'_>) -> Read<SolutionStep> {
-        let (lab, line) = (self.lab(first)?, self.number);
+    fn parse_solution_step(
+        &mut self,
+        words: &[Word<'_>],
+        first: Word<'_>,
+    ) -> ParseResult<SolutionStep> {
+        let (lab, line) = (self.lab(first)?, self.line_number);
         if words.is_empty() {
-            return wrong(end(&[first]), "expected an action such as `crash n1`");
+            return error_at_column(end_column(&[first]), "expected an action such as `crash n1`");
         }
         let at_once = Word { column: words[0].column, text: "+0ms" };
         let bare: Vec<Word<'_>> = [at_once].into_iter().chain(words.iter().copied()).collect();
@@ -649,7 +674,7 @@ impl Reader<'_> {
             (Trigger::After(after), Action::Input(template)) => {
                 Ok(SolutionStep { line, after, words: template.to_string() })
             }
-            _ => wrong(words[0].column, "expected an action, or `+100ms` and an action"),
+            _ => error_at_column(words[0].column, "expected an action, or `+100ms` and an action"),
         }
     }
 
@@ -659,32 +684,35 @@ impl Reader<'_> {
         self.lesson.as_mut().expect("its first line was read")
     }
 
-    fn lab(&self, word: Word<'_>) -> Read<&'static Lab> {
+    fn lab(&self, word: Word<'_>) -> ParseResult<&'static Lab> {
         match &self.run {
             Some((setup, _)) => Ok(setup.lab()),
-            None => wrong(word.column, "which lab is this about? write `lab raft` above this line"),
+            None => error_at_column(
+                word.column,
+                "which lab is this about? write `lab raft` above this line",
+            ),
         }
     }
 
     fn push(&mut self, trigger: Trigger, act: Action) {
-        let number = self.number;
+        let number = self.line_number;
         if let Some((_, lines)) = &mut self.run {
             lines.push(Line { number, trigger, act });
         }
     }
 
     /// Returns the script so far, followed by `stop`.
-    fn script_so_far(&self, word: Word<'_>) -> Read<Script> {
+    fn script_so_far(&self, word: Word<'_>) -> ParseResult<Script> {
         self.lab(word)?;
         let (setup, lines) = self.run.clone().expect("it has a lab");
         let mut script = Script { setup, lines, digest: None };
-        let (number, trigger) = (self.number, Trigger::After(Span::ZERO));
+        let (number, trigger) = (self.line_number, Trigger::After(Span::ZERO));
         script.lines.push(Line { number, trigger, act: Action::Stop });
         Ok(script)
     }
 
     /// Finishes the current card, reporting any error at the word `next`.
-    fn close_card(&mut self, next: Word<'_>) -> Read<()> {
+    fn close_card(&mut self, next: Word<'_>) -> ParseResult<()> {
         self.finish_card().map_err(|(line, message)| ParseError {
             column: next.column,
             message: format!("{message} (line {line})"),
@@ -712,7 +740,7 @@ impl Reader<'_> {
                 }
                 if task.assignment.is_some() {
                     if !task.allowed.is_empty() {
-                        return Err((task.line, PROGRAM_OR_ACTS.into()));
+                        return Err((task.line, PROGRAM_OR_ACTIONS_ERROR.into()));
                     }
                 } else if task.allowed.is_empty() {
                     return Err((
@@ -720,7 +748,9 @@ impl Reader<'_> {
                         "this task allows no actions: list them after `allow`".into(),
                     ));
                 }
-                if let (Some((_, lines)), Some(back)) = (&mut self.run, self.back.take()) {
+                if let (Some((_, lines)), Some(back)) =
+                    (&mut self.run, self.lines_before_task.take())
+                {
                     task.meanwhile.lines = std::mem::replace(lines, back);
                 }
             }
@@ -749,16 +779,20 @@ impl Reader<'_> {
         let empty =
             (0..lesson.steps.len()).find(|step| lesson.cards.iter().all(|card| card.step != *step));
         match empty {
-            Some(step) => Err((self.steps[step], "this step has no `say`, `ask` or `try`".into())),
+            Some(step) => {
+                Err((self.step_lines[step], "this step has no `say`, `ask` or `try`".into()))
+            }
             None => Ok(lesson),
         }
     }
 }
 
 /// Returns the text after the keyword, or an error if there is none.
-fn text(words: &[Word<'_>]) -> Read<String> {
+fn text_after_keyword(words: &[Word<'_>]) -> ParseResult<String> {
     match words {
-        [first] => wrong(end(words), format!("expected a text after `{}`", first.text)),
+        [first] => {
+            error_at_column(end_column(words), format!("expected a text after `{}`", first.text))
+        }
         _ => Ok(joined(&words[1..])),
     }
 }

@@ -4,10 +4,10 @@ use crate::script::action::{ParseError, Word};
 use crate::script::suggest;
 use faultline_kit::Lab;
 
-use super::read::{TIMED_KEYWORDS, WORDS};
+use super::read::{LESSON_KEYWORDS, TIMED_KEYWORDS};
 
 /// Returns the lesson keyword that `typed` most likely means, if any is close enough.
-pub fn word(typed: &str) -> Option<&'static str> {
+pub fn nearest_keyword(typed: &str) -> Option<&'static str> {
     let typed = typed.to_lowercase();
     // Also match a three-letter keyword without its middle letter, such as `sy` for `say`.
     let is_short = |word: &&str| {
@@ -16,15 +16,15 @@ pub fn word(typed: &str) -> Option<&'static str> {
             && word.starts_with(&typed[..1])
             && word.ends_with(&typed[1..])
     };
-    suggest::nearest(&typed, WORDS.into_iter())
-        .or_else(|| typed.is_ascii().then(|| WORDS.into_iter().find(is_short))?)
+    suggest::nearest(&typed, LESSON_KEYWORDS.into_iter())
+        .or_else(|| typed.is_ascii().then(|| LESSON_KEYWORDS.into_iter().find(is_short))?)
 }
 
-/// Returns the best error for a line that is neither a lesson line nor a script line. `wrong` is the script parser's
+/// Returns the best error for a line that is neither a lesson line nor a script line. `error` is the script parser's
 /// error.
-pub fn line(words: &[Word<'_>], wrong: ParseError) -> ParseError {
+pub fn improve_line_error(words: &[Word<'_>], error: ParseError) -> ParseError {
     let first = words[0];
-    if let Some(near) = word(first.text) {
+    if let Some(near) = nearest_keyword(first.text) {
         return unknown_line_error(first, &format!("; did you mean `{near}`?"));
     }
     // A script line begins with a trigger: a digit, a sign or a script keyword.
@@ -35,10 +35,10 @@ pub fn line(words: &[Word<'_>], wrong: ParseError) -> ParseError {
     {
         return unknown_line_error(
             first,
-            &format!("; a line begins with {}, or a time", WORDS.join(", ")),
+            &format!("; a line begins with {}, or a time", LESSON_KEYWORDS.join(", ")),
         );
     }
-    let there = words.iter().find(|word| word.column == wrong.column);
+    let there = words.iter().find(|word| word.column == error.column);
     let near = there
         .and_then(|word| Some((word, suggest::nearest(word.text, TIMED_KEYWORDS.into_iter())?)));
     match near {
@@ -46,7 +46,7 @@ pub fn line(words: &[Word<'_>], wrong: ParseError) -> ParseError {
             column: word.column,
             message: format!("`{}` is not an action; did you mean `{near}`?", word.text),
         },
-        None => wrong,
+        None => error,
     }
 }
 
@@ -56,17 +56,16 @@ fn unknown_line_error(first: Word<'_>, more: &str) -> ParseError {
 }
 
 /// Checks that braces are balanced and that each `{word}` is one of the lab's node selectors.
-pub fn check_names(text: &str, lab: &Lab) -> Result<(), String> {
+pub fn check_placeholders(text: &str, lab: &Lab) -> Result<(), String> {
     let text = &text.replace("{{", "").replace("}}", "");
     if text.matches('{').count() != text.matches('}').count() {
         return Err("a brace is missing: a role must be written between `{` and `}`".into());
     }
     for part in text.split('{').skip(1) {
         let word = part.split('}').next().unwrap_or_default();
-        let mut known = lab.words_for_nodes().map(|definition| definition.name);
+        let mut known = lab.all_selectors().map(|definition| definition.name);
         if !known.any(|name| name == word) {
-            let known: Vec<&str> =
-                lab.words_for_nodes().map(|definition| definition.name).collect();
+            let known: Vec<&str> = lab.all_selectors().map(|definition| definition.name).collect();
             let near = suggest::nearest(word, known.iter().copied());
             let near = near.unwrap_or(known[0]);
             return Err(format!(

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use crate::{Halt, Session};
 use faultline_sim::{Span, Time};
 
-use super::judge::{Attempt, deadline, open, permits};
+use super::judge::{Attempt, action_filter, deadline, open_session};
 use super::{Card, MissedGoal, Prompt, SeedsView, SolutionStep, Task};
 
 /// How long to run after the last action, unless the task has a time limit.
@@ -18,40 +18,47 @@ const CHECK_INTERVAL: Span = Span::from_ms(100);
 const CHECKS_PER_SLICE: u64 = 10;
 
 /// A line number and an error message.
-pub type Refused = (usize, String);
+pub type LineError = (usize, String);
 
 /// One run of a sequence of actions against a task, advanced in slices.
 pub struct Trial {
     session: Session,
     attempt: Attempt,
-    left: VecDeque<SolutionStep>,
+    pending_actions: VecDeque<SolutionStep>,
     /// The time of the next action or, after the last one, the end of the trial.
     due: Time,
     settle: Span,
 }
 
 impl Trial {
-    pub fn new(card: &Card, task: &Task, actions: &[SolutionStep]) -> Result<Trial, Refused> {
-        let mut session = open(card, None).map_err(|why| (card.line, why))?;
+    pub fn new(card: &Card, task: &Task, actions: &[SolutionStep]) -> Result<Trial, LineError> {
+        let mut session = open_session(card, None).map_err(|why| (card.line, why))?;
         let attempt = Attempt::begin(task, &mut session);
-        session.forbid(permits(task));
+        session.forbid(action_filter(task));
         let named = deadline(task).unwrap_or_default().since(session.clock());
         let settle = task.time.unwrap_or(SETTLE_TIME.max(named + CHECK_INTERVAL));
         let due = session.clock() + actions.first().map_or(settle, |action| action.after);
-        Ok(Trial { session, attempt, left: actions.iter().cloned().collect(), due, settle })
+        Ok(Trial {
+            session,
+            attempt,
+            pending_actions: actions.iter().cloned().collect(),
+            due,
+            settle,
+        })
     }
 
     /// Does one slice of work. Returns whether the goals are reached, or `None` while that is undecided.
-    pub fn advance(&mut self) -> Result<Option<bool>, Refused> {
+    pub fn advance(&mut self) -> Result<Option<bool>, LineError> {
         if self.attempt.audit() {
             return Ok(None);
         }
         for _ in 0..CHECKS_PER_SLICE {
             while self.session.clock() >= self.due
-                && let Some(action) = self.left.pop_front()
+                && let Some(action) = self.pending_actions.pop_front()
             {
-                self.session.act_in_words(&action.words).map_err(|why| (action.line, why.0))?;
-                self.due = self.due + self.left.front().map_or(self.settle, |next| next.after);
+                self.session.act_from_text(&action.words).map_err(|why| (action.line, why.0))?;
+                self.due =
+                    self.due + self.pending_actions.front().map_or(self.settle, |next| next.after);
             }
             let now = self.session.clock();
             if now >= self.due {
@@ -59,7 +66,7 @@ impl Trial {
             }
             let halt =
                 self.session.play_for(CHECK_INTERVAL.min(self.due.since(now)), u64::MAX).halt;
-            if self.left.is_empty() {
+            if self.pending_actions.is_empty() {
                 self.attempt.follow(&self.session);
             }
             if self.attempt.is_done() || self.attempt.is_lost() || halt == Halt::Full {
@@ -71,7 +78,7 @@ impl Trial {
 
     /// Returns the run, positioned at the event that decided the missed goal, and that goal.
     fn into_failure(mut self) -> (Session, Option<MissedGoal>) {
-        let missed = self.attempt.missed(&self.session);
+        let missed = self.attempt.missed_goal(&self.session);
         if let Some(MissedGoal { event: Some((step, _)), .. }) = missed {
             self.session.seek_step(step + 1);
         }
@@ -80,7 +87,11 @@ impl Trial {
 }
 
 /// Returns whether these actions reach a task's goals with each of its seeds.
-pub fn reaches(card: &Card, task: &Task, actions: &[SolutionStep]) -> Result<bool, Refused> {
+pub fn reaches_goals(
+    card: &Card,
+    task: &Task,
+    actions: &[SolutionStep],
+) -> Result<bool, LineError> {
     let mut trial = Trial::new(card, task, actions)?;
     let reached = loop {
         if let Some(reached) = trial.advance()? {
@@ -92,18 +103,18 @@ pub fn reaches(card: &Card, task: &Task, actions: &[SolutionStep]) -> Result<boo
     while reached && !seed_test.is_over() {
         seed_test.advance(card);
     }
-    match seed_test.left_out {
+    match seed_test.skip_reason {
         Some(refused) => Err(refused),
-        None => Ok(reached && seed_test.passed == seed_test.of),
+        None => Ok(reached && seed_test.passed == seed_test.total),
     }
 }
 
-/// Returns a copy of the card with its seed increased by `further`.
-fn with_seed_offset(card: &Card, further: u64) -> Card {
+/// Returns a copy of the card with its seed increased by `offset`.
+fn with_seed_offset(card: &Card, offset: u64) -> Card {
     let mut card = card.clone();
-    card.script.setup.seed += further;
+    card.script.setup.seed += offset;
     if let Prompt::Try(task) = &mut card.then {
-        task.meanwhile.setup.seed += further;
+        task.meanwhile.setup.seed += offset;
     }
     card
 }
@@ -112,16 +123,16 @@ fn with_seed_offset(card: &Card, further: u64) -> Card {
 pub struct SeedTest {
     pub actions: Vec<SolutionStep>,
     pub passed: u64,
-    pub of: u64,
-    now: Option<Trial>,
-    /// Whether the next seed has failed elsewhere, and is played again so that its run can be shown.
+    pub total: u64,
+    current_trial: Option<Trial>,
+    /// Whether the next seed failed on a worker, and is being replayed locally so that its run can be shown.
     is_repeating: bool,
     /// The reason why a seed was skipped: its run never reaches the task.
-    left_out: Option<Refused>,
+    skip_reason: Option<LineError>,
     /// The run that missed the goals, kept until it is shown.
-    pub failed: Option<Session>,
-    pub is_seen: bool,
-    /// The goal that this run missed.
+    pub failed_run: Option<Session>,
+    pub failure_was_shown: bool,
+    /// The goal that the failed run missed.
     missed: Option<MissedGoal>,
 }
 
@@ -130,39 +141,39 @@ impl SeedTest {
         SeedTest {
             actions,
             passed: 0,
-            of: task.seeds,
-            now: None,
+            total: task.seeds,
+            current_trial: None,
             is_repeating: false,
-            left_out: None,
-            failed: None,
-            is_seen: false,
+            skip_reason: None,
+            failed_run: None,
+            failure_was_shown: false,
             missed: None,
         }
     }
 
     pub fn is_over(&self) -> bool {
-        self.passed == self.of || self.has_failed()
+        self.passed == self.total || self.has_failed()
     }
 
-    /// Lists the offsets of the seeds that can be played elsewhere.
+    /// Lists the offsets of the seeds that can be handed to workers.
     pub fn upcoming(&self) -> impl Iterator<Item = u64> {
-        (self.passed + 1..=self.of).filter(|_| !self.is_repeating && !self.has_failed())
+        (self.passed + 1..=self.total).filter(|_| !self.is_repeating && !self.has_failed())
     }
 
     /// Accepts the result of the first upcoming seed.
     pub fn accept(&mut self, has_passed: bool) {
-        (self.now, self.is_repeating) = (None, !has_passed);
+        (self.current_trial, self.is_repeating) = (None, !has_passed);
         self.passed += u64::from(has_passed);
     }
 
     fn has_failed(&self) -> bool {
-        self.failed.is_some() || self.is_seen
+        self.failed_run.is_some() || self.failure_was_shown
     }
 
-    pub fn shown(&self) -> SeedsView {
+    pub fn view(&self) -> SeedsView {
         SeedsView {
             passed: self.passed,
-            of: self.of,
+            of: self.total,
             has_failed: self.has_failed(),
             missed: self.missed.clone(),
         }
@@ -177,7 +188,7 @@ impl SeedTest {
         let Prompt::Try(task) = &card.then else { return };
         // The action limit was already checked, with joined inputs counted as one action.
         let task = Task { acts: None, ..task.clone() };
-        let trial = match self.now.take() {
+        let trial = match self.current_trial.take() {
             Some(trial) => Ok(trial),
             None => Trial::new(&card, &task, &self.actions),
         };
@@ -186,7 +197,7 @@ impl SeedTest {
             // This is the lesson's fault, so the seed counts as passed.
             Err((line, why)) => {
                 let seed = card.script.setup.seed;
-                self.left_out =
+                self.skip_reason =
                     Some((line, format!("with seed={seed}, which `seeds` tries, too: {why}")));
                 self.passed += 1;
                 return;
@@ -194,11 +205,11 @@ impl SeedTest {
         };
         match trial.advance() {
             Ok(Some(true)) => self.passed += 1,
-            Ok(None) => self.now = Some(trial),
+            Ok(None) => self.current_trial = Some(trial),
             // An action that is rejected with this seed also counts as a failure.
             Ok(Some(false)) | Err(_) => {
                 let (run, missed) = trial.into_failure();
-                (self.failed, self.missed) = (Some(run), missed);
+                (self.failed_run, self.missed) = (Some(run), missed);
             }
         }
     }

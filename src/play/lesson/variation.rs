@@ -37,7 +37,7 @@ impl Variation {
 }
 
 /// Returns the task with the times and nodes that its seed selects.
-pub(super) fn varied(mut task: Task, variations: &[Variation]) -> Task {
+pub(super) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task {
     let (seed, lab) = (task.meanwhile.setup.seed, task.meanwhile.setup.lab());
     let mut draws = 0;
     let mut below = |limit: u64| {

@@ -31,19 +31,19 @@ pub fn write(lines: &[Line]) -> String {
 /// Decodes script lines. Returns the valid lines, and a notice for each invalid one.
 pub fn read(text: &str, lab: &'static Lab) -> (Vec<Line>, Vec<String>) {
     let (mut lines, mut notices) = (Vec::new(), Vec::new());
-    for (place, piece) in split_escaped(text).into_iter().enumerate() {
-        if place == LINES_MAX {
+    for (index, piece) in split_escaped(text).into_iter().enumerate() {
+        if index == LINES_MAX {
             notices
                 .push(format!("the link has more than {LINES_MAX} actions; the rest are left out"));
             break;
         }
         let piece = restore_plus_signs(&piece);
-        let written = expand(&piece).unwrap_or_else(|| decode_full_line(&piece));
+        let written = expand_short_code(&piece).unwrap_or_else(|| decode_full_line(&piece));
         match read_line(&written, lab) {
             // Line 1 of the resulting script is its setup.
             Ok(line) => lines.push(Line { number: lines.len() + 2, ..line }),
             Err(why) => {
-                notices.push(format!("action {} of the link, `{written}`: {why}", place + 1))
+                notices.push(format!("action {} of the link, `{written}`: {why}", index + 1))
             }
         }
     }
@@ -73,14 +73,14 @@ fn encode_short(line: &Line) -> Option<String> {
     };
     let act = match &line.act {
         Action::Stop => "e".to_string(),
-        Action::Input(template) => short_input(template.fixed()?)?,
+        Action::Input(template) => encode_input(template.fixed()?)?,
         Action::Expect(_) | Action::Say(_) => return None,
     };
     Some(format!("{act}@{moment}"))
 }
 
-fn short_input(input: &Input) -> Option<String> {
-    let of_nodes = |letter: char, list: &[NodeId]| Some(format!("{letter}{}", nodes(list)?));
+fn encode_input(input: &Input) -> Option<String> {
+    let of_nodes = |letter: char, list: &[NodeId]| Some(format!("{letter}{}", encode_nodes(list)?));
     let of_message = |letter: char, msg: &MsgId| Some(format!("{letter}{}", &msg.to_string()[1..]));
     match input {
         Input::Crash(node) => of_nodes('k', &[*node]),
@@ -93,7 +93,7 @@ fn short_input(input: &Input) -> Option<String> {
         Input::HealAll => Some("h".into()),
         Input::Partition(groups) => {
             let groups: Vec<String> =
-                groups.iter().map(|group| nodes(group)).collect::<Option<_>>()?;
+                groups.iter().map(|group| encode_nodes(group)).collect::<Option<_>>()?;
             Some(format!("p{}", groups.join("-")))
         }
         Input::Drop(msg) => of_message('d', msg),
@@ -123,7 +123,7 @@ fn format_ms(us: u64) -> String {
 }
 
 /// Encodes a list of nodes. Named nodes have no short form.
-fn nodes(list: &[NodeId]) -> Option<String> {
+fn encode_nodes(list: &[NodeId]) -> Option<String> {
     let mut text = String::new();
     for node in list {
         let name = node.to_string();
@@ -197,12 +197,12 @@ fn decode_full_line(piece: &str) -> String {
 }
 
 /// Expands a one-letter code into a script line, or returns `None` if the piece is not in that form.
-fn expand(piece: &str) -> Option<String> {
+fn expand_short_code(piece: &str) -> Option<String> {
     let (act, moment) = piece.split_once('@')?;
     let mut chars = act.chars();
     let letter = chars.next()?;
     let rest = chars.as_str();
-    let one_word = |word: &str| Some(format!("{word} {}", names(rest)?));
+    let one_word = |word: &str| Some(format!("{word} {}", decode_nodes(rest)?));
     let message = |word: &str| {
         let digits = !rest.is_empty() && rest.bytes().all(|byte| byte.is_ascii_digit());
         digits.then(|| format!("{word} m{rest}"))
@@ -218,7 +218,7 @@ fn expand(piece: &str) -> Option<String> {
         ('x', _) => one_word("cut")?,
         ('h', _) => one_word("heal")?,
         ('p', _) => {
-            let groups: Option<Vec<String>> = rest.split('-').map(names).collect();
+            let groups: Option<Vec<String>> = rest.split('-').map(decode_nodes).collect();
             format!("partition {}", groups?.join(" | "))
         }
         ('d', _) => message("drop")?,
@@ -227,11 +227,11 @@ fn expand(piece: &str) -> Option<String> {
         ('b', _) => message("corrupt")?,
         _ => return None,
     };
-    Some(format!("{} {act}", trigger(moment)?))
+    Some(format!("{} {act}", decode_trigger(moment)?))
 }
 
 /// Expands an encoded node list into names separated by spaces.
-fn names(text: &str) -> Option<String> {
+fn decode_nodes(text: &str) -> Option<String> {
     let mut names: Vec<String> = Vec::new();
     let mut open = false;
     for c in text.chars() {
@@ -249,7 +249,7 @@ fn names(text: &str) -> Option<String> {
     (!names.is_empty()).then(|| names.join(" "))
 }
 
-fn trigger(moment: &str) -> Option<String> {
+fn decode_trigger(moment: &str) -> Option<String> {
     if let Some(step) = moment.strip_prefix('s') {
         return Some(format!("@{step}"));
     }
@@ -272,8 +272,8 @@ mod tests {
     fn nodes_are_separated_only_where_ambiguous() {
         let list: Vec<NodeId> =
             ["n1", "c1", "n2", "n12", "n3", "n4"].map(|name| name.parse().unwrap()).to_vec();
-        assert_eq!(nodes(&list).unwrap(), "1c1.2n12.34");
-        assert_eq!(names("1c1.2n12.34").unwrap(), "n1 c1 n2 n12 n3 n4");
+        assert_eq!(encode_nodes(&list).unwrap(), "1c1.2n12.34");
+        assert_eq!(decode_nodes("1c1.2n12.34").unwrap(), "n1 c1 n2 n12 n3 n4");
     }
 
     #[test]
@@ -286,10 +286,10 @@ mod tests {
             ("d17@0", "0.000s drop m17"),
             ("e@2000", "2.000s stop"),
         ] {
-            assert_eq!(expand(piece).as_deref(), Some(line));
+            assert_eq!(expand_short_code(piece).as_deref(), Some(line));
         }
         for piece in ["", "k", "k1", "k@1000", "k1@", "g1@1000", "d@5", "1s_crash_n1"] {
-            assert_eq!(expand(piece), None, "{piece}");
+            assert_eq!(expand_short_code(piece), None, "{piece}");
         }
     }
 

@@ -12,10 +12,10 @@
 //! Parsing never fails: each invalid part is skipped with a notice, and the rest is played. All but the shortest links
 //! are enclosed in two [markers](seal), so that truncation is detected.
 
-mod address;
 mod compact;
 pub(crate) mod packed;
 mod seal;
+mod url;
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
@@ -28,11 +28,11 @@ use super::script::{
 };
 
 use packed::Unpacked;
-use seal::needs_marks;
+use seal::needs_markers;
 
-pub use address::{opened_at, other_version, pairs, place};
 pub use compact::read as read_actions;
 pub use seal::{Arrival, seal, unseal};
+pub use url::{opened_at, other_version, pairs, place};
 
 /// Maximum length of the encoded actions that is left uncompressed, in bytes.
 pub const READABLE_MAX: usize = 240;
@@ -41,7 +41,7 @@ pub const READABLE_MAX: usize = 240;
 pub const HASH_MAX: usize = 2_000;
 
 /// The query parameter for a compressed program.
-const PACKED_PROGRAM: &str = "zp";
+const PACKED_PROGRAM_PARAM: &str = "zp";
 
 /// The characters to percent-encode: everything except alphanumerics and the punctuation removed below.
 const ESCAPED_CHARS: &AsciiSet = &NON_ALPHANUMERIC
@@ -168,7 +168,7 @@ impl Link {
     pub fn is_graded(&self) -> bool {
         let scenario = self.scenario.and_then(|id| self.setup.lab().scenario(id));
         let expects = |scenario: &Scenario| scenario.script.contains(" expect ");
-        self.lines.iter().any(Line::is_look) || scenario.is_some_and(expects)
+        self.lines.iter().any(Line::is_one_time_expectation) || scenario.is_some_and(expects)
     }
 
     /// Returns the URL fragment without its `#`, uncompressed.
@@ -181,7 +181,7 @@ impl Link {
         self.format_fragment(|name, value| {
             let short = match name {
                 "f" if value.len() > READABLE_MAX => "z",
-                "program" => PACKED_PROGRAM,
+                "program" => PACKED_PROGRAM_PARAM,
                 _ => return None,
             };
             Some((short, packed::pack(value)))
@@ -190,7 +190,7 @@ impl Link {
 
     /// Returns [`Link::short_hash`] for sharing. If there is no digest to detect a changed run, it adds Faultline's
     /// version.
-    pub fn place(&self) -> String {
+    pub fn share_route(&self) -> String {
         let mut place = self.short_hash();
         if self.digest.is_none() {
             place.push(if place.contains('?') { '&' } else { '?' });
@@ -199,23 +199,29 @@ impl Link {
         place
     }
 
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `share_route`")]
+    pub fn place(&self) -> String {
+        self.share_route()
+    }
+
     /// Formats the fragment. `pack` may replace a parameter with a compressed name and value.
     fn format_fragment(
         &self,
         pack: impl Fn(&str, &str) -> Option<(&'static str, String)>,
     ) -> String {
         let mut query = self.query();
-        if needs_marks(&query) {
+        if needs_markers(&query) {
             query = seal(query);
         }
         let mut hash = format!("/lab/{}", self.setup.lab().id);
-        for (place, (name, value)) in query.iter().enumerate() {
+        for (index, (name, value)) in query.iter().enumerate() {
             let packed = pack(name, value);
             let (name, value) = match &packed {
                 Some((name, packed)) => (*name, packed),
                 None => (name.as_str(), value),
             };
-            hash.push(if place == 0 { '?' } else { '&' });
+            hash.push(if index == 0 { '?' } else { '&' });
             hash.push_str(name);
             if !value.is_empty() {
                 hash.push('=');
@@ -267,7 +273,7 @@ impl Link {
             Arrival::Cut => Some(CUT.to_string()),
         });
         for (name, value) in &query {
-            if let Err(notice) = reading.take(reader, name, value) {
+            if let Err(notice) = reading.apply_param(reader, name, value) {
                 reading.notices.push(notice);
             }
         }
@@ -328,7 +334,7 @@ impl Reading {
         }
     }
 
-    fn take(&mut self, reader: Reader, name: &str, value: &str) -> Result<(), String> {
+    fn apply_param(&mut self, reader: Reader, name: &str, value: &str) -> Result<(), String> {
         let link = &mut self.link;
         let lab = link.setup.lab();
         let name = name.trim().to_ascii_lowercase();
@@ -351,8 +357,8 @@ impl Reading {
                 *link = Link { look: link.look.clone(), ..Link::of_script(&script, link.at) };
             }
             "program" => link.setup.set_program(value)?,
-            "theme" => link.look.theme = Some(word(name, value)?),
-            "view" => link.look.view = Some(word(name, value)?),
+            "theme" => link.look.theme = Some(parse_identifier(name, value)?),
+            "view" => link.look.view = Some(parse_identifier(name, value)?),
             "speed" => {
                 let speed = values::span(value, "ms")?;
                 if !SPEEDS.contains(&speed) {
@@ -378,7 +384,7 @@ const POSITION_LOST_NOTICE: &str =
     "This link was cut short: the run is complete, but opens at its beginning";
 
 /// Validates a short lowercase identifier, such as a theme's name.
-fn word(name: &str, value: &str) -> Result<String, String> {
+fn parse_identifier(name: &str, value: &str) -> Result<String, String> {
     let fits = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     let value = value.to_ascii_lowercase();
     if !value.is_empty() && value.len() <= 20 && value.bytes().all(fits) {
@@ -402,17 +408,17 @@ fn digest(text: &str) -> Result<String, String> {
 
 /// Returns whether a query must be [unpacked](unpack) before it is parsed.
 pub fn is_packed(query: &[(String, String)]) -> bool {
-    query.iter().any(|(name, _)| name == "z" || name == PACKED_PROGRAM)
+    query.iter().any(|(name, _)| name == "z" || name == PACKED_PROGRAM_PARAM)
 }
 
 /// Decompresses the parameters `z` and `zp`. Returns the new query, and a notice for each damaged value.
 pub fn unpack(query: &[(String, String)]) -> (Vec<(String, String)>, Vec<String>) {
     let (mut pairs, mut notices) = (Vec::new(), Vec::new());
     for (name, value) in query {
-        if name == PACKED_PROGRAM {
+        if name == PACKED_PROGRAM_PARAM {
             match packed::unpack(value) {
-                Unpacked::Whole(program) => pairs.push(("program".to_string(), program)),
-                Unpacked::Begin(_) | Unpacked::Damaged => notices
+                Unpacked::Complete(program) => pairs.push(("program".to_string(), program)),
+                Unpacked::Truncated(_) | Unpacked::Damaged => notices
                     .push("the program in this link is damaged; ask for it again".to_string()),
             }
             continue;
@@ -422,14 +428,14 @@ pub fn unpack(query: &[(String, String)]) -> (Vec<(String, String)>, Vec<String>
             continue;
         }
         match packed::unpack(value) {
-            Unpacked::Whole(acts) => pairs.push(("f".to_string(), acts)),
-            Unpacked::Begin(acts) if acts.contains('~') => {
+            Unpacked::Complete(acts) => pairs.push(("f".to_string(), acts)),
+            Unpacked::Truncated(acts) if acts.contains('~') => {
                 // The last action may be incomplete.
                 let whole = acts.rsplit_once('~').map_or("", |(whole, _)| whole);
                 pairs.push(("f".to_string(), whole.to_string()));
                 notices.push(CUT.to_string());
             }
-            Unpacked::Begin(_) | Unpacked::Damaged => notices.push(
+            Unpacked::Truncated(_) | Unpacked::Damaged => notices.push(
                 "the compressed actions of the link are damaged; ask for it again".to_string(),
             ),
         }

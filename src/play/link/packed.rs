@@ -13,9 +13,9 @@ const COMPRESSION_LEVEL: u8 = 9;
 /// The result of decompressing a text.
 #[derive(Debug, PartialEq)]
 pub enum Unpacked {
-    Whole(String),
+    Complete(String),
     /// The input was truncated. This is the part that could be recovered.
-    Begin(String),
+    Truncated(String),
     Damaged,
 }
 
@@ -32,12 +32,12 @@ pub fn unpack(text: &str) -> Unpacked {
         .or_else(|_| URL_SAFE_NO_PAD.decode(text.get(..text.len() / 4 * 4).unwrap_or_default()));
     let Ok(bytes) = bytes else { return Unpacked::Damaged };
     match decompress_to_vec_with_limit(&bytes, TEXT_MAX) {
-        Ok(bytes) => String::from_utf8(bytes).map_or(Unpacked::Damaged, Unpacked::Whole),
+        Ok(bytes) => String::from_utf8(bytes).map_or(Unpacked::Damaged, Unpacked::Complete),
         Err(error) => match error.status {
             TINFLStatus::FailedCannotMakeProgress | TINFLStatus::NeedsMoreInput => {
                 // The unwritten part of the buffer is zero.
                 let begin = error.output.split(|byte| *byte == 0).next().unwrap_or_default();
-                Unpacked::Begin(String::from_utf8_lossy(begin).into_owned())
+                Unpacked::Truncated(String::from_utf8_lossy(begin).into_owned())
             }
             _ => Unpacked::Damaged,
         },

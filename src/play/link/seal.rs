@@ -18,7 +18,7 @@ const END_PARAM: &str = "end";
 const DISPLAY_PARAMS: [&str; 4] = ["at", "view", "v", "fail"];
 
 /// Returns whether a parameter affects only the display. Such parameters are excluded from the checksum.
-fn is_shown(name: &str) -> bool {
+fn is_display_param(name: &str) -> bool {
     DISPLAY_PARAMS.contains(&name) || Embed::knows(name)
 }
 
@@ -40,7 +40,7 @@ pub enum Arrival {
 const SHORT_QUERY_MAX: usize = 50;
 
 /// Returns whether a query needs the `sum` and `end` markers.
-pub fn needs_marks(query: &[(String, String)]) -> bool {
+pub fn needs_markers(query: &[(String, String)]) -> bool {
     let length: usize = query.iter().map(|(name, value)| name.len() + value.len() + 2).sum();
     length > SHORT_QUERY_MAX || query.iter().any(|(name, _)| name == "f")
 }
@@ -70,7 +70,7 @@ pub fn unseal(query: &[(String, String)]) -> (Query, Arrival) {
         return (inner, if is_same { Arrival::Whole } else { Arrival::Edited });
     }
     let Some((name, value)) = inner.pop() else { return (inner, Arrival::Cut) };
-    if is_same && !is_shown(&name) {
+    if is_same && !is_display_param(&name) {
         inner.push((name, value));
         return (inner, Arrival::Whole);
     }
@@ -92,7 +92,7 @@ pub fn unseal(query: &[(String, String)]) -> (Query, Arrival) {
 /// Returns a checksum of the parameters that define the run, as five hexadecimal digits (FNV-1a).
 fn checksum(query: &[(String, String)]) -> String {
     let mut hash: u32 = 0x811c_9dc5;
-    for (name, value) in query.iter().filter(|(name, _)| !is_shown(name)) {
+    for (name, value) in query.iter().filter(|(name, _)| !is_display_param(name)) {
         for byte in name.bytes().chain([b'=']).chain(value.bytes()).chain([b'&']) {
             hash = (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
         }

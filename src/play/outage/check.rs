@@ -24,17 +24,17 @@ pub fn check(outage: &Outage) -> Vec<ScriptError> {
 
 /// Returns the errors of an outage, using only its own seed.
 pub fn check_seed(outage: &Outage) -> Vec<ScriptError> {
-    errors(&Rc::new(outage.clone())).unwrap_or_else(|message| vec![error(1, message)])
+    find_errors(&Rc::new(outage.clone())).unwrap_or_else(|message| vec![error(1, message)])
 }
 
-fn errors(outage: &Rc<Outage>) -> Result<Vec<ScriptError>, String> {
-    let nothing = Shift::play(outage.clone(), &Plan::default())?;
-    let fault = outage.hidden.first().map_or(1, |line| line.number);
-    let refused = nothing
-        .refused_hidden_lines()
+fn find_errors(outage: &Rc<Outage>) -> Result<Vec<ScriptError>, String> {
+    let idle_shift = Shift::play(outage.clone(), &Plan::default())?;
+    let fault = outage.hidden_lines.first().map_or(1, |line| line.number);
+    let refused = idle_shift
+        .rejected_hidden_lines()
         .map(|line| error(line.number, format!("`{}` cannot be applied at that time", line.act)));
-    let mut errors: Vec<ScriptError> = refused.chain(empty_charts(&nothing)).collect();
-    match nothing.end {
+    let mut errors: Vec<ScriptError> = refused.chain(empty_charts(&idle_shift)).collect();
+    match idle_shift.end {
         Some(ShiftEnd::NoAlert) => {
             let message = format!(
                 "the alert does not fire within {ALERT_DEADLINE}s: make the fault worse, or the `goal` stricter"
@@ -46,10 +46,10 @@ fn errors(outage: &Rc<Outage>) -> Result<Vec<ScriptError>, String> {
         }
         _ => {}
     }
-    if alerts(outage.without_fault(), nothing.now())? {
+    if alert_fires(outage.without_fault(), idle_shift.now())? {
         errors.push(error(fault, "the alert fires even without the fault"));
     }
-    if alerts(outage.with_counterfactual_design(), nothing.now())? {
+    if alert_fires(outage.with_counterfactual_design(), idle_shift.now())? {
         errors.push(error(outage.counterfactual.line, "this design has an outage, too"));
     }
     errors.extend(failing_solutions(outage)?);
@@ -61,7 +61,7 @@ fn errors(outage: &Rc<Outage>) -> Result<Vec<ScriptError>, String> {
     Ok(errors)
 }
 
-fn alerts(outage: Outage, until: u64) -> Result<bool, String> {
+fn alert_fires(outage: Outage, until: u64) -> Result<bool, String> {
     let mut shift = Shift::new(Rc::new(outage))?;
     while shift.alert.is_none() && shift.end.is_none() && shift.now() < until {
         shift.advance();
@@ -107,10 +107,10 @@ fn plans_that_must_fail(outage: &Outage) -> Vec<(Plan, &'static str)> {
     let single = (0..outage.actions.len()).filter(|action| !is_solution(*action)).map(|action| {
         let message =
             "this action alone restores the service: list it as a `solution`, or change it";
-        (on_line_of(action, Plan::of([action])), message)
+        (on_line_of(action, Plan::from_actions([action])), message)
     });
     let all = (
-        on_line_of(0, Plan::of(0..outage.actions.len())),
+        on_line_of(0, Plan::from_actions(0..outage.actions.len())),
         "pressing every button in turn restores the service: reorder the actions, make wrong ones cost more, or lower the `budget`",
     );
     let attempts = outage.attempts.iter().cloned();

@@ -17,7 +17,7 @@ const BURN_WINDOW: usize = 3;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Dashboard {
     /// The displayed time of day at the start of the run, in minutes since midnight.
-    pub clock: u64,
+    pub start_minute: u64,
     /// The current second.
     pub now: u64,
     /// When the alert fired, and its text.
@@ -36,7 +36,7 @@ pub struct Dashboard {
     pub actions: Vec<(String, u64)>,
     /// The actions ordered so far.
     pub orders: Vec<OrderView>,
-    /// Whether the last of them is still in progress.
+    /// Whether the most recently ordered action is still in progress.
     pub is_busy: bool,
     /// The incident channel, oldest first.
     pub channel: Vec<Message>,
@@ -69,7 +69,7 @@ pub struct Series {
     /// One value for each second. A node that is down reports nothing.
     pub values: Vec<Option<u64>>,
     /// The baseline: the mean at the start of the run.
-    pub usual: Option<u64>,
+    pub baseline: Option<u64>,
     /// A horizontal line: its value and its label.
     pub mark: Option<(u64, String)>,
 }
@@ -80,7 +80,7 @@ pub struct Budget {
     /// The budget at the start.
     pub total: u64,
     /// The remaining budget, rounded up.
-    pub left: u64,
+    pub remaining: u64,
     /// The second at which the budget will run out at the current burn rate. `None` while the goal is met.
     pub exhausted_at: Option<u64>,
 }
@@ -142,11 +142,12 @@ impl Series {
 impl Dashboard {
     /// Returns the displayed time of day at a second of the run.
     pub fn time(&self, second: u64) -> String {
-        scenario_clock(self.clock, second)
+        scenario_clock(self.start_minute, second)
     }
 }
 
-/// Formats the time of day `second` minutes after `start`, which is in minutes since midnight: `02:41`.
+/// Formats the displayed time of day, such as `02:41`. `start` is in minutes since midnight, and each simulated second
+/// is displayed as one minute.
 pub fn scenario_clock(start: u64, second: u64) -> String {
     let minutes = (start + second) % (24 * 60);
     format!("{:02}:{:02}", minutes / 60, minutes % 60)
@@ -156,7 +157,7 @@ impl Shift {
     /// Returns what the operator sees now.
     pub fn dashboard(&self) -> Dashboard {
         let outage = &self.outage;
-        let misses = |second: &Traffic| second.failed_share > self.allowance();
+        let misses = |second: &Traffic| second.failed_share > self.allowed_failure_share();
         let failing_since = self.alert.map(|(alert, _)| {
             let before = self.traffic[..alert as usize].iter().rev();
             alert + 1 - before.take_while(|second| misses(second)).count() as u64
@@ -164,10 +165,10 @@ impl Shift {
         let orders = self.orders.iter().map(|order| OrderView {
             action: order.action,
             at: order.at,
-            done_at: order.at + outage.actions[order.action].takes,
+            done_at: order.at + outage.actions[order.action].duration_seconds,
         });
         Dashboard {
-            clock: outage.clock,
+            start_minute: outage.start_minute,
             now: self.now(),
             alert: self.alert.map(|(at, _)| (at, outage.alert.clone())),
             failing_since,
@@ -175,7 +176,11 @@ impl Shift {
             traffic: self.traffic.clone(),
             charts: self.charts(),
             budget: self.budget(),
-            actions: outage.actions.iter().map(|it| (it.label.clone(), it.takes)).collect(),
+            actions: outage
+                .actions
+                .iter()
+                .map(|it| (it.label.clone(), it.duration_seconds))
+                .collect(),
             orders: orders.collect(),
             is_busy: self.is_busy() && self.end.is_none(),
             channel: self.channel(),
@@ -198,7 +203,7 @@ impl Shift {
                 unit: chart.figure.unit().into(),
                 shows_failures: chart.figure.shows_failures(),
                 values: reading.values.clone(),
-                usual: (sum + count / 2).checked_div(count),
+                baseline: (sum + count / 2).checked_div(count),
                 mark: chart.mark.clone(),
             }
         });
@@ -206,18 +211,18 @@ impl Shift {
     }
 
     pub(super) fn budget(&self) -> Budget {
-        let left = (self.outage.budget * MILLION).saturating_sub(self.spent());
+        let left = (self.outage.budget * MILLION).saturating_sub(self.budget_spent());
         let rate = self.failed_share(BURN_WINDOW);
-        let is_burning = rate > self.allowance() && self.end.is_none();
+        let is_burning = rate > self.allowed_failure_share() && self.end.is_none();
         Budget {
             total: self.outage.budget,
-            left: left.div_ceil(MILLION),
+            remaining: left.div_ceil(MILLION),
             exhausted_at: is_burning.then(|| self.now() + left.div_ceil(rate)),
         }
     }
 
     fn channel(&self) -> Vec<Message> {
-        let posts = self.applied().filter_map(|line| match &line.act {
+        let posts = self.applied_lines().filter_map(|line| match &line.act {
             Action::Say(text) => Some(Message::new(time_of(line).0.div_ceil(1_000_000), text)),
             _ => None,
         });

@@ -12,11 +12,11 @@ use crate::script::{Action, Line, Script};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Debrief {
     /// The learner's shift.
-    pub own: RunSummary,
+    pub learner: RunSummary,
     /// The same shift without any action.
-    pub nothing: RunSummary,
+    pub without_action: RunSummary,
     /// The better design without any action.
-    pub otherwise: RunSummary,
+    pub counterfactual: RunSummary,
 }
 
 /// The result of one run, with the script that replays it in the player.
@@ -27,9 +27,9 @@ pub struct RunSummary {
     /// The number of seconds from the alert to the end. It is `None` if no alert fired.
     pub duration: Option<u64>,
     /// The part of the error budget that was used, in seconds of complete outage.
-    pub spent: u64,
+    pub budget_spent: u64,
     /// The share of failed requests in each second, in percent.
-    pub failed: Vec<u64>,
+    pub failed_percent: Vec<u64>,
     /// The script that repeats the run, cause included.
     pub script: Script,
     /// The step at which the alert fired.
@@ -45,16 +45,16 @@ impl Debrief {
             otherwise.advance();
         }
         Ok(Debrief {
-            own: shift.summary(),
-            nothing: nothing.summary(),
-            otherwise: otherwise.summary(),
+            learner: shift.summary(),
+            without_action: nothing.summary(),
+            counterfactual: otherwise.summary(),
         })
     }
 }
 
 impl RunSummary {
     /// Describes the result in displayed minutes, such as `Restored in 14 min`.
-    pub fn result(&self) -> String {
+    pub fn describe_result(&self) -> String {
         match (self.duration, self.end) {
             (None, _) => "No outage".into(),
             (Some(duration), Some(ShiftEnd::Restored)) => format!("Restored in {duration} min"),
@@ -71,14 +71,19 @@ impl Shift {
             line_at(order.at, Action::Say(format!("You: {label}.")))
         });
         let stop = line_at(self.now(), Action::Stop);
-        let mut lines: Vec<Line> = self.applied().cloned().chain(captions).chain([stop]).collect();
+        let mut lines: Vec<Line> =
+            self.applied_lines().cloned().chain(captions).chain([stop]).collect();
         lines.sort_by_key(time_of);
         let percent = |share: u64| (share * 100 + MILLION / 2) / MILLION;
         RunSummary {
             end: self.end,
             duration: self.alert.map(|(alert, _)| self.now() - alert),
-            spent: self.outage.budget - self.budget().left,
-            failed: self.traffic.iter().map(|second| percent(second.failed_share)).collect(),
+            budget_spent: self.outage.budget - self.budget().remaining,
+            failed_percent: self
+                .traffic
+                .iter()
+                .map(|second| percent(second.failed_share))
+                .collect(),
             script: Script { setup: self.outage.setup.clone(), lines, digest: None },
             alert_step: self.alert.map(|(_, step)| step),
         }

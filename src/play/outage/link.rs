@@ -1,4 +1,4 @@
-//! The contents of a shift's URL. None of it names the lab, the fault or an action.
+//! The contents of a shift's URL. To avoid spoilers, the URL does not name the lab, the fault or any action.
 
 use std::fmt;
 
@@ -65,7 +65,7 @@ pub fn pack_text(text: &str) -> String {
 /// Reverses [`pack_text`]. Returns `None` if the text was cut or changed.
 pub fn unpack_text(packed: &str) -> Option<String> {
     match unpack(packed) {
-        Unpacked::Whole(text) => Some(text),
+        Unpacked::Complete(text) => Some(text),
         _ => None,
     }
 }

@@ -16,8 +16,8 @@
 mod check;
 mod dashboard;
 mod debrief;
-mod figure;
 mod link;
+mod metric;
 mod plan;
 mod read;
 mod shift;
@@ -31,8 +31,8 @@ use crate::script::Line;
 pub use check::{THINKING_TIME, check, check_seed};
 pub use dashboard::{Budget, Dashboard, Message, OrderView, Series, Traffic, scenario_clock};
 pub use debrief::{Debrief, RunSummary};
-pub use figure::Figure;
 pub use link::{ShiftLink, ShiftLinkError, pack_text, unpack_text};
+pub use metric::OutageMetric;
 pub use plan::{Plan, PlanError, PlanStep};
 pub(crate) use read::read;
 pub use shift::{Order, OrderError, Shift, ShiftEnd, ShiftError};
@@ -41,16 +41,16 @@ pub use shift::{Order, OrderError, Shift, ShiftEnd, ShiftError};
 /// question about the cause.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outage {
-    /// The system. Its seed also delays the hidden lines.
+    /// The simulated system. Its seed also determines how much the hidden lines are delayed.
     pub setup: Setup,
     /// The displayed time of day at the start of the run, in minutes since midnight.
-    pub clock: u64,
+    pub start_minute: u64,
     /// The share of requests that a healthy service serves.
     pub goal: Ppm,
     /// The error budget, in seconds of complete outage.
     pub budget: u64,
     /// How long the goal must hold for the service to count as restored, in seconds.
-    pub hold: u64,
+    pub hold_seconds: u64,
     /// The number of other seeds that [`check`](check()) tries.
     pub seeds: u64,
     /// The text of the alert. It names a symptom.
@@ -62,7 +62,7 @@ pub struct Outage {
     /// The rules that write the logs.
     pub logs: Vec<LogRule>,
     /// The fault and the messages in the incident channel. Each line has an absolute time.
-    pub hidden: Vec<Line>,
+    pub hidden_lines: Vec<Line>,
     /// The operator's actions, in the order of the buttons.
     pub actions: Vec<OperatorAction>,
     /// The plans that restore the service. The first is shown after the last hint. Homework has none.
@@ -74,7 +74,7 @@ pub struct Outage {
     /// A design that avoids the outage.
     pub counterfactual: Counterfactual,
     /// The debrief's account of the real incident.
-    pub report: Report,
+    pub report: IncidentReport,
 }
 
 /// A chart of the dashboard.
@@ -85,7 +85,7 @@ pub struct Chart {
     /// The chart's heading.
     pub title: String,
     /// The plotted metric.
-    pub figure: Figure,
+    pub figure: OutageMetric,
     /// A horizontal line, such as a timeout: its value and its label.
     pub mark: Option<(u64, String)>,
 }
@@ -96,7 +96,7 @@ pub struct LogRule {
     /// Line number in the outage file.
     pub line: usize,
     /// The watched metric.
-    pub figure: Figure,
+    pub metric: OutageMetric,
     /// Whether it fires above the threshold, rather than below.
     pub is_above: bool,
     /// The threshold, in the metric's unit.
@@ -113,7 +113,7 @@ pub struct OperatorAction {
     /// The text of its button.
     pub label: String,
     /// The number of seconds until it takes effect. The operator can do nothing else meanwhile.
-    pub takes: u64,
+    pub duration_seconds: u64,
     /// The action's script lines. Each line's time counts from the moment at which the action takes effect.
     pub lines: Vec<Line>,
 }
@@ -131,13 +131,13 @@ pub struct Counterfactual {
 
 /// The real incident behind an outage.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Report {
+pub struct IncidentReport {
     /// The title and the URL of the published report.
     pub source: Option<(String, String)>,
     /// Facts from the report, one paragraph each.
     pub facts: Vec<String>,
     /// How the model differs from the report, one paragraph each.
-    pub model: Vec<String>,
+    pub model_differences: Vec<String>,
     /// The ids of the labs that teach the mechanism.
     pub labs: Vec<&'static str>,
 }
@@ -158,7 +158,7 @@ impl Outage {
     /// Returns the same system without its fault. The messages in the channel stay.
     pub fn without_fault(&self) -> Outage {
         let mut healthy = self.clone();
-        healthy.hidden.retain(|line| matches!(line.act, crate::script::Action::Say(_)));
+        healthy.hidden_lines.retain(|line| matches!(line.act, crate::script::Action::Say(_)));
         healthy
     }
 }

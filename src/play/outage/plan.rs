@@ -75,7 +75,7 @@ impl Plan {
     }
 
     /// Returns the plan that orders these actions one after the other.
-    pub fn of(actions: impl IntoIterator<Item = usize>) -> Plan {
+    pub fn from_actions(actions: impl IntoIterator<Item = usize>) -> Plan {
         Plan { line: 0, steps: actions.into_iter().map(PlanStep::Do).collect() }
     }
 
@@ -104,7 +104,7 @@ fn read_step(text: &str, actions: &[OperatorAction]) -> Result<PlanStep, PlanErr
         return Ok(PlanStep::Do(action));
     }
     if let Some(time) = text.to_lowercase().strip_prefix("wait ") {
-        return whole_seconds(time).map(PlanStep::Wait).map_err(PlanError::InvalidWait);
+        return parse_whole_seconds(time).map(PlanStep::Wait).map_err(PlanError::InvalidWait);
     }
     let labels = actions.iter().map(|action| action.label.clone()).collect();
     Err(PlanError::UnknownAction { step: text.into(), labels })
@@ -117,7 +117,7 @@ pub(super) fn is_same_label(one: &str, other: &str) -> bool {
 }
 
 /// Parses a time of 1 to [`SECONDS_MAX`] whole seconds.
-pub(super) fn whole_seconds(text: &str) -> Result<u64, String> {
+pub(super) fn parse_whole_seconds(text: &str) -> Result<u64, String> {
     let span = values::span(text, "s")?;
     let seconds = span.us() / 1_000_000;
     if span != Span::from_secs(seconds) || !(1..=SECONDS_MAX).contains(&seconds) {

@@ -11,7 +11,7 @@ use faultline_sim::requests::OutcomeCounts;
 use faultline_sim::{Input, Ppm, Span, StepIndex, Time};
 
 use super::dashboard::{Message, Traffic};
-use super::figure::Reading;
+use super::metric::MetricSamples;
 use super::{Outage, Plan, PlanStep};
 use crate::runner::{Limits, Turn, turn};
 use crate::script::{Action, Line, Script, Trigger};
@@ -26,10 +26,10 @@ const DURATION_MAX: u64 = 120;
 /// The long window of the alert, in seconds. The short one is a single second.
 const ALERT_WINDOW: usize = 5;
 
-/// The alert fires when requests fail this many times as often as the goal allows, or when half of them do.
+/// The alert fires when the share of failed requests reaches this multiple of the share that the goal allows, or 50 %.
 const BURN_RATE: u64 = 10;
 
-/// The seed delays the hidden lines by fewer than this many seconds.
+/// Exclusive upper bound of the seed-dependent delay of the hidden lines, in seconds.
 const START_DELAY_SPREAD: u64 = 5;
 
 /// A log rule that keeps firing writes a line once in this many seconds.
@@ -117,17 +117,17 @@ pub struct Shift {
     /// The hidden lines and the effects of the orders, sorted by time.
     script: Script,
     /// The indexes of the lines that could not be applied, such as the restart of a running node.
-    refused: Vec<usize>,
+    rejected_lines: Vec<usize>,
     /// The served and failed requests of each second so far.
     pub(super) traffic: Vec<Traffic>,
     totals: OutcomeCounts,
     /// In a lab with a load parameter: the users' demand and the admitted part of it, in requests per second.
     load: (u64, u64),
-    /// One for each chart, followed by one for each log rule.
-    pub(super) readings: Vec<Reading>,
+    /// One reading for each chart, followed by one for each log rule.
+    pub(super) readings: Vec<MetricSamples>,
     pub(super) logs: Vec<Message>,
     /// For each log rule, the second at which it last wrote a line.
-    logged: Vec<Option<u64>>,
+    last_logged_at: Vec<Option<u64>>,
     /// The second and the step at which the alert fired.
     pub(super) alert: Option<(u64, StepIndex)>,
     pub(super) orders: Vec<Order>,
@@ -141,7 +141,7 @@ impl Shift {
     pub fn new(outage: Rc<Outage>) -> Result<Shift, ShiftError> {
         let run = outage.setup.start().map_err(ShiftError::Setup)?;
         let delay = Span::from_secs(outage.setup.seed % START_DELAY_SPREAD);
-        let lines = outage.hidden.iter().map(|line| delayed(line, delay)).collect();
+        let lines = outage.hidden_lines.iter().map(|line| delayed(line, delay)).collect();
         let script = Script { setup: outage.setup.clone(), lines, digest: None };
         let runner = ScriptRunner::new(Rc::new(script.clone()), run.as_ref());
         let params = outage.setup.lab().params.iter();
@@ -151,13 +151,13 @@ impl Shift {
             run,
             runner,
             script,
-            refused: Vec::new(),
+            rejected_lines: Vec::new(),
             traffic: Vec::new(),
             totals: OutcomeCounts::default(),
             load: (demand, demand),
-            readings: vec![Reading::default(); outage.charts.len() + outage.logs.len()],
+            readings: vec![MetricSamples::default(); outage.charts.len() + outage.logs.len()],
             logs: Vec::new(),
-            logged: vec![None; outage.logs.len()],
+            last_logged_at: vec![None; outage.logs.len()],
             alert: None,
             orders: Vec::new(),
             pending: VecDeque::new(),
@@ -181,7 +181,7 @@ impl Shift {
             let seconds = match *step {
                 PlanStep::Wait(seconds) => seconds,
                 PlanStep::Do(action) => match shift.order(action) {
-                    Ok(()) => shift.outage.actions[action].takes,
+                    Ok(()) => shift.outage.actions[action].duration_seconds,
                     Err(OrderError::OffDuty) => break,
                     Err(error) => return Err(ShiftError::Order(error)),
                 },
@@ -205,8 +205,8 @@ impl Shift {
             }
             self.order(order.action)?;
         }
-        let is_there = self.alert.is_some() && self.pending.is_empty() && self.now() >= until;
-        if is_there || self.end.is_some() {
+        let has_caught_up = self.alert.is_some() && self.pending.is_empty() && self.now() >= until;
+        if has_caught_up || self.end.is_some() {
             return Ok(true);
         }
         self.advance();
@@ -245,7 +245,7 @@ impl Shift {
         }
         self.orders.push(Order { action, at: self.now() });
         for line in &chosen.lines {
-            let line = delayed(line, Span::from_secs(self.now() + chosen.takes));
+            let line = delayed(line, Span::from_secs(self.now() + chosen.duration_seconds));
             let index = self.script.lines.partition_point(|other| time_of(other) <= time_of(&line));
             self.script.lines.insert(index, line);
         }
@@ -262,7 +262,7 @@ impl Shift {
         while self.run.next_step() < Limits::default().steps {
             match turn(self.run.as_mut(), Some(&mut self.runner), until, false) {
                 Turn::Quiet | Turn::Stop => break,
-                Turn::Problem(_) => self.refused.push(self.runner.state().line() - 1),
+                Turn::Problem(_) => self.rejected_lines.push(self.runner.state().line() - 1),
                 Turn::Step { scripted: Some(done), .. } => {
                     self.observe_load(done.line, &done.input)
                 }
@@ -271,28 +271,28 @@ impl Shift {
         }
         self.measure();
         self.write_logs();
-        self.judge();
+        self.check_alert_and_end();
     }
 
     /// Returns the lines that were applied so far, each with its absolute time.
-    pub(super) fn applied(&self) -> impl Iterator<Item = &Line> {
-        let lines = self.runner.behind().iter().enumerate();
-        lines.filter(|(index, _)| !self.refused.contains(index)).map(|(_, line)| line)
+    pub(super) fn applied_lines(&self) -> impl Iterator<Item = &Line> {
+        let lines = self.runner.completed_lines().iter().enumerate();
+        lines.filter(|(index, _)| !self.rejected_lines.contains(index)).map(|(_, line)| line)
     }
 
     /// Returns the hidden lines that could not be applied.
-    pub(super) fn refused_hidden_lines(&self) -> impl Iterator<Item = &Line> {
-        let refused = self.refused.iter().map(|index| &self.script.lines[*index]);
+    pub(super) fn rejected_hidden_lines(&self) -> impl Iterator<Item = &Line> {
+        let refused = self.rejected_lines.iter().map(|index| &self.script.lines[*index]);
         refused.filter(|line| self.is_hidden(line))
     }
 
     /// Returns the used part of the error budget, in millionths of a second of complete outage.
-    pub(super) fn spent(&self) -> u64 {
+    pub(super) fn budget_spent(&self) -> u64 {
         self.traffic.iter().map(|second| second.failed_share).sum()
     }
 
     /// Returns the share of requests that the goal allows to fail, in parts per million.
-    pub(super) fn allowance(&self) -> u64 {
+    pub(super) fn allowed_failure_share(&self) -> u64 {
         MILLION - u64::from(self.outage.goal.0)
     }
 
@@ -303,12 +303,12 @@ impl Shift {
     }
 
     pub(super) fn is_busy(&self) -> bool {
-        let done_at = |order: &Order| order.at + self.outage.actions[order.action].takes;
+        let done_at = |order: &Order| order.at + self.outage.actions[order.action].duration_seconds;
         self.orders.last().is_some_and(|order| self.now() < done_at(order))
     }
 
     fn is_hidden(&self, line: &Line) -> bool {
-        self.outage.hidden.iter().any(|hidden| hidden.number == line.number)
+        self.outage.hidden_lines.iter().any(|hidden| hidden.number == line.number)
     }
 
     /// Records a change of the load. Users that the operator sheds still count as demand.
@@ -324,8 +324,8 @@ impl Shift {
     fn measure(&mut self) {
         let totals = self.run.requests().map(|log| log.history().totals()).unwrap_or_default();
         let served = totals.served().saturating_sub(self.totals.served());
-        let turned_away = self.load.0.saturating_sub(self.load.1);
-        let failed = totals.harmed().saturating_sub(self.totals.harmed()) + turned_away;
+        let shed = self.load.0.saturating_sub(self.load.1);
+        let failed = totals.harmed().saturating_sub(self.totals.harmed()) + shed;
         self.totals = totals;
         // Clients that wait for a slow service may finish no request in a second, which is no sign of recovery.
         let before = self.traffic.last().map_or(0, |second| second.failed_share);
@@ -336,7 +336,7 @@ impl Shift {
 
         let scene = self.run.scene();
         let charts = self.outage.charts.iter().map(|chart| &chart.figure);
-        let figures = charts.chain(self.outage.logs.iter().map(|rule| &rule.figure));
+        let figures = charts.chain(self.outage.logs.iter().map(|rule| &rule.metric));
         for (figure, reading) in figures.zip(&mut self.readings) {
             reading.record(figure, &scene, traffic);
         }
@@ -344,7 +344,9 @@ impl Shift {
 
     fn write_logs(&mut self) {
         let (now, readings) = (self.now(), &self.readings[self.outage.charts.len()..]);
-        for ((rule, reading), last) in self.outage.logs.iter().zip(readings).zip(&mut self.logged) {
+        for ((rule, reading), last) in
+            self.outage.logs.iter().zip(readings).zip(&mut self.last_logged_at)
+        {
             let Some(value) = reading.latest() else { continue };
             let fires = if rule.is_above { value > rule.threshold } else { value < rule.threshold };
             if fires && last.is_none_or(|last| now - last >= LOG_INTERVAL) {
@@ -354,9 +356,9 @@ impl Shift {
         }
     }
 
-    fn judge(&mut self) {
+    fn check_alert_and_end(&mut self) {
         let Some((alert, _)) = self.alert else {
-            let threshold = (self.allowance() * BURN_RATE).clamp(1, MILLION / 2);
+            let threshold = (self.allowed_failure_share() * BURN_RATE).clamp(1, MILLION / 2);
             if self.failed_share(1).min(self.failed_share(ALERT_WINDOW)) >= threshold {
                 self.alert = Some((self.now(), self.run.next_step()));
             } else if self.now() >= ALERT_DEADLINE {
@@ -364,13 +366,14 @@ impl Shift {
             }
             return;
         };
-        let hold = self.outage.hold;
+        let hold = self.outage.hold_seconds;
         // A pending action may take the service down again.
         let is_settled =
             !self.is_busy() && self.runner.lines().1.iter().all(|it| self.is_hidden(it));
         let is_healthy = self.load.1 >= self.load.0
-            && self.failed_share(hold as usize).max(self.failed_share(1)) <= self.allowance();
-        self.end = if self.spent() >= self.outage.budget * MILLION {
+            && self.failed_share(hold as usize).max(self.failed_share(1))
+                <= self.allowed_failure_share();
+        self.end = if self.budget_spent() >= self.outage.budget * MILLION {
             Some(ShiftEnd::BudgetSpent)
         } else if is_settled && is_healthy && self.now() >= alert + hold {
             Some(ShiftEnd::Restored)

@@ -46,7 +46,7 @@ pub(crate) struct ParseError {
     pub message: String,
 }
 
-pub(crate) type Read<T> = Result<T, ParseError>;
+pub(crate) type ParseResult<T> = Result<T, ParseError>;
 
 impl Template {
     /// Resolves the template to a concrete input.
@@ -79,7 +79,7 @@ impl Template {
     }
 
     /// Parses an action, and validates its words as far as `names` can.
-    pub(super) fn read(words: &[Word<'_>], names: &dyn Names) -> Read<Template> {
+    pub(super) fn read(words: &[Word<'_>], names: &dyn Names) -> ParseResult<Template> {
         let input = read(words, names)?;
         // Only these words can name a node or a message. Lab-specific arguments cannot.
         let named = match input {
@@ -92,9 +92,9 @@ impl Template {
             part == "it" || names.node(part).is_ok_and(|node| node.to_string() != part)
         });
         // Link settings without a latency use the lab's default, which is known only at run time.
-        let leans = matches!(input, Input::Link(..))
+        let uses_default_latency = matches!(input, Input::Link(..))
             && !words.iter().any(|word| word.text.starts_with("latency="));
-        if !open && !leans {
+        if !open && !uses_default_latency {
             return Ok(Template(Form::Fixed(input)));
         }
         let texts: Vec<&str> = words.iter().map(|word| word.text).collect();
@@ -121,9 +121,9 @@ impl fmt::Display for Template {
 pub(super) fn words(text: &str, column: usize) -> Vec<Word<'_>> {
     let mut words = Vec::new();
     let mut begin: Option<(usize, usize)> = None;
-    for (place, (byte, c)) in text.char_indices().enumerate() {
+    for (char_index, (byte, c)) in text.char_indices().enumerate() {
         match (begin, c.is_whitespace()) {
-            (None, false) => begin = Some((byte, place)),
+            (None, false) => begin = Some((byte, char_index)),
             (Some((from, at)), true) => {
                 words.push(Word { column: column + at, text: &text[from..byte] });
                 begin = None;
@@ -144,7 +144,7 @@ struct Reader<'a> {
     next: usize,
 }
 
-fn read(words: &[Word<'_>], names: &dyn Names) -> Read<Input> {
+fn read(words: &[Word<'_>], names: &dyn Names) -> ParseResult<Input> {
     let mut reader = Reader { words, names, next: 0 };
     let verb = reader.word("an action")?;
     let input = match verb.text {
@@ -174,7 +174,8 @@ fn read(words: &[Word<'_>], names: &dyn Names) -> Read<Input> {
         "fault" => Input::Fault(reader.node()?, reader.request(true)?),
         "set" => reader.set()?,
         other => {
-            let message = format!("`{other}` is not an action{}", suggest::verb(other));
+            let message =
+                format!("`{other}` is not an action{}", suggest::unknown_verb_hint(other));
             return Err(ParseError { column: verb.column, message });
         }
     };
@@ -192,7 +193,7 @@ impl<'a> Reader<'a> {
         self.words.get(self.next).map(|word| word.text)
     }
 
-    fn word(&mut self, what: &str) -> Read<Word<'a>> {
+    fn word(&mut self, what: &str) -> ParseResult<Word<'a>> {
         match self.words.get(self.next) {
             Some(word) => {
                 self.next += 1;
@@ -207,37 +208,37 @@ impl<'a> Reader<'a> {
         self.words.last().map_or(1, |word| word.column + word.text.chars().count() + 1)
     }
 
-    fn node(&mut self) -> Read<NodeId> {
+    fn node(&mut self) -> ParseResult<NodeId> {
         let word = self.word("a node such as n3")?;
-        at(word, self.names.node(word.text))
+        at_word(word, self.names.node(word.text))
     }
 
-    fn message(&mut self) -> Read<MsgId> {
+    fn message(&mut self) -> ParseResult<MsgId> {
         let word = self.word("a message such as m17")?;
-        at(word, self.names.message(word.text))
+        at_word(word, self.names.message(word.text))
     }
 
-    fn span(&mut self) -> Read<Span> {
+    fn span(&mut self) -> ParseResult<Span> {
         let word = self.word("a time such as 50ms")?;
         let read = word.text.parse::<Span>();
-        at(word, read.map_err(|why| values::time_suggestion(word.text).unwrap_or(why)))
+        at_word(word, read.map_err(|why| values::time_suggestion(word.text).unwrap_or(why)))
     }
 
-    fn skew(&mut self) -> Read<i32> {
+    fn skew(&mut self) -> ParseResult<i32> {
         let word = self.word("a skew such as +500ppm")?;
         let number = word.text.strip_suffix("ppm").and_then(|number| number.parse().ok());
         let wrong = || format!("`{}` is not a skew; write it like +500ppm or -20ppm", word.text);
-        at(word, number.ok_or_else(wrong))
+        at_word(word, number.ok_or_else(wrong))
     }
 
-    fn timer(&mut self) -> Read<String> {
+    fn timer(&mut self) -> ParseResult<String> {
         let word = self.word("a timer's name")?;
         let fits = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "-_".contains(c);
         let wrong = || format!("`{}` is not a timer; timers are written like election", word.text);
-        at(word, word.text.chars().all(fits).then(|| word.text.to_string()).ok_or_else(wrong))
+        at_word(word, word.text.chars().all(fits).then(|| word.text.to_string()).ok_or_else(wrong))
     }
 
-    fn partition(&mut self) -> Read<Input> {
+    fn partition(&mut self) -> ParseResult<Input> {
         let mut groups: Vec<Vec<NodeId>> = vec![Vec::new()];
         while let Some(word) = self.words.get(self.next) {
             self.next += 1;
@@ -246,7 +247,7 @@ impl<'a> Reader<'a> {
                     groups.push(Vec::new());
                 }
                 if !part.is_empty() {
-                    let node = at(*word, self.names.node(part))?;
+                    let node = at_word(*word, self.names.node(part))?;
                     groups.last_mut().expect("there is a group").push(node);
                 }
             }
@@ -258,12 +259,12 @@ impl<'a> Reader<'a> {
         Ok(Input::Partition(groups))
     }
 
-    fn link(&mut self) -> Read<Input> {
+    fn link(&mut self) -> ParseResult<Input> {
         let (from, to) = (self.node()?, self.node()?);
         let mut settings = self.names.link();
         let mut word = self.word("a setting such as loss=20% or latency=5ms..15ms")?;
         loop {
-            at(word, settings.set(word.text))?;
+            at_word(word, settings.set(word.text))?;
             match self.words.get(self.next) {
                 Some(next) => word = *next,
                 None => return Ok(Input::Link(from, to, settings)),
@@ -273,26 +274,26 @@ impl<'a> Reader<'a> {
     }
 
     /// Parses a lab-specific command or fault, which takes the rest of the line.
-    fn request(&mut self, fault: bool) -> Read<String> {
+    fn request(&mut self, fault: bool) -> ParseResult<String> {
         let first = self.word(if fault { "a fault of the lab" } else { "a command of the lab" })?;
         let texts: Vec<&str> = self.words[self.next - 1..].iter().map(|word| word.text).collect();
         self.next = self.words.len();
         let text = texts.join(" ");
-        at(first, self.names.request(&text, fault))?;
+        at_word(first, self.names.request(&text, fault))?;
         Ok(text)
     }
 
-    fn set(&mut self) -> Read<Input> {
+    fn set(&mut self) -> ParseResult<Input> {
         let param = self.word("a parameter's name")?;
         let value = self.word("a number")?;
         let wrong = || format!("`{}` is not a whole number", value.text);
-        let number: u64 = at(value, value.text.parse().map_err(|_| wrong()))?;
-        at(param, self.names.set(param.text, number))?;
+        let number: u64 = at_word(value, value.text.parse().map_err(|_| wrong()))?;
+        at_word(param, self.names.set(param.text, number))?;
         Ok(Input::Set(param.text.to_string(), number))
     }
 }
 
 /// Attaches the column of `word` to an error.
-pub(super) fn at<T>(word: Word<'_>, result: Result<T, String>) -> Read<T> {
+pub(super) fn at_word<T>(word: Word<'_>, result: Result<T, String>) -> ParseResult<T> {
     result.map_err(|message| ParseError { column: word.column, message })
 }

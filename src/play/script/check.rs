@@ -71,12 +71,12 @@ pub fn find(script: &Script, text: &str) -> Result<Vec<Finding>, ScriptError> {
     for line in &script.lines {
         let Some(typed) = typed.find(|typed| typed.number == line.number) else { break };
         let words = typed.words();
-        let late = timeline.too_late(line, &words);
-        let fatal = unknown_node(line, &words, &nodes, script.setup.lab());
+        let late = timeline.check_timing(line, &words);
+        let fatal = unknown_node_error(line, &words, &nodes, script.setup.lab());
         let is_fatal = fatal.is_some();
         let found = fatal
-            .or_else(|| unknown_kind(line, &words, run.kinds()))
-            .or_else(|| refused_request(line, &words, run.as_ref()))
+            .or_else(|| unknown_kind_error(line, &words, run.kinds()))
+            .or_else(|| rejected_request_error(line, &words, run.as_ref()))
             .or(late);
         if let Some(ParseError { column, message }) = found {
             let error = ScriptError { line: line.number, column, message };
@@ -99,8 +99,8 @@ struct Timeline {
 }
 
 impl Timeline {
-    /// Returns an error if a line's time has passed by its turn, or if it follows the end of the run.
-    fn too_late(&mut self, line: &Line, words: &[Word<'_>]) -> Option<ParseError> {
+    /// Returns an error if a line is scheduled earlier than the previous line, or if it follows a `stop`.
+    fn check_timing(&mut self, line: &Line, words: &[Word<'_>]) -> Option<ParseError> {
         let column = words.first().map_or(1, |word| word.column);
         if let Some(stop) = self.stop {
             let message =
@@ -132,7 +132,7 @@ impl Timeline {
     }
 }
 
-fn unknown_node(
+fn unknown_node_error(
     line: &Line,
     words: &[Word<'_>],
     nodes: &[NodeId],
@@ -140,19 +140,21 @@ fn unknown_node(
 ) -> Option<ParseError> {
     let mut named = Vec::new();
     match &line.trigger {
-        Trigger::When(condition) | Trigger::Every(condition) => in_condition(condition, &mut named),
+        Trigger::When(condition) | Trigger::Every(condition) => {
+            collect_condition_nodes(condition, &mut named)
+        }
         Trigger::At(_) | Trigger::After(_) | Trigger::Before(_) => {}
     }
     match &line.act {
         Action::Input(template) => {
             let is_selector =
-                |word: &String| word == "it" || lab.words_for_nodes().any(|it| it.name == word);
+                |word: &String| word == "it" || lab.all_selectors().any(|it| it.name == word);
             let words = template
                 .words()
                 .filter(|word| !is_selector(word) && template.fixed() != Some(&Input::HealAll));
             named.extend(words.filter_map(|word| node_id(lab, &word).ok()))
         }
-        Action::Expect(condition) => in_condition(condition, &mut named),
+        Action::Expect(condition) => collect_condition_nodes(condition, &mut named),
         Action::Say(_) | Action::Stop => {}
     }
     let unknown = named.into_iter().find(|name| !nodes.iter().any(|node| name.covers(*node)))?;
@@ -179,7 +181,7 @@ fn unknown_node(
     Some(ParseError { column: place.map_or(1, |(word, _)| word.column), message })
 }
 
-fn in_condition(condition: &Condition, named: &mut Vec<NodeId>) {
+fn collect_condition_nodes(condition: &Condition, named: &mut Vec<NodeId>) {
     match condition {
         Condition::Sent { from, to, .. } => {
             for party in [from, to] {
@@ -191,12 +193,16 @@ fn in_condition(condition: &Condition, named: &mut Vec<NodeId>) {
         }
         Condition::Means(_, node) | Condition::Shows(node, _) => named.push(*node),
         Condition::MeansSome(_) | Condition::Goal(_) | Condition::Verdict(_) => {}
-        Condition::Not(condition) => in_condition(condition, named),
+        Condition::Not(condition) => collect_condition_nodes(condition, named),
     }
 }
 
 /// Returns an error if a trigger refers to a message kind that the lab never sends.
-fn unknown_kind(line: &Line, words: &[Word<'_>], kinds: &[&'static str]) -> Option<ParseError> {
+fn unknown_kind_error(
+    line: &Line,
+    words: &[Word<'_>],
+    kinds: &[&'static str],
+) -> Option<ParseError> {
     let (Trigger::When(condition) | Trigger::Every(condition)) = &line.trigger else { return None };
     let Condition::Sent { kind, .. } = condition else { return None };
     if kinds.is_empty() || kinds.contains(&kind.as_str()) {
@@ -213,7 +219,7 @@ fn unknown_kind(line: &Line, words: &[Word<'_>], kinds: &[&'static str]) -> Opti
 }
 
 /// Returns an error if the lab rejects one of its own commands or faults.
-fn refused_request(line: &Line, words: &[Word<'_>], run: &dyn Run) -> Option<ParseError> {
+fn rejected_request_error(line: &Line, words: &[Word<'_>], run: &dyn Run) -> Option<ParseError> {
     let Action::Input(template) = &line.act else { return None };
     let input = template.fixed()?;
     let (Input::Command(node, request) | Input::Fault(node, request)) = input else { return None };

@@ -30,10 +30,10 @@ pub(crate) fn lines(text: &str) -> impl Iterator<Item = CleanLine<'_>> {
         rest = Some(if end == '\r' { after.strip_prefix('\n').unwrap_or(after) } else { after });
         Some(&text[..at])
     };
-    std::iter::from_fn(next).enumerate().map(|(place, typed)| {
+    std::iter::from_fn(next).enumerate().map(|(index, typed)| {
         let fence = typed.trim().strip_prefix("```").is_some_and(|kind| !kind.contains(['`', ' ']));
         let line = if fence { "" } else { typed };
-        CleanLine { number: place + 1, typed, ..clean(line) }
+        CleanLine { number: index + 1, typed, ..clean(line) }
     })
 }
 
@@ -48,10 +48,10 @@ pub(super) fn clean(line: &str) -> CleanLine<'_> {
         };
     }
     let (mut text, mut columns) = (String::new(), Vec::new());
-    for (place, c) in line.chars().enumerate() {
+    for (index, c) in line.chars().enumerate() {
         if !is_invisible(c) {
             text.push(to_half_width(c));
-            columns.push(place + 1);
+            columns.push(index + 1);
         }
     }
     CleanLine { number: 1, text: Cow::Owned(text), columns, typed: line }
@@ -89,11 +89,11 @@ impl CleanLine<'_> {
 
 /// A `#` begins a comment at the start of a line or after a space.
 fn without_comment(line: &str) -> &str {
-    let begins = |&(place, _): &(usize, &str)| {
-        line[..place].chars().next_back().is_none_or(char::is_whitespace)
+    let begins = |&(offset, _): &(usize, &str)| {
+        line[..offset].chars().next_back().is_none_or(char::is_whitespace)
     };
     let comment = line.match_indices('#').find(begins);
-    comment.map_or(line, |(place, _)| &line[..place])
+    comment.map_or(line, |(offset, _)| &line[..offset])
 }
 
 /// Returns whether `c` ends a line: line feed, Word's Shift+Enter, form feed, carriage return or a Unicode line break.

@@ -90,7 +90,7 @@ pub static ACTS: &[Definition] = &[
 pub const TEXT_MAX: usize = 4 << 20;
 
 /// [`TEXT_MAX`] formatted for error messages.
-pub(crate) const TEXT_MAX_IN_WORDS: &str = "4 MiB";
+pub(crate) const TEXT_MAX_LABEL: &str = "4 MiB";
 
 /// Maximum number of lines in a script, including comments. It is large enough for the recording of a run whose `every`
 /// lines have reached their firing limit.
@@ -224,7 +224,7 @@ pub fn read_condition(text: &str, lab: &'static Lab) -> Result<Condition, String
 
 /// Sets a setup's `seed`, `variant` or a parameter, by name.
 pub fn choose(setup: &mut Setup, name: &str, value: &str) -> Result<(), String> {
-    setup::choose(setup, name, value)
+    setup::apply_setting(setup, name, value)
 }
 
 /// Applies settings written as in a script's first line: `nodes=5 variant=as-printed`.
@@ -234,15 +234,27 @@ pub fn change_setup(setup: &mut Setup, text: &str) -> Result<(), String> {
 
 impl Line {
     /// Returns whether the line is a one-time expectation, which counts towards the grade.
-    pub fn is_look(&self) -> bool {
+    pub fn is_one_time_expectation(&self) -> bool {
         matches!(self.act, Action::Expect(_)) && !matches!(self.trigger, Trigger::Every(_))
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `is_one_time_expectation`")]
+    pub fn is_look(&self) -> bool {
+        self.is_one_time_expectation()
     }
 
     /// Returns whether the line is a one-time expectation or caption. Recordings keep these lines in addition to the
     /// inputs.
-    pub fn is_told(&self) -> bool {
+    pub fn is_expectation_or_caption(&self) -> bool {
         let caption = matches!(self.act, Action::Say(_));
-        self.is_look() || caption && !matches!(self.trigger, Trigger::Every(_))
+        self.is_one_time_expectation() || caption && !matches!(self.trigger, Trigger::Every(_))
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `is_expectation_or_caption`")]
+    pub fn is_told(&self) -> bool {
+        self.is_expectation_or_caption()
     }
 }
 
@@ -257,11 +269,11 @@ impl PartialEq for Line {
 pub fn comments(text: &str) -> Vec<(usize, String)> {
     let mut comments = Vec::new();
     let mut above: Vec<&str> = Vec::new();
-    for (place, line) in text.lines().enumerate() {
+    for (index, line) in text.lines().enumerate() {
         match line.strip_prefix('#') {
             Some(comment) => above.push(comment.trim()),
             None if above.is_empty() => {}
-            None => comments.push((place + 1, std::mem::take(&mut above).join(" "))),
+            None => comments.push((index + 1, std::mem::take(&mut above).join(" "))),
         }
     }
     comments

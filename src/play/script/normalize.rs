@@ -26,7 +26,7 @@ impl Normalized {
 
 /// Normalizes a trigger and an action.
 pub(super) fn line(words: &[Word<'_>], lab: &Lab) -> Normalized {
-    let mut tokens = without_mark(tokens(words));
+    let mut tokens = strip_list_marker(tokens(words));
     if let [first, _, ..] = &tokens[..]
         && first.is("at")
     {
@@ -53,8 +53,8 @@ pub(super) fn line(words: &[Word<'_>], lab: &Lab) -> Normalized {
 }
 
 /// Normalizes an action without a trigger, as entered in a form.
-pub(super) fn act(words: &[Word<'_>], lab: &Lab) -> Normalized {
-    Normalized(action_tokens(&without_mark(tokens(words)), lab))
+pub(super) fn action(words: &[Word<'_>], lab: &Lab) -> Normalized {
+    Normalized(action_tokens(&strip_list_marker(tokens(words)), lab))
 }
 
 /// Normalizes a standalone condition.
@@ -65,10 +65,10 @@ pub(super) fn condition(words: &[Word<'_>]) -> Normalized {
 /// Normalizes the setup line. `names` maps each lab's id and title to its id.
 pub(super) fn setup(words: &[Word<'_>], names: &[(&str, &'static str)]) -> Normalized {
     let mut done: Vec<Token> = Vec::new();
-    for token in without_mark(tokens(words)) {
+    for token in strip_list_marker(tokens(words)) {
         let text = token.text.trim_end_matches([',', ';']).to_lowercase().replace(':', "=");
         match done.last_mut() {
-            Some(last) if continues(&last.text, &text) => last.text.push_str(&text),
+            Some(last) if continues_setting(&last.text, &text) => last.text.push_str(&text),
             _ => done.push(Token { column: token.column, text }),
         }
     }
@@ -80,7 +80,7 @@ pub(super) fn setup(words: &[Word<'_>], names: &[(&str, &'static str)]) -> Norma
     // A title may have several words, so take the longest match.
     for count in (1..done.len().min(6)).rev() {
         let typed: String = done[1..=count].iter().map(|token| token.text.as_str()).collect();
-        if let Some((_, id)) = names.iter().find(|(name, _)| suggest::is_same(name, &typed)) {
+        if let Some((_, id)) = names.iter().find(|(name, _)| suggest::is_same_name(name, &typed)) {
             done[1].text = id.to_string();
             done.drain(2..=count);
             break;
@@ -90,9 +90,11 @@ pub(super) fn setup(words: &[Word<'_>], names: &[(&str, &'static str)]) -> Norma
 }
 
 /// Returns whether a word continues the previous one, as in `nodes = 5` and `heartbeat_ms=50 ms`.
-fn continues(before: &str, text: &str) -> bool {
+fn continues_setting(before: &str, text: &str) -> bool {
     let number = before.contains('=') && before.ends_with(|c: char| c.is_ascii_digit());
-    text.starts_with('=') || before.ends_with('=') || number && values::written(text).is_some()
+    text.starts_with('=')
+        || before.ends_with('=')
+        || number && values::canonical_unit(text).is_some()
 }
 
 // ---- single characters ----
@@ -119,7 +121,7 @@ impl Token {
     }
 
     /// Returns whether this is a word that precedes a node's number, as in `Node 3`.
-    fn is_called(&self) -> bool {
+    fn is_node_prefix(&self) -> bool {
         ["node", "client"].iter().any(|word| self.is(word))
     }
 }
@@ -154,7 +156,7 @@ fn tokens(words: &[Word<'_>]) -> Vec<Token> {
 }
 
 /// Strips a leading bullet, list number or `>` quote marker.
-fn without_mark(mut tokens: Vec<Token>) -> Vec<Token> {
+fn strip_list_marker(mut tokens: Vec<Token>) -> Vec<Token> {
     const BULLETS: [char; 12] = ['•', '◦', '▪', '‣', '·', '●', '○', '■', '►', '➢', '\u{f0b7}', '>'];
     let Some([first, second, ..]) = tokens.get_mut(..) else { return tokens };
     let number = first.text.trim_start_matches('(');
@@ -199,9 +201,9 @@ fn condition_tokens(tokens: &[Token]) -> Vec<Token> {
     }
     let sent = tokens.iter().position(|token| token.is("sent"));
     let kind = sent.map_or(tokens.len(), |sent| sent + 1);
-    let mut done = with_nodes(&tokens[..kind]);
+    let mut done = normalize_nodes(&tokens[..kind]);
     done.extend(tokens.get(kind).cloned());
-    done.extend(with_nodes(tokens.get(kind + 1..).unwrap_or_default()));
+    done.extend(normalize_nodes(tokens.get(kind + 1..).unwrap_or_default()));
     done
 }
 
@@ -229,18 +231,18 @@ fn verdict_tokens(tokens: &[Token]) -> Option<Vec<Token>> {
 }
 
 /// Lowercases the tokens and normalizes node names: `node 3` becomes `n3`.
-fn with_nodes(tokens: &[Token]) -> Vec<Token> {
+fn normalize_nodes(tokens: &[Token]) -> Vec<Token> {
     let node = |text: &str| {
         let (name, colon) = text.strip_suffix(':').map_or((text, ""), |name| (name, ":"));
         Some(format!("{}{colon}", values::node(name).ok()?))
     };
     let mut done = Vec::new();
-    let mut place = 0;
-    while let Some(token) = tokens.get(place) {
-        let called = token.is_called();
-        let two = tokens.get(place + 1).filter(|_| called);
+    let mut index = 0;
+    while let Some(token) = tokens.get(index) {
+        let called = token.is_node_prefix();
+        let two = tokens.get(index + 1).filter(|_| called);
         let two = two.and_then(|next| node(&format!("{} {}", token.text, next.text)));
-        place += if two.is_some() { 2 } else { 1 };
+        index += if two.is_some() { 2 } else { 1 };
         let text = two.or_else(|| node(&token.text)).unwrap_or_else(|| token.text.to_lowercase());
         if text != "the" {
             done.push(Token { column: token.column, text });
@@ -265,7 +267,7 @@ fn node_pair_tokens(tokens: &[Token]) -> Vec<Token> {
             None => apart.push(token.clone()),
         }
     }
-    with_nodes(&apart)
+    normalize_nodes(&apart)
 }
 
 // ---- actions ----
@@ -278,13 +280,13 @@ fn action_tokens(tokens: &[Token], lab: &Lab) -> Vec<Token> {
         verb => verb.to_string(),
     };
     let rest = match verb.as_str() {
-        "command" | "fault" => request(rest),
-        "set" => set(rest, lab),
-        "partition" => partition(rest),
-        "link" => link(rest),
+        "command" | "fault" => request_tokens(rest),
+        "set" => set_tokens(rest, lab),
+        "partition" => partition_tokens(rest),
+        "link" => link_tokens(rest),
         "expect" => condition_tokens(rest),
         "cut" | "heal" => node_pair_tokens(rest),
-        _ => with_value(with_nodes(rest), &verb),
+        _ => merge_trailing_value(normalize_nodes(rest), &verb),
     };
     let mut done = vec![Token { column: first.column, text: verb }];
     done.extend(rest);
@@ -292,7 +294,7 @@ fn action_tokens(tokens: &[Token], lab: &Lab) -> Vec<Token> {
 }
 
 /// Merges the trailing words into one value, for actions that end with one: `slow n1 50 ms`.
-fn with_value(mut tokens: Vec<Token>, verb: &str) -> Vec<Token> {
+fn merge_trailing_value(mut tokens: Vec<Token>, verb: &str) -> Vec<Token> {
     let from = 1.min(tokens.len());
     let text = joined(&tokens[from..]);
     let value = match verb {
@@ -310,10 +312,10 @@ fn with_value(mut tokens: Vec<Token>, verb: &str) -> Vec<Token> {
 }
 
 /// Normalizes the node and the first word of a command or fault. The rest is lab-specific and is left unchanged.
-fn request(tokens: &[Token]) -> Vec<Token> {
-    let named = if tokens.first().is_some_and(Token::is_called) { 2 } else { 1 };
+fn request_tokens(tokens: &[Token]) -> Vec<Token> {
+    let named = if tokens.first().is_some_and(Token::is_node_prefix) { 2 } else { 1 };
     let (node, own) = tokens.split_at(named.min(tokens.len()));
-    let mut done = with_nodes(node);
+    let mut done = normalize_nodes(node);
     let verb = done.len();
     done.extend_from_slice(own);
     if let Some(verb) = done.get_mut(verb) {
@@ -323,7 +325,7 @@ fn request(tokens: &[Token]) -> Vec<Token> {
 }
 
 /// Normalizes `heartbeat_ms=100` or `heartbeat_ms 100 ms` to a name and a number.
-fn set(tokens: &[Token], lab: &Lab) -> Vec<Token> {
+fn set_tokens(tokens: &[Token], lab: &Lab) -> Vec<Token> {
     let Some(first) = tokens.first() else { return Vec::new() };
     let text = joined(tokens);
     let (name, value) = text.split_once(['=', ' ']).unwrap_or((&text, ""));
@@ -340,7 +342,7 @@ fn set(tokens: &[Token], lab: &Lab) -> Vec<Token> {
 }
 
 /// Normalizes groups of nodes. Commas may separate nodes, and groups may be bracketed or separated by `|` or `/`.
-fn partition(tokens: &[Token]) -> Vec<Token> {
+fn partition_tokens(tokens: &[Token]) -> Vec<Token> {
     const GROUP_ENDS: [char; 5] = ['|', '/', '}', ']', ')'];
     let is_sign = |c: char| GROUP_ENDS.contains(&c) || ['{', '[', '(', ','].contains(&c);
     let mut apart: Vec<Token> = Vec::new();
@@ -363,20 +365,20 @@ fn partition(tokens: &[Token]) -> Vec<Token> {
     if after_bracket {
         apart.pop();
     }
-    with_nodes(&apart)
+    normalize_nodes(&apart)
 }
 
 /// Normalizes two nodes and their link settings, merging each setting into one word: `loss=20 %`,
 /// `latency = 5 – 15 ms`.
-fn link(tokens: &[Token]) -> Vec<Token> {
+fn link_tokens(tokens: &[Token]) -> Vec<Token> {
     let equals = tokens.iter().position(|token| token.text.contains('='));
     let first = equals.map_or(tokens.len(), |at| {
         if tokens[at].text.starts_with('=') { at.saturating_sub(1) } else { at }
     });
     let mut done = node_pair_tokens(&tokens[..first]);
     let mut settings: Vec<Token> = Vec::new();
-    for (place, token) in tokens.iter().enumerate().skip(first) {
-        let next = tokens.get(place + 1);
+    for (index, token) in tokens.iter().enumerate().skip(first) {
+        let next = tokens.get(index + 1);
         let names = token.text.find('=').is_some_and(|at| at > 0)
             || next.is_some_and(|next| next.text.starts_with('=')) && !token.text.starts_with('=');
         match settings.last_mut() {

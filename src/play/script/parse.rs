@@ -3,17 +3,17 @@
 use faultline_kit::{Definition, Lab, check_live_param};
 use faultline_sim::{Input, Latency, LinkSettings, MsgId, NodeId, Span, StepIndex, Time};
 
-use super::action::{Names, ParseError, Read, Template, Word, at, words};
+use super::action::{Names, ParseError, ParseResult, Template, Word, at_word, words};
 use super::setup::first_line;
 use super::{
-    Action, Condition, LINES_MAX, Line, Party, Script, ScriptError, TEXT_MAX, TEXT_MAX_IN_WORDS,
+    Action, Condition, LINES_MAX, Line, Party, Script, ScriptError, TEXT_MAX, TEXT_MAX_LABEL,
     TIME_MAX, Trigger, VERDICTS, VerdictCondition, clean, normalize, suggest, values,
 };
 
 pub(super) fn script(text: &str, labs: &[&'static Lab]) -> Result<Script, ScriptError> {
     let too_long = || {
         let message =
-            format!("the script is too long: at most {LINES_MAX} lines and {TEXT_MAX_IN_WORDS}");
+            format!("the script is too long: at most {LINES_MAX} lines and {TEXT_MAX_LABEL}");
         ScriptError { line: 1, column: 1, message }
     };
     if text.len() > TEXT_MAX {
@@ -37,7 +37,7 @@ pub(super) fn script(text: &str, labs: &[&'static Lab]) -> Result<Script, Script
         }
         let (number, words) = (line.number, line.words());
         let Some(first) = without_slash_comment(&words).first() else { continue };
-        let on = |wrong: ParseError| wrong.on(number);
+        let on = |wrong: ParseError| wrong.on_line(number);
         match &mut script {
             None => {
                 let setup = first_line(without_slash_comment(&words), labs).map_err(on)?;
@@ -49,11 +49,11 @@ pub(super) fn script(text: &str, labs: &[&'static Lab]) -> Result<Script, Script
             }
             Some(script) => {
                 // The keyword may follow a list marker.
-                if let Some(place) =
+                if let Some(index) =
                     without_slash_comment(&words).iter().take(2).position(is_digest)
                 {
                     script.digest =
-                        Some(digest(&without_slash_comment(&words)[place..]).map_err(on)?);
+                        Some(digest(&without_slash_comment(&words)[index..]).map_err(on)?);
                     continue;
                 }
                 let (trigger, act) = lenient_line(&words, script.setup.lab()).map_err(on)?;
@@ -86,25 +86,25 @@ pub(super) fn single_action(text: &str, lab: &'static Lab) -> Result<Action, Str
     if words.is_empty() {
         return Err("expected an action such as `crash n1`".into());
     }
-    let read = act(&words, lab, false).or_else(|_| {
-        let normalized = normalize::act(&words, lab);
+    let read = parse_action(&words, lab, false).or_else(|_| {
+        let normalized = normalize::action(&words, lab);
         let words = normalized.words();
         require_words(&words, "expected an action such as `crash n1`")?;
-        act(&words, lab, false).map_err(|wrong| {
-            suggest::act(&words, lab).map_or(wrong, |it| verify_suggestion(it, lab))
+        parse_action(&words, lab, false).map_err(|wrong| {
+            suggest::diagnose_action(&words, lab).map_or(wrong, |it| verify_suggestion(it, lab))
         })
     });
     read.map_err(|wrong| wrong.message)
 }
 
 pub(super) fn any_input(text: &str, lab: &'static Lab) -> Result<Input, String> {
-    let names = StaticNames { lab, message: true };
+    let names = StaticNames { lab, allows_it: true };
     let input = |words: &[Word<'_>]| {
         let template = Template::read(words, &names).map_err(|wrong| wrong.message)?;
         template.input(&names)
     };
     let words = words(text, 1);
-    input(&words).or_else(|_| input(&normalize::act(&words, lab).words()))
+    input(&words).or_else(|_| input(&normalize::action(&words, lab).words()))
 }
 
 pub(super) fn single_line(text: &str, lab: &'static Lab) -> Result<Line, String> {
@@ -124,9 +124,12 @@ pub(super) fn single_condition(text: &str, lab: &'static Lab) -> Result<Conditio
 }
 
 /// Parses a line as written, or else in its normalized form.
-pub(crate) fn lenient_line(words: &[Word<'_>], lab: &'static Lab) -> Read<(Trigger, Action)> {
-    if let Some((trigger, place)) = text_statement(words, &["say"], lab) {
-        return Ok((trigger, Action::Say(joined(&words[place + 1..]))));
+pub(crate) fn lenient_line(
+    words: &[Word<'_>],
+    lab: &'static Lab,
+) -> ParseResult<(Trigger, Action)> {
+    if let Some((trigger, verb_index)) = text_statement(words, &["say"], lab) {
+        return Ok((trigger, Action::Say(joined(&words[verb_index + 1..]))));
     }
     let words = without_slash_comment(words);
     require_words(words, "expected a line such as `1s crash n1`")?;
@@ -135,7 +138,7 @@ pub(crate) fn lenient_line(words: &[Word<'_>], lab: &'static Lab) -> Read<(Trigg
         let words = normalized.words();
         require_words(&words, "expected a line such as `1s crash n1`")?;
         line(&words, lab).map_err(|wrong| {
-            suggest::line(&words, lab).map_or(wrong, |it| verify_suggestion(it, lab))
+            suggest::diagnose_line(&words, lab).map_or(wrong, |it| verify_suggestion(it, lab))
         })
     })
 }
@@ -146,18 +149,18 @@ fn without_slash_comment<'a, 'b>(words: &'a [Word<'b>]) -> &'a [Word<'b>] {
 }
 
 /// Removes the "did you mean" suggestion from an error unless it parses as a line or as an action.
-fn verify_suggestion(mut wrong: ParseError, lab: &'static Lab) -> ParseError {
-    let Some((problem, rest)) = wrong.message.split_once("did you mean `") else { return wrong };
+fn verify_suggestion(mut error: ParseError, lab: &'static Lab) -> ParseError {
+    let Some((problem, rest)) = error.message.split_once("did you mean `") else { return error };
     let meant = words(rest.trim_end_matches("`?"), 1);
     let as_line = || line(&normalize::line(&meant, lab).words(), lab).is_ok();
-    let as_action = || act(&normalize::act(&meant, lab).words(), lab, true).is_ok();
+    let as_action = || parse_action(&normalize::action(&meant, lab).words(), lab, true).is_ok();
     if text_statement(&meant, &["say"], lab).is_none() && !as_line() && !as_action() {
-        wrong.message = match problem.trim_end_matches([';', ' ']) {
+        error.message = match problem.trim_end_matches([';', ' ']) {
             "" => "expected an action such as `crash n1`".into(),
             problem => problem.into(),
         };
     }
-    wrong
+    error
 }
 
 /// Matches a line of the form `TRIGGER VERB TEXT` for one of `verbs`, and returns the trigger and the verb's index. The
@@ -168,15 +171,15 @@ pub(crate) fn text_statement(
     lab: &'static Lab,
 ) -> Option<(Trigger, usize)> {
     let is_verb = |word: &Word<'_>| verbs.iter().any(|verb| word.text.eq_ignore_ascii_case(verb));
-    let place = words.iter().position(is_verb)?;
-    if place == 0 || place + 1 == words.len() {
+    let verb_index = words.iter().position(is_verb)?;
+    if verb_index == 0 || verb_index + 1 == words.len() {
         return None;
     }
     // Parse the trigger by substituting `stop`, an action without arguments, for the rest of the line.
-    let stop = Word { column: words[place].column, text: "stop" };
-    let bare: Vec<Word<'_>> = words[..place].iter().copied().chain([stop]).collect();
+    let stop = Word { column: words[verb_index].column, text: "stop" };
+    let bare: Vec<Word<'_>> = words[..verb_index].iter().copied().chain([stop]).collect();
     match lenient_line(&bare, lab) {
-        Ok((trigger, Action::Stop)) => Some((trigger, place)),
+        Ok((trigger, Action::Stop)) => Some((trigger, verb_index)),
         Ok(_) | Err(_) => None,
     }
 }
@@ -186,7 +189,7 @@ pub(crate) fn lenient_condition(
     words: &[Word<'_>],
     column: usize,
     lab: &'static Lab,
-) -> Read<Condition> {
+) -> ParseResult<Condition> {
     condition(words, column, lab)
         .or_else(|_| condition(&normalize::condition(words).words(), column, lab))
 }
@@ -196,22 +199,22 @@ pub(crate) fn joined(words: &[Word<'_>]) -> String {
     words.iter().map(|word| word.text).collect::<Vec<_>>().join(" ")
 }
 
-pub(super) fn require_words(words: &[Word<'_>], expected: &str) -> Read<()> {
-    if words.is_empty() { wrong(1, expected) } else { Ok(()) }
+pub(super) fn require_words(words: &[Word<'_>], expected: &str) -> ParseResult<()> {
+    if words.is_empty() { error_at_column(1, expected) } else { Ok(()) }
 }
 
 impl ParseError {
-    pub(crate) fn on(self, line: usize) -> ScriptError {
+    pub(crate) fn on_line(self, line: usize) -> ScriptError {
         ScriptError { line, column: self.column, message: self.message }
     }
 }
 
-pub(crate) fn wrong<T>(column: usize, message: impl Into<String>) -> Read<T> {
+pub(crate) fn error_at_column<T>(column: usize, message: impl Into<String>) -> ParseResult<T> {
     Err(ParseError { column, message: message.into() })
 }
 
 /// Returns the column after the last word.
-pub(crate) fn end(words: &[Word<'_>]) -> usize {
+pub(crate) fn end_column(words: &[Word<'_>]) -> usize {
     words.last().map_or(1, |word| word.column + word.text.chars().count() + 1)
 }
 
@@ -219,25 +222,25 @@ fn is_digest(word: &Word<'_>) -> bool {
     word.text.trim_matches(normalize::is_quote).eq_ignore_ascii_case("digest")
 }
 
-fn digest(words: &[Word<'_>]) -> Read<String> {
+fn digest(words: &[Word<'_>]) -> ParseResult<String> {
     let expected = "expected 16 hexadecimal digits";
-    let Some(hex) = words.get(1) else { return wrong(end(words), expected) };
+    let Some(hex) = words.get(1) else { return error_at_column(end_column(words), expected) };
     let digits = hex.text.trim_matches(|c: char| c == '.' || normalize::is_quote(c));
     if digits.len() != 16 || !digits.bytes().all(|byte| byte.is_ascii_hexdigit()) {
-        return wrong(hex.column, expected);
+        return error_at_column(hex.column, expected);
     }
     reject_extra_words(words, 2)?;
     Ok(digits.to_ascii_lowercase())
 }
 
-pub(super) fn reject_extra_words(words: &[Word<'_>], count: usize) -> Read<()> {
+pub(super) fn reject_extra_words(words: &[Word<'_>], count: usize) -> ParseResult<()> {
     match words.get(count) {
         None => Ok(()),
-        Some(word) => wrong(word.column, format!("unexpected `{}`", word.text)),
+        Some(word) => error_at_column(word.column, format!("unexpected `{}`", word.text)),
     }
 }
 
-fn line(words: &[Word<'_>], lab: &'static Lab) -> Read<(Trigger, Action)> {
+fn line(words: &[Word<'_>], lab: &'static Lab) -> ParseResult<(Trigger, Action)> {
     let first = words[0];
     let (trigger, rest) = match first.text {
         "when" => {
@@ -248,20 +251,23 @@ fn line(words: &[Word<'_>], lab: &'static Lab) -> Read<(Trigger, Action)> {
             let (condition, rest) = condition_and_rest(words, lab)?;
             (Trigger::Every(condition), rest)
         }
-        _ => (at(first, moment(first.text))?, words[1..].to_vec()),
+        _ => (at_word(first, timed_trigger(first.text))?, words[1..].to_vec()),
     };
     if rest.is_empty() {
-        return wrong(end(words), "expected an action such as `crash n1` on the same line");
+        return error_at_column(
+            end_column(words),
+            "expected an action such as `crash n1` on the same line",
+        );
     }
     let (Trigger::When(condition) | Trigger::Every(condition)) = &trigger else {
-        return Ok((trigger, act(&rest, lab, false)?));
+        return Ok((trigger, parse_action(&rest, lab, false)?));
     };
     let message = matches!(condition, Condition::Sent { .. });
-    let act = act(&rest, lab, message)?;
+    let act = parse_action(&rest, lab, message)?;
     Ok((trigger, act))
 }
 
-pub(super) fn moment(word: &str) -> Result<Trigger, String> {
+pub(super) fn timed_trigger(word: &str) -> Result<Trigger, String> {
     if let Some(step) = word.strip_prefix('@') {
         let digits = step.bytes().all(|byte| byte.is_ascii_digit());
         let step = step.parse::<StepIndex>().ok().filter(|_| digits);
@@ -298,9 +304,9 @@ fn canonical_time(word: &str) -> Result<Span, String> {
 fn condition_and_rest<'a>(
     words: &[Word<'a>],
     lab: &'static Lab,
-) -> Read<(Condition, Vec<Word<'a>>)> {
+) -> ParseResult<(Condition, Vec<Word<'a>>)> {
     let Some(last) = words.iter().position(|word| word.text.contains(':')) else {
-        return wrong(end(words), "expected a `:` after the condition");
+        return error_at_column(end_column(words), "expected a `:` after the condition");
     };
     let colon = words[last];
     let (before, after) = colon.text.split_once(':').expect("the word contains a colon");
@@ -319,14 +325,14 @@ fn condition_and_rest<'a>(
 }
 
 /// Parses all of `words` as one condition. `column` locates the error if they are empty.
-fn condition(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Condition> {
+fn condition(words: &[Word<'_>], column: usize, lab: &'static Lab) -> ParseResult<Condition> {
     let Some(&first) = words.first() else {
-        return wrong(column, format!("expected a condition: {}", conditions(lab)));
+        return error_at_column(column, format!("expected a condition: {}", list_conditions(lab)));
     };
     match first.text {
-        "not" => match condition(&words[1..], end(&words[..1]), lab)? {
+        "not" => match condition(&words[1..], end_column(&words[..1]), lab)? {
             Condition::Sent { .. } | Condition::Not(_) => {
-                wrong(words[1].column, "expected a goal or a selector after `not`")
+                error_at_column(words[1].column, "expected a goal or a selector after `not`")
             }
             inner @ (Condition::Means(..)
             | Condition::MeansSome(_)
@@ -336,7 +342,10 @@ fn condition(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Condi
         },
         "sent" => {
             let Some(kind) = words.get(1) else {
-                return wrong(end(words), "expected a kind of message, a sender and a receiver");
+                return error_at_column(
+                    end_column(words),
+                    "expected a kind of message, a sender and a receiver",
+                );
             };
             let from = parse_endpoint(words, 2, "a sender", lab)?;
             let to = parse_endpoint(words, 3, "a receiver", lab)?;
@@ -344,18 +353,18 @@ fn condition(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Condi
             Ok(Condition::Sent { kind: kind.text.to_string(), from, to })
         }
         name => {
-            if let Some(selector) = definition(lab.words_for_nodes(), name) {
+            if let Some(selector) = find_definition(lab.all_selectors(), name) {
                 reject_extra_words(words, 2)?;
                 return match words.get(1) {
                     None => Ok(Condition::MeansSome(selector)),
                     Some(&node) => {
-                        Ok(Condition::Means(selector, at(node, node_id(lab, node.text))?))
+                        Ok(Condition::Means(selector, at_word(node, node_id(lab, node.text))?))
                     }
                 };
             }
-            // Any word could name a part, so goals and verdicts come first.
+            // In a design, any word could be a component's name, so goals and verdicts take precedence.
             let is_keyword = || {
-                definition(lab.goals.iter(), name).is_some()
+                find_definition(lab.goals.iter(), name).is_some()
                     || words.len() < 2
                     || !matches!(VerdictCondition::read(words), Ok(None))
             };
@@ -363,17 +372,17 @@ fn condition(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Read<Condi
                 && !(node.is_named() && is_keyword())
             {
                 require_words(&words[1..], "").map_err(|_| ParseError {
-                    column: end(words),
+                    column: end_column(words),
                     message: format!("expected what {node} shows, such as `{node} term 2`"),
                 })?;
                 // A final full stop is punctuation, not part of the field's value.
                 let what = joined(&words[1..]).trim_end_matches(['.', ' ']).to_string();
                 return Ok(Condition::Shows(node, what));
             }
-            let Some(goal) = definition(lab.goals.iter(), name) else {
+            let Some(goal) = find_definition(lab.goals.iter(), name) else {
                 return match VerdictCondition::read(words)? {
                     Some(verdict) => Ok(Condition::Verdict(verdict)),
-                    None => wrong(first.column, unknown_condition_error(words, lab)),
+                    None => error_at_column(first.column, unknown_condition_error(words, lab)),
                 };
             };
             reject_extra_words(words, 1)?;
@@ -388,7 +397,7 @@ fn unknown_condition_error(words: &[Word<'_>], lab: &Lab) -> String {
     let definitions = || {
         lab.goals
             .iter()
-            .chain(lab.words_for_nodes())
+            .chain(lab.all_selectors())
             .chain(verdicts())
             .map(|definition| definition.name)
     };
@@ -400,35 +409,43 @@ fn unknown_condition_error(words: &[Word<'_>], lab: &Lab) -> String {
     let first = words.first().map_or("", |word| word.text);
     match suggest::nearest(rest, definitions()).or_else(|| suggest::nearest(first, definitions())) {
         Some(meant) => format!("`{typed}` is not a condition; did you mean `{not}{meant}`?"),
-        None => format!("`{first}` is not a condition; expected {}", conditions(lab)),
+        None => format!("`{first}` is not a condition; expected {}", list_conditions(lab)),
     }
 }
 
 /// Lists the conditions that this lab's scripts accept, for an error message.
-fn conditions(lab: &Lab) -> String {
+fn list_conditions(lab: &Lab) -> String {
     let mut names = vec!["`sent KIND FROM TO`".to_string()];
-    names.extend(lab.words_for_nodes().map(|definition| format!("`{}`", definition.name)));
+    names.extend(lab.all_selectors().map(|definition| format!("`{}`", definition.name)));
     names.extend(lab.goals.iter().map(|definition| format!("`{}`", definition.name)));
     format!("{}, or a verdict such as `failure`", names.join(", "))
 }
 
-fn definition(
+fn find_definition(
     mut definitions: impl Iterator<Item = &'static Definition>,
     name: &str,
 ) -> Option<&'static str> {
     definitions.find(|known| known.name == name).map(|definition| definition.name)
 }
 
-fn parse_endpoint(words: &[Word<'_>], place: usize, what: &str, lab: &'static Lab) -> Read<Party> {
-    let Some(&word) = words.get(place) else {
-        return wrong(end(words), format!("expected {what}: a node, a selector or *"));
+fn parse_endpoint(
+    words: &[Word<'_>],
+    index: usize,
+    what: &str,
+    lab: &'static Lab,
+) -> ParseResult<Party> {
+    let Some(&word) = words.get(index) else {
+        return error_at_column(
+            end_column(words),
+            format!("expected {what}: a node, a selector or *"),
+        );
     };
     if word.text == "*" {
         return Ok(Party::Anybody);
     }
-    match definition(lab.words_for_nodes(), word.text) {
+    match find_definition(lab.all_selectors(), word.text) {
         Some(selector) => Ok(Party::Selector(selector)),
-        None => Ok(Party::Node(at(word, node(lab, word.text))?)),
+        None => Ok(Party::Node(at_word(word, node(lab, word.text))?)),
     }
 }
 
@@ -449,7 +466,7 @@ fn node(lab: &Lab, word: &str) -> Result<NodeId, String> {
         return node_id(lab, word);
     }
     word.parse().map_err(|wrong: String| {
-        let names = || lab.words_for_nodes().map(|definition| definition.name);
+        let names = || lab.all_selectors().map(|definition| definition.name);
         let meant = suggest::did_you_mean(word, names());
         if !meant.is_empty() {
             return format!("`{word}` is not a node{meant}");
@@ -464,21 +481,24 @@ fn node(lab: &Lab, word: &str) -> Result<NodeId, String> {
     })
 }
 
-fn act(words: &[Word<'_>], lab: &'static Lab, message: bool) -> Read<Action> {
+fn parse_action(words: &[Word<'_>], lab: &'static Lab, message: bool) -> ParseResult<Action> {
     match words[0].text {
         "stop" => {
             reject_extra_words(words, 1)?;
             Ok(Action::Stop)
         }
-        "say" => wrong(end(words), "expected a text after `say`"),
+        "say" => error_at_column(end_column(words), "expected a text after `say`"),
         "expect" => {
-            let condition = condition(&words[1..], end(&words[..1]), lab)?;
+            let condition = condition(&words[1..], end_column(&words[..1]), lab)?;
             if let Condition::Sent { .. } = condition {
-                return wrong(words[1].column, "expected a goal or a selector after `expect`");
+                return error_at_column(
+                    words[1].column,
+                    "expected a goal or a selector after `expect`",
+                );
             }
             Ok(Action::Expect(condition))
         }
-        _ => Template::read(words, &StaticNames { lab, message }).map(Action::Input),
+        _ => Template::read(words, &StaticNames { lab, allows_it: message }).map(Action::Input),
     }
 }
 
@@ -486,19 +506,19 @@ fn act(words: &[Word<'_>], lab: &'static Lab, message: bool) -> Read<Action> {
 struct StaticNames {
     lab: &'static Lab,
     /// Whether `it` refers to a message here.
-    message: bool,
+    allows_it: bool,
 }
 
 impl Names for StaticNames {
     fn node(&self, word: &str) -> Result<NodeId, String> {
-        match definition(self.lab.words_for_nodes(), word) {
+        match find_definition(self.lab.all_selectors(), word) {
             Some(_) => Ok(NodeId::new('z', u8::MAX)),
             None => node(self.lab, word),
         }
     }
 
     fn message(&self, word: &str) -> Result<MsgId, String> {
-        match (word, self.message) {
+        match (word, self.allows_it) {
             ("it", true) => Ok(MsgId(0)),
             ("it", false) => Err("`it` means a message only after `sent …:`".into()),
             _ => word.parse(),
@@ -522,7 +542,7 @@ impl Names for StaticNames {
             _ => {
                 let names: Vec<String> =
                     forms.iter().map(|form| format!("`{}`", form.name)).collect();
-                match suggest::request(forms, text) {
+                match suggest::nearest_request(forms, text) {
                     Some(meant) => format!("{id} has no {what} `{text}`; did you mean `{meant}`?"),
                     None => format!("{id} has no {what} `{text}`; it has {}", names.join(", ")),
                 }

@@ -3,8 +3,8 @@
 use faultline_kit::catalogue;
 use faultline_kit::{Lab, Listing, Setup};
 
-use super::action::{Read, Word, at};
-use super::parse::{end, moment, require_words, wrong};
+use super::action::{ParseResult, Word, at_word};
+use super::parse::{end_column, error_at_column, require_words, timed_trigger};
 use super::{clean, normalize, suggest, values};
 
 /// Returns the catalogue entry of a script's lab, which need not be loaded.
@@ -18,21 +18,21 @@ pub(super) fn lab_of(text: &str) -> Result<&'static Listing, String> {
     let words = normalized.as_ref().map(normalize::Normalized::words).unwrap_or_default();
     match &words[..] {
         [first, name, ..] if first.text == "lab" => suggest::lab_named(name.text),
-        _ => Err(suggest::first_line(&words).unwrap_or_else(|| {
+        _ => Err(suggest::diagnose_first_line(&words).unwrap_or_else(|| {
             "this is not a script: its first line should be like `lab raft seed=42`".into()
         })),
     }
 }
 
 /// Parses the first line as written, or else in its normalized form.
-pub(crate) fn first_line(words: &[Word<'_>], labs: &[&'static Lab]) -> Read<Setup> {
-    setup(words, labs).or_else(|_| {
+pub(crate) fn first_line(words: &[Word<'_>], labs: &[&'static Lab]) -> ParseResult<Setup> {
+    parse_setup(words, labs).or_else(|_| {
         let names: Vec<(&str, &'static str)> =
             labs.iter().flat_map(|lab| [(lab.id, lab.id), (lab.title, lab.id)]).collect();
         let normalized = normalize::setup(words, &names);
         let normalized = normalized.words();
         require_words(&normalized, "expected a first line such as `lab raft seed=42`")?;
-        setup(&normalized, labs)
+        parse_setup(&normalized, labs)
     })
 }
 
@@ -41,28 +41,28 @@ pub(super) fn change_setup(setup: &mut Setup, text: &str) -> Result<(), String> 
     let line = clean::clean(text);
     let words = line.words();
     let mut changed = setup.clone();
-    let done = choices(&mut changed, &words).or_else(|_| {
+    let done = apply_settings(&mut changed, &words).or_else(|_| {
         changed = setup.clone();
-        choices(&mut changed, &normalize::setup(&words, &[]).words())
+        apply_settings(&mut changed, &normalize::setup(&words, &[]).words())
     });
     done.map_err(|wrong| wrong.message)?;
     *setup = changed;
     Ok(())
 }
 
-fn setup(words: &[Word<'_>], labs: &[&'static Lab]) -> Read<Setup> {
+fn parse_setup(words: &[Word<'_>], labs: &[&'static Lab]) -> ParseResult<Setup> {
     if words[0].text != "lab" {
-        let message = suggest::first_line(words);
+        let message = suggest::diagnose_first_line(words);
         let message = message.unwrap_or("expected a first line such as `lab raft seed=42`".into());
-        return wrong(words[0].column, message);
+        return error_at_column(words[0].column, message);
     }
     let known = || labs.iter().map(|lab| lab.id).collect::<Vec<_>>().join(", ");
     let Some(name) = words.get(1) else {
-        return wrong(end(words), format!("expected a lab: {}", known()));
+        return error_at_column(end_column(words), format!("expected a lab: {}", known()));
     };
     let Some(lab) = labs.iter().copied().find(|lab| lab.id == name.text) else {
         let ids = labs.iter().map(|lab| lab.id);
-        return wrong(
+        return error_at_column(
             name.column,
             match suggest::did_you_mean(name.text, ids) {
                 meant if meant.is_empty() => {
@@ -73,18 +73,18 @@ fn setup(words: &[Word<'_>], labs: &[&'static Lab]) -> Read<Setup> {
         );
     };
     let mut setup = Setup::new(lab, 1);
-    choices(&mut setup, &words[2..])?;
+    apply_settings(&mut setup, &words[2..])?;
     Ok(setup)
 }
 
 /// Applies `name=value` words, and rejects duplicate names.
-fn choices(setup: &mut Setup, words: &[Word<'_>]) -> Read<()> {
+fn apply_settings(setup: &mut Setup, words: &[Word<'_>]) -> ParseResult<()> {
     let mut seen: Vec<&str> = Vec::new();
     for &word in words {
         let Some((name, value)) = word.text.split_once('=') else {
-            return wrong(
+            return error_at_column(
                 word.column,
-                match moment(word.text) {
+                match timed_trigger(word.text) {
                     Ok(_) => {
                         format!("`{}` begins an action, which needs a line of its own", word.text)
                     }
@@ -93,16 +93,16 @@ fn choices(setup: &mut Setup, words: &[Word<'_>]) -> Read<()> {
             );
         };
         if seen.contains(&name) {
-            return wrong(word.column, format!("`{name}` is given twice"));
+            return error_at_column(word.column, format!("`{name}` is given twice"));
         }
         seen.push(name);
-        at(word, choose(setup, name, value))?;
+        at_word(word, apply_setting(setup, name, value))?;
     }
     Ok(())
 }
 
 /// Sets a parameter, the `seed` or the `variant`.
-pub(super) fn choose(setup: &mut Setup, name: &str, value: &str) -> Result<(), String> {
+pub(super) fn apply_setting(setup: &mut Setup, name: &str, value: &str) -> Result<(), String> {
     let lab = setup.lab();
     match name {
         "variant" => setup.set_variant(&value.to_ascii_lowercase()).map_err(|why| {

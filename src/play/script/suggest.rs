@@ -32,7 +32,7 @@ const SYNONYMS: &[(&str, &str)] = &[
 
 /// Returns the known word closest to `word`, ignoring case, dashes and spaces, and allowing up to two typos.
 pub(crate) fn nearest<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    let typed = plain(word);
+    let typed = normalize_name(word);
     let max_distance = match typed.chars().count() {
         0..=2 => 0,
         3..=5 => 1,
@@ -40,7 +40,7 @@ pub(crate) fn nearest<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> O
     };
     // Break ties by the longest common prefix, because typos are more frequent at the end of a word.
     let rank = |known: &'a str| {
-        let meant = plain(known);
+        let meant = normalize_name(known);
         let alike = typed.chars().zip(meant.chars()).take_while(|(one, other)| one == other);
         (strsim::osa_distance(&typed, &meant), usize::MAX - alike.count(), known)
     };
@@ -63,15 +63,16 @@ pub(super) fn did_you_mean<'a>(word: &str, known: impl Iterator<Item = &'a str>)
 }
 
 /// Returns whether two names are equal, ignoring case, spaces and dashes.
-pub(super) fn is_same(one: &str, other: &str) -> bool {
-    plain(one) == plain(other)
+pub(super) fn is_same_name(one: &str, other: &str) -> bool {
+    normalize_name(one) == normalize_name(other)
 }
 
 /// Looks up a lab by id or title, ignoring case and punctuation: `raft`, `Raft`, `Phi accrual`.
 pub fn lab_named(name: &str) -> Result<&'static Listing, String> {
     let name = values::trim_invisible(name);
-    let found =
-        catalogue::listing().iter().find(|lab| is_same(lab.id, &name) || is_same(lab.title, &name));
+    let found = catalogue::listing()
+        .iter()
+        .find(|lab| is_same_name(lab.id, &name) || is_same_name(lab.title, &name));
     found.ok_or_else(|| {
         let names = catalogue::listing().iter().flat_map(|lab| [lab.id, lab.title]);
         let near = nearest(&name, names);
@@ -107,7 +108,7 @@ pub(crate) fn verbs() -> impl Iterator<Item = &'static str> {
 }
 
 /// Returns an error suffix for an unknown verb: a suggestion, or else the list of all verbs.
-pub(super) fn verb(word: &str) -> String {
+pub(super) fn unknown_verb_hint(word: &str) -> String {
     if let Some((_, verb)) = SYNONYMS.iter().find(|(other, _)| *other == word) {
         return format!("; did you mean `{verb}`?");
     }
@@ -121,7 +122,7 @@ const ACTION_LIST: &str = "crash, restart, wipe, pause, resume, slow, slow-disk,
      duplicate, delay, hurry, corrupt, fire, command, fault, set, expect, say or stop";
 
 /// Explains a text that does not begin like a script, such as a web page, a table or a script without `lab`.
-pub(super) fn first_line(words: &[Word<'_>]) -> Option<String> {
+pub(super) fn diagnose_first_line(words: &[Word<'_>]) -> Option<String> {
     let first = words.first()?.text;
     if first.eq_ignore_ascii_case("lesson") {
         return Some("this is a lesson, not a script: `faultline check` reads it".into());
@@ -140,7 +141,7 @@ pub(super) fn first_line(words: &[Word<'_>]) -> Option<String> {
 }
 
 /// Diagnoses a line whose structure is wrong, such as its word order. Returns `None` if only a single word is wrong.
-pub(super) fn line(words: &[Word<'_>], lab: &Lab) -> Option<ParseError> {
+pub(super) fn diagnose_line(words: &[Word<'_>], lab: &Lab) -> Option<ParseError> {
     let first = words.first()?;
     let error_at = |column: usize, message: String| Some(ParseError { column, message });
     if ["--", "/*", ";", "%"].iter().any(|sign| first.text.starts_with(sign)) {
@@ -164,7 +165,7 @@ pub(super) fn line(words: &[Word<'_>], lab: &Lab) -> Option<ParseError> {
         for filler in [" then", ","] {
             condition.truncate(condition.trim_end_matches(filler).len());
         }
-        let end = super::parse::end(words);
+        let end = super::parse::end_column(words);
         return error_at(
             end,
             format!(
@@ -186,16 +187,15 @@ pub(super) fn line(words: &[Word<'_>], lab: &Lab) -> Option<ParseError> {
     }
     let colon = words.iter().position(|word| word.text.contains(':'));
     let at = colon.filter(|_| ["when", "every"].contains(&first.text)).map_or(1, |colon| colon + 1);
-    act(words.get(at..)?, lab)
+    diagnose_action(words.get(at..)?, lab)
 }
 
-/// Like [`line()`], for an action without a trigger.
-pub(super) fn act(words: &[Word<'_>], lab: &Lab) -> Option<ParseError> {
+/// Like [`diagnose_line()`], for an action without a trigger.
+pub(super) fn diagnose_action(words: &[Word<'_>], lab: &Lab) -> Option<ParseError> {
     let first = words.first()?;
     let error_at = |column: usize, message: String| Some(ParseError { column, message });
     let is_node = |word: &str| {
-        values::node(word).is_ok()
-            || lab.words_for_nodes().any(|definition| definition.name == word)
+        values::node(word).is_ok() || lab.all_selectors().any(|definition| definition.name == word)
     };
     let is_verb = |word: &str| verbs().any(|verb| verb == word);
     if let ("stop", Some(node)) = (first.text, words.get(1)) {
@@ -206,13 +206,16 @@ pub(super) fn act(words: &[Word<'_>], lab: &Lab) -> Option<ParseError> {
     }
     if let Some(next) = words.get(1) {
         let two = format!("{}{}", first.text, next.text);
-        if let Some(verb) = verbs().find(|verb| verb.contains('-') && is_same(verb, &two)) {
+        if let Some(verb) = verbs().find(|verb| verb.contains('-') && is_same_name(verb, &two)) {
             let meant = format!("{verb} {}", joined(&words[2..]));
             return error_at(first.column, format!("did you mean `{}`?", meant.trim_end()));
         }
     }
     let client = lab.params.iter().any(|param| param.name == "clients");
-    let asked = words.iter().take(2).position(|word| verb_of(lab.commands, word.text).is_some());
+    let asked = words
+        .iter()
+        .take(2)
+        .position(|word| definition_for_verb(lab.commands, word.text).is_some());
     if let Some(asked) = asked.filter(|_| !is_verb(first.text)) {
         let named = first.text.trim_end_matches(':');
         let whom = if asked == 1 && is_node(named) {
@@ -254,7 +257,7 @@ pub(super) fn act(words: &[Word<'_>], lab: &Lab) -> Option<ParseError> {
 }
 
 /// Returns the definition of the command or fault that begins with this word.
-pub(super) fn verb_of(
+pub(super) fn definition_for_verb(
     definitions: &'static [Definition],
     word: &str,
 ) -> Option<&'static Definition> {
@@ -262,11 +265,11 @@ pub(super) fn verb_of(
 }
 
 /// Suggests the command or fault that was probably meant: `put x 1` for `write x 1`.
-pub(super) fn request(definitions: &'static [Definition], text: &str) -> Option<String> {
+pub(super) fn nearest_request(definitions: &'static [Definition], text: &str) -> Option<String> {
     let (verb, values) = text.split_once(' ').unwrap_or((text, ""));
     let count = |text: &str| text.split(' ').count();
     let verbs = definitions.iter().filter_map(|definition| definition.name.split(' ').next());
-    let near = nearest(verb, verbs).and_then(|near| verb_of(definitions, near));
+    let near = nearest(verb, verbs).and_then(|near| definition_for_verb(definitions, near));
     let definition = near
         .or_else(|| definitions.iter().find(|definition| count(definition.name) == count(text)))?;
     if count(definition.name) != count(text) {
@@ -284,7 +287,7 @@ fn homoglyph(word: &str) -> Option<(&'static str, char)> {
 }
 
 /// Reduces a word to lowercase letters and digits, replacing homoglyphs with Latin letters.
-fn plain(word: &str) -> String {
+fn normalize_name(word: &str) -> String {
     let twin = |c: char| {
         let place = |(_, letters, latin): &(&str, &str, &str)| {
             latin.chars().nth(letters.chars().position(|letter| letter == c)?)

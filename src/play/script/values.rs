@@ -24,18 +24,18 @@ const UNITS: &[(&str, &[&str])] = &[
 pub fn span(text: &str, unit: &str) -> Result<Span, String> {
     let typed = trim_invisible(text);
     let (number, own) = number_and_unit(&typed);
-    let written = written(if own.is_empty() { unit } else { own });
+    let written = canonical_unit(if own.is_empty() { unit } else { own });
     let wrong = || format!("`{typed}` is not a time; write it like 1.25s, 150ms or 20us");
     let (Some(written), false) = (written, number.is_empty()) else { return Err(wrong()) };
     let seconds = |number: &str| number.parse::<Span>().map_err(|_| wrong());
     if written == "min" {
-        let minutes = seconds(&format!("{}s", decimal(number, "s")?))?;
+        let minutes = seconds(&format!("{}s", normalize_decimal(number, "s")?))?;
         let seconds = Span(minutes.0.saturating_mul(60)).to_script();
         return Err(format!(
             "`{typed}` is in minutes, which scripts do not support; write {seconds}"
         ));
     }
-    let read = format!("{}{written}", decimal(number, written)?).parse();
+    let read = format!("{}{written}", normalize_decimal(number, written)?).parse();
     read.map_err(|why: String| match why.contains("finer") {
         true => format!("`{typed}` is finer than a microsecond"),
         false => wrong(),
@@ -62,8 +62,8 @@ pub fn share(text: &str, unit: &str) -> Result<Ppm, String> {
     let typed = trim_invisible(text);
     let (number, own) = number_and_unit(&typed);
     let own = if own.is_empty() { unit } else { own };
-    if written(own) == Some("%") && !number.is_empty() {
-        return format!("{}%", decimal(number, "%")?).parse();
+    if canonical_unit(own) == Some("%") && !number.is_empty() {
+        return format!("{}%", normalize_decimal(number, "%")?).parse();
     }
     let whole = own.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit());
     match format!("{number}%").parse::<Ppm>() {
@@ -97,7 +97,7 @@ pub fn skew(text: &str, unit: &str) -> Result<i32, String> {
         None => (1, typed.strip_prefix('+').unwrap_or(&typed)),
     };
     let (number, own) = number_and_unit(size);
-    let ppm = match written(if own.is_empty() { unit } else { own }) {
+    let ppm = match canonical_unit(if own.is_empty() { unit } else { own }) {
         Some("%") => share(number, "%").ok().and_then(|share| i32::try_from(share.0).ok()),
         Some("ppm") => number.trim().parse::<u32>().ok().and_then(|ppm| i32::try_from(ppm).ok()),
         _ => None,
@@ -135,22 +135,22 @@ pub(super) fn time_suggestion(word: &str) -> Option<String> {
         ));
     }
     let meant = match (word.rsplit_once('='), word.split_once(':')) {
-        (Some((_, time)), _) => time_of(time)?,
+        (Some((_, time)), _) => parse_seconds(time)?,
         (None, Some((minutes, seconds))) if digits(minutes) => {
             let minutes: u64 = minutes.parse().ok().filter(|minutes| *minutes < 1_440)?;
-            time_of(seconds)? + Span::from_secs(60 * minutes)
+            parse_seconds(seconds)? + Span::from_secs(60 * minutes)
         }
-        (None, _) => time_of(word)?,
+        (None, _) => parse_seconds(word)?,
     };
     Some(format!("`{word}` is not a time; did you mean {}?", meant.to_script()))
 }
 
 /// Parses a time whose default unit is seconds.
-fn time_of(text: &str) -> Option<Time> {
+fn parse_seconds(text: &str) -> Option<Time> {
     time(text, "s").ok()
 }
 
-/// Parses a parameter's value into the parameter's own unit. One in milliseconds accepts `50`, `50 ms` or `0.05 s`.
+/// Parses a value in the parameter's unit. A parameter in milliseconds accepts `50`, `50 ms` or `0.05 s`.
 pub fn param(param: &Param, text: &str) -> Result<u64, String> {
     let typed = trim_invisible(text);
     let typed = typed.as_str();
@@ -197,34 +197,34 @@ pub(super) fn trim_invisible(text: &str) -> String {
 }
 
 /// Returns the canonical spelling of a unit.
-pub(super) fn written(unit: &str) -> Option<&'static str> {
+pub(super) fn canonical_unit(unit: &str) -> Option<&'static str> {
     let unit = unit.to_lowercase();
     UNITS.iter().find(|(_, names)| names.contains(&unit.as_str())).map(|(written, _)| *written)
 }
 
 /// Splits a text into its number and its unit, both trimmed.
 fn number_and_unit(text: &str) -> (&str, &str) {
-    let digits = |c: char| c.is_ascii_digit() || c == '.' || c == ',' || is_gap(c);
+    let digits = |c: char| c.is_ascii_digit() || c == '.' || c == ',' || is_thousands_separator(c);
     let unit = text.trim_start_matches(digits);
     (text[..text.len() - unit.len()].trim(), unit.trim())
 }
 
 /// Returns whether `c` is a thousands separator: a space or an apostrophe.
-fn is_gap(c: char) -> bool {
+fn is_thousands_separator(c: char) -> bool {
     c == '\'' || c.is_whitespace()
 }
 
 /// Removes the thousands separators from a number. Returns `None` if one is misplaced.
 fn strip_separators(typed: &str) -> Option<String> {
     let digits = |part: &str| part.bytes().take_while(u8::is_ascii_digit).count();
-    let mut groups = typed.split(is_gap);
+    let mut groups = typed.split(is_thousands_separator);
     let first = groups.next().unwrap_or_default();
-    let well = groups.all(|group| digits(group) == 3) && (digits(first) < 4 || first == typed);
-    well.then(|| typed.chars().filter(|c| !is_gap(*c)).collect())
+    let is_valid = groups.all(|group| digits(group) == 3) && (digits(first) < 4 || first == typed);
+    is_valid.then(|| typed.chars().filter(|c| !is_thousands_separator(*c)).collect())
 }
 
 /// Normalizes a number to use a decimal point and no thousands separators.
-fn decimal(typed: &str, unit: &str) -> Result<String, String> {
+fn normalize_decimal(typed: &str, unit: &str) -> Result<String, String> {
     let wrong = || format!("`{typed}` is not a number; write it like 1.25");
     let plain = strip_separators(typed).ok_or_else(wrong)?;
     let commas = plain.matches(',').count();

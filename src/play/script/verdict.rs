@@ -6,8 +6,8 @@ use faultline_kit::{Definition, Run};
 use faultline_sim::Outcome;
 use faultline_sim::faults::{FaultRecord, FaultStage};
 
-use super::action::{Read, Word};
-use super::parse::{end, reject_extra_words, wrong};
+use super::action::{ParseResult, Word};
+use super::parse::{end_column, error_at_column, reject_extra_words};
 
 /// The syntax and description of every verdict condition, for help texts.
 pub static VERDICTS: &[Definition] = &[
@@ -68,12 +68,12 @@ const STAGES: [FaultStage; 8] = [
     FaultStage::FalseAlarm,
 ];
 
-fn name(stage: FaultStage) -> String {
+fn stage_keyword(stage: FaultStage) -> String {
     stage.word().replace(' ', "-")
 }
 
-fn stage(word: &str) -> Option<FaultStage> {
-    STAGES.into_iter().find(|stage| name(*stage) == word)
+fn parse_stage(word: &str) -> Option<FaultStage> {
+    STAGES.into_iter().find(|stage| stage_keyword(*stage) == word)
 }
 
 /// Returns the first word of every verdict.
@@ -93,11 +93,11 @@ fn is_at(fault: &FaultRecord, stage: FaultStage) -> bool {
 
 impl VerdictCondition {
     /// Parses all of `words` as a verdict condition. Returns `None` if the first word is not a verdict keyword.
-    pub(super) fn read(words: &[Word<'_>]) -> Read<Option<VerdictCondition>> {
+    pub(super) fn read(words: &[Word<'_>]) -> ParseResult<Option<VerdictCondition>> {
         let text = |index: usize| words.get(index).map_or("", |word| word.text);
         let expected = |index: usize, what: &str| {
-            let column = words.get(index).map_or(end(words), |word| word.column);
-            wrong(column, format!("expected {what} after `{}`", text(index - 1)))
+            let column = words.get(index).map_or(end_column(words), |word| word.column);
+            error_at_column(column, format!("expected {what} after `{}`", text(index - 1)))
         };
         let number = |index: usize| text(index).parse::<u64>().ok();
         let (verdict, length) = match text(0) {
@@ -107,12 +107,15 @@ impl VerdictCondition {
                 Some(count) => (VerdictCondition::Faults(count), 2),
                 None => return expected(1, "a number"),
             },
-            "fault" => match (number(1), stage(text(2))) {
+            "fault" => match (number(1), parse_stage(text(2))) {
                 (Some(number @ 1..), Some(stage)) => {
                     (VerdictCondition::FaultStage(number, stage), 3)
                 }
                 (Some(1..), None) => {
-                    return expected(2, &format!("one of {}", STAGES.map(name).join(", ")));
+                    return expected(
+                        2,
+                        &format!("one of {}", STAGES.map(stage_keyword).join(", ")),
+                    );
                 }
                 (Some(0) | None, _) => return expected(1, "the number of a fault, from 1 upward,"),
             },
@@ -128,7 +131,7 @@ impl VerdictCondition {
                     );
                 }
             },
-            other => match stage(other) {
+            other => match parse_stage(other) {
                 Some(stage) => (VerdictCondition::Stage(stage), 1),
                 None => return Ok(None),
             },
@@ -151,13 +154,15 @@ impl VerdictCondition {
             VerdictCondition::Faults(count) => run.faults().len() as u64 == count,
             VerdictCondition::Unserved => run.service().failed,
             VerdictCondition::Damage => run.requests().is_some_and(|log| log.damage().is_some()),
-            VerdictCondition::Requests(outcome, None) => requests(run, outcome) > 0,
-            VerdictCondition::Requests(outcome, Some(count)) => requests(run, outcome) == count,
+            VerdictCondition::Requests(outcome, None) => request_count(run, outcome) > 0,
+            VerdictCondition::Requests(outcome, Some(count)) => {
+                request_count(run, outcome) == count
+            }
         }
     }
 
     /// Describes the actual state, for the message of a failed expectation.
-    pub(crate) fn facts(self, run: &dyn Run) -> String {
+    pub(crate) fn describe_actual(self, run: &dyn Run) -> String {
         match self {
             VerdictCondition::Unserved => run.service().to_string(),
             VerdictCondition::Damage => match run.requests().and_then(|log| log.damage()) {
@@ -165,7 +170,7 @@ impl VerdictCondition {
                 None => "there is none".into(),
             },
             VerdictCondition::Requests(outcome, _) => {
-                format!("there are {}", requests(run, outcome))
+                format!("there are {}", request_count(run, outcome))
             }
             VerdictCondition::Stage(_)
             | VerdictCondition::FaultStage(..)
@@ -203,16 +208,16 @@ impl VerdictCondition {
     }
 }
 
-fn requests(run: &dyn Run, outcome: Outcome) -> u64 {
+fn request_count(run: &dyn Run, outcome: Outcome) -> u64 {
     run.requests().map_or(0, |log| log.history().totals()[outcome])
 }
 
 impl fmt::Display for VerdictCondition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
-            VerdictCondition::Stage(stage) => f.write_str(&name(stage)),
+            VerdictCondition::Stage(stage) => f.write_str(&stage_keyword(stage)),
             VerdictCondition::FaultStage(number, stage) => {
-                write!(f, "fault {number} {}", name(stage))
+                write!(f, "fault {number} {}", stage_keyword(stage))
             }
             VerdictCondition::Faults(count) => write!(f, "faults {count}"),
             VerdictCondition::Unserved => f.write_str("unserved"),

@@ -18,12 +18,12 @@ pub(crate) struct Adversary {
     /// The action kinds that it uses, each repeated according to its weight.
     kinds: Vec<Kind>,
     /// The nodes that it has given a lab-specific fault, and the maximum number of such nodes.
-    liars: Vec<NodeId>,
-    liars_max: usize,
+    faulty_nodes: Vec<NodeId>,
+    faulty_nodes_max: usize,
     /// Whether it leaves clients alone, because a client's fault is not a failure of the system.
     pub spares_users: bool,
     /// A planned follow-up action and its delay.
-    then: Option<(Span, Input)>,
+    follow_up: Option<(Span, Input)>,
 }
 
 /// A kind of action.
@@ -79,14 +79,14 @@ impl Adversary {
             draws: 0,
             attack,
             kinds,
-            liars,
-            liars_max,
+            faulty_nodes: liars,
+            faulty_nodes_max: liars_max,
             spares_users: false,
-            then: None,
+            follow_up: None,
         };
-        let all = new.below(3) == 0;
+        let all = new.random_below(3) == 0;
         for (kind, times) in KINDS {
-            if new.below(2) == 0 || all {
+            if new.random_below(2) == 0 || all {
                 new.kinds.extend(std::iter::repeat_n(kind, times));
             }
         }
@@ -94,36 +94,36 @@ impl Adversary {
     }
 
     /// Returns whether a follow-up action is already planned.
-    pub fn has_decided(&self) -> bool {
-        self.then.is_some()
+    pub fn has_follow_up(&self) -> bool {
+        self.follow_up.is_some()
     }
 
-    pub fn below(&mut self, n: u64) -> u64 {
+    pub fn random_below(&mut self, n: u64) -> u64 {
         self.draws += 1;
         Rng::new(self.seed, Purpose::Outside(1), self.draws).below(n)
     }
 
     fn pick<'a, T>(&mut self, from: &'a [T]) -> Option<&'a T> {
-        let place = self.below(from.len() as u64);
-        from.get(place as usize)
+        let index = self.random_below(from.len() as u64);
+        from.get(index as usize)
     }
 
     /// Returns a random duration of at most `up_to`, distributed over several orders of magnitude.
-    fn span(&mut self, up_to: Span) -> Span {
-        let scale = [1, 4, 20, 100][self.below(4) as usize];
-        Span(1 + self.below(up_to.0 / scale))
+    fn random_span(&mut self, up_to: Span) -> Span {
+        let scale = [1, 4, 20, 100][self.random_below(4) as usize];
+        Span(1 + self.random_below(up_to.0 / scale))
     }
 
     /// Returns a random delay of at most 1 ms.
-    fn moment(&mut self) -> Span {
-        Span(1 + self.below(1_000))
+    fn short_delay(&mut self) -> Span {
+        Span(1 + self.random_below(1_000))
     }
 
-    pub fn pause(&mut self) -> Span {
-        if let Some((pause, _)) = self.then {
+    pub fn next_delay(&mut self) -> Span {
+        if let Some((pause, _)) = self.follow_up {
             return pause;
         }
-        Span(1 + self.below(2 * self.attack.pace.0))
+        Span(1 + self.random_below(2 * self.attack.pace.0))
     }
 
     /// Picks an action that is usually, but not always, valid in the current state.
@@ -135,7 +135,7 @@ impl Adversary {
 
     /// Like [`choose`](Adversary::choose), for a scene that the caller has built. It does not spare the clients.
     pub fn choose_in(&mut self, run: &dyn Run, scene: &Scene) -> Option<Input> {
-        match self.then.take() {
+        match self.follow_up.take() {
             Some((_, Input::Command(recipient, words))) => {
                 self.plan_follow_up(recipient, scene);
                 return Some(Input::Command(recipient, words));
@@ -146,11 +146,11 @@ impl Adversary {
         let node = self.pick(&scene.nodes)?;
         let other = self.pick(&scene.nodes)?.id;
         let id = node.id;
-        let place = self.below(self.kinds.len() as u64);
-        Some(match self.kinds.get(place as usize)? {
-            Kind::Condition => self.condition(node),
+        let index = self.random_below(self.kinds.len() as u64);
+        Some(match self.kinds.get(index as usize)? {
+            Kind::Condition => self.change_node_condition(node),
             Kind::Bounce => {
-                self.then = Some((self.moment(), Input::Restart(id)));
+                self.follow_up = Some((self.short_delay(), Input::Restart(id)));
                 Input::Crash(id)
             }
             Kind::Cut => cut_or_heal(scene, id, other),
@@ -160,66 +160,71 @@ impl Adversary {
             Kind::Link => self.link(scene, id, other),
             Kind::Timer => {
                 let timer = self.pick(&node.timers)?.name.clone();
-                if self.below(2) == 0 {
-                    self.then = Some((self.moment(), Input::FireTimer(other, timer.clone())));
+                if self.random_below(2) == 0 {
+                    self.follow_up =
+                        Some((self.short_delay(), Input::FireTimer(other, timer.clone())));
                 }
                 Input::FireTimer(id, timer)
             }
-            Kind::Skew => Input::Skew(id, self.below(400_001) as i32 - 200_000),
-            Kind::Slow => Input::Slow(id, self.small_or_none(node.slow)),
-            Kind::SlowDisk => Input::SlowDisk(id, self.small_or_none(node.slow_disk)),
+            Kind::Skew => Input::Skew(id, self.random_below(400_001) as i32 - 200_000),
+            Kind::Slow => Input::Slow(id, self.toggle_slowdown(node.slow)),
+            Kind::SlowDisk => Input::SlowDisk(id, self.toggle_slowdown(node.slow_disk)),
             Kind::Command => {
                 // Favour the leader, because other nodes only forward or reject commands.
                 let first = self.lab.selectors.first().and_then(|first| run.find(first.name));
-                let recipient = first.filter(|_| self.below(2) == 0).unwrap_or(id);
-                let words = self.words(self.lab.commands, scene)?;
+                let recipient = first.filter(|_| self.random_below(2) == 0).unwrap_or(id);
+                let words = self.random_request(self.lab.commands, scene)?;
                 self.plan_follow_up(recipient, scene);
                 Input::Command(recipient, words)
             }
-            Kind::Fault => Input::Fault(self.liar(id)?, self.words(self.lab.faults, scene)?),
-            Kind::Set => self.set()?,
+            Kind::Fault => Input::Fault(
+                self.pick_faulty_node(id)?,
+                self.random_request(self.lab.faults, scene)?,
+            ),
+            Kind::Set => self.set_random_param()?,
         })
     }
 
     /// Picks the target of a lab-specific fault: `id`, or an already faulty node once the lab's tolerance is reached.
     /// Returns `None` if the lab tolerates no faulty nodes.
-    fn liar(&mut self, id: NodeId) -> Option<NodeId> {
-        if id.letter() == 'c' || self.liars.contains(&id) {
+    fn pick_faulty_node(&mut self, id: NodeId) -> Option<NodeId> {
+        if id.letter() == 'c' || self.faulty_nodes.contains(&id) {
             return Some(id);
         }
-        if self.liars.len() == self.liars_max {
-            return self.liars.first().copied();
+        if self.faulty_nodes.len() == self.faulty_nodes_max {
+            return self.faulty_nodes.first().copied();
         }
-        self.liars.push(id);
+        self.faulty_nodes.push(id);
         Some(id)
     }
 
     /// Plans a follow-up command half of the time, so that commands overlap.
     fn plan_follow_up(&mut self, recipient: NodeId, scene: &Scene) {
-        if self.below(2) == 0
-            && let Some(words) = self.words(self.lab.commands, scene)
+        if self.random_below(2) == 0
+            && let Some(words) = self.random_request(self.lab.commands, scene)
         {
-            self.then = Some((self.span(Span::from_ms(200)), Input::Command(recipient, words)));
+            self.follow_up =
+                Some((self.random_span(Span::from_ms(200)), Input::Command(recipient, words)));
         }
     }
 
     /// Sets a live parameter to between half and twice its default, or to any value in its range if the default is 0.
-    fn set(&mut self) -> Option<Input> {
-        let live: Vec<&Param> = live(self.lab).collect();
+    fn set_random_param(&mut self) -> Option<Input> {
+        let live: Vec<&Param> = live_params(self.lab).collect();
         let param = *self.pick(&live)?;
         let ((least, greatest), usual) = (param.range, param.default);
         let value = match param.choices {
-            [] if usual == 0 => least + self.below(greatest - least + 1),
-            [] => usual / 2 + self.below(usual * 3 / 2 + 1),
-            choices => least + self.below(choices.len() as u64),
+            [] if usual == 0 => least + self.random_below(greatest - least + 1),
+            [] => usual / 2 + self.random_below(usual * 3 / 2 + 1),
+            choices => least + self.random_below(choices.len() as u64),
         };
         Some(Input::Set(param.name.into(), value.clamp(least, greatest)))
     }
 
     /// Crashes or pauses a running node, or usually revives a stopped one, so that the system can still make progress.
-    fn condition(&mut self, node: &SceneNode) -> Input {
+    fn change_node_condition(&mut self, node: &SceneNode) -> Input {
         let id = node.id;
-        match (node.condition, self.below(4)) {
+        match (node.condition, self.random_below(4)) {
             // Wiping a client is always allowed, because no protocol relies on its disk.
             (Condition::Down, 0) if self.attack.wipe || id.letter() == 'c' => Input::Wipe(id),
             (Condition::Down, _) => Input::Restart(id),
@@ -232,7 +237,7 @@ impl Adversary {
     fn partition(&mut self, scene: &Scene) -> Input {
         let mut groups = vec![Vec::new(), Vec::new()];
         for node in &scene.nodes {
-            match self.below(5) {
+            match self.random_below(5) {
                 0..=1 => groups[0].push(node.id),
                 2..=3 => groups[1].push(node.id),
                 _ => {}
@@ -247,32 +252,32 @@ impl Adversary {
             return None;
         }
         let id = flight.message.id;
-        Some(match self.below(6) {
+        Some(match self.random_below(6) {
             0..=1 => Input::Drop(id),
             2 => Input::Duplicate(id),
             3 => Input::Corrupt(id),
             4 => Input::Hurry(id),
-            _ => Input::Delay(id, self.span(Span::from_ms(800))),
+            _ => Input::Delay(id, self.random_span(Span::from_ms(800))),
         })
     }
 
     fn link(&mut self, scene: &Scene, from: NodeId, to: NodeId) -> Input {
         let mut settings = scene.default_link;
-        match self.below(4) {
-            0 => settings.loss = Ppm::percent(self.below(60) as u32),
-            1 => settings.duplication = Ppm::percent(self.below(60) as u32),
-            2 => settings.corruption = Ppm::percent(self.below(30) as u32),
-            _ => settings.latency = Latency::Constant(self.span(Span::from_ms(300))),
+        match self.random_below(4) {
+            0 => settings.loss = Ppm::percent(self.random_below(60) as u32),
+            1 => settings.duplication = Ppm::percent(self.random_below(60) as u32),
+            2 => settings.corruption = Ppm::percent(self.random_below(30) as u32),
+            _ => settings.latency = Latency::Constant(self.random_span(Span::from_ms(300))),
         }
         Input::Link(from, to, settings)
     }
 
-    fn small_or_none(&mut self, now: Span) -> Span {
-        if now > Span::ZERO { Span::ZERO } else { self.span(Span::from_ms(60)) }
+    fn toggle_slowdown(&mut self, now: Span) -> Span {
+        if now > Span::ZERO { Span::ZERO } else { self.random_span(Span::from_ms(60)) }
     }
 
     /// Picks one of `forms` and fills its uppercase placeholders with random values.
-    fn words(&mut self, forms: &[Definition], scene: &Scene) -> Option<String> {
+    fn random_request(&mut self, forms: &[Definition], scene: &Scene) -> Option<String> {
         // Skip forms that need a request id, which cannot be guessed.
         let forms: Vec<&Definition> =
             forms.iter().filter(|form| !form.name.contains("REQUEST")).collect();
@@ -280,22 +285,24 @@ impl Adversary {
         let servers = scene.nodes.iter().filter(|node| node.id.letter() == 'n').count() as u64;
         let words = form.split(' ').map(|word| match word {
             // `lock` and `config` may collide with keys that a lab uses internally.
-            "KEY" => ["x", "y", "x", "y", "lock", "config"][self.below(6) as usize].to_string(),
-            "VALUE" => self.below(10).to_string(),
-            "NUMBERS" => [(); 4].map(|()| self.below(10).to_string()).join(" "),
+            "KEY" => {
+                ["x", "y", "x", "y", "lock", "config"][self.random_below(6) as usize].to_string()
+            }
+            "VALUE" => self.random_below(10).to_string(),
+            "NUMBERS" => [(); 4].map(|()| self.random_below(10).to_string()).join(" "),
             "SERVERS" => {
-                let first = 1 + self.below(servers);
-                (first..=first + self.below(servers + 1 - first))
+                let first = 1 + self.random_below(servers);
+                (first..=first + self.random_below(servers + 1 - first))
                     .map(|it| format!("n{it}"))
                     .collect::<Vec<_>>()
                     .join(" ")
             }
-            "SERVER" | "NODE" => format!("n{}", 1 + self.below(servers)),
-            "SPAN" | "TIME" => self.span(Span::from_secs(1)).to_script(),
-            "SHARE" => format!("{}%", self.below(101)),
+            "SERVER" | "NODE" => format!("n{}", 1 + self.random_below(servers)),
+            "SPAN" | "TIME" => self.random_span(Span::from_secs(1)).to_script(),
+            "SHARE" => format!("{}%", self.random_below(101)),
             word if word.contains('|') => {
                 let these: Vec<&str> = word.split('|').collect();
-                these[self.below(these.len() as u64) as usize].to_string()
+                these[self.random_below(these.len() as u64) as usize].to_string()
             }
             word => word.to_string(),
         });
@@ -304,7 +311,7 @@ impl Adversary {
 }
 
 /// Returns the parameters that may change while the lab runs.
-pub(super) fn live(lab: &'static Lab) -> impl Iterator<Item = &'static Param> {
+pub(super) fn live_params(lab: &'static Lab) -> impl Iterator<Item = &'static Param> {
     lab.params.iter().filter(|param| param.live)
 }
 

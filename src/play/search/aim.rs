@@ -7,8 +7,9 @@ use faultline_sim::{Input, NodeId, Span};
 
 use super::{Plan, Target};
 
-/// The actions of a promise that names none, in addition to the lab's own faults and commands.
-const FAIR: [&str; 8] = ["crash", "pause", "slow", "cut", "partition", "link", "drop", "delay"];
+/// The actions allowed if a promise lists none, in addition to the lab's own faults and commands.
+const DEFAULT_ACTIONS: [&str; 8] =
+    ["crash", "pause", "slow", "cut", "partition", "link", "drop", "delay"];
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Aim {
@@ -32,7 +33,7 @@ impl Aim {
         Aim {
             target: plan.target.to_string(),
             lasts: plan.lasts,
-            is_compared: plan.target.is_compared(&plan.setup),
+            is_compared: plan.target.needs_comparison(&plan.setup),
             promise: None,
             wipes: plan.wipe,
             liars: liars.min(u16::MAX.into()) as u64,
@@ -60,7 +61,7 @@ impl Aim {
         }
         match self.promise(lab).map(|promise| promise.actions) {
             None => true,
-            Some([]) => is_own || FAIR.contains(&keyword(input).as_str()),
+            Some([]) => is_own || DEFAULT_ACTIONS.contains(&keyword(input).as_str()),
             Some(actions) => {
                 let at_node = input.node().map(|node| format!("{} {node}", keyword(input)));
                 [keyword(input)]
@@ -75,7 +76,7 @@ impl Aim {
 fn touches(input: &Input, node: NodeId) -> bool {
     match input {
         Input::Cut(from, to) | Input::Link(from, to, _) => [*from, *to].contains(&node),
-        // A partition may leave the node on the larger side.
+        // A partition does not affect a node that is on the strictly largest side.
         Input::Partition(groups) => {
             let others = || groups.iter().filter(|group| !group.contains(&node));
             groups

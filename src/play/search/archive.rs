@@ -1,4 +1,4 @@
-//! Keeps the simplest known way to each feature, and picks rare ones to continue from.
+//! Stores the shortest known trace to each coverage feature, and picks rare features to continue from.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -7,19 +7,19 @@ use serde::{Deserialize, Serialize};
 
 use faultline_sim::rng::Rng;
 
-use super::coverage::{Feature, Moment};
+use super::coverage::{Feature, TracePoint};
 use super::trace::Trace;
 
 /// Maximum number of features. Further ones are ignored, which bounds the memory of a long search.
 const FEATURES_MAX: usize = 20_000;
-/// A moment after more actions than this is not worth repeating.
-const ACTS_MAX: usize = 40;
+/// Maximum number of actions in a stored trace. Longer traces are not worth replaying.
+const ACTIONS_MAX: usize = 40;
 
 /// A run, and the features that it reached with fewer actions than the other runs of its round.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Discovery {
     pub trace: Trace,
-    pub features: Vec<(Feature, Moment)>,
+    pub features: Vec<(Feature, TracePoint)>,
 }
 
 #[derive(Default)]
@@ -27,7 +27,7 @@ pub(super) struct Archive(BTreeMap<Feature, Entry>);
 
 struct Entry {
     trace: Rc<Trace>,
-    moment: Moment,
+    moment: TracePoint,
     /// The number of rounds that have reached the feature or continued from it.
     visits: u64,
 }
@@ -35,7 +35,8 @@ struct Entry {
 impl Archive {
     pub fn add(&mut self, Discovery { trace, features }: Discovery) {
         let trace = Rc::new(trace);
-        for (feature, moment) in features.into_iter().filter(|(_, moment)| moment.acts <= ACTS_MAX)
+        for (feature, moment) in
+            features.into_iter().filter(|(_, moment)| moment.acts <= ACTIONS_MAX)
         {
             if let Some(entry) = self.0.get_mut(&feature) {
                 entry.visits += 1;
@@ -48,8 +49,9 @@ impl Archive {
         }
     }
 
-    /// Draws a moment, and returns it with the actions that lead to it. Rare and simple ones are more likely.
-    pub fn pick(&mut self, rng: &mut Rng) -> Option<(Trace, Moment)> {
+    /// Picks a random stored point, and returns it with the actions that lead to it. Points with few visits and few
+    /// actions are more likely.
+    pub fn pick(&mut self, rng: &mut Rng) -> Option<(Trace, TracePoint)> {
         let weight =
             |entry: &Entry| 1 + (1 << 32) / entry.visits / (2 + entry.moment.acts as u64).pow(2);
         let mut left = rng.below(self.0.values().map(weight).sum());
@@ -59,6 +61,9 @@ impl Archive {
             is_drawn
         })?;
         entry.visits += 1;
-        Some((entry.trace.with(entry.trace.acts[..entry.moment.acts].to_vec()), entry.moment))
+        Some((
+            entry.trace.with_actions(entry.trace.acts[..entry.moment.acts].to_vec()),
+            entry.moment,
+        ))
     }
 }

@@ -78,7 +78,7 @@ impl AttackResult {
         let mut at = self.run.now();
         let end = at + attack.time;
         loop {
-            at = at + adversary.pause();
+            at = at + adversary.next_delay();
             run_until(&mut *self.run, at.min(end));
             if let Some(violation) = self.run.violations().first().cloned() {
                 let (setup, acts) = (setup.clone(), self.acts.clone());

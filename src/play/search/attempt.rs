@@ -9,15 +9,15 @@ use faultline_sim::{Input, NodeId, Scene, Span, Time};
 use super::Attack;
 use super::adversary::{Adversary, without_users};
 use super::aim::Aim;
+use super::monitored_run::{MonitoredRun, StopReason};
 use super::moves::{Move, TACTICS, Tactic, one_of, pick};
-use super::repairs::performs;
-use super::watched::{End, Watched};
+use super::repairs::performs_repair;
 
-/// Number of moves that are drawn for one turn, until the run accepts one.
-const DRAWS: u32 = 20;
+/// Maximum number of random moves tried per turn. The first move that the run accepts ends the turn.
+const DRAWS_MAX: u32 = 20;
 /// Maximum time to wait for a number of events.
 const EVENT_TIMEOUT: Span = Span::from_secs(5);
-/// Maximum number of events to wait for one of the lab's own durations.
+/// Maximum number of events processed while waiting for a duration from the lab's settings.
 const LONG_WAIT_EVENTS: u64 = 3_000;
 
 /// After this many routine steps in a row, a violation is unlikely to follow.
@@ -45,11 +45,11 @@ pub(super) struct Attempt<'a> {
     adversary: Adversary,
     tactics: Vec<Tactic>,
     /// The percentage of moves that come from `tactics`, and not from `adversary`.
-    tactical: u64,
-    /// The usual way to wait, or `None` for a new one each time.
+    tactic_percent: u64,
+    /// The wait strategy, or `None` to pick a random strategy for each wait.
     wait: Option<Wait>,
     /// The mean number of events for [`Wait::Events`].
-    rhythm: u64,
+    mean_wait_events: u64,
 }
 
 impl<'a> Attempt<'a> {
@@ -76,77 +76,97 @@ impl<'a> Attempt<'a> {
             ],
         );
         let rhythm = one_of(&mut rng, [2, 8, 30, 120]);
-        Attempt { aim, rng, adversary, tactics, tactical, wait, rhythm }
+        Attempt {
+            aim,
+            rng,
+            adversary,
+            tactics,
+            tactic_percent: tactical,
+            wait,
+            mean_wait_events: rhythm,
+        }
     }
 
     /// Attacks a run that has just started. Some failures occur only during startup, and others need a warm system.
-    pub async fn attack_from_start(mut self, watched: &mut Watched<'_>) -> Result<(), End> {
-        let begin = match self.aim.promise(watched.trace.setup.lab()) {
+    pub async fn attack_from_start(
+        mut self,
+        monitored: &mut MonitoredRun<'_>,
+    ) -> Result<(), StopReason> {
+        let begin = match self.aim.promise(monitored.trace.setup.lab()) {
             Some(promise) => one_of(
                 &mut self.rng,
-                [Span::from_secs(1), Span::from_secs(2), Span(promise.patience.us() / 2)],
+                [Span::from_secs(1), Span::from_secs(2), Span(promise.effect_delay.us() / 2)],
             ),
             None => Span::from_ms(one_of(&mut self.rng, [0, 0, 200, 1_000, 3_000])),
         };
-        watched.play(Time::ZERO + begin).await?;
+        monitored.play(Time::ZERO + begin).await?;
         let moves = one_of(&mut self.rng, [1, 1, 2, 2, 3, 4, 6, 10, 25, 60]);
-        self.attack(watched, moves).await
+        self.attack(monitored, moves).await
     }
 
     /// Attacks a run that has reached an interesting moment.
-    pub async fn attack_from_here(mut self, watched: &mut Watched<'_>) -> Result<(), End> {
+    pub async fn attack_from_here(
+        mut self,
+        monitored: &mut MonitoredRun<'_>,
+    ) -> Result<(), StopReason> {
         if self.rng.below(3) == 0 {
-            self.wait(watched).await?;
+            self.wait(monitored).await?;
         }
         let moves = one_of(&mut self.rng, [1, 2, 2, 3, 4, 6, 10]);
-        self.attack(watched, moves).await
+        self.attack(monitored, moves).await
     }
 
-    async fn attack(&mut self, watched: &mut Watched<'_>, moves: u32) -> Result<(), End> {
+    async fn attack(
+        &mut self,
+        monitored: &mut MonitoredRun<'_>,
+        moves: u32,
+    ) -> Result<(), StopReason> {
         for _ in 0..moves {
-            self.make_move(watched).await?;
-            self.wait(watched).await?;
+            self.make_move(monitored).await?;
+            self.wait(monitored).await?;
         }
-        let lab = watched.trace.setup.lab();
+        let lab = monitored.trace.setup.lab();
         let promise = self.aim.promise(lab);
         if promise.is_some_and(|promise| promise.outlasts_faults) {
             let duration = Span::from_ms(one_of(&mut self.rng, [500, 1_000, 2_000, 5_000]));
-            watched.play(watched.run.now() + duration).await?;
-            repair_all(watched).await?;
+            monitored.play(monitored.run.now() + duration).await?;
+            repair_all(monitored).await?;
         } else if self.rng.below(3) == 0 {
-            repair_all(watched).await?;
+            repair_all(monitored).await?;
         }
         let usual = Span::from_ms(one_of(&mut self.rng, [500, 500, 2_000, 6_000]));
         let lasts = if self.aim.target(lab).lasts() { self.aim.lasts } else { Span::ZERO };
-        let end = watched.run.now() + promise.map_or(usual, |promise| promise.patience) + lasts;
+        let end =
+            monitored.run.now() + promise.map_or(usual, |promise| promise.effect_delay) + lasts;
         let is_impatient = lasts == Span::ZERO && self.rng.below(4) > 0;
-        watched
-            .play_until(end, |watched| is_impatient && watched.routine_steps >= SETTLED_STEPS)
+        monitored
+            .play_until(end, |monitored| is_impatient && monitored.routine_steps >= SETTLED_STEPS)
             .await
     }
 
-    async fn make_move(&mut self, watched: &mut Watched<'_>) -> Result<(), End> {
-        let (scene, before) = (watched.run.outline(), watched.trace.acts.len());
-        for _ in 0..DRAWS {
-            let chosen = if self.adversary.has_decided() || self.rng.below(100) >= self.tactical {
-                self.adversary
-                    .choose_in(watched.run.as_ref(), &scene)
-                    .map(|input| Move::All(vec![input]))
-            } else {
-                pick(&mut self.rng, &self.tactics)
-                    .and_then(|tactic| tactic.choose(watched, &scene, &mut self.rng))
-            };
+    async fn make_move(&mut self, monitored: &mut MonitoredRun<'_>) -> Result<(), StopReason> {
+        let (scene, before) = (monitored.run.outline(), monitored.trace.acts.len());
+        for _ in 0..DRAWS_MAX {
+            let chosen =
+                if self.adversary.has_follow_up() || self.rng.below(100) >= self.tactic_percent {
+                    self.adversary
+                        .choose_in(monitored.run.as_ref(), &scene)
+                        .map(|input| Move::All(vec![input]))
+                } else {
+                    pick(&mut self.rng, &self.tactics)
+                        .and_then(|tactic| tactic.choose(monitored, &scene, &mut self.rng))
+                };
             match chosen {
                 Some(Move::All(inputs)) => {
                     for input in inputs {
-                        self.apply(input, watched, &scene).await?;
+                        self.apply(input, monitored, &scene).await?;
                     }
                 }
                 Some(Move::FirstOf(inputs, times)) => {
                     for input in inputs {
-                        if self.apply(input.clone(), watched, &scene).await? {
+                        if self.apply(input.clone(), monitored, &scene).await? {
                             for _ in 1..times {
-                                watched.apply(&input).await?;
+                                monitored.apply(&input).await?;
                             }
                             break;
                         }
@@ -154,7 +174,7 @@ impl<'a> Attempt<'a> {
                 }
                 None => {}
             }
-            if watched.trace.acts.len() > before {
+            if monitored.trace.acts.len() > before {
                 break;
             }
         }
@@ -165,75 +185,77 @@ impl<'a> Attempt<'a> {
     async fn apply(
         &self,
         input: Input,
-        watched: &mut Watched<'_>,
+        monitored: &mut MonitoredRun<'_>,
         scene: &Scene,
-    ) -> Result<bool, End> {
-        let lab = watched.trace.setup.lab();
+    ) -> Result<bool, StopReason> {
+        let lab = monitored.trace.setup.lab();
         // Disabling the clients would trivially leave them unserved.
         let spares_users = self.aim.target(lab).lasts();
         let Some(input) = (if spares_users { without_users(input, scene) } else { Some(input) })
         else {
             return Ok(false);
         };
-        let is_repair = watched.repairs.iter().any(|repair| performs(&input, repair));
-        let inputs = watched.trace.acts.iter().map(|act| &act.input).chain([&input]);
-        let liars: BTreeSet<NodeId> = inputs.filter_map(liar).collect();
+        let is_repair = monitored.repairs.iter().any(|repair| performs_repair(&input, repair));
+        let inputs = monitored.trace.acts.iter().map(|act| &act.input).chain([&input]);
+        let liars: BTreeSet<NodeId> = inputs.filter_map(faulty_server).collect();
         let is_allowed = self.aim.allows(&input, lab) && liars.len() as u64 <= self.aim.liars;
-        if is_repair || is_allowed { watched.apply(&input).await } else { Ok(false) }
+        if is_repair || is_allowed { monitored.apply(&input).await } else { Ok(false) }
     }
 
-    async fn wait(&mut self, watched: &mut Watched<'_>) -> Result<(), End> {
+    async fn wait(&mut self, monitored: &mut MonitoredRun<'_>) -> Result<(), StopReason> {
         let (now, step, notable) =
-            (watched.run.now(), watched.run.next_step(), watched.notable_steps);
+            (monitored.run.now(), monitored.run.next_step(), monitored.notable_steps);
         let any = one_of(
             &mut self.rng,
             [Wait::Time, Wait::Events, Wait::Notable, Wait::Notable, Wait::Settled, Wait::Setting],
         );
         // A follow-up action of the adversary has its own delay.
-        match if self.adversary.has_decided() { Wait::Time } else { self.wait.unwrap_or(any) } {
-            Wait::Time => watched.play(now + self.adversary.pause()).await,
+        match if self.adversary.has_follow_up() { Wait::Time } else { self.wait.unwrap_or(any) } {
+            Wait::Time => monitored.play(now + self.adversary.next_delay()).await,
             Wait::Events => {
-                let end = step + 1 + self.rng.below(2 * self.rhythm);
-                watched
-                    .play_until(now + EVENT_TIMEOUT, |watched| watched.run.next_step() >= end)
+                let end = step + 1 + self.rng.below(2 * self.mean_wait_events);
+                monitored
+                    .play_until(now + EVENT_TIMEOUT, |monitored| monitored.run.next_step() >= end)
                     .await
             }
             Wait::Settled => {
-                watched
-                    .play_until(now + EVENT_TIMEOUT, |watched| {
-                        watched.routine_steps >= SETTLED_STEPS / 2
+                monitored
+                    .play_until(now + EVENT_TIMEOUT, |monitored| {
+                        monitored.routine_steps >= SETTLED_STEPS / 2
                     })
                     .await
             }
             Wait::Notable => {
-                let end = notable + self.rng.below(2 * self.rhythm.min(8));
-                watched
-                    .play_until(now + Span::from_secs(1), |watched| watched.notable_steps >= end)
+                let end = notable + self.rng.below(2 * self.mean_wait_events.min(8));
+                monitored
+                    .play_until(now + Span::from_secs(1), |monitored| {
+                        monitored.notable_steps >= end
+                    })
                     .await
             }
             Wait::Setting => {
-                let setup = &watched.trace.setup;
+                let setup = &monitored.trace.setup;
                 let durations = setup.lab().params.iter().filter(|param| param.unit == "ms");
                 let durations: Vec<u64> = durations.map(|param| setup.param(param.name)).collect();
                 let ms =
                     pick(&mut self.rng, &durations).map_or(0, |ms| ms + self.rng.below(ms / 4 + 1));
                 let is_enough =
-                    |watched: &Watched| watched.run.next_step() >= step + LONG_WAIT_EVENTS;
-                watched.play_until(now + Span::from_ms(ms), is_enough).await
+                    |monitored: &MonitoredRun| monitored.run.next_step() >= step + LONG_WAIT_EVENTS;
+                monitored.play_until(now + Span::from_ms(ms), is_enough).await
             }
         }
     }
 }
 
-async fn repair_all(watched: &mut Watched<'_>) -> Result<(), End> {
-    for repair in watched.repairs.clone() {
-        watched.apply(&repair).await?;
+async fn repair_all(monitored: &mut MonitoredRun<'_>) -> Result<(), StopReason> {
+    for repair in monitored.repairs.clone() {
+        monitored.apply(&repair).await?;
     }
     Ok(())
 }
 
 /// Returns the server to which an input gives a lab-specific fault.
-fn liar(input: &Input) -> Option<NodeId> {
+fn faulty_server(input: &Input) -> Option<NodeId> {
     match input {
         Input::Fault(node, _) if node.letter() != 'c' => Some(*node),
         _ => None,

@@ -8,10 +8,10 @@ use faultline_sim::rng::{Purpose, Rng};
 
 use super::aim::Aim;
 use super::archive::Archive;
+use super::monitored_run::SLICE_EVENTS;
 use super::round::{Round, RoundKind, RoundReport};
 use super::shrink::Finding;
 use super::trace::Trace;
-use super::watched::SLICE;
 use super::{Counterexample, Plan, Progress, Target, promises};
 use crate::jobs::{Job, Task, Work};
 use crate::script::change_setup;
@@ -24,11 +24,11 @@ const ROUNDS_AHEAD: usize = 16;
 /// The cost of starting a run, expressed as a number of events.
 const START_COST: u64 = 100;
 /// The effort after which a search drops a promise's assumption, or settles for a single point of failure.
-const FAIR_EFFORT: u64 = 300_000;
-/// The least effort that is spent on a milder failure after the first one.
+const ASSUMPTION_EFFORT: u64 = 300_000;
+/// Minimum effort spent looking for a milder failure after the first failure is found.
 const MILDER_EFFORT: u64 = 300_000;
 /// Maximum number of failures to shrink before reporting the mildest.
-const FAILURES: u32 = 8;
+const FAILURES_MAX: u32 = 8;
 /// A known flaw that needs at most this many actions ends the search immediately.
 const FEW_ACTIONS: usize = 2;
 
@@ -37,13 +37,14 @@ const FEW_ACTIONS: usize = 2;
 pub struct Search {
     plan: Plan,
     aim: Aim,
-    /// The assumption that can still be dropped, and the one that has been, with the number of runs before that.
+    /// The assumption that can still be dropped. `dropped_assumption` holds it once dropped, with the number of runs
+    /// until then.
     assumption: Option<Assumption>,
-    dropped: Option<(Assumption, u64)>,
+    dropped_assumption: Option<(Assumption, u64)>,
     rounds: VecDeque<Round>,
     archive: Archive,
     /// Number of runs in all rounds so far, including the pending ones.
-    planned: u64,
+    planned_runs: u64,
     runs: u64,
     events: u64,
     /// The mildest failure so far, and the number of all failures.
@@ -68,7 +69,7 @@ impl Search {
     pub fn for_promise(setup: Setup, promise: &Promise, runs: u64) -> Result<Search, String> {
         let lab = setup.lab();
         let target = Target::read(promise.breaks, lab)?;
-        let plan = Plan { setup, target, lasts: promise.lasts, wipe: false, runs };
+        let plan = Plan { setup, target, lasts: promise.min_duration, wipe: false, runs };
         let index = lab.promises.iter().position(|known| known == promise);
         let mut aim = Aim::new(&plan);
         (aim.promise, aim.is_compared) = (index, false);
@@ -87,10 +88,10 @@ impl Search {
             plan,
             aim,
             assumption,
-            dropped: None,
+            dropped_assumption: None,
             rounds: VecDeque::new(),
             archive: Archive::default(),
-            planned: 0,
+            planned_runs: 0,
             runs: 0,
             events: 0,
             best: None,
@@ -111,7 +112,7 @@ impl Search {
 
     /// Does about `events` events' worth of work. Returns false once the search has finished.
     pub fn advance(&mut self, events: u64) -> bool {
-        for _ in 0..events.div_ceil(SLICE) {
+        for _ in 0..events.div_ceil(SLICE_EVENTS) {
             let Some(round) = self.rounds.front() else { break };
             if let Some(report) =
                 self.work.get_or_insert_with(|| Work::new(round.clone().run())).advance()
@@ -129,18 +130,30 @@ impl Search {
     }
 
     /// Stops trying new runs. A failure that was already found is still shrunk.
-    pub fn wind_up(&mut self) {
+    pub fn stop_exploring(&mut self) {
         if self.rounds.front().is_some_and(|round| !matches!(round.kind, RoundKind::Shrink(_))) {
             self.conclude();
         }
     }
 
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `stop_exploring`")]
+    pub fn wind_up(&mut self) {
+        self.stop_exploring()
+    }
+
     /// Resumes an unsuccessful search with `runs` more runs.
-    pub fn search_on(&mut self, runs: u64) {
+    pub fn resume(&mut self, runs: u64) {
         if self.rounds.is_empty() && self.found.is_none() {
             self.plan.runs = self.runs.saturating_add(runs);
             self.plan_rounds();
         }
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `resume`")]
+    pub fn search_on(&mut self, runs: u64) {
+        self.resume(runs)
     }
 
     /// Returns the counters so far.
@@ -173,7 +186,7 @@ impl Search {
 
     /// Returns sentences on the assumption that was dropped, and on the faults that were set aside.
     pub fn remarks(&self) -> Vec<String> {
-        let dropped = self.dropped.map(|(assumption, runs)| {
+        let dropped = self.dropped_assumption.map(|(assumption, runs)| {
             let (condition, change) = match assumption {
                 Assumption::DisksSurvive => {
                     ("while every disk survived", "erased disks too".into())
@@ -212,24 +225,24 @@ impl Search {
     }
 
     fn plan_rounds(&mut self) {
-        while self.rounds.len() < ROUNDS_AHEAD && self.planned < self.plan.runs {
-            let seed = self.plan.setup.seed.wrapping_add(self.planned);
-            let runs = ROUND_RUNS.min(self.plan.runs - self.planned);
+        while self.rounds.len() < ROUNDS_AHEAD && self.planned_runs < self.plan.runs {
+            let seed = self.plan.setup.seed.wrapping_add(self.planned_runs);
+            let runs = ROUND_RUNS.min(self.plan.runs - self.planned_runs);
             let mut rng = Rng::new(seed, Purpose::Outside(51), 0);
             let (trace, from) =
                 (rng.below(2) == 0).then(|| self.archive.pick(&mut rng)).flatten().unzip();
             let trace = trace.unwrap_or_else(|| Trace::new(self.plan.setup.clone()));
             self.rounds.push_back(self.round(RoundKind::Attack { seed, runs, from }, trace));
-            self.planned += runs;
+            self.planned_runs += runs;
         }
     }
 
     fn discard_rounds(&mut self) {
         self.rounds.clear();
-        (self.planned, self.work) = (self.runs, None);
+        (self.planned_runs, self.work) = (self.runs, None);
     }
 
-    fn keep(&mut self, finding: Finding) {
+    fn record_finding(&mut self, finding: Finding) {
         self.failures += 1;
         self.effort_limit = self.effort_limit.min(self.effort() * 3 / 2 + MILDER_EFFORT);
         let rank = |it: &Finding| (it.trace.severity(), it.broken.time);
@@ -243,10 +256,10 @@ impl Search {
         match &self.best {
             Some(best) => {
                 best.trace.acts.len() <= few
-                    || self.failures >= FAILURES
+                    || self.failures >= FAILURES_MAX
                     || self.effort() >= self.effort_limit
             }
-            None => !self.aim.spared.is_empty() && self.effort() >= 4 * FAIR_EFFORT,
+            None => !self.aim.spared.is_empty() && self.effort() >= 4 * ASSUMPTION_EFFORT,
         }
     }
 
@@ -266,7 +279,7 @@ impl Search {
                 (self.plan.setup, self.archive) = (setup, Archive::default());
             }
         }
-        self.dropped = Some((assumption, self.runs));
+        self.dropped_assumption = Some((assumption, self.runs));
         self.discard_rounds();
     }
 
@@ -297,10 +310,10 @@ impl Job for Search {
         self.aim.spared.extend(report.single_points);
         self.fallback = self.fallback.take().or(report.fallback);
         report.discoveries.into_iter().for_each(|discovery| self.archive.add(discovery));
-        report.finding.into_iter().for_each(|finding| self.keep(finding));
+        report.finding.into_iter().for_each(|finding| self.record_finding(finding));
 
         let has_held = self.best.is_none()
-            && (self.effort() >= FAIR_EFFORT || 2 * self.runs >= self.plan.runs);
+            && (self.effort() >= ASSUMPTION_EFFORT || 2 * self.runs >= self.plan.runs);
         if let Some(assumption) = self.assumption.take_if(|_| has_held) {
             self.drop_assumption(assumption);
         }

@@ -11,12 +11,12 @@ use faultline_sim::{Digest, NodeId, StepIndex, Time};
 /// A step is routine if its node has fired the same rules within this many steps.
 const ROUTINE_STEPS: StepIndex = 60;
 
-/// The hash of something that a run can reach.
+/// A coverage feature: the hash of a step's rules, combined with the previous rules, the goals or a firing count.
 pub(super) type Feature = u32;
 
 /// The point of a run at which it reached a feature.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(super) struct Moment {
+pub(super) struct TracePoint {
     /// The number of actions before it.
     pub acts: usize,
     pub time: Time,
@@ -25,8 +25,8 @@ pub(super) struct Moment {
 
 #[derive(Clone, Default)]
 pub(super) struct Coverage {
-    /// The first moment of each feature.
-    pub reached: BTreeMap<Feature, Moment>,
+    /// The point at which each feature was first reached.
+    pub reached: BTreeMap<Feature, TracePoint>,
     /// The latest step in which each node fired each combination of rules.
     last_fired: BTreeMap<(NodeId, u64), StepIndex>,
     /// The rules of each node's latest notable step.
@@ -54,7 +54,7 @@ impl Coverage {
             .goals
             .iter()
             .fold(0u64, |bits, goal| bits << 1 | u64::from(run.holds(goal.name) == Some(true)));
-        let moment = Moment { acts, time: run.now(), node };
+        let moment = TracePoint { acts, time: run.now(), node };
         for feature in [
             hash((0, rules, previous)),
             hash((1, rules, goals)),

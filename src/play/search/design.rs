@@ -8,7 +8,7 @@ use faultline_kit::design::DesignSearch;
 use crate::jobs::{Job, Task, pause, wire};
 
 /// Number of events in a slice of work.
-const SLICE: u64 = 500;
+const SLICE_EVENTS: u64 = 500;
 
 /// A design's search, together with the setup that it was started with.
 pub struct DesignJob<'a> {
@@ -48,7 +48,7 @@ impl Task for DesignTrial {
         let mut trial =
             (designer.search)(&self.setup).expect("the design has started before").trial(self.key);
         loop {
-            match trial(SLICE) {
+            match trial(SLICE_EVENTS) {
                 Some(result) => return result,
                 None => pause().await,
             }

@@ -12,7 +12,7 @@ use crate::labels;
 /// With more kinds of action than this, the sentence only counts them.
 const KINDS_MAX: usize = 4;
 /// Prefix of a scene's error message when it reports an invariant violation.
-const VIOLATED: &str = "violated: ";
+const VIOLATION_PREFIX: &str = "violated: ";
 
 /// An action as a noun phrase. Actions of the same kind are merged: "crashes of n1 and n2".
 struct Phrase {
@@ -31,7 +31,7 @@ pub(super) fn explain(Finding { trace, broken }: &Finding, aim: &Aim) -> String 
             continue;
         };
         let mut phrase = describe(&act.input, &step, lab);
-        let duration = trace.end_of(index).map(|end| trace.acts[end].at.since(act.at));
+        let duration = trace.repair_index(index).map(|end| trace.acts[end].at.since(act.at));
         if let Some(duration) = duration.filter(|duration| *duration > Span::ZERO) {
             phrase.subject += &format!(" for {duration}");
         }
@@ -46,7 +46,7 @@ pub(super) fn explain(Finding { trace, broken }: &Finding, aim: &Aim) -> String 
         0 => format!("Without any fault, {effect}."),
         1..=KINDS_MAX => format!(
             "After {}, {effect}.",
-            kinds.iter().map(|kind| merged(kind)).collect::<Vec<_>>().join(", then ")
+            kinds.iter().map(|kind| merge_phrases(kind)).collect::<Vec<_>>().join(", then ")
         ),
         _ => format!("After {} actions, {effect}.", trace.acts.len()),
     }
@@ -60,7 +60,7 @@ fn play(run: &mut dyn Run, time: Time) {
     run.wait_until(time);
 }
 
-fn merged(kind: &[Phrase]) -> String {
+fn merge_phrases(kind: &[Phrase]) -> String {
     let mut subjects: Vec<&str> = kind.iter().map(|phrase| phrase.subject.as_str()).collect();
     subjects.dedup();
     let noun = if kind.len() == 1 { kind[0].singular } else { kind[0].plural };
@@ -128,7 +128,7 @@ fn effect(run: &dyn Run, aim: &Aim, lab: &'static Lab) -> String {
     // Ignore any incidental invariant violation, since it is not the target.
     let mut scene = run.scene();
     scene.violations.clear();
-    scene.error.take_if(|error| error.starts_with(VIOLATED));
+    scene.error.take_if(|error| error.starts_with(VIOLATION_PREFIX));
     let text = headline(lab, &scene).text;
     let clauses: Vec<String> =
         text.trim_end_matches(['.', '!']).split(". ").map(uncapitalized).collect();

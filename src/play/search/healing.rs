@@ -3,7 +3,7 @@
 use faultline_kit::{Run, Setup};
 use faultline_sim::{Input, Span};
 
-use super::adversary::live;
+use super::adversary::live_params;
 
 /// Heals all faults that can be healed: restarts and resumes nodes, heals links, resets clocks, repairs lab-specific
 /// faults, and restores the initial parameters.
@@ -18,7 +18,9 @@ pub fn heal_everything(run: &mut dyn Run, setup: &Setup) {
 pub fn healing(run: &dyn Run, setup: &Setup) -> Vec<Input> {
     let scene = run.outline();
     let mut inputs = vec![Input::HealAll];
-    inputs.extend(live(setup.lab()).map(|it| Input::Set(it.name.into(), setup.param(it.name))));
+    inputs.extend(
+        live_params(setup.lab()).map(|it| Input::Set(it.name.into(), setup.param(it.name))),
+    );
     for node in &scene.nodes {
         let id = node.id;
         inputs.extend([

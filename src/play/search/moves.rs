@@ -1,16 +1,16 @@
-//! Moves that aim at the node which has just done something notable, with round values.
+//! Targeted attack moves, which use round values and aim at the node of the latest notable step.
 //!
 //! Deep flaws need a fault in a narrow window, such as a crash between a commit and its announcement. The plain
-//! [`Adversary`](super::Adversary) picks nodes and times independently, and so rarely hits one.
+//! [`Adversary`](super::Adversary) picks nodes and times independently, and so rarely hits such a window.
 
 use faultline_kit::{Definition, Lab};
 use faultline_sim::rng::Rng;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Input, Latency, Look, NodeId, Ppm, Scene, Span};
 
-use super::adversary::live;
-use super::milder::round_numbers;
-use super::watched::Watched;
+use super::adversary::live_params;
+use super::monitored_run::MonitoredRun;
+use super::weaken::round_numbers;
 
 /// The actions of one move.
 pub(super) enum Move {
@@ -30,7 +30,7 @@ pub(super) enum Tactic {
     Repair,
     /// Lose some of the messages that the node has sent.
     Silence,
-    /// Delay one of its messages for long.
+    /// Delay one of the node's messages, and perhaps crash the node.
     Hold,
     /// Make the node or one of its links slow or lossy.
     Degrade,
@@ -67,11 +67,11 @@ pub(super) fn one_of<T: Copy, const N: usize>(rng: &mut Rng, choices: [T; N]) ->
 
 impl Tactic {
     /// Chooses a move for the current state.
-    pub fn choose(self, watched: &Watched, scene: &Scene, rng: &mut Rng) -> Option<Move> {
-        let lab = watched.trace.setup.lab();
+    pub fn choose(self, monitored: &MonitoredRun, scene: &Scene, rng: &mut Rng) -> Option<Move> {
+        let lab = monitored.trace.setup.lab();
         let any = pick(rng, &scene.nodes)?;
-        let leader = lab.selectors.first().and_then(|selector| watched.run.find(selector.name));
-        let node = one_of(rng, [watched.focus, watched.focus, leader, None]).unwrap_or(any.id);
+        let leader = lab.selectors.first().and_then(|selector| monitored.run.find(selector.name));
+        let node = one_of(rng, [monitored.focus, monitored.focus, leader, None]).unwrap_or(any.id);
         let sent = || {
             scene
                 .messages
@@ -95,22 +95,22 @@ impl Tactic {
                 };
                 scene.nodes.iter().filter(is_hit).flat_map(bounce).collect()
             }
-            Tactic::Repair if rng.below(2) == 0 => watched.repairs.clone(),
-            Tactic::Repair => vec![pick(rng, &watched.repairs)?.clone()],
+            Tactic::Repair if rng.below(2) == 0 => monitored.repairs.clone(),
+            Tactic::Repair => vec![pick(rng, &monitored.repairs)?.clone()],
             Tactic::Silence => {
                 sent().filter(|_| rng.below(3) > 0).take(8).map(|it| Input::Drop(it.id)).collect()
             }
             Tactic::Hold => {
                 let message = *pick(rng, &sent().collect::<Vec<_>>())?;
                 let then = (rng.below(2) == 0).then_some(Input::Crash(node));
-                [Input::Delay(message.id, span(rng))].into_iter().chain(then).collect()
+                [Input::Delay(message.id, random_span(rng))].into_iter().chain(then).collect()
             }
             Tactic::Degrade => {
                 let mut link = scene.default_link;
                 match rng.below(3) {
                     0 => link.loss = Ppm::percent(one_of(rng, [10, 20, 50, 80])),
-                    1 => link.latency = Latency::Constant(span(rng)),
-                    _ => return Some(Move::All(vec![Input::Slow(node, span(rng))])),
+                    1 => link.latency = Latency::Constant(random_span(rng)),
+                    _ => return Some(Move::All(vec![Input::Slow(node, random_span(rng))])),
                 }
                 vec![Input::Link(node, any.id, link)]
             }
@@ -124,8 +124,8 @@ impl Tactic {
                     _ => (lab.faults, Input::Fault),
                 };
                 let form = pick(rng, forms)?;
-                let words = fill_in(form, scene, rng);
-                // Servers may take commands too, but only a client's are checked against its answers.
+                let words = fill_placeholders(form, scene, rng);
+                // Prefer clients: servers may accept commands too, but only the replies to clients are checked.
                 let clients: Vec<&SceneNode> =
                     scene.nodes.iter().filter(|it| it.view.look == Look::Client).collect();
                 let client = pick(rng, &clients)
@@ -145,7 +145,7 @@ impl Tactic {
                     times,
                 ));
             }
-            Tactic::Set => vec![set(lab, rng)?],
+            Tactic::Set => vec![set_random_param(lab, rng)?],
         }))
     }
 }
@@ -159,13 +159,13 @@ fn isolate(node: NodeId, scene: &Scene, rng: &mut Rng) -> Input {
     Input::Partition([near, far].map(|side| side.iter().map(|node| node.id).collect()).into())
 }
 
-fn span(rng: &mut Rng) -> Span {
+fn random_span(rng: &mut Rng) -> Span {
     Span::from_ms(one_of(rng, [20, 50, 100, 200, 500, 1_000, 2_000, 5_000]))
 }
 
-/// Sets a live parameter to a round value, at most ten times away from its default.
-fn set(lab: &'static Lab, rng: &mut Rng) -> Option<Input> {
-    let param = *pick(rng, &live(lab).collect::<Vec<_>>())?;
+/// Sets a live parameter to a round value within a factor of ten of its default.
+fn set_random_param(lab: &'static Lab, rng: &mut Rng) -> Option<Input> {
+    let param = *pick(rng, &live_params(lab).collect::<Vec<_>>())?;
     let (least, greatest) = param.range;
     let is_near = |value: &u64| {
         param.default == 0 || (param.default / 10..=param.default * 10).contains(value)
@@ -182,7 +182,7 @@ fn set(lab: &'static Lab, rng: &mut Rng) -> Option<Input> {
 }
 
 /// Replaces the placeholders of a command or a fault with random values.
-fn fill_in(form: &Definition, scene: &Scene, rng: &mut Rng) -> String {
+fn fill_placeholders(form: &Definition, scene: &Scene, rng: &mut Rng) -> String {
     let is_server =
         |node: &&SceneNode| node.view.look != Look::Client && node.condition != Condition::Down;
     let servers: Vec<String> =
@@ -196,14 +196,14 @@ fn fill_in(form: &Definition, scene: &Scene, rng: &mut Rng) -> String {
         "SERVERS" => {
             servers.iter().filter(|_| rng.below(2) == 0).cloned().collect::<Vec<_>>().join(" ")
         }
-        "SPAN" | "TIME" => span(rng).to_script(),
+        "SPAN" | "TIME" => random_span(rng).to_script(),
         "SHARE" => format!("{}%", one_of(rng, [10, 20, 50, 80, 100])),
         "FFFFS" => one_of(rng, ["F", "F", "FS", "SF", "FFS", "FFFFS"]).into(),
         choices if choices.contains('|') => {
             let mut choice = pick(rng, &choices.split('|').collect::<Vec<_>>())
                 .map(|it| it.to_string())
                 .unwrap_or_default();
-            // Operators make typing errors. A correct lab refuses them.
+            // Simulate an operator's typo, which a correct lab rejects.
             if rng.below(10) == 0 {
                 choice.pop();
             }

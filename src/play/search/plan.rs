@@ -3,7 +3,7 @@
 use faultline_kit::{Promise, Setup};
 use faultline_sim::Span;
 
-use super::{LASTS, Target};
+use super::{DEFAULT_FAILURE_DURATION, Target};
 
 /// Default number of runs in a search.
 pub const RUNS: u64 = 10_000;
@@ -31,7 +31,7 @@ impl Plan {
     /// Returns the default plan for a setup, aimed at its [likely target](Target::likely).
     pub fn new(setup: Setup) -> Plan {
         let target = Target::likely(&setup);
-        Plan { setup, target, lasts: LASTS, wipe: false, runs: RUNS }
+        Plan { setup, target, lasts: DEFAULT_FAILURE_DURATION, wipe: false, runs: RUNS }
     }
 
     pub(super) fn check(&self) -> Result<(), String> {

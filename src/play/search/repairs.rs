@@ -6,11 +6,11 @@ use faultline_sim::{Input, Span};
 use super::trace::Trace;
 
 /// The command that ends a lab-specific fault.
-pub(super) const MEND: &str = "mend";
+pub(super) const REPAIR_COMMAND: &str = "mend";
 
 /// Returns the action that ends a fault, or `None` if the input has no lasting effect that could be ended.
 pub(super) fn repair(input: &Input, setup: &Setup) -> Option<Input> {
-    let mends = || setup.lab().commands.iter().any(|command| command.name == MEND);
+    let mends = || setup.lab().commands.iter().any(|command| command.name == REPAIR_COMMAND);
     Some(match *input {
         Input::Set(ref name, value)
             if setup.lab().param(name).is_some() && value != setup.param(name) =>
@@ -25,27 +25,28 @@ pub(super) fn repair(input: &Input, setup: &Setup) -> Option<Input> {
         Input::Skew(node, _) => Input::Skew(node, 0),
         Input::Cut(from, to) => Input::Heal(from, to),
         Input::Partition(_) | Input::Link(..) => Input::HealAll,
-        Input::Fault(node, _) if mends() => Input::Command(node, MEND.into()),
+        Input::Fault(node, _) if mends() => Input::Command(node, REPAIR_COMMAND.into()),
         _ => return None,
     })
 }
 
 /// Returns whether `input` has the effect of this repair.
-pub(super) fn performs(input: &Input, repair: &Input) -> bool {
+pub(super) fn performs_repair(input: &Input, repair: &Input) -> bool {
     input == repair || matches!((input, repair), (Input::HealAll, Input::Heal(..)))
 }
 
 impl Trace {
     /// Returns the index of the action that ends the fault at this index.
-    pub fn end_of(&self, index: usize) -> Option<usize> {
+    pub fn repair_index(&self, index: usize) -> Option<usize> {
         let repair = repair(&self.acts[index].input, &self.setup)?;
-        (index + 1..self.acts.len()).find(|later| performs(&self.acts[*later].input, &repair))
+        (index + 1..self.acts.len())
+            .find(|later| performs_repair(&self.acts[*later].input, &repair))
     }
 
     /// Returns the indexes of the actions that do not end an earlier fault.
     pub fn causes(&self) -> Vec<usize> {
         let ends: Vec<usize> =
-            (0..self.acts.len()).filter_map(|index| self.end_of(index)).collect();
+            (0..self.acts.len()).filter_map(|index| self.repair_index(index)).collect();
         (0..self.acts.len()).filter(|index| !ends.contains(index)).collect()
     }
 
@@ -53,7 +54,8 @@ impl Trace {
     pub fn severity(&self) -> u64 {
         let rate = |index: usize| {
             let input = &self.acts[index].input;
-            let never_ends = repair(input, &self.setup).is_some() && self.end_of(index).is_none();
+            let never_ends =
+                repair(input, &self.setup).is_some() && self.repair_index(index).is_none();
             let harm = match input {
                 Input::Command(..) | Input::FireTimer(..) | Input::Hurry(_) => 6,
                 Input::Wipe(_) => 20,

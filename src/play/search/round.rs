@@ -12,16 +12,16 @@ use super::TimedInput;
 use super::aim::Aim;
 use super::archive::Discovery;
 use super::attempt::Attempt;
-use super::coverage::{Coverage, Feature, Moment};
+use super::coverage::{Coverage, Feature, TracePoint};
+use super::monitored_run::{MonitoredRun, StopReason};
 use super::shrink::Finding;
 use super::trace::Trace;
-use super::watched::{End, Watched};
 use crate::jobs::{Task, pause};
 
 /// The time at which a node is crashed to see whether it is a single point of failure.
 const CRASH_AT: Time = Time(1_000_000);
-/// The time that such a crash gets to take effect.
-const CRASH_PATIENCE: Span = Span::from_secs(6);
+/// Time allowed for that test crash to break the target.
+const CRASH_TIMEOUT: Span = Span::from_secs(6);
 
 /// A unit of work of a [`Search`](super::Search).
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -35,8 +35,9 @@ pub struct Round {
 pub(super) enum RoundKind {
     /// Finds the single points of failure.
     Survey,
-    /// Attacks `runs` runs, with the seeds from `seed` on. With a moment, all of them continue the trace from there.
-    Attack { seed: u64, runs: u64, from: Option<Moment> },
+    /// Attacks `runs` runs, with consecutive seeds starting at `seed`. If `from` is set, every run continues the trace
+    /// from that point.
+    Attack { seed: u64, runs: u64, from: Option<TracePoint> },
     /// Shrinks the trace, which breaks the target by this time.
     Shrink(Time),
 }
@@ -49,7 +50,7 @@ pub struct RoundReport {
     pub(super) discoveries: Vec<Discovery>,
     /// A failure, already shrunk.
     pub(super) finding: Option<Finding>,
-    /// A failure to report only if there is no other: the corrected variant shares it, or it is trivial.
+    /// A failure to report only if no other is found, because it is trivial or the corrected variant fails too.
     pub(super) fallback: Option<Finding>,
     pub(super) single_points: Vec<NodeId>,
 }
@@ -75,10 +76,9 @@ impl Task for Round {
 impl Round {
     /// A single point of failure is the only node of its kind, and its crash alone breaks the target.
     async fn survey(&self, events: &Cell<u64>) -> RoundReport {
-        let (mut report, end) =
-            (RoundReport::default(), CRASH_AT + CRASH_PATIENCE + self.aim.lasts);
+        let (mut report, end) = (RoundReport::default(), CRASH_AT + CRASH_TIMEOUT + self.aim.lasts);
         let mut undisturbed = self.start(&self.trace.setup, events);
-        if let Err(End::Broken(broken)) = undisturbed.play(end).await {
+        if let Err(StopReason::Breach(broken)) = undisturbed.play(end).await {
             return RoundReport {
                 finding: Some(Finding { trace: undisturbed.trace, broken }),
                 ..report
@@ -92,9 +92,10 @@ impl Round {
             if !self.aim.allows(&Input::Crash(node.id), self.trace.setup.lab()) {
                 continue;
             }
-            let crash =
-                self.trace.with(vec![TimedInput { at: CRASH_AT, input: Input::Crash(node.id) }]);
-            if let Some(finding) = Finding::of(&crash, end, &self.aim, events).await {
+            let crash = self
+                .trace
+                .with_actions(vec![TimedInput { at: CRASH_AT, input: Input::Crash(node.id) }]);
+            if let Some(finding) = Finding::from_replay(&crash, end, &self.aim, events).await {
                 report.single_points.push(node.id);
                 report.fallback.get_or_insert(finding);
             }
@@ -106,11 +107,11 @@ impl Round {
         &self,
         seed: u64,
         runs: u64,
-        from: Option<Moment>,
+        from: Option<TracePoint>,
         events: &Cell<u64>,
     ) -> RoundReport {
         let mut base = self.start(&self.trace.setup, events);
-        let is_there = match from {
+        let has_replayed = match from {
             Some(moment) => base.replay(&self.trace.acts, moment.time).await.is_ok(),
             None => false,
         };
@@ -122,45 +123,46 @@ impl Round {
             let attempt = Attempt::new(&self.trace.setup, &self.aim, seed);
             let mut setup = self.trace.setup.clone();
             setup.seed = seed;
-            let mut watched = if is_there { base.snapshot() } else { self.start(&setup, events) };
-            let end = match is_there {
-                true => attempt.attack_from_here(&mut watched).await,
-                false => attempt.attack_from_start(&mut watched).await,
+            let mut monitored =
+                if has_replayed { base.snapshot() } else { self.start(&setup, events) };
+            let end = match has_replayed {
+                true => attempt.attack_from_here(&mut monitored).await,
+                false => attempt.attack_from_start(&mut monitored).await,
             };
             report.runs += 1;
-            if let Err(End::Broken(broken)) = end {
-                let finding = Finding { trace: watched.trace, broken };
-                if !finding.is_shared(&self.aim, events).await {
+            if let Err(StopReason::Breach(broken)) = end {
+                let finding = Finding { trace: monitored.trace, broken };
+                if !finding.also_breaks_corrected(&self.aim, events).await {
                     report.finding = Some(finding.shrunk(&self.aim, events).await);
                     break;
                 }
                 report.fallback.get_or_insert(finding);
             } else {
-                finished.push((watched.trace, watched.coverage.unwrap_or_default()));
+                finished.push((monitored.trace, monitored.coverage.unwrap_or_default()));
             }
         }
         RoundReport { discoveries: discoveries(finished), ..report }
     }
 
     async fn shrink(&self, end: Time, events: &Cell<u64>) -> RoundReport {
-        let finding = match Finding::of(&self.trace, end, &self.aim, events).await {
+        let finding = match Finding::from_replay(&self.trace, end, &self.aim, events).await {
             Some(finding) => Some(finding.shrunk(&self.aim, events).await),
             None => None,
         };
         RoundReport { finding, ..RoundReport::default() }
     }
 
-    fn start<'a>(&self, setup: &Setup, events: &'a Cell<u64>) -> Watched<'a> {
-        let mut watched =
-            Watched::start(setup, &self.aim, events).expect("a valid setup is valid with any seed");
-        watched.coverage = Some(Coverage::default());
-        watched
+    fn start<'a>(&self, setup: &Setup, events: &'a Cell<u64>) -> MonitoredRun<'a> {
+        let mut monitored = MonitoredRun::start(setup, &self.aim, events)
+            .expect("a valid setup is valid with any seed");
+        monitored.coverage = Some(Coverage::default());
+        monitored
     }
 }
 
 /// Credits each feature to the run that reached it with the fewest actions.
 fn discoveries(runs: Vec<(Trace, Coverage)>) -> Vec<Discovery> {
-    let mut best: BTreeMap<Feature, (usize, Moment)> = BTreeMap::new();
+    let mut best: BTreeMap<Feature, (usize, TracePoint)> = BTreeMap::new();
     let mut discoveries = Vec::new();
     for (index, (trace, coverage)) in runs.into_iter().enumerate() {
         for (feature, moment) in coverage.reached {

@@ -7,25 +7,25 @@ use serde::{Deserialize, Serialize};
 use faultline_sim::{Input, Span, Time};
 
 use super::aim::Aim;
-use super::milder::{milder, round_numbers};
+use super::monitored_run::{Breach, MonitoredRun, StopReason};
 use super::repairs::repair;
 use super::trace::Trace;
-use super::watched::{Broken, End, Watched};
+use super::weaken::{milder_inputs, round_numbers};
 use super::{Failure, Plan, Target, TimedInput};
 use crate::jobs::Work;
 
 /// Extra time for a replay, because other actions or another variant may break the target slightly later.
 const SLACK: Span = Span::from_secs(1);
 /// Granularities for rounding an action's time, in µs, coarsest first.
-const GRAINS: [u64; 4] = [1_000_000, 100_000, 10_000, 1_000];
+const TIME_GRANULARITIES_US: [u64; 4] = [1_000_000, 100_000, 10_000, 1_000];
 /// The preferred times from one action to the next, in ms. The first action waits a second, for the lab to warm up.
-const GAPS: [u64; 2] = [100, 1_000];
+const PREFERRED_GAPS_MS: [u64; 2] = [100, 1_000];
 
 /// A run that breaks the target.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Finding {
     pub trace: Trace,
-    pub broken: Broken,
+    pub broken: Breach,
 }
 
 /// Removes every action that the violation does not need, and rounds the times and values of the others.
@@ -33,15 +33,15 @@ pub fn shrink(failure: &Failure) -> Failure {
     let Failure { setup, acts, violation } = failure.clone();
     let target = Target::Invariant(violation.invariant);
     let aim = Aim::new(&Plan { target, ..Plan::new(setup.clone()) });
-    let broken = Broken { step: violation.step, since: violation.time, time: violation.time };
+    let broken = Breach { step: violation.step, since: violation.time, time: violation.time };
     let finding = Finding { trace: Trace { setup, acts }, broken };
     let simplify = async move {
         let events = Cell::default();
         let Finding { trace: Trace { setup, acts }, broken } = finding.shrunk(&aim, &events).await;
-        let mut watched =
-            Watched::start(&setup, &aim, &events).expect("the setup has started before");
-        _ = watched.replay(&acts, broken.time).await;
-        let violation = target.violation(watched.run.as_ref()).cloned().unwrap_or(violation);
+        let mut monitored =
+            MonitoredRun::start(&setup, &aim, &events).expect("the setup has started before");
+        _ = monitored.replay(&acts, broken.time).await;
+        let violation = target.violation(monitored.run.as_ref()).cloned().unwrap_or(violation);
         Failure { setup, acts, violation }
     };
     Work::new(simplify).finish()
@@ -49,20 +49,27 @@ pub fn shrink(failure: &Failure) -> Failure {
 
 impl Finding {
     /// Replays a trace up to `end`, and returns the finding if it breaks the target.
-    pub async fn of(trace: &Trace, end: Time, aim: &Aim, events: &Cell<u64>) -> Option<Finding> {
-        let mut watched = Watched::start(&trace.setup, aim, events)?;
-        match watched.replay(&trace.acts, end).await {
-            Err(End::Broken(broken)) => Some(Finding { trace: watched.trace, broken }),
-            Err(End::TooManyEvents) | Ok(()) => None,
+    pub async fn from_replay(
+        trace: &Trace,
+        end: Time,
+        aim: &Aim,
+        events: &Cell<u64>,
+    ) -> Option<Finding> {
+        let mut monitored = MonitoredRun::start(&trace.setup, aim, events)?;
+        match monitored.replay(&trace.acts, end).await {
+            Err(StopReason::Breach(broken)) => Some(Finding { trace: monitored.trace, broken }),
+            Err(StopReason::TooManyEvents) | Ok(()) => None,
         }
     }
 
-    /// Returns whether the aim requires the corrected variant to survive these actions, and it does not.
-    pub async fn is_shared(&self, aim: &Aim, events: &Cell<u64>) -> bool {
+    /// Returns whether the corrected variant fails under the same actions. Always false if the aim needs no comparison.
+    pub async fn also_breaks_corrected(&self, aim: &Aim, events: &Cell<u64>) -> bool {
         let corrected =
             Trace { setup: self.trace.setup.corrected(), acts: self.trace.acts.clone() };
         aim.is_compared
-            && Finding::of(&corrected, self.broken.time + SLACK, aim, events).await.is_some()
+            && Finding::from_replay(&corrected, self.broken.time + SLACK, aim, events)
+                .await
+                .is_some()
     }
 
     pub async fn shrunk(self, aim: &Aim, events: &Cell<u64>) -> Finding {
@@ -72,7 +79,7 @@ impl Finding {
         shrinker.round_times().await;
         shrinker.weaken_actions().await;
         shrinker.remove_actions().await;
-        // The shortest way to a known flaw is easier to follow without repairs.
+        // A counterexample for a known flaw is easier to follow without repairs, so add them only in other searches.
         if aim.promise.is_some()
             || aim.target(shrinker.best.trace.setup.lab()).lasts() && !aim.is_compared
         {
@@ -89,19 +96,24 @@ struct Shrinker<'a> {
 }
 
 impl Shrinker<'_> {
-    fn acts(&self) -> Vec<TimedInput> {
+    fn best_actions(&self) -> Vec<TimedInput> {
         self.best.trace.acts.clone()
     }
 
     /// Replays other actions, and returns the finding if they break the target too.
     async fn test(&self, acts: Vec<TimedInput>) -> Option<Finding> {
         let Shrinker { best, aim, events } = self;
-        let finding =
-            Finding::of(&best.trace.with(acts), best.broken.time + SLACK, aim, events).await?;
-        (!finding.is_shared(aim, events).await).then_some(finding)
+        let finding = Finding::from_replay(
+            &best.trace.with_actions(acts),
+            best.broken.time + SLACK,
+            aim,
+            events,
+        )
+        .await?;
+        (!finding.also_breaks_corrected(aim, events).await).then_some(finding)
     }
 
-    /// Keeps other actions if they break the target too.
+    /// Makes `acts` the best finding if they still break the target, and returns whether they do.
     async fn adopt(&mut self, acts: Vec<TimedInput>) -> bool {
         self.test(acts).await.map(|finding| self.best = finding).is_some()
     }
@@ -113,7 +125,7 @@ impl Shrinker<'_> {
         loop {
             let (before, mut start) = (self.best.trace.acts.len(), 0);
             while start < self.best.trace.acts.len() {
-                let mut acts = self.acts();
+                let mut acts = self.best_actions();
                 acts.drain(start..(start + size).min(acts.len()));
                 if !self.adopt(acts).await {
                     start += size;
@@ -126,11 +138,13 @@ impl Shrinker<'_> {
         }
     }
 
-    /// Shortens long waits, by moving all later actions forward.
+    /// Shortens long waits by moving all later actions earlier.
     async fn close_gaps(&mut self) {
         for index in 0..self.best.trace.acts.len() {
-            for gap in GAPS.into_iter().skip(usize::from(index == 0)).map(Span::from_ms) {
-                let mut acts = self.acts();
+            for gap in
+                PREFERRED_GAPS_MS.into_iter().skip(usize::from(index == 0)).map(Span::from_ms)
+            {
+                let mut acts = self.best_actions();
                 let Some(act) = acts.get(index) else { return };
                 let due = acts[..index].last().map_or(Time::ZERO, |before| before.at) + gap;
                 if act.at <= due {
@@ -147,8 +161,8 @@ impl Shrinker<'_> {
 
     async fn round_times(&mut self) {
         for index in 0..self.best.trace.acts.len() {
-            for grain in GRAINS {
-                let mut acts = self.acts();
+            for grain in TIME_GRANULARITIES_US {
+                let mut acts = self.best_actions();
                 let Some(Time(old)) = acts.get(index).map(|act| act.at) else { return };
                 let new = Time((old + grain / 2) / grain * grain);
                 // Simultaneous actions stay together.
@@ -164,8 +178,8 @@ impl Shrinker<'_> {
     async fn weaken_actions(&mut self) {
         for index in 0..self.best.trace.acts.len() {
             let Some(act) = self.best.trace.acts.get(index) else { return };
-            for input in milder(&act.input, &self.best.trace.setup) {
-                let mut acts = self.acts();
+            for input in milder_inputs(&act.input, &self.best.trace.setup) {
+                let mut acts = self.best_actions();
                 acts[index].input = input;
                 if self.adopt(acts).await {
                     break;
@@ -174,7 +188,7 @@ impl Shrinker<'_> {
         }
     }
 
-    /// Ends each fault as soon as the target still breaks.
+    /// Repairs each fault at the earliest time at which the target still breaks.
     async fn end_faults(&mut self) {
         let mut index = 0;
         while let Some(fault) = self.best.trace.acts.get(index).cloned() {
@@ -186,8 +200,8 @@ impl Shrinker<'_> {
     }
 
     async fn end_fault(&mut self, index: usize, begin: Time, repair: Input) {
-        let (mut others, mut latest) = (self.acts(), self.best.broken.time);
-        if let Some(end) = self.best.trace.end_of(index) {
+        let (mut others, mut latest) = (self.best_actions(), self.best.broken.time);
+        if let Some(end) = self.best.trace.repair_index(index) {
             latest = others.remove(end).at;
         }
         let ends = round_numbers().skip_while(|ms| *ms < 100).map(|ms| begin + Span::from_ms(ms));

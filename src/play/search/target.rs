@@ -7,7 +7,7 @@ use faultline_kit::{Definition, Lab, Run, Setup};
 use faultline_sim::{Span, Time, Violation};
 
 /// Default time for which a goal must be missed, or users go unserved, to count as a failure.
-pub const LASTS: Span = Span::from_secs(5);
+pub const DEFAULT_FAILURE_DURATION: Span = Span::from_secs(5);
 
 /// A property to break. [`Target::read`] parses its `Display` form: `users`, `one-leader-a-term`, `not agreed`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,10 +26,10 @@ pub enum Target {
 }
 
 /// Duration of the fault-free run that determines which goals normally hold.
-const UNDISTURBED: Time = Time(5_000_000);
+const BASELINE_DURATION: Time = Time(5_000_000);
 
 /// Maximum number of events in that fault-free run.
-const UNDISTURBED_EVENTS: u64 = 50_000;
+const BASELINE_EVENTS_MAX: u64 = 50_000;
 
 /// Keywords for the targets that every lab has.
 const INVARIANTS: &str = "invariants";
@@ -98,8 +98,8 @@ impl Target {
     /// other goal as [`Target::Not`].
     pub fn offered(setup: &Setup) -> Result<Vec<Target>, String> {
         let mut run = setup.start()?;
-        for _ in 0..UNDISTURBED_EVENTS {
-            if run.next_at().is_none_or(|next| next > UNDISTURBED) {
+        for _ in 0..BASELINE_EVENTS_MAX {
+            if run.next_at().is_none_or(|next| next > BASELINE_DURATION) {
                 break;
             }
             run.skip();
@@ -121,9 +121,9 @@ impl Target {
         // A goal that the variant is known to break may fail even without faults.
         let likely = Target::likely(setup);
         if let Target::Goal(name) = likely
-            && let Some(place) = offered.iter().position(|it| *it == Target::Not(name))
+            && let Some(index) = offered.iter().position(|it| *it == Target::Not(name))
         {
-            offered[place] = likely;
+            offered[index] = likely;
         }
         Ok(offered)
     }
@@ -169,7 +169,7 @@ impl Target {
     /// Returns whether a failure counts only if the corrected variant survives the same actions. Crashing every node
     /// breaks any service, so this comparison isolates the effect of the flaw. Invariants need no comparison, because
     /// they always hold in the corrected variant.
-    pub(super) fn is_compared(&self, setup: &Setup) -> bool {
+    pub(super) fn needs_comparison(&self, setup: &Setup) -> bool {
         self.lasts() && *setup != setup.corrected()
     }
 }

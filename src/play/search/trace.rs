@@ -23,7 +23,7 @@ impl Trace {
     }
 
     /// Returns the same setup with other actions.
-    pub fn with(&self, acts: Vec<TimedInput>) -> Trace {
+    pub fn with_actions(&self, acts: Vec<TimedInput>) -> Trace {
         Trace { setup: self.setup.clone(), acts }
     }
 }

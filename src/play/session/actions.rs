@@ -4,7 +4,7 @@ use faultline_sim::{Cause, Input, InputError, StepIndex, Time};
 
 use super::{ActionResult, Fork, ForkPoint, Origin, RUNS_MAX, RunId, SavedRun, Session};
 use crate::history::Recorded;
-use crate::runner::is_crowded;
+use crate::runner::has_event_due_now;
 use crate::script::{self, Action, Template};
 use crate::script_runner;
 
@@ -13,7 +13,7 @@ impl Session {
     /// input changes nothing.
     pub fn act(&mut self, input: Input) -> Result<ActionResult, InputError> {
         // Go through script syntax, so that every session can be shared as a script.
-        self.act_in_words(&input.to_string())
+        self.act_from_text(&input.to_string())
     }
 
     /// Applies an input as part of the previous action, so that one undo reverts both.
@@ -28,7 +28,7 @@ impl Session {
     pub(crate) fn join_last(&mut self, words: &str) {
         self.history_mut().join_last();
         // If that action forked this run, add the input to the fork's description.
-        if self.run_before().is_some()
+        if self.undo_target_run().is_some()
             && let Some(origin) = &mut self.runs[self.current].origin
         {
             origin.what.push_str(&format!(", {words}"));
@@ -36,21 +36,33 @@ impl Session {
     }
 
     /// Performs an action given in script syntax: `crash n3`, or `crash leader` with a selector.
-    pub fn act_in_words(&mut self, words: &str) -> Result<ActionResult, InputError> {
+    pub fn act_from_text(&mut self, words: &str) -> Result<ActionResult, InputError> {
         let action_template = self.read_input(words)?;
         let acted = self.apply_template(&action_template)?;
         self.redo.clear();
         Ok(acted)
     }
 
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `act_from_text`")]
+    pub fn act_in_words(&mut self, words: &str) -> Result<ActionResult, InputError> {
+        self.act_from_text(words)
+    }
+
     /// Resolves an action to an input without applying it. Fails if it is invalid or forbidden.
     pub fn input_of(&self, words: &str) -> Result<Input, InputError> {
-        self.input_now(&self.read_input(words)?)
+        self.resolve_permitted_input(&self.read_input(words)?)
     }
 
     /// Checks whether the world would accept an input now, without applying it.
-    pub fn would_take(&self, input: &Input) -> Result<(), InputError> {
+    pub fn check_input(&self, input: &Input) -> Result<(), InputError> {
         self.run.snapshot().apply(input).map(drop)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `check_input`")]
+    pub fn would_take(&self, input: &Input) -> Result<(), InputError> {
+        self.check_input(input)
     }
 
     /// Returns whether the learner has injected any fault in the current run.
@@ -63,18 +75,18 @@ impl Session {
     pub fn start_over(&mut self) -> Option<RunId> {
         let touched = self.inputs().any(|made| !made.is_scripted())
             || self.runs[self.current].origin.is_some()
-            || !self.runs[self.current].refused.is_empty();
+            || !self.runs[self.current].rejected.is_empty();
         self.redo.clear();
         self.move_to_computed(0, Time::ZERO);
         if !touched {
             return None;
         }
-        let fork = self.fork_of((0, Time::ZERO));
+        let fork = self.fork_at((0, Time::ZERO));
         let what = "restarted".to_string();
-        let kept = self.show_fork(fork, (0, Time::ZERO), what);
+        let kept = self.switch_to_fork(fork, (0, Time::ZERO), what);
         let shown = &mut self.runs[self.current];
-        shown.refused.clear();
-        shown.left = Some(ForkPoint { run: kept, since: 0, chip: None });
+        shown.rejected.clear();
+        shown.fork_point = Some(ForkPoint { run: kept, since: 0, chip: None });
         Some(kept)
     }
 
@@ -89,10 +101,10 @@ impl Session {
         }
     }
 
-    fn input_now(&self, action_template: &Template) -> Result<Input, InputError> {
+    fn resolve_permitted_input(&self, action_template: &Template) -> Result<Input, InputError> {
         let input =
-            script_runner::input_now(action_template, self.run.as_ref()).map_err(InputError)?;
-        self.permit(&input)?;
+            script_runner::resolve_input(action_template, self.run.as_ref()).map_err(InputError)?;
+        self.check_permitted(&input)?;
         Ok(input)
     }
 
@@ -100,18 +112,18 @@ impl Session {
         &mut self,
         action_template: &Template,
     ) -> Result<ActionResult, InputError> {
-        let input = self.input_now(action_template)?;
+        let input = self.resolve_permitted_input(action_template)?;
         let at = self.current_position();
         let recorded = self.recorded(input.clone());
-        let past = (at.0 < self.end().0).then(|| self.fork_of(at));
+        let past = (at.0 < self.end().0).then(|| self.fork_at(at));
         let step = self.run.apply(&input)?;
-        let kept = past.map(|past| self.show_fork(past, at, input.to_string()));
+        let kept = past.map(|past| self.switch_to_fork(past, at, input.to_string()));
         self.push(step, Some(recorded));
         let step = self.step_at(at.0).expect("the step was just recorded");
-        let SavedRun { following, left, .. } = &mut self.runs[self.current];
+        let SavedRun { following, fork_point: left, .. } = &mut self.runs[self.current];
         if let Some(following) = following {
             following.runner.observe(Some(&step), self.run.as_ref());
-            following.remember(self.run.as_ref());
+            following.record_state(self.run.as_ref());
         }
         if let Some(run) = kept {
             *left = Some(ForkPoint { run, since: at.0 + 1, chip: None });
@@ -127,41 +139,42 @@ impl Session {
 
     fn recorded(&self, input: Input) -> Recorded {
         let (step, time) = self.current_position();
-        let crowded = is_crowded(self.run.as_ref());
+        let crowded = has_event_due_now(self.run.as_ref());
         Recorded { step, time, input, crowded, line: None, joined: false }
     }
 
     /// Returns the current run's past up to this position, as the start of a fork.
-    pub(super) fn fork_of(&mut self, (step, time): (StepIndex, Time)) -> Fork {
+    pub(super) fn fork_at(&mut self, (step, time): (StepIndex, Time)) -> Fork {
         let last = step.checked_sub(1).and_then(|last| self.step_at(last));
         let kept = &self.runs[self.current];
         let following = kept.following.as_ref();
         let following =
             following.map(|following| following.fork(self.run.as_ref(), last.as_deref()));
-        let refused = kept.refused.iter().filter(|refused| refused.time <= time).cloned().collect();
-        Fork { history: kept.history.fork(step, time), following, refused }
+        let refused =
+            kept.rejected.iter().filter(|refused| refused.time <= time).cloned().collect();
+        Fork { history: kept.history.fork(step, time), following, rejected: refused }
     }
 
     /// Stores a fork as a new run and switches to it. Returns the previous run's id.
-    pub(super) fn show_fork(
+    pub(super) fn switch_to_fork(
         &mut self,
         fork: Fork,
         (step, time): (StepIndex, Time),
-        what: String,
+        description: String,
     ) -> RunId {
-        let Fork { history, following, refused } = fork;
+        let Fork { history, following, rejected: refused } = fork;
         let old = &mut self.runs[self.current];
         let from = old.id;
         old.left_at = (step, time);
         let action_numbers =
             old.action_numbers.iter().filter(|(at, _)| *at < step).copied().collect();
-        let id = RunId(self.made);
-        self.made += 1;
+        let id = RunId(self.runs_created);
+        self.runs_created += 1;
         if self.runs.len() == RUNS_MAX {
-            let oldest = (0..RUNS_MAX).find(|&place| place != self.current);
+            let oldest = (0..RUNS_MAX).find(|&index| index != self.current);
             self.runs.remove(oldest.expect("there are several"));
         }
-        let origin = Some(Origin { from, step, time, what });
+        let origin = Some(Origin { from, step, time, what: description });
         let left_at = (step, time);
         self.runs.push(SavedRun {
             id,
@@ -169,8 +182,8 @@ impl Session {
             following,
             origin,
             left_at,
-            refused,
-            left: None,
+            rejected: refused,
+            fork_point: None,
             action_numbers,
         });
         self.current = self.runs.len() - 1;

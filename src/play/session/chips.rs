@@ -11,7 +11,9 @@ use faultline_sim::view::Envelope;
 use faultline_sim::{Cause, Input, InputError, MsgId, StepIndex, Time};
 
 use super::seek::{REPLAY_MAX, SeekControl};
-use super::{ActionResult, Chip, ChipEdit, EditResult, ForkPoint, Halt, Refused, RunId, Session};
+use super::{
+    ActionResult, Chip, ChipEdit, EditResult, ForkPoint, Halt, RejectedAction, RunId, Session,
+};
 use crate::history::Recorded;
 use crate::script::{Action, TIME_MAX, Template};
 use crate::{Problem, ProblemKind};
@@ -21,12 +23,12 @@ struct Entry {
     /// The step that applied it, or `None` if it was rejected.
     step: Option<StepIndex>,
     time: Time,
-    words: String,
+    text: String,
     /// Index of the script line that issued it, if any.
     line: Option<usize>,
     /// The message that it targeted, if any.
     message: Option<Envelope>,
-    why: Option<String>,
+    rejection: Option<String>,
 }
 
 /// The reason for replaying a run.
@@ -42,7 +44,7 @@ enum RerunKind {
 #[derive(Clone, Debug)]
 pub struct ScheduledAction {
     time: Time,
-    words: String,
+    text: String,
     /// The message that it targeted, if any.
     message: Option<Envelope>,
 }
@@ -55,9 +57,9 @@ impl Session {
             time: entry.time,
             step: entry.step,
             ahead: entry.step.map_or(entry.time > here.1, |step| step >= here.0),
-            words: entry.words,
+            words: entry.text,
             scripted: entry.line.is_some(),
-            refused: entry.why,
+            refused: entry.rejection,
         };
         self.entries().into_iter().map(chip).collect()
     }
@@ -65,47 +67,59 @@ impl Session {
     /// Edits the chip at this index of [`Session::chips`], which creates a new run up to the current time. The old run
     /// is kept, unless this is a repeated edit of the same chip. Text that does not parse is an error and changes
     /// nothing. An action that is invalid at its time becomes a rejected chip.
-    pub fn edit_chip(&mut self, place: usize, edit: &ChipEdit) -> Result<EditResult, InputError> {
+    pub fn edit_chip(&mut self, index: usize, edit: &ChipEdit) -> Result<EditResult, InputError> {
         let mut entries = self.entries();
-        if place >= entries.len() {
-            return Err(InputError(format!("there is no chip {}", place + 1)));
+        if index >= entries.len() {
+            return Err(InputError(format!("there is no chip {}", index + 1)));
         }
-        let old = entries.swap_remove(place);
-        let what = format!("without {}", old.words);
+        let old = entries.swap_remove(index);
+        let what = format!("without {}", old.text);
         let ChipEdit::Change { time, words } = edit else {
-            return self.rerun(&[place], Vec::new(), what, RerunKind::Edit);
+            return self.rerun(&[index], Vec::new(), what, RerunKind::Edit);
         };
         // Show the action in canonical syntax, however it was typed.
         let words = &self.read_input(words)?.to_string();
         let message = old.message.or_else(|| self.message_of_step(old.step?));
-        let same_message = message.filter(|_| message_of(&old.words) == message_of(words));
+        let same_message = message.filter(|_| message_of(&old.text) == message_of(words));
         // If the time is unchanged, keep the action's position among the events at that time.
         let at = old.step.filter(|_| *time == old.time);
-        let action = ScheduledAction { time: *time, words: words.clone(), message: same_message };
-        self.rerun(&[place], vec![(action, at)], format!("{words} at {time}"), RerunKind::Edit)
+        let action = ScheduledAction { time: *time, text: words.clone(), message: same_message };
+        self.rerun(&[index], vec![(action, at)], format!("{words} at {time}"), RerunKind::Edit)
     }
 
     /// Inserts an action at any time in the run, and replays from there.
     pub fn add_chip(&mut self, time: Time, words: &str) -> Result<EditResult, InputError> {
         let words = self.read_input(words)?.to_string();
-        self.add_deeds(vec![ScheduledAction { time, words, message: None }])
+        self.add_actions(vec![ScheduledAction { time, text: words, message: None }])
     }
 
     /// Returns the learner's actions in the current run, for [adding](Session::add_deeds) to another.
-    pub fn deeds(&mut self) -> Vec<ScheduledAction> {
+    pub fn learner_actions(&mut self) -> Vec<ScheduledAction> {
         self.actions_after(0, Time::ZERO, &[])
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `learner_actions`")]
+    pub fn deeds(&mut self) -> Vec<ScheduledAction> {
+        self.learner_actions()
     }
 
     /// Inserts all of these actions at their times, creating a single new run. An action on a message is applied to the
     /// corresponding message in this run.
-    pub fn add_deeds(&mut self, deeds: Vec<ScheduledAction>) -> Result<EditResult, InputError> {
+    pub fn add_actions(&mut self, actions: Vec<ScheduledAction>) -> Result<EditResult, InputError> {
         let mut what = Vec::new();
-        for ScheduledAction { time, words, .. } in &deeds {
+        for ScheduledAction { time, text: words, .. } in &actions {
             self.read_input(words)?;
             what.push(format!("{words} at {time}"));
         }
-        let added = deeds.into_iter().map(|action| (action, None)).collect();
+        let added = actions.into_iter().map(|action| (action, None)).collect();
         self.rerun(&[], added, what.join(", "), RerunKind::Edit)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `add_actions`")]
+    pub fn add_deeds(&mut self, deeds: Vec<ScheduledAction>) -> Result<EditResult, InputError> {
+        self.add_actions(deeds)
     }
 
     /// Replays the run up to the current time without the learner's faults.
@@ -113,34 +127,35 @@ impl Session {
         let made: Vec<Recorded> =
             self.inputs().filter(|made| !made.is_scripted()).cloned().collect();
         let faults = made.into_iter().filter(|made| self.was_fault(made)).collect::<Vec<_>>();
-        let places: Vec<usize> =
+        let indexes: Vec<usize> =
             faults.iter().filter_map(|fault| self.chip_of(fault.step)).collect();
-        if places.is_empty() {
+        if indexes.is_empty() {
             return Err(InputError("there is no fault of yours in this run".into()));
         }
-        self.rerun(&places, Vec::new(), "without the faults".into(), RerunKind::Edit)
+        self.rerun(&indexes, Vec::new(), "without the faults".into(), RerunKind::Edit)
     }
 
-    /// Applies an input that targets the message `there` of another run to the corresponding message in this run.
+    /// Applies an input that targets the message `original` of another run to the corresponding message in this run.
     pub fn act_like(
         &mut self,
         input: &Input,
-        there: &Envelope,
+        original: &Envelope,
     ) -> Result<ActionResult, InputError> {
-        let action_template = self.retarget(&input.to_string(), there)?;
+        let action_template = self.retarget(&input.to_string(), original)?;
         let acted = self.apply_template(&action_template)?;
         self.redo.clear();
         Ok(acted)
     }
 
-    /// Replays the run without these chips, as an undo. `what` describes them.
+    /// Replays the run without these chips, as an undo. `description` names the undone actions.
     pub(super) fn undo_chips(
         &mut self,
-        places: &[usize],
-        what: &str,
+        indexes: &[usize],
+        description: &str,
     ) -> Result<EditResult, InputError> {
         let redo = std::mem::take(&mut self.redo);
-        let changed = self.rerun(places, Vec::new(), format!("without {what}"), RerunKind::Undo);
+        let changed =
+            self.rerun(indexes, Vec::new(), format!("without {description}"), RerunKind::Undo);
         self.redo = redo;
         changed
     }
@@ -155,21 +170,21 @@ impl Session {
     fn entries(&self) -> Vec<Entry> {
         let kept = &self.runs[self.current];
         let mut entries: Vec<Entry> = self.inputs().map(|made| self.entry(made)).collect();
-        let by_learner = kept.refused.iter().map(|refused| Entry {
+        let by_learner = kept.rejected.iter().map(|refused| Entry {
             step: None,
             time: refused.time,
-            words: refused.words.clone(),
+            text: refused.text.clone(),
             line: None,
             message: refused.message.clone(),
-            why: Some(refused.why.clone()),
+            rejection: Some(refused.reason.clone()),
         });
-        let by_script = self.problems().filter_map(|problem| self.refused_line(problem));
+        let by_script = self.problems().filter_map(|problem| self.rejected_line_entry(problem));
         let mut refused: Vec<Entry> = by_learner.collect();
         refused.extend(by_script);
         for entry in refused {
             // Rejected actions are rare, so insert each one by a linear search on its time.
-            let place = entries.iter().position(|other| other.time > entry.time);
-            entries.insert(place.unwrap_or(entries.len()), entry);
+            let index = entries.iter().position(|other| other.time > entry.time);
+            entries.insert(index.unwrap_or(entries.len()), entry);
         }
         entries
     }
@@ -178,25 +193,25 @@ impl Session {
         Entry {
             step: Some(made.step),
             time: made.time,
-            words: made.input.to_string(),
+            text: made.input.to_string(),
             line: made.line,
             message: None,
-            why: None,
+            rejection: None,
         }
     }
 
     /// Returns the chip for a script line whose action was rejected.
-    fn refused_line(&self, problem: &Problem) -> Option<Entry> {
+    fn rejected_line_entry(&self, problem: &Problem) -> Option<Entry> {
         let script = self.following()?.runner.script();
         let line = script.lines.iter().position(|line| line.number == problem.line)?;
         let Action::Input(words) = &script.lines[line].act else { return None };
         (problem.kind == ProblemKind::Refused).then(|| Entry {
             step: None,
             time: problem.time,
-            words: words.to_string(),
+            text: words.to_string(),
             line: Some(line),
             message: None,
-            why: Some(problem.message.clone()),
+            rejection: Some(problem.message.clone()),
         })
     }
 
@@ -206,52 +221,57 @@ impl Session {
         &mut self,
         dropped: &[usize],
         added: Vec<(ScheduledAction, Option<StepIndex>)>,
-        what: String,
+        description: String,
         rerun_kind: RerunKind,
     ) -> Result<EditResult, InputError> {
         if added.iter().any(|(action, _)| action.time > TIME_MAX) {
             return Err(InputError(format!("an action cannot be later than {TIME_MAX}")));
         }
         let entries = self.entries();
-        let words = dropped.iter().map(|&place| &entries[place].words);
+        let words = dropped.iter().map(|&index| &entries[index].text);
         words
-            .chain(added.iter().map(|(action, _)| &action.words))
-            .try_for_each(|words| self.permit_text(words))?;
+            .chain(added.iter().map(|(action, _)| &action.text))
+            .try_for_each(|words| self.check_text_permitted(words))?;
         let here = self.current_position();
         let clock = here.1;
-        let again = self.same_chip_again(dropped);
+        let again = self.run_before_repeated_edit(dropped);
         let from = self.fork_point(dropped, &added);
-        let mut deeds = self.actions_after(from.0, from.1, dropped);
+        let mut actions = self.actions_after(from.0, from.1, dropped);
         let mut own = None;
         for (action, at) in added {
             let exact = at.is_some();
-            own = Some((put(&mut deeds, action, exact), exact));
+            own = Some((insert_by_time(&mut actions, action, exact), exact));
         }
         let passed = self.lines_of(dropped);
 
         self.move_to_computed(from.0, from.1);
         self.run.wait_until(from.1);
-        let fork = self.fork_of(from);
-        let refused_before = |entry: &Refused| entry.time < from.1;
+        let fork = self.fork_at(from);
+        let refused_before = |entry: &RejectedAction| entry.time < from.1;
         let left_run = self.runs[self.current].id;
-        self.show_fork(fork, from, what);
+        self.switch_to_fork(fork, from, description);
         let old = self.runs.iter_mut().find(|run| run.id == left_run);
         old.expect("the previous run is still stored").left_at = here;
-        self.runs[self.current].refused.retain(refused_before);
-        self.skip_line(passed);
+        self.runs[self.current].rejected.retain(refused_before);
+        self.skip_lines(passed);
         let last = from.0 + REPLAY_MAX;
         let mut refused = Vec::new();
         let mut own_time = None;
-        for (place, action) in deeds.into_iter().enumerate() {
-            let is_own = own.map(|(own, _)| own) == Some(place);
+        for (index, action) in actions.into_iter().enumerate() {
+            let is_own = own.map(|(own, _)| own) == Some(index);
             if !(is_own && own.is_some_and(|(_, exact)| exact)) {
                 self.run_to(action.time, last);
             }
             own_time = own_time.or(is_own.then(|| (self.position(), action.time)));
             if let Err(why) = self.reapply(&action) {
-                refused.push((action.words.clone(), why.0.clone()));
-                let ScheduledAction { time, words, message } = action;
-                self.runs[self.current].refused.push(Refused { time, words, message, why: why.0 });
+                refused.push((action.text.clone(), why.0.clone()));
+                let ScheduledAction { time, text: words, message } = action;
+                self.runs[self.current].rejected.push(RejectedAction {
+                    time,
+                    text: words,
+                    message,
+                    reason: why.0,
+                });
             }
         }
         self.run_to(clock.max(self.clock()), last);
@@ -270,10 +290,10 @@ impl Session {
     fn record_edit(&mut self, old: RunId, kept: RunId, chip: Option<usize>) {
         let since = self.end().0;
         if old != kept
-            && let Some(place) = self.runs.iter().position(|run| run.id == old)
+            && let Some(index) = self.runs.iter().position(|run| run.id == old)
         {
-            let between = self.runs.remove(place);
-            self.current -= usize::from(place < self.current);
+            let between = self.runs.remove(index);
+            self.current -= usize::from(index < self.current);
             if let (Some(origin), Some(earlier)) =
                 (&mut self.runs[self.current].origin, between.origin)
             {
@@ -282,18 +302,19 @@ impl Session {
                     (origin.step, origin.time).min((earlier.step, earlier.time));
             }
         }
-        self.runs[self.current].left = Some(ForkPoint { run: kept, since, chip });
+        self.runs[self.current].fork_point = Some(ForkPoint { run: kept, since, chip });
     }
 
     /// After an undo, inherits the old run's fork point.
     fn record_undo(&mut self, old: RunId, from: StepIndex) {
-        let left = self.runs.iter().find(|run| run.id == old).and_then(|run| run.left.clone());
-        self.runs[self.current].left = left.filter(|left| left.since <= from);
+        let left =
+            self.runs.iter().find(|run| run.id == old).and_then(|run| run.fork_point.clone());
+        self.runs[self.current].fork_point = left.filter(|left| left.since <= from);
     }
 
     /// Returns the run from before the last edit, if that edit was to the same chip and nothing has been done since.
-    fn same_chip_again(&self, dropped: &[usize]) -> Option<RunId> {
-        let left = self.runs[self.current].left.as_ref()?;
+    fn run_before_repeated_edit(&self, dropped: &[usize]) -> Option<RunId> {
+        let left = self.runs[self.current].fork_point.as_ref()?;
         let same = left.chip.is_some() && dropped == left.chip.as_slice();
         let since = self.inputs().any(|made| made.step >= left.since && !made.is_scripted());
         let there = self.runs.iter().any(|kept| kept.id == left.run);
@@ -312,9 +333,9 @@ impl Session {
             (step.unwrap_or_else(|| self.marks().after(time)), time)
         };
         let entries = self.entries();
-        let places = dropped.iter().map(|&place| at(entries[place].step, entries[place].time));
+        let indexes = dropped.iter().map(|&index| at(entries[index].step, entries[index].time));
         let own = added.iter().map(|(action, step)| at(*step, action.time));
-        places.chain(own).min().unwrap_or(end)
+        indexes.chain(own).min().unwrap_or(end)
     }
 
     /// Returns the learner's actions from this position on, except the dropped chips.
@@ -324,16 +345,16 @@ impl Session {
         time: Time,
         dropped: &[usize],
     ) -> Vec<ScheduledAction> {
-        let mut deeds = Vec::new();
-        for (place, entry) in self.entries().into_iter().enumerate() {
+        let mut actions = Vec::new();
+        for (index, entry) in self.entries().into_iter().enumerate() {
             let later = entry.step.map_or(entry.time >= time, |own| own >= step);
-            if dropped.contains(&place) || entry.line.is_some() || !later {
+            if dropped.contains(&index) || entry.line.is_some() || !later {
                 continue;
             }
             let message = entry.message.or_else(|| self.message_of_step(entry.step?));
-            deeds.push(ScheduledAction { time: entry.time, words: entry.words, message });
+            actions.push(ScheduledAction { time: entry.time, text: entry.text, message });
         }
-        deeds
+        actions
     }
 
     /// Returns the message that the input at this step targeted, if any.
@@ -346,29 +367,29 @@ impl Session {
     }
 
     /// Makes the followed script skip these lines. For a line that was already rejected, removes its problem instead.
-    fn skip_line(&mut self, dropped: Vec<(usize, Time)>) {
+    fn skip_lines(&mut self, dropped: Vec<(usize, Time)>) {
         let Session { runs, current, run, .. } = self;
         let Some(following) = &mut runs[*current].following else { return };
         for (line, time) in dropped {
-            if !following.forget(line, time) {
+            if !following.remove_problem(line, time) {
                 following.runner.skip_line(line);
             }
         }
-        following.remember(run.as_ref());
+        following.record_state(run.as_ref());
     }
 
     /// Returns the script line and time of each of these chips that came from the script.
-    fn lines_of(&self, places: &[usize]) -> Vec<(usize, Time)> {
+    fn lines_of(&self, indexes: &[usize]) -> Vec<(usize, Time)> {
         let entries = self.entries();
-        let line = |&place: &usize| Some((entries[place].line?, entries[place].time));
-        places.iter().filter_map(line).collect()
+        let line = |&index: &usize| Some((entries[index].line?, entries[index].time));
+        indexes.iter().filter_map(line).collect()
     }
 
     /// Advances to `time`, ignoring any `stop`, but not beyond the position `last`.
     fn run_to(&mut self, time: Time, last: StepIndex) {
         loop {
             let left = last.saturating_sub(self.position());
-            if self.forward_until(time, left, |_| SeekControl::On).halt != Halt::Stop {
+            if self.forward_until(time, left, |_| SeekControl::Continue).halt != Halt::Stop {
                 return;
             }
         }
@@ -380,25 +401,24 @@ impl Session {
             return Err(InputError("it is too far ahead to be replayed at once".into()));
         }
         let template = match &action.message {
-            Some(message) => self.retarget(&action.words, message)?,
-            None => self.read_input(&action.words)?,
+            Some(message) => self.retarget(&action.text, message)?,
+            None => self.read_input(&action.text)?,
         };
         self.apply_template(&template).map(|_| ())
     }
 
     /// Retargets an action to the in-flight message with the same kind, sender and recipient that was sent closest in
     /// time.
-    fn retarget(&self, words: &str, then: &Envelope) -> Result<Template, InputError> {
+    fn retarget(&self, words: &str, original: &Envelope) -> Result<Template, InputError> {
         let scene = self.run.scene();
-        let alike =
-            scene.messages.iter().map(|flight| &flight.message).filter(|other| {
-                (other.kind, other.from, other.to) == (then.kind, then.from, then.to)
-            });
+        let alike = scene.messages.iter().map(|flight| &flight.message).filter(|other| {
+            (other.kind, other.from, other.to) == (original.kind, original.from, original.to)
+        });
         let apart = |other: &&Envelope| {
-            (other.sent_at.0.abs_diff(then.sent_at.0), Reverse(other.id == then.id))
+            (other.sent_at.0.abs_diff(original.sent_at.0), Reverse(other.id == original.id))
         };
         let Some(now) = alike.min_by_key(apart) else {
-            let Envelope { kind, from, to, .. } = then;
+            let Envelope { kind, from, to, .. } = original;
             return Err(InputError(format!(
                 "no {kind} from {from} to {to} is in flight at that time"
             )));
@@ -414,20 +434,24 @@ impl Session {
         let entries = self.entries();
         let made =
             entries.iter().position(|entry| entry.step == Some(step) && entry.line.is_none());
-        let refused = |entry: &Entry| entry.why.is_some() && entry.time == time;
-        made.filter(|&place| entries[place].time == time)
+        let refused = |entry: &Entry| entry.rejection.is_some() && entry.time == time;
+        made.filter(|&index| entries[index].time == time)
             .or_else(|| entries.iter().rposition(refused))
     }
 }
 
 /// Inserts an action in time order and returns its index. It precedes others with the same time if `first` is true.
-fn put(deeds: &mut Vec<ScheduledAction>, action: ScheduledAction, first: bool) -> usize {
-    let place = deeds
+fn insert_by_time(
+    actions: &mut Vec<ScheduledAction>,
+    action: ScheduledAction,
+    first: bool,
+) -> usize {
+    let index = actions
         .iter()
         .position(|other| if first { other.time >= action.time } else { other.time > action.time });
-    let place = place.unwrap_or(deeds.len());
-    deeds.insert(place, action);
-    place
+    let index = index.unwrap_or(actions.len());
+    actions.insert(index, action);
+    index
 }
 
 /// Returns the message id in an action's text, if any.

@@ -28,7 +28,7 @@ impl Session {
         let Session { runs, current, run, .. } = self;
         if let Some(following) = &mut runs[*current].following {
             following.runner.continue_with(Rc::new(script), run.as_ref());
-            following.remember(run.as_ref());
+            following.record_state(run.as_ref());
         }
     }
 
@@ -42,10 +42,10 @@ impl Session {
     /// caption when the line below it runs.
     pub fn caption<'a>(&'a self, comments: &'a [(usize, String)]) -> Option<&'a str> {
         let following = self.following()?;
-        let said = following.runner.behind().iter().enumerate().rev();
+        let said = following.runner.completed_lines().iter().enumerate().rev();
         let passed =
-            |place| following.passed_at(place).is_some_and(|at| at <= self.current_position());
-        said.filter(|(place, _)| passed(*place)).find_map(|(_, line)| match &line.act {
+            |index| following.completed_at(index).is_some_and(|at| at <= self.current_position());
+        said.filter(|(index, _)| passed(*index)).find_map(|(_, line)| match &line.act {
             Action::Say(text) => Some(text.as_str()),
             Action::Input(_) | Action::Expect(_) | Action::Stop => {
                 let above = comments.iter().find(|(number, _)| *number == line.number);
@@ -54,18 +54,18 @@ impl Session {
         })
     }
 
-    /// Returns a snapshot of the current state, which can be advanced with [`Session::again`].
-    pub(crate) fn copy(&self) -> Box<dyn Run> {
+    /// Returns a snapshot of the current state, which can be advanced with [`Session::replay_step`].
+    pub(crate) fn snapshot(&self) -> Box<dyn Run> {
         self.run.snapshot()
     }
 
     /// Returns the run at the current position.
-    pub(crate) fn now(&self) -> &dyn Run {
+    pub(crate) fn current_run(&self) -> &dyn Run {
         self.run.as_ref()
     }
 
-    /// Advances a [snapshot](Session::copy) by one step of the recorded run. Returns `None` at the end.
-    pub(crate) fn again(&self, copy: &mut dyn Run) -> Option<Box<Step>> {
+    /// Advances a [snapshot](Session::snapshot) by one step of the recorded run. Returns `None` at the end.
+    pub(crate) fn replay_step(&self, copy: &mut dyn Run) -> Option<Box<Step>> {
         (copy.next_step() < self.end().0).then(|| self.history().replay(copy))
     }
 }

@@ -1,17 +1,17 @@
 //! A learner's interactive session with one lab.
 
+mod action_filter;
 mod actions;
 mod changes;
 mod chips;
+mod export;
+mod generalize;
 mod guided;
 mod origins;
 mod outcome;
-mod permits;
-mod resumed;
 mod rhythm;
 mod runs;
 mod seek;
-mod story;
 mod tempo;
 mod undo;
 
@@ -22,24 +22,24 @@ use faultline_kit::{Lab, Run, Setup};
 use faultline_sim::view::Envelope;
 use faultline_sim::{Input, Metric, NodeId, Scene, Service, Step, StepIndex, Time};
 
-use super::following::Following;
 use super::history::{History, Recorded};
 use super::marks::Marks;
 use super::narrate::Narrator;
 use super::runner;
 use super::script::{Action, Line, Script, ScriptError, Trigger};
+use super::script_progress::ScriptProgress;
 use super::script_runner::{Problem, ProblemKind};
 
+pub use action_filter::ActionFilter;
 pub use chips::ScheduledAction;
 pub use origins::WhySubject;
 pub use outcome::{
     ActionResult, Chip, ChipEdit, EditResult, ExpectationResult, Halt, MoveResult, Origin, RunId,
     RunTab, UndoResult, WhyLink,
 };
-pub use permits::ActionFilter;
 pub use rhythm::Rhythm;
 pub use seek::{CHANGE_MAX, REPLAY_MAX, STEPS_MAX, STEPS_PER_MOVE_MAX};
-pub(crate) use undo::OwnAction;
+pub(crate) use undo::LearnerAction;
 
 /// Maximum number of runs in a session. Beyond it, the oldest run other than the current one is evicted.
 pub const RUNS_MAX: usize = 8;
@@ -51,13 +51,13 @@ pub struct Session {
     /// Index of the current run in `runs`.
     current: usize,
     /// Total number of runs created, which is also the next run's id.
-    made: u32,
+    runs_created: u32,
     /// The current run at the playback position. Its clock is the session's clock.
     run: Box<dyn Run>,
     /// The redo stack: runs that still contain an undone action, most recent last.
     redo: Vec<RunId>,
     /// The filter for the learner's actions, if they are restricted.
-    forbids: Option<ActionFilter>,
+    action_filter: Option<ActionFilter>,
     /// Whether playback may not continue past the script's `stop`.
     ends_at_stop: bool,
     narrator: Narrator,
@@ -68,27 +68,27 @@ struct SavedRun {
     id: RunId,
     history: History,
     /// The script that the run follows, if any.
-    following: Option<Following>,
+    following: Option<ScriptProgress>,
     /// The point at which this run forked from another.
     origin: Option<Origin>,
     /// The playback position when the learner last switched away from this run.
     left_at: (StepIndex, Time),
     /// The learner's actions from another run that were rejected in this one.
-    refused: Vec<Refused>,
+    rejected: Vec<RejectedAction>,
     /// The run that undo returns to.
-    left: Option<ForkPoint>,
+    fork_point: Option<ForkPoint>,
     /// The first step and the number of each action that a comparison applied to this run, in order.
     action_numbers: Vec<(StepIndex, u32)>,
 }
 
 /// An action that was rejected during a replay.
 #[derive(Clone)]
-struct Refused {
+struct RejectedAction {
     time: Time,
-    words: String,
+    text: String,
     /// The message that it targeted, if any.
     message: Option<Envelope>,
-    why: String,
+    reason: String,
 }
 
 /// Links a run to the run that it was created from by a single edit.
@@ -104,8 +104,8 @@ struct ForkPoint {
 /// The past of a run, copied as the start of a new one.
 struct Fork {
     history: History,
-    following: Option<Following>,
-    refused: Vec<Refused>,
+    following: Option<ScriptProgress>,
+    rejected: Vec<RejectedAction>,
 }
 
 impl Session {
@@ -119,11 +119,11 @@ impl Session {
     /// the script continues regardless.
     pub fn play_script(script: &Script) -> Result<Session, ScriptError> {
         let run = runner::start(script)?;
-        let following = Following::new(script.clone(), run.as_ref());
+        let following = ScriptProgress::new(script.clone(), run.as_ref());
         Ok(Session::begin(script.setup.clone(), run, Some(following)))
     }
 
-    fn begin(setup: Setup, run: Box<dyn Run>, following: Option<Following>) -> Session {
+    fn begin(setup: Setup, run: Box<dyn Run>, following: Option<ScriptProgress>) -> Session {
         let narrator = Narrator::new(setup.lab());
         let history = History::new(setup, run.as_ref());
         let left_at = (0, Time::ZERO);
@@ -135,18 +135,18 @@ impl Session {
             following,
             origin: None,
             left_at,
-            refused,
-            left: None,
+            rejected: refused,
+            fork_point: None,
             action_numbers: Vec::new(),
         };
         let (redo, forbids) = (Vec::new(), None);
         Session {
             runs: vec![first],
             current: 0,
-            made: 1,
+            runs_created: 1,
             run,
             redo,
-            forbids,
+            action_filter: forbids,
             ends_at_stop: false,
             narrator,
         }
@@ -212,13 +212,14 @@ impl Session {
             return Some(recorded.time);
         }
         let scripted = self.following().filter(|_| self.is_at_end());
-        let scripted = scripted.and_then(|following| following.runner.due(self.run.as_ref()));
+        let scripted =
+            scripted.and_then(|following| following.runner.next_due_time(self.run.as_ref()));
         scripted.or(self.run.next_at())
     }
 
     /// Returns the problems that the followed script has had so far.
     pub fn problems(&self) -> impl Iterator<Item = &Problem> {
-        self.following().into_iter().flat_map(Following::problems)
+        self.following().into_iter().flat_map(ScriptProgress::problems)
     }
 
     /// Returns the script that the current run follows, unmodified.
@@ -228,8 +229,14 @@ impl Session {
 
     /// Returns whether the followed script's digest differs from this run's, as happens when it was recorded under
     /// other rules. This is known only once the script has ended, and only if the learner has changed nothing.
-    pub fn is_another_run(&self) -> bool {
+    pub fn has_digest_mismatch(&self) -> bool {
         self.is_untouched() && self.problems().any(|problem| problem.kind == ProblemKind::Digest)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `has_digest_mismatch`")]
+    pub fn is_another_run(&self) -> bool {
+        self.has_digest_mismatch()
     }
 
     /// Returns whether the learner has neither acted nor edited the script in the current run.
@@ -240,26 +247,27 @@ impl Session {
 
     /// Returns the followed script's next line as of the end of the current run, if any remains.
     pub fn waits_for(&self) -> Option<&Line> {
-        self.following()?.runner.waits_for()
+        self.following()?.runner.next_line()
     }
 
     /// Returns the number of the followed script's expectations that have been met, and the total.
     pub fn expectations(&self) -> (u64, u64) {
-        let all = self.followed().map_or(0, |script| expected(&script.lines).count());
+        let all = self.followed().map_or(0, |script| one_time_expectations(&script.lines).count());
         (self.tried().iter().filter(|tried| tried.met).count() as u64, all as u64)
     }
 
     /// Returns the results of the expectations checked so far, in order. Those in `every` lines are excluded, because
     /// they may be checked any number of times.
     pub fn tried(&self) -> Vec<ExpectationResult> {
-        let behind = self.following().map_or(&[][..], |following| following.runner.behind());
+        let behind =
+            self.following().map_or(&[][..], |following| following.runner.completed_lines());
         let failed = |line: usize| {
             self.problems()
                 .any(|problem| problem.kind == ProblemKind::Expectation && problem.line == line)
         };
         let tried =
             |line: &Line| ExpectationResult { line: line.number, met: !failed(line.number) };
-        expected(behind).map(tried).collect()
+        one_time_expectations(behind).map(tried).collect()
     }
 
     /// Returns the results of the expectations checked up to the playback position. The learner can still change later
@@ -268,9 +276,9 @@ impl Session {
         let Some(following) = self.following() else { return Vec::new() };
         let lines = &following.runner.script().lines;
         let is_behind = |tried: &ExpectationResult| {
-            let place = lines.iter().position(|line| line.number == tried.line);
-            place
-                .and_then(|place| following.passed_at(place))
+            let index = lines.iter().position(|line| line.number == tried.line);
+            index
+                .and_then(|index| following.completed_at(index))
                 .is_some_and(|at| at <= self.current_position())
         };
         self.tried().into_iter().filter(is_behind).collect()
@@ -361,7 +369,7 @@ impl Session {
         (self.position(), self.clock())
     }
 
-    fn following(&self) -> Option<&Following> {
+    fn following(&self) -> Option<&ScriptProgress> {
         self.runs[self.current].following.as_ref()
     }
 
@@ -371,7 +379,7 @@ impl Session {
     }
 
     /// Moves to a computed position, with the clock at the previous step's time.
-    fn place(&mut self, position: StepIndex) {
+    fn move_to_step(&mut self, position: StepIndex) {
         self.move_to_computed(position, self.marks().time_at(position));
     }
 
@@ -380,14 +388,14 @@ impl Session {
         if position == self.position() && self.clock() <= time {
             return;
         }
-        let run = self.history().at(position, time);
+        let run = self.history().run_at(position, time);
         let left = std::mem::replace(&mut self.run, run);
-        self.history_mut().leave(left);
+        self.history_mut().save_tip(left);
     }
 }
 
 /// Returns the one-time expectations among these lines.
-fn expected(lines: &[Line]) -> impl Iterator<Item = &Line> {
+fn one_time_expectations(lines: &[Line]) -> impl Iterator<Item = &Line> {
     lines.iter().filter(|line| {
         matches!(line.act, Action::Expect(_)) && !matches!(line.trigger, Trigger::Every(_))
     })

@@ -21,9 +21,9 @@ pub enum WhySubject {
 }
 
 /// Number of full step records loaded at once.
-const WINDOW: u64 = 500;
+const BATCH_STEPS: u64 = 500;
 /// Maximum number of steps searched.
-const READ_MAX: u64 = 50_000;
+const SEARCH_STEPS_MAX: u64 = 50_000;
 
 impl Session {
     /// Returns the step that caused the subject, or the node's start for a field that never changed. Returns `None` if
@@ -50,29 +50,29 @@ impl Session {
         let flight = scene.messages.iter().find(|flight| flight.message.id == id)?;
         let sent_at = flight.message.sent_at;
         let first = self.marks().between(sent_at, sent_at).start;
-        let until = self.position().min(first + READ_MAX);
+        let until = self.position().min(first + SEARCH_STEPS_MAX);
         let sends = |step: &Step| step.sent.iter().any(|sent| sent.message.id == id);
-        (first..until)
-            .step_by(WINDOW as usize)
-            .find_map(|start| self.matching_steps(start..(start + WINDOW).min(until), sends).next())
+        (first..until).step_by(BATCH_STEPS as usize).find_map(|start| {
+            self.matching_steps(start..(start + BATCH_STEPS).min(until), sends).next()
+        })
     }
 
     fn last_change(&mut self, node: NodeId, field: &str) -> Option<StepIndex> {
         let here = self.position();
-        let first = here.saturating_sub(READ_MAX);
+        let first = here.saturating_sub(SEARCH_STEPS_MAX);
         let changes_field = |step: &Step| {
             step.node == Some(node) && step.changes.iter().any(|change| change.field == field)
         };
         let mut end = here;
         while end > first {
-            let start = end.saturating_sub(WINDOW).max(first);
+            let start = end.saturating_sub(BATCH_STEPS).max(first);
             if let Some(step) = self.matching_steps(start..end, changes_field).last() {
                 return Some(step);
             }
             end = start;
         }
         let first_step =
-            self.marks().range(0..WINDOW.min(here)).find(|(_, mark)| mark.node == Some(node));
+            self.marks().range(0..BATCH_STEPS.min(here)).find(|(_, mark)| mark.node == Some(node));
         first_step.map(|(step, _)| step).filter(|_| first == 0)
     }
 

@@ -160,7 +160,7 @@ impl RunId {
     /// Returns the display name: `Run A`, `Run B`, …, `Run Z`, `Run 27`, …
     pub fn name(self) -> String {
         match u8::try_from(self.0) {
-            Ok(place) if place < 26 => format!("Run {}", char::from(b'A' + place)),
+            Ok(index) if index < 26 => format!("Run {}", char::from(b'A' + index)),
             _ => format!("Run {}", self.0 + 1),
         }
     }

@@ -6,37 +6,37 @@ use faultline_sim::{Cause, Span, Time};
 use super::Session;
 
 /// Minimum and maximum playback duration of a scenario, in real microseconds.
-const DURATION_MIN: u64 = 20_000_000;
-const DURATION_MAX: u64 = 50_000_000;
+const DURATION_MIN_US: u64 = 20_000_000;
+const DURATION_MAX_US: u64 = 50_000_000;
 /// Maximum playback time before the first action, in real microseconds.
-const PRELUDE_MAX: u64 = 4_000_000;
+const PRELUDE_MAX_US: u64 = 4_000_000;
 /// Duration of the slow playback after each turning point, in real microseconds.
-const SLOW: u64 = 1_200_000;
-/// Maximum playback time from there to the next turning point, in real microseconds.
-const FIRST_TURN_MAX: u64 = 1_300_000;
+const SLOW_PHASE_US: u64 = 1_200_000;
+/// Maximum playback time from the end of a slow phase to the next turning point, in real microseconds.
+const FAST_PHASE_MAX_US: u64 = 1_300_000;
 /// Maximum number of steps to precompute. A longer scenario gets no pacing, because it would take too long to open.
 const STEPS_MAX: u64 = 60_000;
 
 /// A mapping from simulated time to playback time.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rhythm {
-    parts: Vec<Part>,
+    segments: Vec<Segment>,
     /// The script's actions, each with its time.
     actions: Vec<(Time, String)>,
 }
 
 /// An interval of simulated time, and its playback duration in real microseconds.
 #[derive(Clone, Copy, Debug, PartialEq)]
-struct Part {
+struct Segment {
     from: Time,
     until: Time,
-    on_screen: u64,
+    playback_us: u64,
 }
 
 impl Rhythm {
     /// Returns the simulated time at which the script ends.
     pub fn end(&self) -> Time {
-        self.parts.last().map_or(Time::ZERO, |part| part.until)
+        self.segments.last().map_or(Time::ZERO, |part| part.until)
     }
 
     /// Returns the script's actions in script syntax, each with its time.
@@ -47,10 +47,10 @@ impl Rhythm {
     /// Returns the simulated time that passes from `now` during `on_screen` of real time, or `None` if the scenario has
     /// ended.
     pub fn passes(&self, now: Time, on_screen: Span) -> Option<Span> {
-        let to_come = self.parts.partition_point(|part| part.until <= now);
+        let to_come = self.segments.partition_point(|part| part.until <= now);
         let (mut at, mut left) = (now, on_screen.us());
-        for part in &self.parts[to_come..] {
-            let rest = part.on_screen - part.on_screen_until(at);
+        for part in &self.segments[to_come..] {
+            let rest = part.playback_us - part.playback_until(at);
             if rest > left {
                 return Some((at + part.passes(left)).since(now));
             }
@@ -68,18 +68,18 @@ impl Rhythm {
 
     /// Returns the real playback time from the start to the simulated time `until`.
     pub fn on_screen(&self, until: Time) -> Span {
-        let begun = self.parts.iter().filter(|part| part.from < until);
-        Span(begun.map(|part| part.on_screen_until(until.min(part.until))).sum())
+        let begun = self.segments.iter().filter(|part| part.from < until);
+        Span(begun.map(|part| part.playback_until(until.min(part.until))).sum())
     }
 }
 
-impl Part {
-    fn on_screen_until(&self, time: Time) -> u64 {
-        self.on_screen * time.since(self.from).us() / self.until.since(self.from).us()
+impl Segment {
+    fn playback_until(&self, time: Time) -> u64 {
+        self.playback_us * time.since(self.from).us() / self.until.since(self.from).us()
     }
 
     fn passes(&self, on_screen: u64) -> Span {
-        Span(self.until.since(self.from).us() * on_screen / self.on_screen.max(1))
+        Span(self.until.since(self.from).us() * on_screen / self.playback_us.max(1))
     }
 }
 
@@ -111,45 +111,45 @@ impl Session {
         }
         let end = player.run().now();
         moments.push(end);
-        let spread = Span(end.since(Time::ZERO).us() * 1_000_000 / DURATION_MIN);
-        let mut parts = parts(&moments, self.tempo().unwrap_or(spread));
+        let spread = Span(end.since(Time::ZERO).us() * 1_000_000 / DURATION_MIN_US);
+        let mut parts = split_into_segments(&moments, self.tempo().unwrap_or(spread));
         let acts = parts.partition_point(|part| Some(part.until) <= first_act);
         let (before, after) = parts.split_at_mut(acts);
-        stretch(before, 0, PRELUDE_MAX);
-        let begun = lasts(before);
-        stretch(after, DURATION_MIN - begun, DURATION_MAX - begun);
-        (!parts.is_empty()).then_some(Rhythm { parts, actions })
+        stretch(before, 0, PRELUDE_MAX_US);
+        let begun = total_playback_us(before);
+        stretch(after, DURATION_MIN_US - begun, DURATION_MAX_US - begun);
+        (!parts.is_empty()).then_some(Rhythm { segments: parts, actions })
     }
 }
 
 /// Splits a run into slow and fast parts at `moments`. `tempo` is the simulated time per real second in slow parts.
-fn parts(moments: &[Time], tempo: Span) -> Vec<Part> {
+fn split_into_segments(moments: &[Time], tempo: Span) -> Vec<Segment> {
     let tempo = tempo.us().max(1);
     let mut parts = Vec::new();
     let mut from = Time::ZERO;
     for &until in moments.iter().filter(|time| **time > Time::ZERO) {
         let on_screen = until.since(from).us() * 1_000_000 / tempo;
-        if on_screen > SLOW + FIRST_TURN_MAX {
-            let slow = from + Span(tempo * SLOW / 1_000_000);
-            parts.push(Part { from, until: slow, on_screen: SLOW });
-            parts.push(Part { from: slow, until, on_screen: FIRST_TURN_MAX });
+        if on_screen > SLOW_PHASE_US + FAST_PHASE_MAX_US {
+            let slow = from + Span(tempo * SLOW_PHASE_US / 1_000_000);
+            parts.push(Segment { from, until: slow, playback_us: SLOW_PHASE_US });
+            parts.push(Segment { from: slow, until, playback_us: FAST_PHASE_MAX_US });
         } else if until > from {
-            parts.push(Part { from, until, on_screen });
+            parts.push(Segment { from, until, playback_us: on_screen });
         }
         from = until;
     }
     parts
 }
 
-fn lasts(parts: &[Part]) -> u64 {
-    parts.iter().map(|part| part.on_screen).sum()
+fn total_playback_us(parts: &[Segment]) -> u64 {
+    parts.iter().map(|part| part.playback_us).sum()
 }
 
 /// Scales the parts proportionally so that their total playback time is between `least` and `most`.
-fn stretch(parts: &mut [Part], least: u64, most: u64) {
-    let all = lasts(parts);
+fn stretch(parts: &mut [Segment], least: u64, most: u64) {
+    let all = total_playback_us(parts);
     let wanted = all.clamp(least, most);
     for part in parts {
-        part.on_screen = part.on_screen * wanted / all.max(1);
+        part.playback_us = part.playback_us * wanted / all.max(1);
     }
 }

@@ -6,14 +6,14 @@ use faultline_kit::Run;
 use faultline_sim::{Cause, Step, StepIndex, Time};
 
 use super::{Fork, ForkPoint, RunId, RunTab, SavedRun, Session, WhyLink};
-use crate::following::Following;
 use crate::history::{History, Recorded};
 use crate::marks::{Mark, MarkKind};
 use crate::runner;
 use crate::script::{Action, Line, Script, ScriptError, Trigger};
+use crate::script_progress::ScriptProgress;
 
 /// Maximum number of steps that "Why?" follows back.
-const WHY_MAX: usize = 1_000;
+const CAUSAL_CHAIN_MAX: usize = 1_000;
 
 impl Session {
     /// Returns the causal chain from a step back to its root cause: an input or a node's start. Consecutive repeats,
@@ -24,14 +24,14 @@ impl Session {
         let mut reported: Vec<Rc<Step>> = Vec::new();
         let mut before = 0;
         let mut next = Some(step);
-        for _ in 0..WHY_MAX {
+        for _ in 0..CAUSAL_CHAIN_MAX {
             let Some((step, full)) = next.and_then(|step| Some((step, self.step_at(step)?))) else {
                 break;
             };
             let sentence = self.narrator.sentence(&full);
             match chain.last() {
                 Some(last) if last.sentence == sentence => before += 1,
-                Some(_) if reported.iter().any(|known| is_alike(known, &full)) => {}
+                Some(_) if reported.iter().any(|known| is_same_cycle_phase(known, &full)) => {}
                 Some(_) | None => {
                     record_repeats(&mut chain, std::mem::take(&mut before));
                     chain.push(WhyLink { step, time: full.time, node: full.node, sentence });
@@ -81,11 +81,11 @@ impl Session {
 
     /// Returns all stored runs, oldest first.
     pub fn runs(&self) -> Vec<RunTab> {
-        let tab = |(place, kept): (usize, &SavedRun)| RunTab {
+        let tab = |(index, kept): (usize, &SavedRun)| RunTab {
             id: kept.id,
             name: kept.id.name(),
             end: (kept.history.len(), kept.history.end()),
-            current: place == self.current,
+            current: index == self.current,
             origin: kept.origin.clone(),
         };
         self.runs.iter().enumerate().map(tab).collect()
@@ -93,35 +93,36 @@ impl Session {
 
     /// Switches to another run, at the position where it was left. Returns false if there is no such run.
     pub fn switch_run(&mut self, id: RunId) -> bool {
-        let Some(place) = self.runs.iter().position(|kept| kept.id == id) else { return false };
-        if place != self.current {
+        let Some(index) = self.runs.iter().position(|kept| kept.id == id) else { return false };
+        if index != self.current {
             self.runs[self.current].left_at = self.current_position();
-            let (position, clock) = self.runs[place].left_at;
-            let run = self.runs[place].history.at(position, clock);
+            let (position, clock) = self.runs[index].left_at;
+            let run = self.runs[index].history.run_at(position, clock);
             let left = std::mem::replace(&mut self.run, run);
-            self.history_mut().leave(left);
-            self.current = place;
+            self.history_mut().save_tip(left);
+            self.current = index;
             self.run.wait_until(clock);
         }
         true
     }
 
-    /// Adds a run that follows `script`, which must be for the same lab, and switches to its start. `what` describes
-    /// where it came from. Returns the previous run, which undo switches back to.
-    pub fn open_run(&mut self, script: &Script, what: String) -> Result<RunId, ScriptError> {
+    /// Adds a run that follows `script`, which must be for the same lab, and switches to its start. `description` names
+    /// the script's source. Returns the previous run, which undo switches back to.
+    pub fn open_run(&mut self, script: &Script, description: String) -> Result<RunId, ScriptError> {
         let run = runner::start(script)?;
-        let following = Some(Following::new(script.clone(), run.as_ref()));
+        let following = Some(ScriptProgress::new(script.clone(), run.as_ref()));
         let history = History::new(script.setup.clone(), run.as_ref());
         let here = self.current_position();
         let left = std::mem::replace(&mut self.run, run);
-        self.history_mut().leave(left);
+        self.history_mut().save_tip(left);
         let refused = Vec::new();
         let start = (0, Time::ZERO);
-        let before = self.show_fork(Fork { history, following, refused }, start, what);
+        let before =
+            self.switch_to_fork(Fork { history, following, rejected: refused }, start, description);
         for kept in self.runs.iter_mut().filter(|kept| kept.id == before) {
             kept.left_at = here;
         }
-        self.runs[self.current].left = Some(ForkPoint { run: before, since: 0, chip: None });
+        self.runs[self.current].fork_point = Some(ForkPoint { run: before, since: 0, chip: None });
         self.redo.clear();
         Ok(before)
     }
@@ -152,33 +153,33 @@ impl Session {
         let mut lines: Vec<Line> = past
             .map(|recorded| {
                 let Recorded { step, time, crowded, .. } = *recorded;
-                line(step, time, crowded, Action::from(recorded.input.clone()))
+                recording_line(step, time, crowded, Action::from(recorded.input.clone()))
             })
             .collect();
         let crowded = run.next_at().is_some_and(|next| next <= time);
-        lines.push(line(run.next_step(), time, crowded, Action::Stop));
-        for (place, line) in lines.iter_mut().enumerate() {
-            line.number = place + 2;
+        lines.push(recording_line(run.next_step(), time, crowded, Action::Stop));
+        for (index, line) in lines.iter_mut().enumerate() {
+            line.number = index + 2;
         }
         Script { setup: self.setup().clone(), lines, digest: Some(run.digest()) }
     }
 
     /// Returns the total number of messages in the current run's keyframes.
     #[cfg(test)]
-    pub(crate) fn messages_kept(&self) -> usize {
-        self.history().messages_kept()
+    pub(crate) fn keyframe_message_count(&self) -> usize {
+        self.history().keyframe_message_count()
     }
 
     /// Returns the current run's number of keyframes and of cached step blocks.
     #[cfg(test)]
-    pub(crate) fn kept(&self) -> (usize, usize) {
-        self.history().kept()
+    pub(crate) fn cache_sizes(&self) -> (usize, usize) {
+        self.history().cache_sizes()
     }
 }
 
 /// Returns whether two steps are the same phase of a cycle: the same node handled the same timer or kind of message,
 /// and neither step was caused by a fault.
-fn is_alike(one: &Step, other: &Step) -> bool {
+fn is_same_cycle_phase(one: &Step, other: &Step) -> bool {
     let same = match (&one.cause, &other.cause) {
         (Cause::Timer(one), Cause::Timer(other)) => one == other,
         (Cause::Deliver(one), Cause::Deliver(other)) => one.kind == other.kind,
@@ -196,7 +197,7 @@ fn record_repeats(chain: &mut [WhyLink], before: u32) {
 }
 
 /// Builds a line of a recording. Its trigger is the time, or the position if other events share that time.
-fn line(step: StepIndex, time: Time, crowded: bool, act: Action) -> Line {
+fn recording_line(step: StepIndex, time: Time, crowded: bool, act: Action) -> Line {
     let trigger = if crowded { Trigger::Before(step) } else { Trigger::At(time) };
     Line { number: 0, trigger, act }
 }

@@ -38,7 +38,7 @@ impl Session {
     /// from it count.
     pub fn step_to_delivery(&mut self, node: Option<NodeId>) -> MoveResult {
         self.forward(STEPS_PER_MOVE_MAX, |step| {
-            if is_delivery(step, node) { SeekControl::Stop } else { SeekControl::On }
+            if is_delivery(step, node) { SeekControl::Stop } else { SeekControl::Continue }
         })
     }
 
@@ -64,7 +64,7 @@ impl Session {
     /// Advances to the next event of `node`.
     pub fn step_to_event_of(&mut self, node: NodeId) -> MoveResult {
         self.forward(STEPS_PER_MOVE_MAX, |step| {
-            if step.node == Some(node) { SeekControl::Stop } else { SeekControl::On }
+            if step.node == Some(node) { SeekControl::Stop } else { SeekControl::Continue }
         })
     }
 
@@ -84,7 +84,7 @@ impl Session {
         let mut changed = false;
         let moved = self.forward_until(until, STEPS_PER_MOVE_MAX, |step| {
             changed = step.is_turning_point();
-            if changed { SeekControl::Stop } else { SeekControl::On }
+            if changed { SeekControl::Stop } else { SeekControl::Continue }
         });
         let unchanged = moved.halt == Halt::There && !changed;
         MoveResult { halt: if unchanged { Halt::Unchanged } else { moved.halt }, ..moved }
@@ -93,14 +93,14 @@ impl Session {
     /// Advances the clock by `span`, running at most `max_steps` steps.
     pub fn play_for(&mut self, span: Span, max_steps: u64) -> MoveResult {
         let until = self.clock() + span;
-        self.forward_until(until, max_steps, |_| SeekControl::On)
+        self.forward_until(until, max_steps, |_| SeekControl::Continue)
     }
 
     /// Plays until the followed script stops or has no lines left, running at most `max_steps` steps.
     pub fn follow_script(&mut self, max_steps: u64) -> MoveResult {
         let from = self.current_position();
         let (end, _) = self.end();
-        self.place(end);
+        self.move_to_step(end);
         let mut left = max_steps;
         let halt = loop {
             if self.waits_for().is_none() {
@@ -123,7 +123,7 @@ impl Session {
         let from = self.current_position();
         let known = self.marks().after(time);
         self.move_to_computed(known, time);
-        let moved = self.forward_until(time, STEPS_PER_MOVE_MAX, |_| SeekControl::On);
+        let moved = self.forward_until(time, STEPS_PER_MOVE_MAX, |_| SeekControl::Continue);
         MoveResult { from, ..moved }
     }
 
@@ -138,12 +138,12 @@ impl Session {
     /// Seeks to a position, computing new steps if necessary.
     pub fn seek_step(&mut self, position: StepIndex) -> MoveResult {
         let from = self.current_position();
-        self.place(position.min(self.end().0));
+        self.move_to_step(position.min(self.end().0));
         if self.position() == position {
             return MoveResult { from, to: self.current_position(), halt: Halt::There };
         }
         let moved = self.forward(STEPS_PER_MOVE_MAX, |step| {
-            if step.index + 1 == position { SeekControl::Stop } else { SeekControl::On }
+            if step.index + 1 == position { SeekControl::Stop } else { SeekControl::Continue }
         });
         MoveResult { from, ..moved }
     }
@@ -154,25 +154,27 @@ impl Session {
         let position = position.min(self.end().0 + REPLAY_MAX);
         while matches!(self.seek_step(position).halt, Halt::Busy | Halt::Stop) {}
         let stops = self.waits_for().is_some_and(|line| line.act == Action::Stop);
-        let due = self.following().and_then(|following| following.runner.due(self.run.as_ref()));
+        let due = self
+            .following()
+            .and_then(|following| following.runner.next_due_time(self.run.as_ref()));
         if self.is_at_end() && stops && due.is_some() {
-            self.one_turn(&mut |_| SeekControl::On);
+            self.run_turn(&mut |_| SeekControl::Continue);
         }
     }
 
     // ---- internals ----
 
-    fn forward(&mut self, max: u64, judge: impl FnMut(&Step) -> SeekControl) -> MoveResult {
-        self.forward_until(Time(u64::MAX), max, judge)
+    fn forward(&mut self, max: u64, on_step: impl FnMut(&Step) -> SeekControl) -> MoveResult {
+        self.forward_until(Time(u64::MAX), max, on_step)
     }
 
-    /// Steps until `judge` returns `Stop`, the next event is later than `until`, or `max` steps have run. Unless it
+    /// Steps until `on_step` returns `Stop`, the next event is later than `until`, or `max` steps have run. Unless it
     /// stops early, the clock ends at `until`.
     pub(super) fn forward_until(
         &mut self,
         until: Time,
         max: u64,
-        mut judge: impl FnMut(&Step) -> SeekControl,
+        mut on_step: impl FnMut(&Step) -> SeekControl,
     ) -> MoveResult {
         let from = self.current_position();
         let end = until.min(TIME_MAX);
@@ -190,8 +192,8 @@ impl Session {
             if self.position() >= STEPS_MAX {
                 break Halt::Full;
             }
-            match self.one_turn(&mut judge) {
-                TurnEffect::Step(SeekControl::On) => left -= 1,
+            match self.run_turn(&mut on_step) {
+                TurnEffect::Step(SeekControl::Continue) => left -= 1,
                 TurnEffect::Step(SeekControl::Stop) => break Halt::There,
                 TurnEffect::Nothing => {}
                 // Do not pause playback for a `stop` at time zero.
@@ -221,36 +223,39 @@ impl Session {
     }
 
     /// Processes the next event or script line.
-    fn one_turn(&mut self, judge: &mut impl FnMut(&Step) -> SeekControl) -> TurnEffect {
+    fn run_turn(&mut self, on_step: &mut impl FnMut(&Step) -> SeekControl) -> TurnEffect {
         let Session { runs, current, run, .. } = self;
         let SavedRun { history, following, .. } = &mut runs[*current];
         if run.next_step() < history.len() {
-            return TurnEffect::Step(judge(&history.replay(run.as_mut())));
+            return TurnEffect::Step(on_step(&history.replay(run.as_mut())));
         }
         let runner = following.as_mut().map(|following| &mut following.runner);
         let effect = match turn(run.as_mut(), runner, TIME_MAX, true) {
             Turn::Step { step, scripted } => {
-                let go = judge(&step);
-                let recorded = scripted.map(|ScriptedInput { line, input, crowded }| Recorded {
-                    step: step.index,
-                    time: step.time,
-                    input,
-                    crowded,
-                    line: Some(line),
-                    joined: false,
-                });
+                let go = on_step(&step);
+                let recorded =
+                    scripted.map(|ScriptedInput { line, input, has_event_due: crowded }| {
+                        Recorded {
+                            step: step.index,
+                            time: step.time,
+                            input,
+                            crowded,
+                            line: Some(line),
+                            joined: false,
+                        }
+                    });
                 history.push(step, recorded, run.as_ref());
                 TurnEffect::Step(go)
             }
             Turn::Problem(problem) => {
-                following.iter_mut().for_each(|following| following.report(problem.clone()));
+                following.iter_mut().for_each(|following| following.add_problem(problem.clone()));
                 TurnEffect::Nothing
             }
             Turn::Stop => {
                 if let Some(following) = following
-                    && let Some(problem) = following.runner.at_end(run.as_ref())
+                    && let Some(problem) = following.runner.final_problem(run.as_ref())
                 {
-                    following.report(problem);
+                    following.add_problem(problem);
                 }
                 TurnEffect::Stop
             }
@@ -258,7 +263,7 @@ impl Session {
         };
         history.extend_to(run.now());
         if let Some(following) = following {
-            following.remember(run.as_ref());
+            following.record_state(run.as_ref());
         }
         effect
     }
@@ -286,6 +291,6 @@ enum TurnEffect {
 /// Whether a move continues after a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum SeekControl {
-    On,
+    Continue,
     Stop,
 }

@@ -10,15 +10,15 @@ use super::{EditResult, RunId, SavedRun, Session, UndoResult};
 use crate::history::Recorded;
 
 /// One action of the learner, which may consist of several inputs.
-pub(crate) struct OwnAction {
+pub(crate) struct LearnerAction {
     /// The number given by [`Session::number_action`], or 0 if it has none.
     pub number: u32,
     /// The position and time just before its first input.
-    pub place: (StepIndex, Time),
+    pub start: (StepIndex, Time),
     /// The position just after its last input.
     pub end: StepIndex,
     /// The action's inputs in script syntax: `cut n1 n3, cut n3 n1`.
-    pub words: String,
+    pub text: String,
 }
 
 impl Session {
@@ -27,7 +27,7 @@ impl Session {
     /// parent run.
     pub fn undo(&mut self) -> Result<UndoResult, InputError> {
         let (here, clock) = self.current_position();
-        let undone = match self.run_before() {
+        let undone = match self.undo_target_run() {
             Some(run) => self.switch_at_time(run, clock),
             None => {
                 let made: Vec<Recorded> = self.inputs().cloned().collect();
@@ -66,18 +66,19 @@ impl Session {
     pub fn can_undo(&self) -> bool {
         let here = self.position();
         let mut past = self.inputs().take_while(|recorded| recorded.step < here);
-        self.run_before().is_some() || past.any(|made| !made.is_scripted() || made.input.is_fault())
+        self.undo_target_run().is_some()
+            || past.any(|made| !made.is_scripted() || made.input.is_fault())
     }
 
     // ---- comparisons ----
 
     /// Returns the learner's last action in the current run, even if it is after the playback position.
-    pub(crate) fn last_action(&self) -> Option<OwnAction> {
+    pub(crate) fn last_action(&self) -> Option<LearnerAction> {
         self.runs[self.current].last_action()
     }
 
     /// Returns the last action of the run that [`Session::redo`] would switch to.
-    pub(crate) fn undone_action(&self) -> Option<OwnAction> {
+    pub(crate) fn undone_action(&self) -> Option<LearnerAction> {
         let run = self.redo.last()?;
         self.runs.iter().find(|kept| kept.id == *run)?.last_action()
     }
@@ -97,8 +98,8 @@ impl Session {
     // ---- internals ----
 
     /// Returns the run that this one forked from, unless the learner has acted since the fork.
-    pub(super) fn run_before(&self) -> Option<RunId> {
-        let left = self.runs[self.current].left.as_ref()?;
+    pub(super) fn undo_target_run(&self) -> Option<RunId> {
+        let left = self.runs[self.current].fork_point.as_ref()?;
         let new = |made: &Recorded| !made.is_scripted() && !made.joined;
         let since = self.inputs().any(|made| made.step >= left.since && new(made));
         let there = self.runs.iter().any(|kept| kept.id == left.run);
@@ -122,18 +123,18 @@ impl Session {
 }
 
 impl SavedRun {
-    fn last_action(&self) -> Option<OwnAction> {
+    fn last_action(&self) -> Option<LearnerAction> {
         let own: Vec<&Recorded> =
             self.history.inputs().iter().filter(|made| !made.is_scripted()).collect();
         let inputs = &own[own.iter().rposition(|made| !made.joined)?..];
         let (first, last) = (inputs.first()?, inputs.last()?);
         let numbered = self.action_numbers.last().filter(|(step, _)| *step == first.step);
         let words: Vec<String> = inputs.iter().map(|made| made.input.to_string()).collect();
-        Some(OwnAction {
+        Some(LearnerAction {
             number: numbered.map_or(0, |(_, number)| *number),
-            place: (first.step, first.time),
+            start: (first.step, first.time),
             end: last.step + 1,
-            words: words.join(", "),
+            text: words.join(", "),
         })
     }
 }

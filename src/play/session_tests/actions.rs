@@ -4,7 +4,7 @@ use crate::testing::{ms, script};
 use crate::{ChipEdit, RunId};
 use faultline_sim::{Input, Span, Time};
 
-use super::{assert_reproducible, here, n, session};
+use super::{assert_reproducible, n, position_and_clock, session};
 
 #[test]
 fn an_action_in_the_past_forks_a_new_run_and_keeps_the_old_future() {
@@ -12,7 +12,7 @@ fn an_action_in_the_past_forks_a_new_run_and_keeps_the_old_future() {
     session.play_for(Span::from_secs(2), 10_000);
     let (old_end, old_digest) = (session.end(), session.digest());
     session.seek_time(ms(800));
-    let at = here(&session);
+    let at = position_and_clock(&session);
     let acted = session.act(Input::Crash(n(1))).unwrap();
     let tabs = session.runs();
     assert_eq!((tabs.len(), acted.kept), (2, Some(tabs[0].id)));
@@ -21,7 +21,7 @@ fn an_action_in_the_past_forks_a_new_run_and_keeps_the_old_future() {
     assert_eq!(session.end().0, at.0 + 1, "the future is open again");
 
     assert!(session.switch_run(tabs[0].id));
-    assert_eq!((here(&session), session.end()), (at, old_end));
+    assert_eq!((position_and_clock(&session), session.end()), (at, old_end));
     session.seek_step(old_end.0);
     assert_eq!(session.digest(), old_digest);
     assert!(session.switch_run(tabs[1].id) && !session.switch_run(RunId(99)));
@@ -29,7 +29,7 @@ fn an_action_in_the_past_forks_a_new_run_and_keeps_the_old_future() {
 }
 
 #[test]
-fn at_least_four_runs_are_kept_and_the_one_shown_is_never_lost() {
+fn eviction_keeps_the_current_run_and_at_least_four_runs() {
     let mut session = session();
     session.play_for(Span::from_secs(1), 10_000);
     for round in 0..20 {
@@ -47,7 +47,7 @@ fn a_rejected_action_changes_nothing() {
     let mut session = session();
     session.play_for(Span::from_secs(1), 10_000);
     session.seek_time(ms(500));
-    let (at, digest) = (here(&session), session.digest());
+    let (at, digest) = (position_and_clock(&session), session.digest());
     for input in [
         Input::Restart(n(1)),
         Input::Crash(n(9)),
@@ -58,20 +58,23 @@ fn a_rejected_action_changes_nothing() {
     ] {
         assert!(session.act(input).is_err());
     }
-    assert!(session.act_in_words("stop").is_err() && session.act_in_words("").is_err());
-    assert_eq!((here(&session), session.digest(), session.runs().len()), (at, digest, 1));
+    assert!(session.act_from_text("stop").is_err() && session.act_from_text("").is_err());
+    assert_eq!(
+        (position_and_clock(&session), session.digest(), session.runs().len()),
+        (at, digest, 1)
+    );
 }
 
 #[test]
-fn would_take_predicts_a_rejection_without_side_effects() {
+fn check_input_predicts_a_rejection_without_side_effects() {
     let mut session = session();
     session.play_for(Span::from_ms(500), 10_000);
     session.act(Input::Crash(n(1))).unwrap();
-    let (at, digest) = (here(&session), session.digest());
-    let refused = session.would_take(&Input::Crash(n(1))).unwrap_err();
+    let (at, digest) = (position_and_clock(&session), session.digest());
+    let refused = session.check_input(&Input::Crash(n(1))).unwrap_err();
     assert_eq!(refused.to_string(), "n1 is down already");
-    assert_eq!(session.would_take(&Input::Crash(n(2))), Ok(()));
-    assert_eq!((here(&session), session.digest()), (at, digest), "nothing was done");
+    assert_eq!(session.check_input(&Input::Crash(n(2))), Ok(()));
+    assert_eq!((position_and_clock(&session), session.digest()), (at, digest), "nothing was done");
 }
 
 #[test]
@@ -79,7 +82,7 @@ fn an_action_may_name_a_node_by_selector() {
     let mut session = session();
     session.play_for(Span::from_secs(1), 10_000);
     let first = session.find("first").unwrap();
-    let acted = session.act_in_words("crash first").unwrap();
+    let acted = session.act_from_text("crash first").unwrap();
     assert_eq!(acted.step.node, Some(first));
 }
 
@@ -107,7 +110,7 @@ fn deleting_a_fault_erases_it_and_reapplies_later_actions() {
 fn switching_back_to_a_run_restores_its_position() {
     let mut session = session();
     session.play_for(Span::from_secs(1), 10_000);
-    let (position, end) = here(&session);
+    let (position, end) = position_and_clock(&session);
     session.seek_step(position / 2);
     let fork = session.act(Input::Crash(n(1))).unwrap();
     let first = fork.kept.unwrap();
@@ -116,17 +119,17 @@ fn switching_back_to_a_run_restores_its_position() {
     session.seek_time(end);
     session.step_back();
     session.seek_time(Time(end.0 - 1));
-    let left = here(&session);
+    let left = position_and_clock(&session);
     session.switch_run(second);
     session.switch_run(first);
-    assert_eq!(here(&session), left);
+    assert_eq!(position_and_clock(&session), left);
 }
 
 #[test]
 fn an_action_after_seeking_back_happens_at_that_time() {
     let mut session = session();
     session.play_for(Span::from_secs(1), 10_000);
-    let (position, end) = here(&session);
+    let (position, end) = position_and_clock(&session);
     session.step_back();
     session.seek_time(Time(end.0 - 1));
     let acted = session.act(Input::Crash(n(1))).unwrap();
@@ -142,17 +145,17 @@ fn opening_a_run_keeps_the_others_and_can_be_undone() {
     session.act(Input::Crash(n(1))).unwrap();
     session.play_for(Span::from_secs(1), 10_000);
     session.seek_time(ms(1_500));
-    let (there, old) = (here(&session), session.script());
+    let (there, old) = (position_and_clock(&session), session.script());
     let text = "lab ring seed=9\n0.300s crash n2\n1s stop\n";
     let before = session.open_run(&script(text).unwrap(), "found".into()).unwrap();
-    assert_eq!((here(&session), session.setup().seed), ((0, Time::ZERO), 9));
+    assert_eq!((position_and_clock(&session), session.setup().seed), ((0, Time::ZERO), 9));
     session.follow_script(10_000);
     assert_eq!(session.inputs().next().map(|made| made.input.clone()), Some(Input::Crash(n(2))));
     assert_reproducible(&session);
     let opened = session.run_id();
     // The old run is unchanged, and resumes at the position where it was left.
     session.switch_run(before);
-    assert_eq!((here(&session), session.script()), (there, old));
+    assert_eq!((position_and_clock(&session), session.script()), (there, old));
     session.switch_run(opened);
     session.undo().unwrap();
     assert_eq!((session.run_id(), session.runs().len()), (before, 2));

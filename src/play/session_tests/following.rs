@@ -4,7 +4,7 @@ use crate::testing::{ms, script};
 use crate::{ExpectationResult, Halt, Limits, STEPS_PER_MOVE_MAX, Session, watch_script};
 use faultline_sim::{Cause, Input, Span};
 
-use super::{here, n, session};
+use super::{n, position_and_clock, session};
 
 #[test]
 fn a_session_follows_a_script_exactly_as_it_runs_alone() {
@@ -21,7 +21,7 @@ fn a_session_follows_a_script_exactly_as_it_runs_alone() {
     .unwrap();
     let mut session = Session::play_script(&story).unwrap();
     let moved = session.play_for(Span::from_secs(60), 10_000);
-    assert_eq!((moved.halt, here(&session)), (Halt::Stop, (alone.steps, alone.time)));
+    assert_eq!((moved.halt, position_and_clock(&session)), (Halt::Stop, (alone.steps, alone.time)));
     assert_eq!(session.digest(), alone.digest);
     let scripted = session.inputs().filter(|recorded| recorded.is_scripted());
     assert!(scripted.map(|r| (r.step, r.input.clone())).eq(inputs.iter().cloned()));
@@ -31,7 +31,7 @@ fn a_session_follows_a_script_exactly_as_it_runs_alone() {
 }
 
 #[test]
-fn a_recording_is_followed_to_where_it_stops() {
+fn following_a_recording_ends_at_its_stop_line() {
     let mut first = session();
     first.play_for(Span::from_ms(700), 10_000);
     first.act(Input::Crash(n(2))).unwrap();
@@ -39,7 +39,10 @@ fn a_recording_is_followed_to_where_it_stops() {
     let mut second = Session::play_script(&first.script()).unwrap();
     assert_eq!(second.follow_script(10).halt, Halt::Busy);
     assert_eq!(second.follow_script(10_000).halt, Halt::Stop);
-    assert_eq!((here(&second), second.digest()), (here(&first), first.digest()));
+    assert_eq!(
+        (position_and_clock(&second), second.digest()),
+        (position_and_clock(&first), first.digest())
+    );
     assert_eq!(second.problems().count(), 0);
     assert_eq!(second.follow_script(10).halt, Halt::There, "nothing is left to follow");
     assert_eq!(second.script(), first.script());
@@ -124,12 +127,12 @@ fn a_digest_mismatch_counts_only_in_an_untouched_run() {
     let record = script("lab ring\n500ms crash n2\n1s stop\ndigest 0123456789abcdef\n").unwrap();
     let mut session = Session::play_script(&record).unwrap();
     session.seek_time(ms(800));
-    assert!(!session.is_another_run(), "it is known at the end only");
+    assert!(!session.has_digest_mismatch(), "it is known at the end only");
     session.follow_script(10_000);
-    assert!(session.is_another_run());
+    assert!(session.has_digest_mismatch());
     let mut session = Session::play_script(&record).unwrap();
     session.seek_time(ms(800));
     session.act(Input::Crash(n(1))).unwrap();
     session.follow_script(10_000);
-    assert!(!session.is_another_run(), "the learner made it another one");
+    assert!(!session.has_digest_mismatch(), "the learner made it another one");
 }

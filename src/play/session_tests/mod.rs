@@ -1,10 +1,10 @@
 //! Tests of [`Session`], using the test lab.
 
 mod actions;
+mod causality;
 mod following;
-mod looking;
+mod randomized;
 mod seek;
-mod wandering;
 
 use faultline_kit::Setup;
 use faultline_sim::{NodeId, Time};
@@ -20,7 +20,7 @@ fn session() -> Session {
     Session::new(Setup::new(&RING, 1)).unwrap()
 }
 
-fn here(session: &Session) -> (u64, Time) {
+fn position_and_clock(session: &Session) -> (u64, Time) {
     (session.position(), session.clock())
 }
 

@@ -5,12 +5,12 @@ use crate::{Halt, MarkKind, Session};
 use faultline_kit::Setup;
 use faultline_sim::{Cause, Input, Span, Time};
 
-use super::{here, n, session};
+use super::{n, position_and_clock, session};
 
 #[test]
 fn a_session_begins_at_zero_and_processes_one_event_per_step() {
     let mut session = session();
-    assert_eq!(here(&session), (0, Time::ZERO));
+    assert_eq!(position_and_clock(&session), (0, Time::ZERO));
     let moved = session.step();
     assert_eq!((moved.steps(), moved.halt), (0..1, Halt::There));
     assert_eq!(session.steps(0..9)[0].cause, Cause::Start);
@@ -76,16 +76,16 @@ fn stepping_back_returns_to_the_step_before_and_its_time() {
     let (end, _) = session.end();
     session.step_back();
     let before = session.marks().get(end - 2).unwrap().time;
-    assert_eq!(here(&session), (end - 1, before));
+    assert_eq!(position_and_clock(&session), (end - 1, before));
     let moved = session.seek_step(0);
     assert!(moved.steps().is_empty());
-    assert_eq!(here(&session), (0, Time::ZERO));
+    assert_eq!(position_and_clock(&session), (0, Time::ZERO));
     session.step_back();
     assert_eq!(session.position(), 0);
 }
 
 #[test]
-fn a_seek_in_time_shows_everything_due_until_then() {
+fn seeking_to_a_time_processes_all_events_due_by_then() {
     let mut session = session();
     session.play_for(Span::from_secs(3), 10_000);
     session.seek_time(ms(1_000));
@@ -97,7 +97,7 @@ fn a_seek_in_time_shows_everything_due_until_then() {
 }
 
 #[test]
-fn the_next_delivery_is_that_of_the_selected_node() {
+fn step_to_delivery_stops_only_at_the_selected_node() {
     let mut session = session();
     for _ in 0..20 {
         session.step_to_delivery(Some(n(3)));
@@ -115,12 +115,12 @@ fn back_to_delivery_reverses_step_to_delivery() {
     session.step();
     session.back_to_delivery(Some(n(2)));
     session.back_to_delivery(Some(n(2)));
-    assert_eq!(here(&session), first);
+    assert_eq!(position_and_clock(&session), first);
     assert_eq!(session.back_to_delivery(Some(n(2))).to.0, 0);
 }
 
 #[test]
-fn a_run_to_the_next_change_ends_at_a_turning_point_or_after_ten_seconds() {
+fn step_to_change_stops_at_a_turning_point_or_after_ten_seconds() {
     let mut session = session();
     session.step_to_change();
     let step = session.step_at(session.position() - 1).unwrap();
@@ -143,30 +143,30 @@ fn a_long_history_stays_small_and_seekable() {
         session.play_for(Span::from_secs(10), 500);
         digests.push((session.position(), session.digest()));
     }
-    assert!(session.kept().0 <= 256, "{:?}", session.kept());
+    assert!(session.cache_sizes().0 <= 256, "{:?}", session.cache_sizes());
     for (position, digest) in digests.iter().rev().step_by(7) {
         session.seek_step(*position);
         assert_eq!(session.digest(), *digest);
         let steps = session.steps(*position..position + 10);
         assert!(steps.iter().zip(*position..).all(|(step, index)| step.index == index));
     }
-    assert!(session.kept().1 <= 32);
+    assert!(session.cache_sizes().1 <= 32);
 }
 
 #[test]
 fn a_seek_to_a_time_between_the_last_event_and_the_end_stops_there() {
     let mut session = session();
     session.play_for(Span::from_secs(1), 10_000);
-    let (position, end) = here(&session);
+    let (position, end) = position_and_clock(&session);
     let last = session.marks().get(position - 1).unwrap().time;
     let between = Time((last.0 + end.0) / 2);
     assert!(last < between && between < end);
     session.step_back();
     session.seek_time(between);
-    assert_eq!(here(&session), (position, between));
+    assert_eq!(position_and_clock(&session), (position, between));
     session.step_back();
     session.seek_step(position);
-    assert_eq!(here(&session), (position, last));
+    assert_eq!(position_and_clock(&session), (position, last));
 }
 
 #[test]
@@ -189,7 +189,7 @@ fn a_backlog_at_a_node_does_not_inflate_the_history() {
         session.play_for(Span::from_secs(10), 10_000);
     }
     assert!(session.scene().messages.len() > 10_000, "there is a backlog");
-    assert!(session.messages_kept() <= 400_000, "{}", session.messages_kept());
+    assert!(session.keyframe_message_count() <= 400_000, "{}", session.keyframe_message_count());
     assert_eq!(session.seek_step(30_000).to.0, 30_000);
 }
 

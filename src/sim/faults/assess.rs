@@ -7,7 +7,7 @@ use crate::id::StepIndex;
 use crate::requests::{Outcome, RequestLog};
 use crate::time::{Span, Time};
 
-use super::{FAILURES_MAX, FaultRecord, FaultStage, Ledger, Moment, NOT_SERVED};
+use super::{FAILURES_MAX, FaultRecord, FaultStage, Ledger, NOT_SERVED, RunPoint};
 
 /// Upper bound on the trouble-free period that is required to confirm a recovery.
 pub const HOLD_MAX: Span = Span::from_secs(5);
@@ -37,7 +37,7 @@ impl Ledger {
 
     /// Returns the first time after `now` at which a fault may change its stage even if no event occurs.
     pub fn next_change(&self, now: Time, requests: &RequestLog) -> Option<Time> {
-        if self.awake.is_empty() {
+        if self.non_dormant.is_empty() {
             return None;
         }
         let due = |index: &usize| match &self.faults[*index] {
@@ -45,7 +45,7 @@ impl Ledger {
             fault if fault.harms() => self.recovery_due(fault, requests),
             fault => fault.quiet_since().map(|since| since + self.settle),
         };
-        self.awake.iter().filter_map(due).filter(|due| *due > now).min()
+        self.non_dormant.iter().filter_map(due).filter(|due| *due > now).min()
     }
 
     /// Assesses the findings at a time between two steps. The next step reports the resulting stage changes.
@@ -55,13 +55,13 @@ impl Ledger {
         time: Time,
         step: StepIndex,
     ) {
-        let reported = std::mem::take(&mut self.fresh);
-        self.assess(findings, Moment { time, step, node: None });
-        let mut changes = std::mem::replace(&mut self.fresh, reported);
+        let reported = std::mem::take(&mut self.step_changes);
+        self.assess(findings, RunPoint { time, step, node: None });
+        let mut changes = std::mem::replace(&mut self.step_changes, reported);
         self.pending_changes.append(&mut changes);
     }
 
-    pub(crate) fn assess(&mut self, findings: Findings<'_>, at: Moment) {
+    pub(crate) fn assess(&mut self, findings: Findings<'_>, at: RunPoint) {
         let Findings { error, violated, requests, is_repairing, settle } = findings;
         self.is_repairing = is_repairing;
         let mut service = requests.service();
@@ -72,7 +72,7 @@ impl Ledger {
         self.has_worked |= is_healthy && at.time > Time::ZERO;
         self.settle = settle;
         // Fast path, taken after most steps: no current or previous error, and no open fault.
-        if is_healthy && violated.is_none() && self.error.is_none() && self.open == 0 {
+        if is_healthy && violated.is_none() && self.error.is_none() && self.open_count == 0 {
             self.service = Some(service);
             return;
         }
@@ -91,24 +91,24 @@ impl Ledger {
         self.service = Some(service);
 
         if is_severe || (self.has_worked && self.error.is_some()) {
-            if starts_failing || (begins && !self.harms()) {
-                self.relapse(at);
+            if starts_failing || (begins && !self.has_ongoing_trouble()) {
+                self.revoke_recent_recoveries(at);
             }
             self.assess_trouble(begins, is_severe, requests, at);
         }
         self.assess_flaw(requests, at);
-        if self.open > 0 {
+        if self.open_count > 0 {
             self.assess_recoveries(requests, at);
-            self.assess_quiet(requests, at);
+            self.assess_harmless_faults(requests, at);
         }
     }
 
-    fn assess_recoveries(&mut self, requests: &RequestLog, at: Moment) {
+    fn assess_recoveries(&mut self, requests: &RequestLog, at: RunPoint) {
         if self.is_failing {
             return;
         }
-        for awake in 0..self.awake.len() {
-            let index = self.awake[awake];
+        for awake in 0..self.non_dormant.len() {
+            let index = self.non_dormant[awake];
             let fault = &self.faults[index];
             let is_due = || self.recovery_due(fault, requests).is_some_and(|due| due <= at.time);
             if fault.harms() && !self.is_flaw(index) && is_due() {
@@ -119,14 +119,14 @@ impl Ledger {
 
     fn record_state(&mut self, error: Option<Cow<'static, str>>, is_failing: bool, now: Time) {
         if error.is_some() || self.error.is_some() {
-            self.troubled_until = now;
+            self.last_trouble_at = now;
         }
         if self.error.as_deref() != error.as_deref() {
             self.error = error.map(Rc::from);
         }
         match (self.is_failing, is_failing) {
-            (false, true) => self.failed = (now, now),
-            (true, _) => self.failed.1 = now,
+            (false, true) => self.last_failing_period = (now, now),
+            (true, _) => self.last_failing_period.1 = now,
             (false, false) => {}
         }
         self.is_failing = is_failing;
@@ -154,23 +154,29 @@ impl Ledger {
 
     /// Returns the indices of the faults with an ongoing error or failure, except the design flaw.
     fn faults_in_trouble(&self) -> Vec<usize> {
-        let awake = self.awake.iter().copied();
+        let awake = self.non_dormant.iter().copied();
         awake.filter(|index| self.faults[*index].harms() && !self.is_flaw(*index)).collect()
     }
 
-    fn harms(&self) -> bool {
-        self.awake.iter().any(|index| self.faults[*index].harms() && !self.is_flaw(*index))
+    fn has_ongoing_trouble(&self) -> bool {
+        self.non_dormant.iter().any(|index| self.faults[*index].harms() && !self.is_flaw(*index))
     }
 
     /// Moves the faults responsible for the current trouble to the error or failure stage.
     ///
     /// `begins` is true if the trouble is new. `is_severe` is true for a failure or a violated invariant.
-    fn assess_trouble(&mut self, begins: bool, is_severe: bool, requests: &RequestLog, at: Moment) {
+    fn assess_trouble(
+        &mut self,
+        begins: bool,
+        is_severe: bool,
+        requests: &RequestLog,
+        at: RunPoint,
+    ) {
         let state = Some((self.is_failing, self.settle));
-        if std::mem::replace(&mut self.attributed, state) == state && !begins {
+        if std::mem::replace(&mut self.last_attribution, state) == state && !begins {
             return;
         }
-        let blamed = match (self.harms(), begins) {
+        let blamed = match (self.has_ongoing_trouble(), begins) {
             (true, _) => self.contributing_faults(at),
             (false, true) => {
                 let sent_at = requests.new_harm().map_or(at.time, |(sent, _)| sent);
@@ -183,7 +189,7 @@ impl Ledger {
             if !self.faults[index].has_since_recovery(FaultStage::Error) {
                 let damage = requests.damage().filter(|_| self.error() == Some(NOT_SERVED));
                 let error = damage.or(self.error()).unwrap_or_default().to_string();
-                self.reach(index, FaultStage::Error, at, &|| error.clone());
+                self.enter_stage(index, FaultStage::Error, at, &|| error.clone());
             }
         }
         if !self.is_failing {
@@ -191,18 +197,18 @@ impl Ledger {
         }
         for index in self.faults_in_trouble() {
             if !self.faults[index].has_since_recovery(FaultStage::Failure) {
-                self.reach(index, FaultStage::Failure, at, &|| describe_failure(requests));
+                self.enter_stage(index, FaultStage::Failure, at, &|| describe_failure(requests));
             }
         }
     }
 
     /// Updates the record of the design flaw.
-    fn assess_flaw(&mut self, requests: &RequestLog, at: Moment) {
+    fn assess_flaw(&mut self, requests: &RequestLog, at: RunPoint) {
         let index = self.flaw.and_then(|(id, _)| self.index_of(id));
         let Some(flaw) = requests.active_flaw() else {
             let is_recovered = self.flaw_recovery_due().is_some_and(|due| due <= at.time);
             if let Some(index) = index.filter(|&index| is_recovered && self.faults[index].harms()) {
-                self.reach(index, FaultStage::Recovered, at, &|| {
+                self.enter_stage(index, FaultStage::Recovered, at, &|| {
                     "its wrong answers have stopped".into()
                 });
             }
@@ -211,14 +217,14 @@ impl Ledger {
         let index = index.unwrap_or_else(|| self.introduce_flaw(flaw.into(), at));
         self.flaw = Some((self.faults[index].id, at.time));
         if !self.faults[index].harms() {
-            self.reach(index, FaultStage::Error, at, &|| flaw.into());
+            self.enter_stage(index, FaultStage::Error, at, &|| flaw.into());
             let note = || format!("{}, after a wrong answer", requests.service());
-            self.reach(index, FaultStage::Failure, at, &note);
+            self.enter_stage(index, FaultStage::Failure, at, &note);
         }
     }
 
-    /// Returns when the design flaw counts as recovered. That requires a change of a setting, however long ago the last
-    /// wrong answer was.
+    /// Returns when the design flaw counts as recovered. Recovery requires a changed setting, no matter how long ago
+    /// the last wrong answer was.
     fn flaw_recovery_due(&self) -> Option<Time> {
         let (id, seen) = self.flaw?;
         let known = self.faults[self.index_of(id)?].reached(FaultStage::Failure)?.step;
@@ -239,8 +245,8 @@ impl Ledger {
             return None;
         }
         match fault.has_since_recovery(FaultStage::Failure) {
-            true => Some(self.failed.1),
-            false => self.error.is_none().then_some(self.troubled_until),
+            true => Some(self.last_failing_period.1),
+            false => self.error.is_none().then_some(self.last_trouble_at),
         }
     }
 
@@ -248,13 +254,16 @@ impl Ledger {
     fn recovery_due(&self, fault: &FaultRecord, requests: &RequestLog) -> Option<Time> {
         let quiet_start = self
             .trouble_free_since(fault)
-            .filter(|quiet_start| !requests.is_undecided(*quiet_start))?;
-        let since =
-            if fault.has_since_recovery(FaultStage::Failure) { self.failed.0 } else { quiet_start };
+            .filter(|quiet_start| !requests.has_open_request_before(*quiet_start))?;
+        let since = if fault.has_since_recovery(FaultStage::Failure) {
+            self.last_failing_period.0
+        } else {
+            quiet_start
+        };
         let wait = match self.min_quiet_period(fault.id) {
             Some(least) => self.hold_time().max(least),
             None if requests.has_served_all_since(since) => {
-                requests.proof_time().min(self.hold_time())
+                requests.confirmation_time().min(self.hold_time())
             }
             None => self.hold_time(),
         };
@@ -262,7 +271,7 @@ impl Ledger {
     }
 
     /// Marks a fault as recovered without waiting for confirmation if a newer fault explains the new trouble.
-    fn close_earlier_trouble(&mut self, requests: &RequestLog, at: Moment) {
+    fn close_earlier_trouble(&mut self, requests: &RequestLog, at: RunPoint) {
         for index in self.faults_in_trouble() {
             let Some(quiet_start) = self.trouble_free_since(&self.faults[index]) else { continue };
             let is_new = |fault: &FaultRecord| {
@@ -276,7 +285,7 @@ impl Ledger {
         }
     }
 
-    fn recover(&mut self, index: usize, requests: &RequestLog, at: Moment) {
+    fn recover(&mut self, index: usize, requests: &RequestLog, at: RunPoint) {
         let service = self
             .service
             .clone()
@@ -289,30 +298,31 @@ impl Ledger {
             note += &format!("; lasting damage: {damage}");
         }
         let time = self.trouble_free_since(&self.faults[index]).unwrap_or(at.time);
-        let at = Moment { time, node: at.node.filter(|_| time == at.time), ..at };
-        self.reach(index, FaultStage::Recovered, at, &|| note.clone());
+        let at = RunPoint { time, node: at.node.filter(|_| time == at.time), ..at };
+        self.enter_stage(index, FaultStage::Recovered, at, &|| note.clone());
     }
 
     /// Marks faults that have done no harm for a settling time as latent or masked.
-    fn assess_quiet(&mut self, requests: &RequestLog, at: Moment) {
-        for awake in 0..self.awake.len() {
-            let index = self.awake[awake];
+    fn assess_harmless_faults(&mut self, requests: &RequestLog, at: RunPoint) {
+        for awake in 0..self.non_dormant.len() {
+            let index = self.non_dormant[awake];
             let is_settled = |since: Time| {
-                at.time.since(since) >= self.settle && !requests.is_undecided(since + Span(1))
+                at.time.since(since) >= self.settle
+                    && !requests.has_open_request_before(since + Span(1))
             };
             if self.faults[index].quiet_since().is_some_and(is_settled) {
-                self.settle_one(index, at);
+                self.mark_latent_or_masked(index, at);
             }
         }
-        if std::mem::replace(&mut self.is_counted, true) {
+        if std::mem::replace(&mut self.is_open_count_current, true) {
             return;
         }
         let faults = Rc::clone(&self.faults);
-        self.awake.retain(|index| !faults[*index].is_dormant());
-        self.open = self.awake.iter().filter(|index| faults[**index].is_open()).count();
+        self.non_dormant.retain(|index| !faults[*index].is_dormant());
+        self.open_count = self.non_dormant.iter().filter(|index| faults[**index].is_open()).count();
     }
 
-    fn settle_one(&mut self, index: usize, at: Moment) {
+    fn mark_latent_or_masked(&mut self, index: usize, at: RunPoint) {
         let fault = &self.faults[index];
         let (stage, note) =
             match (fault.has(FaultStage::Activated), fault.has(FaultStage::Detected)) {
@@ -326,7 +336,7 @@ impl Ledger {
                 (false, _) => (FaultStage::Latent, "it came and went without effect"),
             };
         if !fault.has(FaultStage::Masked) && !fault.has(stage) {
-            self.reach(index, stage, at, &|| note.into());
+            self.enter_stage(index, stage, at, &|| note.into());
         }
     }
 }

@@ -5,15 +5,16 @@ use std::rc::Rc;
 use crate::time::{Span, Time};
 
 use super::{
-    FaultRecord, FaultStage, HOLD_MAX, Intervention, Ledger, Moment, SETUP, START, StageChange,
+    FaultRecord, FaultStage, HOLD_MAX, Intervention, Ledger, RunPoint, SETUP, START, StageChange,
 };
 
-/// Time after a fault's end during which it is a likelier cause of trouble than a setup that has worked so far.
-const AFTERMATH: Span = Span::from_secs(30);
+/// Time after a fault ends during which new trouble is blamed on that fault rather than on a setup that has worked so
+/// far.
+const BLAME_WINDOW: Span = Span::from_secs(30);
 
 impl Ledger {
     /// Revokes recent recoveries when the trouble returns, unless a newer fault or input explains it.
-    pub(super) fn relapse(&mut self, at: Moment) {
+    pub(super) fn revoke_recent_recoveries(&mut self, at: RunPoint) {
         let settle = self.settle;
         let since = Time(at.time.0.saturating_sub(settle.0));
         for index in 0..self.faults.len() {
@@ -36,7 +37,7 @@ impl Ledger {
             };
             if self.last_input_at <= time && self.newest(newer).is_none() {
                 self.mark_intermittent(self.faults[index].id);
-                self.record(index).revoke_recovery(recovered);
+                self.record_mut(index).revoke_recovery(recovered);
                 // The log has already shown the recovery, so report the relapse too.
                 let (stage, note) = match &self.service {
                     Some(service) if self.is_failing => (FaultStage::Failure, service.to_string()),
@@ -45,20 +46,20 @@ impl Ledger {
                     }
                 };
                 let fault = Some(self.faults[index].id);
-                self.fresh.push(StageChange { fault, stage, by: at.node, note });
+                self.step_changes.push(StageChange { fault, stage, by: at.node, note });
                 // The fault is waiting for its recovery again.
-                self.open = self.open.max(1);
+                self.open_count = self.open_count.max(1);
             }
         }
     }
 
     /// Returns the active faults that are not yet masked or recovered. They contribute to the ongoing trouble.
-    pub(super) fn contributing_faults(&self, at: Moment) -> Vec<usize> {
+    pub(super) fn contributing_faults(&self, at: RunPoint) -> Vec<usize> {
         let joins = |index: &usize| {
             let fault = &self.faults[*index];
             fault.is_active(at.time, self.settle) && !fault.is_tolerated() && !self.is_flaw(*index)
         };
-        self.awake.iter().copied().filter(joins).collect()
+        self.non_dormant.iter().copied().filter(joins).collect()
     }
 
     /// Returns the faults responsible for trouble that begins now.
@@ -69,7 +70,7 @@ impl Ledger {
         &mut self,
         is_severe: bool,
         sent_at: Time,
-        at: Moment,
+        at: RunPoint,
     ) -> Vec<usize> {
         let settle = self.settle;
         if !self.has_worked
@@ -112,7 +113,7 @@ impl Ledger {
         };
         match self.newest(idle) {
             Some(index) => {
-                self.take_effect(index, at);
+                self.mark_activated(index, at);
                 vec![index]
             }
             None if is_severe => vec![self.newest_cause(settle, at)],
@@ -121,7 +122,7 @@ impl Ledger {
     }
 
     /// Returns the fault behind the latest false alarm, if that alarm explains the current trouble.
-    fn recent_alarm(&self, settle: Span, at: Moment) -> Option<usize> {
+    fn recent_alarm(&self, settle: Span, at: RunPoint) -> Option<usize> {
         let alarm = self.alarms.last().filter(|alarm| at.time.since(alarm.time) < settle)?;
         let newer = |fault: &FaultRecord| {
             fault.reached(FaultStage::Activated).is_some_and(|reached| reached.step > alarm.step)
@@ -133,7 +134,7 @@ impl Ledger {
     }
 
     /// Returns the newest intervention that could be harmful now and is not yet recorded as a fault.
-    fn harmful_intervention(&self, settle: Span, at: Moment) -> Option<usize> {
+    fn harmful_intervention(&self, settle: Span, at: RunPoint) -> Option<usize> {
         self.interventions.iter().rposition(|intervention| {
             let lasts =
                 intervention.param.is_some() || at.time.since(intervention.at.time) <= settle;
@@ -145,7 +146,7 @@ impl Ledger {
     pub(super) fn newer_than_interventions(
         &self,
         condition: impl Fn(&FaultRecord) -> bool,
-        at: Moment,
+        at: RunPoint,
     ) -> Option<usize> {
         let intervention = self
             .harmful_intervention(self.settle, at)
@@ -155,18 +156,21 @@ impl Ledger {
     }
 
     /// Creates the record of the design flaw, dated to the last change of a setting.
-    pub(super) fn introduce_flaw(&mut self, what: String, at: Moment) -> usize {
+    pub(super) fn introduce_flaw(&mut self, description: String, at: RunPoint) -> usize {
         let changed = self.interventions.iter().rfind(|intervention| intervention.param.is_some());
-        let index =
-            self.introduce_late(what, changed.map_or(START, |intervention| intervention.at), at);
-        self.take_effect(index, at);
+        let index = self.introduce_backdated(
+            description,
+            changed.map_or(START, |intervention| intervention.at),
+            at,
+        );
+        self.mark_activated(index, at);
         index
     }
 
     /// Returns the cause of trouble that no active fault explains, creating a record for it if necessary.
-    pub(super) fn newest_cause(&mut self, settle: Span, at: Moment) -> usize {
-        let is_recent = |fault: &FaultRecord| fault.is_active(at.time, AFTERMATH);
-        let is_sound = self.setup.is_none() && self.weakness.is_none();
+    pub(super) fn newest_cause(&mut self, settle: Span, at: RunPoint) -> usize {
+        let is_recent = |fault: &FaultRecord| fault.is_active(at.time, BLAME_WINDOW);
+        let is_sound = self.setup_fault_id.is_none() && self.weakness.is_none();
         if let Some(index) = self.newer_than_interventions(is_recent, at).filter(|_| is_sound) {
             return index;
         }
@@ -174,23 +178,24 @@ impl Ledger {
             return self.setup_fault(at);
         };
         let index = self.introduce_intervention(intervention, at);
-        self.take_effect(index, at);
+        self.mark_activated(index, at);
         index
     }
 
     /// Returns the fault that represents the initial setup, creating its record if necessary.
-    fn setup_fault(&mut self, at: Moment) -> usize {
-        let known = self.setup.and_then(|id| self.index_of(id));
+    fn setup_fault(&mut self, at: RunPoint) -> usize {
+        let known = self.setup_fault_id.and_then(|id| self.index_of(id));
         let name = self.weakness.unwrap_or(SETUP);
-        let index = known.unwrap_or_else(|| self.introduce_late(name.into(), START, at));
-        self.setup = Some(self.faults[index].id);
-        self.take_effect(index, at);
+        let index = known.unwrap_or_else(|| self.introduce_backdated(name.into(), START, at));
+        self.setup_fault_id = Some(self.faults[index].id);
+        self.mark_activated(index, at);
         index
     }
 
-    fn introduce_intervention(&mut self, intervention: usize, at: Moment) -> usize {
-        let Intervention { what, at: made, param, .. } = self.interventions[intervention].clone();
-        let index = self.introduce_late(what, made, at);
+    fn introduce_intervention(&mut self, intervention: usize, at: RunPoint) -> usize {
+        let Intervention { description, at: made, param, .. } =
+            self.interventions[intervention].clone();
+        let index = self.introduce_backdated(description, made, at);
         let id = self.faults[index].id;
         if param.is_none() {
             self.end(id, made);
@@ -199,11 +204,11 @@ impl Ledger {
         index
     }
 
-    /// Records a fault that has been present since `made` but has only now turned out to be harmful.
-    fn introduce_late(&mut self, what: String, made: Moment, at: Moment) -> usize {
-        self.introduce(what, made);
+    /// Records a fault that has been present from `since` on, but has only now turned out to be harmful.
+    fn introduce_backdated(&mut self, description: String, since: RunPoint, at: RunPoint) -> usize {
+        self.introduce(description, since);
         let index = self.faults.len() - 1;
-        self.record(index).known = at.step;
+        self.record_mut(index).known = at.step;
         let is_random = self.weakness.is_some_and(|name| name == self.faults[index].what);
         self.require_quiet_period(
             self.faults[index].id,
@@ -212,9 +217,11 @@ impl Ledger {
         index
     }
 
-    fn take_effect(&mut self, index: usize, at: Moment) {
+    fn mark_activated(&mut self, index: usize, at: RunPoint) {
         if !self.faults[index].has(FaultStage::Activated) {
-            self.reach(index, FaultStage::Activated, at, &|| "it has its first effect".into());
+            self.enter_stage(index, FaultStage::Activated, at, &|| {
+                "it has its first effect".into()
+            });
         }
     }
 }

@@ -47,7 +47,7 @@ mod record;
 mod stage;
 
 pub use assess::{Findings, HOLD_MAX};
-pub use record::{FaultRecord, Reached};
+pub use record::{FaultRecord, HistoryEntry};
 pub use stage::{FaultStage, StageChange};
 
 use std::rc::Rc;
@@ -79,8 +79,8 @@ pub struct Alarm {
 /// An input that is not a fault in itself: a changed setting, an operator's command, or a manually fired timer.
 #[derive(Clone, Debug)]
 struct Intervention {
-    what: String,
-    at: Moment,
+    description: String,
+    at: RunPoint,
     /// The parameter that it changed, if any. A setting can be blamed until it is changed again, and other
     /// interventions only for a settling time.
     param: Option<String>,
@@ -110,10 +110,10 @@ pub struct Ledger {
     faults: Rc<Vec<Rc<FaultRecord>>>,
     alarms: Rc<Vec<Alarm>>,
     interventions: Rc<Vec<Intervention>>,
-    introduced: u32,
+    introduced_count: u32,
     /// The fault that represents the initial setup, once it has been blamed.
-    setup: Option<FaultId>,
-    /// The name of that fault, if the setup is known to cause trouble without any input.
+    setup_fault_id: Option<FaultId>,
+    /// The name of the setup fault, if the setup is known to cause trouble without any input.
     weakness: Option<&'static str>,
     /// Time of the latest input.
     last_input_at: Time,
@@ -127,11 +127,11 @@ pub struct Ledger {
     /// Whether clients are being harmed by anything other than the design flaw.
     is_failing: bool,
     /// Start and end of the latest period in which `is_failing` was true.
-    failed: (Time, Time),
+    last_failing_period: (Time, Time),
     /// See [`Spec::is_repairing`](crate::Spec::is_repairing).
     is_repairing: bool,
     /// The latest time at which there was an error or a failure.
-    troubled_until: Time,
+    last_trouble_at: Time,
     /// The service after the last step, or `None` before the first step.
     service: Option<Service>,
     /// Intervals in which users were not served. The last one may be ongoing.
@@ -141,31 +141,31 @@ pub struct Ledger {
     /// The settling time as of the last step.
     pub(super) settle: Span,
     /// Number of faults that may still change their stage. While it is zero, most of the assessment is skipped.
-    open: usize,
+    open_count: usize,
     /// Sorted indices of all faults that are not [dormant](FaultRecord::is_dormant). This keeps steps fast after
     /// hundreds of finished faults.
-    awake: Vec<usize>,
+    non_dormant: Vec<usize>,
     /// The values of `is_failing` and `settle` with which ongoing trouble was last attributed, unless a record has
     /// changed since. Attributing it again would change nothing.
-    attributed: Option<(bool, Span)>,
-    /// Whether `awake` and `open` were recomputed after the last change of a record.
-    is_counted: bool,
+    last_attribution: Option<(bool, Span)>,
+    /// Whether `non_dormant` and `open_count` were recomputed after the last change of a record.
+    is_open_count_current: bool,
     /// Stage changes of the current step.
-    fresh: Vec<StageChange>,
+    step_changes: Vec<StageChange>,
     /// Stage changes since the last step, which the next step will report.
     pending_changes: Vec<StageChange>,
 }
 
 /// A point in a run: the time, the step, and the node involved.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Moment {
+pub(super) struct RunPoint {
     pub time: Time,
     pub step: StepIndex,
     pub node: Option<NodeId>,
 }
 
 /// The start of a run.
-const START: Moment = Moment { time: Time::ZERO, step: 0, node: None };
+const START: RunPoint = RunPoint { time: Time::ZERO, step: 0, node: None };
 
 impl Ledger {
     /// Returns the recorded faults, in the order in which they were recorded.
@@ -180,7 +180,7 @@ impl Ledger {
 
     /// Returns the stage changes of the last step.
     pub fn fresh(&self) -> &[StageChange] {
-        &self.fresh
+        &self.step_changes
     }
 
     /// Returns the description of the current internal error, if any.
@@ -199,38 +199,41 @@ impl Ledger {
     }
 
     pub(super) fn begin_step(&mut self) {
-        self.fresh.clear();
-        std::mem::swap(&mut self.fresh, &mut self.pending_changes);
+        self.step_changes.clear();
+        std::mem::swap(&mut self.step_changes, &mut self.pending_changes);
     }
 
     pub(super) fn next_id(&self) -> FaultId {
-        FaultId(self.introduced + 1)
+        FaultId(self.introduced_count + 1)
     }
 
-    pub(super) fn introduce(&mut self, what: String, at: Moment) -> FaultId {
+    pub(super) fn introduce(&mut self, what: String, at: RunPoint) -> FaultId {
         let id = self.next_id();
-        self.introduced += 1;
+        self.introduced_count += 1;
         if self.faults.len() == RECORDS_MAX {
             let over = self.faults.iter().position(|fault| !fault.present && !fault.harms());
             let over = over.unwrap_or(0);
             let forgotten = Rc::make_mut(&mut self.faults).remove(over).id;
             self.intermittent.retain(|(id, _)| *id != forgotten);
-            self.awake.retain(|index| *index != over);
-            self.awake.iter_mut().filter(|index| **index > over).for_each(|index| *index -= 1);
+            self.non_dormant.retain(|index| *index != over);
+            self.non_dormant
+                .iter_mut()
+                .filter(|index| **index > over)
+                .for_each(|index| *index -= 1);
         }
         let (history, known) = (Vec::new(), at.step);
         let record = FaultRecord { id, what, present: true, ended: None, history, known };
         Rc::make_mut(&mut self.faults).push(Rc::new(record));
         let last = self.faults.len() - 1;
-        self.reach(last, FaultStage::Introduced, at, &String::new);
+        self.enter_stage(last, FaultStage::Introduced, at, &String::new);
         id
     }
 
-    pub(super) fn note_input(&mut self, time: Time) {
+    pub(super) fn record_input(&mut self, time: Time) {
         self.last_input_at = time;
     }
 
-    pub(super) fn name_weakness(&mut self, weakness: &'static str) {
+    pub(super) fn set_weakness(&mut self, weakness: &'static str) {
         self.weakness = Some(weakness);
     }
 
@@ -251,7 +254,7 @@ impl Ledger {
     }
 
     /// Returns the newest fault with an ongoing error or failure.
-    pub(super) fn harming(&self) -> Option<FaultId> {
+    pub(super) fn newest_harmful_fault(&self) -> Option<FaultId> {
         self.newest(FaultRecord::harms).map(|index| self.faults[index].id)
     }
 
@@ -263,39 +266,44 @@ impl Ledger {
     pub(super) fn record_config_warning(&mut self, what: String) {
         let id = self.introduce(what, START);
         self.mark_intermittent(id);
-        self.setup = Some(id);
+        self.setup_fault_id = Some(id);
     }
 
     /// Remembers an intervention, so that it can be blamed if it does harm. `param` is the setting that it changes, if
     /// any.
-    pub(super) fn note_intervention(&mut self, what: String, param: Option<String>, at: Moment) {
+    pub(super) fn record_intervention(
+        &mut self,
+        what: String,
+        param: Option<String>,
+        at: RunPoint,
+    ) {
         let interventions = Rc::make_mut(&mut self.interventions);
         let same = |intervention: &Intervention| param.is_some() && intervention.param == param;
         let before = interventions.iter().position(same).map(|index| interventions.remove(index));
         if interventions.len() == INTERVENTIONS_MAX {
             interventions.remove(0);
         }
-        interventions.push(Intervention { what, at, param, fault: None });
+        interventions.push(Intervention { description: what, at, param, fault: None });
         // The setting's previous value can no longer do harm.
         if let Some(fault) = before.and_then(|intervention| intervention.fault) {
             self.end(fault, at);
         }
     }
 
-    /// Records that the fault has had an effect, which `how` describes. Only the first call counts.
-    pub(super) fn activate(&mut self, id: FaultId, at: Moment, how: &dyn Fn() -> String) {
+    /// Records that the fault has had an effect, which `note` describes. Only the first call counts.
+    pub(super) fn activate(&mut self, id: FaultId, at: RunPoint, note: &dyn Fn() -> String) {
         let Some(index) = self.index_of(id) else { return };
         if !self.faults[index].has(FaultStage::Activated) {
-            self.reach(index, FaultStage::Activated, at, how);
+            self.enter_stage(index, FaultStage::Activated, at, note);
         }
     }
 
     /// Records that the fault is gone: the link was healed, the node was restarted, or a one-off effect is over.
-    pub(super) fn end(&mut self, id: FaultId, at: Moment) {
+    pub(super) fn end(&mut self, id: FaultId, at: RunPoint) {
         let Some(index) = self.index_of(id) else { return };
         if self.faults[index].present {
             self.intermittent.retain(|(other, _)| *other != id);
-            let fault = self.record(index);
+            let fault = self.record_mut(index);
             fault.present = false;
             fault.ended = Some(at.time);
         }
@@ -307,8 +315,8 @@ impl Ledger {
         &mut self,
         id: Option<FaultId>,
         by: NodeId,
-        at: Moment,
-        how: &dyn Fn() -> String,
+        at: RunPoint,
+        note: &dyn Fn() -> String,
     ) {
         let known = id.and_then(|id| self.index_of(id));
         let index = known
@@ -321,24 +329,27 @@ impl Ledger {
         let fault = &self.faults[index];
         let over = fault.has(FaultStage::Detected) && !fault.harms();
         if !over && !fault.has_since_recovery(FaultStage::Detected) {
-            self.reach(index, FaultStage::Detected, Moment { node: Some(by), ..at }, how);
+            self.enter_stage(index, FaultStage::Detected, RunPoint { node: Some(by), ..at }, note);
         }
     }
 
     /// Records that an overloaded node sheds load, which counts as detecting the fault that is doing harm now. A
     /// briefly full queue that harms no client is ignored.
-    pub(super) fn detect_overload(&mut self, by: NodeId, at: Moment) {
+    pub(super) fn detect_overload(&mut self, by: NodeId, at: RunPoint) {
         let newest = self.newest(FaultRecord::harms);
         if let Some(index) =
             newest.filter(|&it| !self.faults[it].has_since_recovery(FaultStage::Detected))
         {
-            self.reach(index, FaultStage::Detected, Moment { node: Some(by), ..at }, &|| {
-                format!("{by} is overloaded and rejects work")
-            });
+            self.enter_stage(
+                index,
+                FaultStage::Detected,
+                RunPoint { node: Some(by), ..at },
+                &|| format!("{by} is overloaded and rejects work"),
+            );
         }
     }
 
-    pub(super) fn false_alarm(&mut self, mut alarm: Alarm, at: Moment) {
+    pub(super) fn record_false_alarm(&mut self, mut alarm: Alarm, at: RunPoint) {
         let known = alarm.fault.and_then(|id| self.index_of(id));
         let has_just_ended =
             |fault: &FaultRecord| !fault.present && fault.is_active(at.time, self.settle);
@@ -346,8 +357,8 @@ impl Ledger {
             .or_else(|| self.newer_than_interventions(has_just_ended, at))
             .unwrap_or_else(|| self.newest_cause(self.settle, at));
         alarm.fault = Some(self.faults[index].id);
-        let at = Moment { node: Some(alarm.by), ..at };
-        self.reach(index, FaultStage::FalseAlarm, at, &|| {
+        let at = RunPoint { node: Some(alarm.by), ..at };
+        self.enter_stage(index, FaultStage::FalseAlarm, at, &|| {
             format!("{} suspects {}, which could answer", alarm.by, alarm.of)
         });
         let alarms = Rc::make_mut(&mut self.alarms);
@@ -357,11 +368,11 @@ impl Ledger {
         alarms.push(alarm);
     }
 
-    /// Returns a fault's record for modification, and marks the fault as awake. Snapshots keep their own copy.
-    fn record(&mut self, index: usize) -> &mut FaultRecord {
-        (self.attributed, self.is_counted) = (None, false);
-        if let Err(before) = self.awake.binary_search(&index) {
-            self.awake.insert(before, index);
+    /// Returns a fault's record for modification, and marks the fault as non-dormant. Snapshots keep their own copy.
+    fn record_mut(&mut self, index: usize) -> &mut FaultRecord {
+        (self.last_attribution, self.is_open_count_current) = (None, false);
+        if let Err(before) = self.non_dormant.binary_search(&index) {
+            self.non_dormant.insert(before, index);
         }
         Rc::make_mut(&mut Rc::make_mut(&mut self.faults)[index])
     }
@@ -380,16 +391,22 @@ impl Ledger {
         self.faults.iter().rposition(|fault| fault.id == id)
     }
 
-    fn reach(&mut self, index: usize, stage: FaultStage, at: Moment, note: &dyn Fn() -> String) {
-        let Moment { time, step, node: by } = at;
+    fn enter_stage(
+        &mut self,
+        index: usize,
+        stage: FaultStage,
+        at: RunPoint,
+        note: &dyn Fn() -> String,
+    ) {
+        let RunPoint { time, step, node: by } = at;
         let note = note();
-        self.open = self.open.max(1);
+        self.open_count = self.open_count.max(1);
         let fault = Some(self.faults[index].id);
-        self.fresh.push(StageChange { fault, stage, by, note: note.clone() });
-        let fault = self.record(index);
+        self.step_changes.push(StageChange { fault, stage, by, note: note.clone() });
+        let fault = self.record_mut(index);
         if fault.history.len() == HISTORY_MAX {
-            fault.evict_one();
+            fault.evict_history_entry();
         }
-        fault.history.push(Reached { stage, time, step, by, note });
+        fault.history.push(HistoryEntry { stage, time, step, by, note });
     }
 }

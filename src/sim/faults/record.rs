@@ -21,7 +21,7 @@ pub struct FaultRecord {
     #[serde(rename = "ended_us")]
     pub ended: Option<Time>,
     /// Every stage that the fault has reached, in order. The first is always `Introduced`.
-    pub history: Vec<Reached>,
+    pub history: Vec<HistoryEntry>,
     /// The step from which it is listed as a fault. For a setting or a command, this is the step in which it first did
     /// harm.
     pub known: StepIndex,
@@ -29,7 +29,7 @@ pub struct FaultRecord {
 
 /// An entry in a fault's history.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct Reached {
+pub struct HistoryEntry {
     /// The stage that was reached.
     pub stage: FaultStage,
     /// When the stage was reached.
@@ -45,7 +45,7 @@ pub struct Reached {
 
 impl FaultRecord {
     /// Returns the first history entry, which records the injection.
-    pub fn introduced(&self) -> &Reached {
+    pub fn introduced(&self) -> &HistoryEntry {
         &self.history[0]
     }
 
@@ -56,7 +56,7 @@ impl FaultRecord {
     }
 
     /// Returns the latest history entry for this stage, if any.
-    pub fn reached(&self, stage: FaultStage) -> Option<&Reached> {
+    pub fn reached(&self, stage: FaultStage) -> Option<&HistoryEntry> {
         self.history.iter().rev().find(|reached| reached.stage == stage)
     }
 
@@ -110,7 +110,7 @@ impl FaultRecord {
     }
 
     /// Evicts one history entry, keeping at least one entry for every stage that was reached.
-    pub(super) fn evict_one(&mut self) {
+    pub(super) fn evict_history_entry(&mut self) {
         let recurs = |index: &usize| {
             let stage = self.history[*index].stage;
             self.history[index + 1..].iter().any(|later| later.stage == stage)
@@ -143,11 +143,11 @@ impl FaultRecord {
     /// Removes the recovery at this history index, and any later entries that repeat a stage of the resumed trouble.
     pub(super) fn revoke_recovery(&mut self, index: usize) {
         let later = self.history.split_off(index);
-        let again = |reached: &Reached| {
+        let again = |reached: &HistoryEntry| {
             matches!(reached.stage, FaultStage::Error | FaultStage::Failure | FaultStage::Detected)
                 && self.has_since_recovery(reached.stage)
         };
-        let new: Vec<Reached> = later.into_iter().skip(1).filter(|it| !again(it)).collect();
+        let new: Vec<HistoryEntry> = later.into_iter().skip(1).filter(|it| !again(it)).collect();
         self.history.extend(new);
     }
 }

@@ -7,7 +7,7 @@ use crate::{SharedVec, Time};
 use super::OpId;
 
 /// Maximum number of pending operations on one object, including abandoned ones.
-pub const UNDER_WAY_MAX: usize = 32;
+pub const PENDING_MAX: usize = 32;
 
 /// Maximum number of configurations that are kept for one object, or explored for one response.
 pub const CONFIGURATIONS_MAX: usize = 1_024;
@@ -46,18 +46,18 @@ pub enum Verdict {
 #[derive(Clone, Debug)]
 pub struct History<O: Object> {
     verdict: Verdict,
-    /// The pending operations. Each keeps its index, which is also its bit in `abandoned` and [`Configuration::taken`].
+    /// The pending operations. Each keeps its index, which is also its bit in `abandoned` and [`Configuration::linearized`].
     pending: Vec<Option<Operation<O>>>,
     /// The pending operations whose client has given up.
-    abandoned: Set,
+    abandoned: OpSet,
     /// Every configuration that is consistent with the responses so far. None of them subsumes another.
     configurations: Vec<Configuration<O>>,
     /// The finished operations, in the order in which they ended.
-    past: SharedVec<Operation<O>>,
+    finished: SharedVec<Operation<O>>,
 }
 
 /// A bit set of indices into [`History::pending`].
-type Set = u32;
+type OpSet = u32;
 
 /// One operation on the object.
 #[derive(Clone, Debug)]
@@ -77,20 +77,21 @@ pub struct Operation<O: Object> {
 struct Configuration<O: Object> {
     state: O::State,
     /// The pending operations that have taken effect.
-    taken: Set,
+    linearized: OpSet,
     /// The responses of the operations in `taken` that are not abandoned, sorted by index.
     answers: Vec<(u8, O::Answer)>,
 }
 
 impl<O: Object> Default for History<O> {
     fn default() -> History<O> {
-        let start = Configuration { state: O::State::default(), taken: 0, answers: Vec::new() };
+        let start =
+            Configuration { state: O::State::default(), linearized: 0, answers: Vec::new() };
         History {
             verdict: Verdict::Explained,
             pending: Vec::new(),
             abandoned: 0,
             configurations: vec![start],
-            past: SharedVec::default(),
+            finished: SharedVec::default(),
         }
     }
 }
@@ -109,8 +110,8 @@ impl<O: Object> History<O> {
         let begun = Some(Operation { op, act, begun: now, answered: None });
         match self.pending.iter().position(Option::is_none) {
             Some(index) => self.pending[index] = begun,
-            None if self.pending.len() < UNDER_WAY_MAX => self.pending.push(begun),
-            None => self.close(Verdict::Unknown),
+            None if self.pending.len() < PENDING_MAX => self.pending.push(begun),
+            None => self.stop_checking(Verdict::Unknown),
         }
     }
 
@@ -119,7 +120,7 @@ impl<O: Object> History<O> {
         let Some(index) = self.index_of(op) else { return };
         let Operation { act, .. } = self.pending[index].as_ref().expect("the operation is pending");
         if O::only_reads(act) {
-            self.forget(index);
+            self.retire(index);
         } else {
             self.abandoned |= bit(index);
             for configuration in &mut self.configurations {
@@ -139,8 +140,8 @@ impl<O: Object> History<O> {
     ) -> Result<(), String> {
         let index = self.index_of(op).filter(|&index| self.abandoned & bit(index) == 0);
         let Some(index) = index else { return Ok(()) };
-        let Some(reached) = self.reached(index, answer) else {
-            self.close(Verdict::Unknown);
+        let Some(reached) = self.matching_configurations(index, answer) else {
+            self.stop_checking(Verdict::Unknown);
             return Ok(());
         };
         if let Some(operation) = &mut self.pending[index] {
@@ -148,19 +149,19 @@ impl<O: Object> History<O> {
         }
         if reached.is_empty() {
             let why = self.explain(index, answer, object);
-            self.close(Verdict::Broken);
-            self.forget(index);
+            self.stop_checking(Verdict::Broken);
+            self.retire(index);
             return Err(why);
         }
         self.configurations = reached;
-        self.forget(index);
+        self.retire(index);
         self.prune();
         Ok(())
     }
 
     /// Returns every checked operation: first the pending ones, then the others in the order in which they ended.
     pub fn operations(&self) -> impl Iterator<Item = &Operation<O>> {
-        self.pending.iter().flatten().chain(self.past.iter())
+        self.pending.iter().flatten().chain(self.finished.iter())
     }
 
     /// Returns the number of pending operations and of configurations, which together determine the cost of checking.
@@ -172,7 +173,11 @@ impl<O: Object> History<O> {
 
     /// Returns every configuration in which the operation at `index` has taken effect with this response, or `None` if
     /// there are too many to explore.
-    fn reached(&self, index: usize, answer: &O::Answer) -> Option<Vec<Configuration<O>>> {
+    fn matching_configurations(
+        &self,
+        index: usize,
+        answer: &O::Answer,
+    ) -> Option<Vec<Configuration<O>>> {
         let mut reached = Vec::new();
         let Operation { act, .. } = self.pending[index].as_ref().expect("the operation is pending");
         self.explore(index, |configuration| {
@@ -198,16 +203,16 @@ impl<O: Object> History<O> {
         let mut next = 0;
         while let Some(configuration) = open.get(next).cloned() {
             next += 1;
-            if configuration.taken & bit(index) != 0 {
+            if configuration.linearized & bit(index) != 0 {
                 visit(&configuration);
                 continue;
             }
-            let proceed = visit(&self.take(&configuration, index));
-            if !proceed || (O::only_writes(act) && self.alone(&configuration, index)) {
+            let proceed = visit(&self.linearize(&configuration, index));
+            if !proceed || (O::only_writes(act) && self.is_only_awaited(&configuration, index)) {
                 continue;
             }
-            for other in self.waiting(&configuration).filter(|&other| other != index) {
-                self.add(&mut open, self.take(&configuration, other));
+            for other in self.unlinearized(&configuration).filter(|&other| other != index) {
+                self.add(&mut open, self.linearize(&configuration, other));
             }
             if open.len() > CONFIGURATIONS_MAX {
                 return None;
@@ -216,14 +221,16 @@ impl<O: Object> History<O> {
         Some(())
     }
 
-    /// Returns whether no other operation is still waiting for a response, which the order of effects could change.
-    fn alone(&self, configuration: &Configuration<O>, index: usize) -> bool {
-        self.waiting(configuration).all(|other| other == index || self.abandoned & bit(other) != 0)
+    /// Returns whether `index` is the only unapplied operation that still awaits a response. If so, the order of
+    /// effects cannot change any other response.
+    fn is_only_awaited(&self, configuration: &Configuration<O>, index: usize) -> bool {
+        self.unlinearized(configuration)
+            .all(|other| other == index || self.abandoned & bit(other) != 0)
     }
 
     /// Returns the indices of the pending operations that have not taken effect.
-    fn waiting(&self, configuration: &Configuration<O>) -> impl Iterator<Item = usize> {
-        let taken = configuration.taken;
+    fn unlinearized(&self, configuration: &Configuration<O>) -> impl Iterator<Item = usize> {
+        let taken = configuration.linearized;
         let indices = self.pending.iter().enumerate();
         indices
             .filter(move |(index, begun)| begun.is_some() && taken & bit(*index) == 0)
@@ -231,7 +238,7 @@ impl<O: Object> History<O> {
     }
 
     /// Returns the configuration that results when the operation at `index` takes effect next.
-    fn take(&self, before: &Configuration<O>, index: usize) -> Configuration<O> {
+    fn linearize(&self, before: &Configuration<O>, index: usize) -> Configuration<O> {
         let Operation { act, .. } = self.pending[index].as_ref().expect("the operation is pending");
         let (state, answer) = O::apply(&before.state, act);
         let mut answers = before.answers.clone();
@@ -239,7 +246,7 @@ impl<O: Object> History<O> {
             let at = answers.partition_point(|(other, _)| usize::from(*other) < index);
             answers.insert(at, (index as u8, answer));
         }
-        Configuration { state, taken: before.taken | bit(index), answers }
+        Configuration { state, linearized: before.linearized | bit(index), answers }
     }
 
     /// Adds a configuration, unless an existing one subsumes it.
@@ -253,8 +260,8 @@ impl<O: Object> History<O> {
     /// differ only in abandoned operations that `a` has not applied yet, and never has to.
     fn subsumes(&self, a: &Configuration<O>, b: &Configuration<O>) -> bool {
         let awaited = !self.abandoned;
-        a.taken & awaited == b.taken & awaited
-            && a.taken & !b.taken == 0
+        a.linearized & awaited == b.linearized & awaited
+            && a.linearized & !b.linearized == 0
             && a.state == b.state
             && a.answers == b.answers
     }
@@ -267,23 +274,23 @@ impl<O: Object> History<O> {
         self.pending.iter().position(is_it).filter(|_| self.verdict == Verdict::Explained)
     }
 
-    /// Moves an operation from the pending list to `past`.
-    fn forget(&mut self, index: usize) {
+    /// Moves an operation from the pending list to `finished`.
+    fn retire(&mut self, index: usize) {
         if let Some(operation) = self.pending[index].take() {
-            self.past.push(operation);
+            self.finished.push(operation);
         }
         self.abandoned &= !bit(index);
         for configuration in &mut self.configurations {
-            configuration.taken &= !bit(index);
+            configuration.linearized &= !bit(index);
             configuration.answers.retain(|(answered, _)| usize::from(*answered) != index);
         }
     }
 
     /// Removes subsumed configurations, and abandoned operations that have taken effect in every configuration.
     fn prune(&mut self) {
-        let settled = self.configurations.iter().fold(self.abandoned, |set, c| set & c.taken);
+        let settled = self.configurations.iter().fold(self.abandoned, |set, c| set & c.linearized);
         for index in (0..self.pending.len()).filter(|&index| settled & bit(index) != 0) {
-            self.forget(index);
+            self.retire(index);
         }
         if self.configurations.len() < 2 {
             return;
@@ -299,7 +306,7 @@ impl<O: Object> History<O> {
         self.configurations = kept;
     }
 
-    fn close(&mut self, verdict: Verdict) {
+    fn stop_checking(&mut self, verdict: Verdict) {
         self.verdict = verdict;
         self.configurations = Vec::new();
     }
@@ -334,6 +341,6 @@ impl<O: Object> Configuration<O> {
     }
 }
 
-fn bit(index: usize) -> Set {
+fn bit(index: usize) -> OpSet {
     1 << index
 }

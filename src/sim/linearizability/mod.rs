@@ -11,7 +11,7 @@
 //!
 //! * An operation whose client [gave up](Store::abandon) has an unknown outcome: it may take effect at any later time,
 //!   or never. It therefore stays pending.
-//! * Abandoned operations and many concurrent clients increase the number of configurations. Beyond [`UNDER_WAY_MAX`]
+//! * Abandoned operations and many concurrent clients increase the number of configurations. Beyond [`PENDING_MAX`]
 //!   or [`CONFIGURATIONS_MAX`], the checker stops checking that key and reports [`Verdict::Unknown`]. It never reports
 //!   a false violation.
 //! * The operations are kept, so that those which prove a violation can be shown.
@@ -45,7 +45,7 @@ use std::rc::Rc;
 use super::id::NodeId;
 use super::time::Time;
 
-pub use history::{CONFIGURATIONS_MAX, History, Object, Operation, UNDER_WAY_MAX, Verdict};
+pub use history::{CONFIGURATIONS_MAX, History, Object, Operation, PENDING_MAX, Verdict};
 pub use register::{Answer, Register, RegisterOp};
 
 /// An operation's identifier.

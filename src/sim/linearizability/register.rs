@@ -69,7 +69,7 @@ impl Object for Register {
     }
 }
 
-fn value(value: Option<u64>) -> String {
+fn format_value(value: Option<u64>) -> String {
     value.map_or("nothing".into(), |value| value.to_string())
 }
 
@@ -79,7 +79,7 @@ impl fmt::Display for RegisterOp {
             RegisterOp::Get => f.write_str("get"),
             RegisterOp::Put(new) => write!(f, "put {new}"),
             RegisterOp::Delete => f.write_str("delete"),
-            RegisterOp::Cas { expected, new } => write!(f, "cas {} {new}", value(*expected)),
+            RegisterOp::Cas { expected, new } => write!(f, "cas {} {new}", format_value(*expected)),
         }
     }
 }
@@ -87,7 +87,7 @@ impl fmt::Display for RegisterOp {
 impl fmt::Display for Answer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Answer::Value(read) => f.write_str(&value(*read)),
+            Answer::Value(read) => f.write_str(&format_value(*read)),
             Answer::Done => f.write_str("done"),
             Answer::Swapped(true) => f.write_str("swapped"),
             Answer::Swapped(false) => f.write_str("not swapped"),

@@ -42,14 +42,14 @@ fn id(client: u8, numbers: &[u64; 256]) -> OpId {
 }
 
 #[track_caller]
-fn assert_explained(events: &[Event]) {
+fn assert_linearizable(events: &[Event]) {
     let (store, outcome) = play(events);
     assert_eq!(outcome, Ok(()));
     assert_eq!(store.verdict(&'x'), Verdict::Explained);
 }
 
 #[track_caller]
-fn broken(events: &[Event]) -> String {
+fn expect_violation(events: &[Event]) -> String {
     let (store, outcome) = play(events);
     assert_eq!(store.verdict(&'x'), Verdict::Broken);
     outcome.unwrap_err()
@@ -65,26 +65,26 @@ fn get(client: u8, value: u64) -> [Event; 2] {
 
 #[test]
 fn a_sequential_history_is_linearizable() {
-    assert_explained(&[put(1, 1), get(2, 1), put(2, 2), get(1, 2)].concat());
+    assert_linearizable(&[put(1, 1), get(2, 1), put(2, 2), get(1, 2)].concat());
 }
 
 #[test]
 fn a_concurrent_read_may_see_either_value() {
     for seen in [1, 2] {
         let read = [Invoke(1, Put(2)), Invoke(2, Get), Respond(2, Value(Some(seen)))];
-        assert_explained(&[&put(1, 1)[..], &read, &[Respond(1, Done)]].concat());
+        assert_linearizable(&[&put(1, 1)[..], &read, &[Respond(1, Done)]].concat());
     }
 }
 
 #[test]
-fn a_read_begun_before_a_write_may_answer_the_old_value_after_it() {
+fn a_read_that_spans_a_write_may_return_the_old_value() {
     let events = [Invoke(2, Get), Respond(2, Value(Some(1)))];
-    assert_explained(&[&put(1, 1)[..], &events[..1], &put(1, 2), &events[1..]].concat());
+    assert_linearizable(&[&put(1, 1)[..], &events[..1], &put(1, 2), &events[1..]].concat());
 }
 
 #[test]
 fn a_stale_read_is_reported() {
-    let why = broken(&[put(1, 1), put(1, 2), get(2, 1)].concat());
+    let why = expect_violation(&[put(1, 1), put(1, 2), get(2, 1)].concat());
     assert_eq!(
         why,
         "no order of the operations on x explains that c2's get answered 1: it could only answer 2"
@@ -93,16 +93,16 @@ fn a_stale_read_is_reported() {
 
 #[test]
 fn a_lost_write_is_reported() {
-    broken(&[put(1, 1), [Invoke(2, Get), Respond(2, Value(None))]].concat());
+    expect_violation(&[put(1, 1), [Invoke(2, Get), Respond(2, Value(None))]].concat());
 }
 
 #[test]
-fn two_winners_of_one_swap_are_reported() {
+fn two_successful_swaps_of_the_same_value_are_a_violation() {
     let swap = |client, new| [Invoke(client, Cas { expected: Some(1), new })];
     let won = |client| [Respond(client, Swapped(true))];
     let asked = [&put(1, 1)[..], &swap(1, 2), &swap(2, 3)].concat();
-    assert_explained(&[&asked[..], &won(1), &[Respond(2, Swapped(false))]].concat());
-    let why = broken(&[&asked[..], &won(1), &won(2)].concat());
+    assert_linearizable(&[&asked[..], &won(1), &[Respond(2, Swapped(false))]].concat());
+    let why = expect_violation(&[&asked[..], &won(1), &won(2)].concat());
     assert!(
         why.contains("c2's cas 1 3 answered swapped: it could only answer not swapped"),
         "{why}"
@@ -112,29 +112,29 @@ fn two_winners_of_one_swap_are_reported() {
 #[test]
 fn concurrent_reads_that_flip_back_are_reported() {
     let begin = [put(1, 1).to_vec(), vec![Invoke(1, Put(2))]].concat();
-    assert_explained(&[&begin[..], &get(2, 1), &get(3, 2), &get(2, 2)].concat());
-    broken(&[&begin[..], &get(2, 2), &get(3, 1)].concat());
+    assert_linearizable(&[&begin[..], &get(2, 1), &get(3, 2), &get(2, 2)].concat());
+    expect_violation(&[&begin[..], &get(2, 2), &get(3, 1)].concat());
 }
 
 #[test]
 fn reads_may_not_see_two_writes_in_different_orders() {
     let writes = [Invoke(1, Put(1)), Invoke(2, Put(2))];
-    assert_explained(&[&writes[..], &get(3, 1), &get(4, 2)].concat());
-    broken(&[&writes[..], &get(3, 1), &get(4, 2), &get(3, 1)].concat());
+    assert_linearizable(&[&writes[..], &get(3, 1), &get(4, 2)].concat());
+    expect_violation(&[&writes[..], &get(3, 1), &get(4, 2), &get(3, 1)].concat());
 }
 
 #[test]
 fn an_abandoned_write_takes_effect_at_most_once_at_any_later_time() {
     let begin = [&put(1, 1)[..], &[Invoke(2, Put(2)), GiveUp(2)]].concat();
-    assert_explained(&[&begin[..], &get(1, 1), &put(1, 3), &get(1, 3), &get(1, 2)].concat());
-    assert_explained(&[&begin[..], &get(1, 1), &put(1, 3), &get(1, 3), &get(1, 3)].concat());
-    broken(&[&begin[..], &get(1, 2), &put(1, 3), &get(1, 2)].concat());
+    assert_linearizable(&[&begin[..], &get(1, 1), &put(1, 3), &get(1, 3), &get(1, 2)].concat());
+    assert_linearizable(&[&begin[..], &get(1, 1), &put(1, 3), &get(1, 3), &get(1, 3)].concat());
+    expect_violation(&[&begin[..], &get(1, 2), &put(1, 3), &get(1, 2)].concat());
 }
 
 #[test]
 fn an_abandoned_read_constrains_nothing() {
     let history = [&put(1, 1)[..], &[Invoke(2, Get), GiveUp(2)], &put(1, 2), &get(2, 2)].concat();
-    assert_explained(&history);
+    assert_linearizable(&history);
     let (store, _) = play(&history);
     assert_eq!(store.keys[0].1.width(), (0, 1));
 }
@@ -166,7 +166,7 @@ fn a_retry_is_the_same_operation_and_a_second_answer_is_ignored() {
 #[test]
 fn too_many_pending_operations_give_unknown_rather_than_a_violation() {
     let give_up = |client| [Invoke(client, Put(u64::from(client))), GiveUp(client)];
-    let most: Vec<Event> = (1..=UNDER_WAY_MAX as u8).flat_map(give_up).collect();
+    let most: Vec<Event> = (1..=PENDING_MAX as u8).flat_map(give_up).collect();
     let (store, _) = play(&most[2..]);
     assert_eq!(store.verdict(&'x'), Verdict::Explained);
     let (store, outcome) = play(&[&most[..], &get(200, 99), &get(200, 98)].concat());
@@ -175,7 +175,7 @@ fn too_many_pending_operations_give_unknown_rather_than_a_violation() {
 }
 
 #[test]
-fn many_abandoned_writes_cost_no_configurations_until_one_is_seen() {
+fn unread_abandoned_writes_add_no_configurations() {
     let give_up = |client| [Invoke(client, Put(u64::from(client))), GiveUp(client)];
     let mut events: Vec<Event> = (1..30).flat_map(give_up).collect();
     for value in 100..200 {
@@ -192,18 +192,18 @@ fn many_abandoned_writes_cost_no_configurations_until_one_is_seen() {
 
 /// One operation of a history, with the times of its invocation and of its response, if any.
 #[derive(Clone, Copy, Debug)]
-struct Recorded {
+struct RecordedOp {
     act: RegisterOp,
     begun: usize,
     answered: Option<(usize, Answer)>,
 }
 
-fn whole(events: &[Event]) -> Vec<Recorded> {
-    let mut all: Vec<(u8, Recorded)> = Vec::new();
+fn to_operations(events: &[Event]) -> Vec<RecordedOp> {
+    let mut all: Vec<(u8, RecordedOp)> = Vec::new();
     for (time, event) in events.iter().enumerate() {
         match *event {
             Invoke(client, act) => {
-                all.push((client, Recorded { act, begun: time, answered: None }));
+                all.push((client, RecordedOp { act, begun: time, answered: None }));
             }
             Respond(client, answer) => {
                 let newest = all.iter_mut().rfind(|(of, _)| *of == client).unwrap();
@@ -217,7 +217,7 @@ fn whole(events: &[Event]) -> Vec<Recorded> {
 
 /// Tries every order (Wing & Gong 1993). The next operation can be any one that began before the earliest remaining
 /// response. Operations without a response may be left out.
-fn some_order_explains(state: Option<u64>, left: &[Recorded]) -> bool {
+fn is_linearizable_by_brute_force(state: Option<u64>, left: &[RecordedOp]) -> bool {
     if left.iter().all(|whole| whole.answered.is_none()) {
         return true;
     }
@@ -227,7 +227,7 @@ fn some_order_explains(state: Option<u64>, left: &[Recorded]) -> bool {
         let fits = whole.answered.is_none_or(|(_, answer)| answer == gives);
         let in_time = first_answer.is_none_or(|first| whole.begun < first);
         let rest = [&left[..index], &left[index + 1..]].concat();
-        fits && in_time && some_order_explains(next, &rest)
+        fits && in_time && is_linearizable_by_brute_force(next, &rest)
     })
 }
 
@@ -289,7 +289,7 @@ fn the_checker_agrees_with_an_exhaustive_search_at_every_answer() {
         for end in 1..=events.len() {
             let prefix = &events[..end];
             let (store, outcome) = play(prefix);
-            let expected = some_order_explains(None, &whole(prefix));
+            let expected = is_linearizable_by_brute_force(None, &to_operations(prefix));
             assert_eq!(outcome.is_ok(), expected, "seed {seed}: {prefix:?}");
             assert_ne!(store.verdict(&'x'), Verdict::Unknown, "seed {seed}");
             if outcome.is_err() {

@@ -77,7 +77,7 @@ impl Request {
     }
 
     /// Returns the first instant at which an answer is late.
-    fn expires(&self) -> Time {
+    fn expires_at(&self) -> Time {
         self.sent + self.timeout + Span(1)
     }
 }
@@ -111,12 +111,12 @@ pub struct RequestLog {
     /// The latest outcome of any request.
     latest: RecentResults,
     /// A crowd's outcomes in the last [`WINDOW`], and their sum.
-    recent: VecDeque<(Time, Outcome, u64)>,
-    recent_sum: OutcomeCounts,
+    crowd_outcomes: VecDeque<(Time, Outcome, u64)>,
+    crowd_counts: OutcomeCounts,
     /// The latest harm: its time, the time at which the request was sent, and the outcome.
     last_harm: Option<(Time, Time, Outcome)>,
     /// The latest state of the dependents, and the time of the next sample.
-    sampled: Option<Service>,
+    dependents_service: Option<Service>,
     next_sample: Time,
     /// Number of clients whose harm has not been repaired yet.
     unrepaired_clients: u32,
@@ -145,10 +145,10 @@ impl RequestLog {
             overdue: VecDeque::new(),
             recent_results: vec![RecentResults::default(); count],
             latest: RecentResults::default(),
-            recent: VecDeque::new(),
-            recent_sum: OutcomeCounts::default(),
+            crowd_outcomes: VecDeque::new(),
+            crowd_counts: OutcomeCounts::default(),
             last_harm: None,
-            sampled: None,
+            dependents_service: None,
             next_sample: Time::ZERO,
             unrepaired_clients: 0,
             damage: None,
@@ -209,7 +209,7 @@ impl RequestLog {
 
     /// Forgets `count` open requests of a group.
     pub fn withdraw_some(&mut self, id: u64, count: u64) {
-        take(&mut self.open, id, count);
+        take_requests(&mut self.open, id, count);
     }
 
     /// Forgets the requests of a client that has crashed.
@@ -232,8 +232,8 @@ impl RequestLog {
     }
 
     /// Reports one wrong result that cannot be repaired.
-    pub fn add_damage(&mut self, what: &str) {
-        self.permanent_damage.get_or_insert_with(|| what.into());
+    pub fn add_damage(&mut self, description: &str) {
+        self.permanent_damage.get_or_insert_with(|| description.into());
         self.record_damage(1);
     }
 
@@ -253,7 +253,7 @@ impl RequestLog {
     /// dependent is counted with the outcome `harm`.
     pub fn sample(&mut self, mut service: Service, harm: Outcome) {
         service.failed &= service.failing > 0;
-        let failed_before = self.sampled.as_ref().is_some_and(|before| before.failed);
+        let failed_before = self.dependents_service.as_ref().is_some_and(|before| before.failed);
         let is_due = self.now >= self.next_sample || service.failed != failed_before;
         if is_due && !self.is_starting {
             let harmed = if service.failed { service.failing } else { 0 };
@@ -262,36 +262,36 @@ impl RequestLog {
             self.history.add(self.now, harm, harmed.into());
             self.next_sample = self.now + SAMPLE_INTERVAL;
         }
-        self.sampled = Some(service);
+        self.dependents_service = Some(service);
     }
 
     /// Reports the state of the service without counting anything, for a lab that counts its requests itself.
     pub fn report(&mut self, service: Service) {
-        self.sampled = Some(service);
+        self.dependents_service = Some(service);
     }
 
     /// Advances the clock to `now`, and counts the requests whose deadline has passed.
     pub fn advance(&mut self, now: Time, is_starting: bool) {
         if self.is_starting {
             self.open.iter_mut().for_each(|open| open.sent = now);
-            self.next_expiry = self.open.iter().map(Request::expires).min();
+            self.next_expiry = self.open.iter().map(Request::expires_at).min();
         }
         (self.now, self.is_starting) = (now, is_starting);
         if self.next_expiry.is_some_and(|expiry| expiry <= now) {
             self.expire();
         }
-        // Keep the last harm: only a later request can show that the failure is over.
-        while let Some(&(time, outcome, count)) = self.recent.front()
+        // Keep the last harmful outcome: only a later request can show that the failure is over.
+        while let Some(&(time, outcome, count)) = self.crowd_outcomes.front()
             && now.since(time) >= WINDOW
-            && (self.recent.len() > 1 || !outcome.is_harmful())
+            && (self.crowd_outcomes.len() > 1 || !outcome.is_harmful())
         {
-            self.recent_sum.remove(outcome, count);
-            self.recent.pop_front();
+            self.crowd_counts.remove(outcome, count);
+            self.crowd_outcomes.pop_front();
         }
     }
 
     fn push_open(&mut self, request: Request) {
-        let expiry = request.expires();
+        let expiry = request.expires_at();
         self.next_expiry = Some(self.next_expiry.map_or(expiry, |next| next.min(expiry)));
         self.open.push_back(request);
     }
@@ -299,36 +299,36 @@ impl RequestLog {
     fn expire(&mut self) {
         let mut open = std::mem::take(&mut self.open);
         open.retain(|request| {
-            if request.expires() > self.now {
+            if request.expires_at() > self.now {
                 return true;
             }
-            self.history.add(request.expires(), Outcome::Unanswered, request.count);
-            self.note(request, Outcome::Unanswered, false);
+            self.history.add(request.expires_at(), Outcome::Unanswered, request.count);
+            self.record_outcome(request, Outcome::Unanswered, false);
             if !request.gives_up {
                 self.overdue.push_back(*request);
             }
             false
         });
-        self.next_expiry = open.iter().map(Request::expires).min();
+        self.next_expiry = open.iter().map(Request::expires_at).min();
         self.open = open;
     }
 
     fn finish(&mut self, id: u64, count: u64, outcome: Outcome, is_flawed: bool) {
-        if let Some(request) = take(&mut self.open, id, count) {
+        if let Some(request) = take_requests(&mut self.open, id, count) {
             if self.is_starting && outcome.is_harmful() {
                 return;
             }
             self.history.add(self.now, outcome, request.count);
-            self.note(&request, outcome, is_flawed);
-        } else if let Some(request) = take(&mut self.overdue, id, count) {
+            self.record_outcome(&request, outcome, is_flawed);
+        } else if let Some(request) = take_requests(&mut self.overdue, id, count) {
             let outcome = if outcome.is_harmful() { outcome } else { Outcome::Late };
-            self.history.reclassify(request.expires(), outcome, request.count);
-            self.note(&request, outcome, is_flawed);
+            self.history.reclassify(request.expires_at(), outcome, request.count);
+            self.record_outcome(&request, outcome, is_flawed);
         }
     }
 
     /// Records an outcome for the request's client.
-    fn note(&mut self, request: &Request, outcome: Outcome, is_flawed: bool) {
+    fn record_outcome(&mut self, request: &Request, outcome: Outcome, is_flawed: bool) {
         let is_timing = matches!(outcome, Outcome::Late | Outcome::Unanswered);
         // An answer that is wrong only because of the design flaw still confirms the recovery from other faults.
         let is_served = !outcome.is_harmful() || is_flawed;
@@ -348,10 +348,10 @@ impl RequestLog {
             }
             // A late answer was already counted when its deadline passed.
             Audience::Crowd(_) if outcome != Outcome::Late => {
-                self.recent.push_back((now, outcome, request.count));
-                self.recent_sum.add(outcome, request.count);
+                self.crowd_outcomes.push_back((now, outcome, request.count));
+                self.crowd_counts.add(outcome, request.count);
             }
-            Audience::Crowd(_) => self.recent.push_back((now, Outcome::Correct, 0)),
+            Audience::Crowd(_) => self.crowd_outcomes.push_back((now, Outcome::Correct, 0)),
             Audience::Dependents => {}
         }
         if !is_served {
@@ -361,7 +361,7 @@ impl RequestLog {
 }
 
 /// Removes up to `count` requests with this id from a list, and returns them.
-fn take(requests: &mut VecDeque<Request>, id: u64, count: u64) -> Option<Request> {
+fn take_requests(requests: &mut VecDeque<Request>, id: u64, count: u64) -> Option<Request> {
     let index = requests.iter().position(|request| request.id == id).filter(|_| count > 0)?;
     let request = &mut requests[index];
     if count < request.count {

@@ -5,12 +5,12 @@ use super::*;
 
 const TIMEOUT: Span = Span::from_ms(100);
 
-fn at(log: &mut RequestLog, ms: u64) -> &mut RequestLog {
+fn advance_to(log: &mut RequestLog, ms: u64) -> &mut RequestLog {
     log.advance(Time::ZERO + Span::from_ms(ms), false);
     log
 }
 
-fn count(log: &RequestLog, outcome: Outcome) -> u64 {
+fn outcome_count(log: &RequestLog, outcome: Outcome) -> u64 {
     log.history().totals()[outcome]
 }
 
@@ -18,12 +18,12 @@ fn count(log: &RequestLog, outcome: Outcome) -> u64 {
 fn a_client_is_failing_from_its_deadline_until_the_late_answer() {
     let mut log = RequestLog::new(Audience::Clients("clients", 2));
     log.send(Request::of(1, TIMEOUT));
-    assert!(!at(&mut log, 100).service().failed);
-    assert_eq!(at(&mut log, 101).service().to_string(), "clients: 1 of 2 served");
-    assert_eq!(count(&log, Outcome::Unanswered), 1);
-    at(&mut log, 300).answer(1, Outcome::Correct);
+    assert!(!advance_to(&mut log, 100).service().failed);
+    assert_eq!(advance_to(&mut log, 101).service().to_string(), "clients: 1 of 2 served");
+    assert_eq!(outcome_count(&log, Outcome::Unanswered), 1);
+    advance_to(&mut log, 300).answer(1, Outcome::Correct);
     assert!(!log.service().failed);
-    assert_eq!([Outcome::Late, Outcome::Unanswered].map(|it| count(&log, it)), [1, 0]);
+    assert_eq!([Outcome::Late, Outcome::Unanswered].map(|it| outcome_count(&log, it)), [1, 0]);
     assert!(!log.has_served_all_since(Time::ZERO), "a late answer does not prove a recovery");
 }
 
@@ -45,8 +45,8 @@ fn wrong_and_refused_answers_are_failures_and_degraded_ones_are_not() {
 fn a_retry_does_not_move_the_deadline() {
     let mut log = RequestLog::new(Audience::Clients("clients", 1));
     log.send(Request::of(0, TIMEOUT));
-    at(&mut log, 90).send(Request::of(0, TIMEOUT));
-    assert!(at(&mut log, 101).service().failed);
+    advance_to(&mut log, 90).send(Request::of(0, TIMEOUT));
+    assert!(advance_to(&mut log, 101).service().failed);
 }
 
 #[test]
@@ -54,11 +54,11 @@ fn a_crowd_recovers_after_a_good_answer_and_a_window_without_harm() {
     let mut log = RequestLog::new(Audience::Crowd("requests"));
     log.send(Request::new(1, TIMEOUT).count(10).gives_up());
     log.answer_some(1, 7, Outcome::Correct);
-    assert_eq!(at(&mut log, 101).service().to_string(), "requests: 7 of 10 served");
-    assert!(at(&mut log, 5_000).service().failed, "nothing shows that it works again");
+    assert_eq!(advance_to(&mut log, 101).service().to_string(), "requests: 7 of 10 served");
+    assert!(advance_to(&mut log, 5_000).service().failed, "nothing shows that it works again");
     log.send(Request::new(2, TIMEOUT));
     log.answer(2, Outcome::Correct);
-    assert!(!at(&mut log, 5_001).service().failed);
+    assert!(!advance_to(&mut log, 5_001).service().failed);
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn a_wrong_item_keeps_failing_while_other_items_are_served() {
         assert_eq!(log.service().failing, failing);
     }
     log.send(Request::new(0, TIMEOUT));
-    assert_eq!(at(&mut log, 101).service().failing, 3);
+    assert_eq!(advance_to(&mut log, 101).service().failing, 3);
     log.send(Request::new(1, TIMEOUT).client(1));
     log.answer(1, Outcome::Correct);
     assert_eq!(log.service().failing, 1, "only the item of the stuck request fails");
@@ -83,8 +83,8 @@ fn damage_is_a_brief_failure_and_stays_visible() {
     let mut log = RequestLog::new(Audience::Clients("clients", 1));
     log.set_damage(3, || "3 writes are lost".into());
     assert!(log.service().failed);
-    assert!(!at(&mut log, 1_000).service().failed);
-    assert_eq!((log.damage(), count(&log, Outcome::Wrong)), (Some("3 writes are lost"), 3));
+    assert!(!advance_to(&mut log, 1_000).service().failed);
+    assert_eq!((log.damage(), outcome_count(&log, Outcome::Wrong)), (Some("3 writes are lost"), 3));
 }
 
 #[test]
@@ -92,8 +92,8 @@ fn deadlines_do_not_run_while_the_system_starts() {
     let mut log = RequestLog::new(Audience::Clients("clients", 1));
     log.advance(Time::ZERO, true);
     log.send(Request::of(0, TIMEOUT));
-    assert!(!at(&mut log, 500).service().failed);
-    assert!(at(&mut log, 601).service().failed);
+    assert!(!advance_to(&mut log, 500).service().failed);
+    assert!(advance_to(&mut log, 601).service().failed);
 }
 
 proptest! {
@@ -109,11 +109,11 @@ proptest! {
         for (id, (wait, size, gives_up, answered, outcome)) in (0..).zip(steps) {
             now += wait;
             let request = Request::new(id, Span::from_secs(1)).count(size);
-            at(&mut log, now).send(if gives_up { request.gives_up() } else { request });
+            advance_to(&mut log, now).send(if gives_up { request.gives_up() } else { request });
             sent += size;
             log.answer_some(answered, 2, Outcome::ALL[outcome]);
         }
-        let history = at(&mut log, now + 2_000).history();
+        let history = advance_to(&mut log, now + 2_000).history();
         let all = |counts: &OutcomeCounts| counts.harmed() + counts.served();
         prop_assert_eq!(all(&history.totals()), sent);
         prop_assert_eq!(history.intervals().1.iter().map(all).sum::<u64>(), sent);

@@ -15,17 +15,17 @@ impl RecentResults {
 impl RequestLog {
     /// Returns how the clients are currently served.
     pub fn service(&self) -> Service {
-        self.judge(true)
+        self.evaluate_service(true)
     }
 
     /// Returns how the clients would be served without the design flaw.
     pub(crate) fn service_without_flaw(&self) -> Service {
-        self.judge(false)
+        self.evaluate_service(false)
     }
 
     /// Returns how long the service must work to count as recovered. Only dependents need this, because they get no
     /// answers that could confirm a recovery.
-    pub(crate) fn proof_time(&self) -> Span {
+    pub(crate) fn confirmation_time(&self) -> Span {
         if self.audience == Audience::Dependents { Span::from_ms(500) } else { Span::ZERO }
     }
 
@@ -34,7 +34,7 @@ impl RequestLog {
         self.flaw.as_deref().filter(|_| self.recent_results.iter().any(|it| it.is_flawed))
     }
 
-    fn judge(&self, counts_flaw: bool) -> Service {
+    fn evaluate_service(&self, counts_flaw: bool) -> Service {
         let is_failing = |it: &RecentResults| it.is_failing() && (counts_flaw || !it.is_flawed);
         let waits =
             |client| !self.overdue.is_empty() && self.overdue.iter().any(|it| it.client == client);
@@ -53,23 +53,24 @@ impl RequestLog {
                 (users, failing.count() as u32, total as u32)
             }
             Audience::Crowd(users) => {
-                let failing = self.recent_sum.harmed().max(self.overdue.len() as u64);
-                (users, failing as u32, (failing + self.recent_sum.served()) as u32)
+                let failing = self.crowd_counts.harmed().max(self.overdue.len() as u64);
+                (users, failing as u32, (failing + self.crowd_counts.served()) as u32)
             }
-            Audience::Dependents => match &self.sampled {
-                Some(service) if service.failed || self.damage_ends().is_none() => {
+            Audience::Dependents => match &self.dependents_service {
+                Some(service) if service.failed || self.damage_window_end().is_none() => {
                     return service.clone();
                 }
                 Some(service) => (service.users, 0, service.total),
                 None => ("clients", 0, 0),
             },
         };
-        let failing = failing.max(self.unrepaired_clients).max(self.damage_ends().is_some().into());
+        let failing =
+            failing.max(self.unrepaired_clients).max(self.damage_window_end().is_some().into());
         Service { users, failing, total: total.max(failing), failed: failing > 0 }
     }
 
     /// Returns when new damage stops counting as a current failure, if it still does.
-    fn damage_ends(&self) -> Option<Time> {
+    fn damage_window_end(&self) -> Option<Time> {
         self.damaged_at.map(|at| at + WINDOW).filter(|end| *end > self.now)
     }
 
@@ -78,12 +79,12 @@ impl RequestLog {
         let is_crowd = matches!(self.audience, Audience::Crowd(_));
         let harm_ends = self.last_harm.filter(|_| is_crowd).map(|(at, ..)| at + WINDOW);
         let harm_ends = harm_ends.filter(|end| *end > self.now);
-        Time::earliest(self.next_expiry, Time::earliest(harm_ends, self.damage_ends()))
+        Time::earliest(self.next_expiry, Time::earliest(harm_ends, self.damage_window_end()))
     }
 
     /// Returns whether clients are currently getting degraded answers.
     pub(crate) fn is_degraded(&self) -> bool {
-        self.recent_sum[Outcome::Degraded] > 0
+        self.crowd_counts[Outcome::Degraded] > 0
     }
 
     /// If a request was harmed at the current instant, returns when it was sent and its outcome.
@@ -93,7 +94,7 @@ impl RequestLog {
     }
 
     /// Returns whether a request sent before `time` is still open, and so could still be harmed.
-    pub(crate) fn is_undecided(&self, time: Time) -> bool {
+    pub(crate) fn has_open_request_before(&self, time: Time) -> bool {
         self.open.front().is_some_and(|open| open.sent < time)
     }
 

@@ -1,4 +1,4 @@
-//! Parts that show how something spreads or develops over time.
+//! Stage parts for charts: call trees, gossip, suspicion curves, detector comparisons and message exchanges.
 
 use super::{Look, Sign, Tone};
 use crate::id::{MsgId, NodeId};
@@ -76,7 +76,8 @@ pub struct Curve {
     pub timeout: Option<(Span, String)>,
 }
 
-/// A comparison of competitors, with the mistakes of each on the left and its time on the right.
+/// A bar chart that compares competitors, such as failure detectors. Each row shows a number of mistakes on the left
+/// and a time on the right.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Race {
     /// The headings of the left and the right side.

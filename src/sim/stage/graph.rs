@@ -6,22 +6,22 @@ use crate::id::NodeId;
 /// Groups of nodes in columns, with edges from earlier columns to later ones.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Graph {
-    /// The columns, in the direction of the flow. They become rows where they have no room.
+    /// The columns, in the direction of the flow. They are drawn as rows if the stage is too narrow.
     pub columns: Vec<Vec<GraphSlot>>,
     /// The edges.
     pub edges: Vec<Edge>,
 }
 
-/// A place in a column of a [`Graph`].
+/// A slot in a column of a [`Graph`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum GraphSlot {
     /// A part with its replicas.
     Group(NodeGroup),
-    /// Room for the edge with this index, which skips the column.
+    /// Space reserved for the edge with this index, which passes through the column.
     Lane(usize),
 }
 
-/// The replicas of a part. Several share a frame.
+/// The replicas of one component. If there are several, they are drawn in a common frame.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeGroup {
     /// The id by which edges refer to it.
@@ -30,7 +30,7 @@ pub struct NodeGroup {
     pub kind: &'static str,
     /// Whether it is drawn as people instead of a card.
     pub is_crowd: bool,
-    /// Whether its cards have room for a gauge.
+    /// Whether the group's cards reserve space for a gauge.
     pub has_gauge: bool,
     /// One card for each replica.
     pub cards: Vec<NodeCard>,
@@ -41,7 +41,7 @@ pub struct NodeGroup {
 pub struct NodeCard {
     /// The node.
     pub node: NodeId,
-    /// The line under its name, in several lengths. The first that fits is shown.
+    /// Alternative texts of different lengths for the line under the node's name. The first that fits is shown.
     pub notes: Vec<String>,
     /// Alternative texts for an extra line, shown only for a node without replicas.
     pub details: Vec<String>,
@@ -80,9 +80,9 @@ impl Graph {
     }
 
     /// Returns a name and a description for each node and each edge.
-    pub(super) fn rows(&self) -> impl Iterator<Item = (String, String)> {
+    pub(super) fn table_rows(&self) -> impl Iterator<Item = (String, String)> {
         let nodes = self.groups().flat_map(|group| {
-            group.cards.iter().map(|card| (card.node.to_string(), card.words(group.kind)))
+            group.cards.iter().map(|card| (card.node.to_string(), card.describe(group.kind)))
         });
         let edge = |edge: &Edge| {
             (
@@ -96,7 +96,7 @@ impl Graph {
 
 impl NodeCard {
     /// Describes the node, without its name.
-    pub fn words(&self, kind: &str) -> String {
+    pub fn describe(&self, kind: &str) -> String {
         let lines =
             [self.notes.first(), self.details.first()].into_iter().flatten().map(String::as_str);
         [kind]

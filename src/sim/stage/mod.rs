@@ -10,10 +10,10 @@
 //! Nodes without a part are listed below the picture.
 
 mod charts;
+mod describe;
 mod figures;
 mod graph;
 mod wire;
-mod words;
 
 pub use charts::*;
 pub use figures::*;
@@ -22,7 +22,7 @@ pub use wire::*;
 
 use super::id::{MsgId, NodeId};
 use super::input::Input;
-use super::panel::Lever;
+use super::panel::BreakerState;
 use super::time::{Span, Time};
 
 /// Everything on a lab's stage at one instant.
@@ -211,7 +211,7 @@ pub enum PartKind {
     /// A box that contains other parts.
     Machine(Machine),
     /// A circuit breaker with its caption. Text after `: ` becomes a second line.
-    Lever(Lever, String),
+    Lever(BreakerState, String),
     /// A wall that isolates the parts above it from those below.
     Wall,
     /// A gate that admits or blocks requests.

@@ -7,7 +7,7 @@ use crate::view::{Look, NodeView, Value};
 
 /// Appends the differences between two views of a node to `changes`.
 pub fn diff(mut before: NodeView, after: &NodeView, changes: &mut Vec<Change>) {
-    if !is_same(before.role, after.role) {
+    if !is_same_name(before.role, after.role) {
         changes.push(Change {
             field: "role",
             old: before.role.into(),
@@ -18,17 +18,19 @@ pub fn diff(mut before: NodeView, after: &NodeView, changes: &mut Vec<Change>) {
     }
     for (index, new) in after.fields.iter().enumerate() {
         let old = match before.fields.get_mut(index) {
-            Some(old) if is_same(old.name, new.name) && is_equal(&old.value, &new.value) => {
+            Some(old)
+                if is_same_name(old.name, new.name) && is_same_value(&old.value, &new.value) =>
+            {
                 continue;
             }
-            Some(old) if is_same(old.name, new.name) => replace(&mut old.value, Value::None),
-            // Only the fields of a learner's program come and go.
+            Some(old) if is_same_name(old.name, new.name) => replace(&mut old.value, Value::None),
+            // Only a learner's program can add or remove fields, so searching by name is rare.
             Some(_) | None => {
                 let old = before.fields.iter().find(|old| old.name == new.name);
                 old.map_or(Value::None, |old| old.value.clone())
             }
         };
-        if !is_equal(&old, &new.value) {
+        if !is_same_value(&old, &new.value) {
             changes.push(Change {
                 field: new.name,
                 old,
@@ -39,9 +41,9 @@ pub fn diff(mut before: NodeView, after: &NodeView, changes: &mut Vec<Change>) {
     }
 }
 
-/// Compares two values, without a call for the most common kinds.
+/// Compares two values, with an inlined fast path for the most common variants.
 #[inline(always)]
-fn is_equal(one: &Value, other: &Value) -> bool {
+fn is_same_value(one: &Value, other: &Value) -> bool {
     match (one, other) {
         (Value::Number(one), Value::Number(other)) => one == other,
         (Value::None, Value::None) => true,
@@ -51,6 +53,6 @@ fn is_equal(one: &Value, other: &Value) -> bool {
 
 /// Compares two names. They are almost always the same literal, which needs no comparison of bytes.
 #[inline(always)]
-fn is_same(one: &str, other: &str) -> bool {
+fn is_same_name(one: &str, other: &str) -> bool {
     std::ptr::eq(one, other) || one == other
 }

@@ -9,14 +9,14 @@ use crate::view::{Condition, DeliveryOutcome};
 use super::core::{Core, Link};
 use super::nodes::Nodes;
 
-type Refusal<T> = Result<T, InputError>;
+type CheckResult<T> = Result<T, InputError>;
 
-fn refuse<T>(why: impl Into<String>) -> Refusal<T> {
+fn refuse<T>(why: impl Into<String>) -> CheckResult<T> {
     Err(InputError(why.into()))
 }
 
 /// A validated input, with its nodes and messages resolved to indices. Applying it cannot fail.
-pub enum Checked {
+pub enum ValidatedInput {
     Crash(usize),
     Restart(usize),
     Wipe(usize),
@@ -29,7 +29,7 @@ pub enum Checked {
     Rewire(Vec<(usize, usize)>, Vec<(usize, usize)>),
     HealAll,
     Link(usize, usize, LinkSettings),
-    Message(u32, Tamper),
+    Message(u32, MessageEdit),
     Timer(usize, usize),
     /// A command for the node in this slot. `Nodes` has parsed it and holds it until it is applied.
     Command(usize),
@@ -39,7 +39,7 @@ pub enum Checked {
     Set,
 }
 
-pub enum Tamper {
+pub enum MessageEdit {
     Drop,
     Duplicate,
     Delay(Span),
@@ -49,123 +49,127 @@ pub enum Tamper {
 
 impl Core {
     /// Validates an input. `nodes` parses the protocol-specific ones.
-    pub fn check(&self, nodes: &mut dyn Nodes, input: &Input) -> Refusal<Checked> {
+    pub fn check(&self, nodes: &mut dyn Nodes, input: &Input) -> CheckResult<ValidatedInput> {
         match input {
             Input::Crash(node) => {
-                let slot = self.known(*node)?;
+                let slot = self.require_node(*node)?;
                 if self.slots[slot].condition == Condition::Down {
                     return refuse(format!("{node} is down already"));
                 }
-                Ok(Checked::Crash(slot))
+                Ok(ValidatedInput::Crash(slot))
             }
-            Input::Restart(node) => Ok(Checked::Restart(self.down(*node)?)),
+            Input::Restart(node) => Ok(ValidatedInput::Restart(self.require_down(*node)?)),
             Input::Wipe(node) => {
-                let slot = self.down(*node)?;
+                let slot = self.require_down(*node)?;
                 if nodes.disk_is_empty(slot) {
                     return refuse(format!("{node} has nothing on its disk"));
                 }
-                Ok(Checked::Wipe(slot))
+                Ok(ValidatedInput::Wipe(slot))
             }
-            Input::Pause(node) => Ok(Checked::Pause(self.up(*node)?)),
+            Input::Pause(node) => Ok(ValidatedInput::Pause(self.require_up(*node)?)),
             Input::Resume(node) => {
-                let slot = self.known(*node)?;
+                let slot = self.require_node(*node)?;
                 if self.slots[slot].condition != Condition::Paused {
                     return refuse(format!("{node} is not paused"));
                 }
-                Ok(Checked::Resume(slot))
+                Ok(ValidatedInput::Resume(slot))
             }
             Input::Slow(node, span) => {
-                let slot = self.known(*node)?;
-                changed(*span, self.slots[slot].slow, || format!("{node} already has this delay"))?;
-                Ok(Checked::Slow(slot, bounded(*span)?))
+                let slot = self.require_node(*node)?;
+                require_change(*span, self.slots[slot].slow, || {
+                    format!("{node} already has this delay")
+                })?;
+                Ok(ValidatedInput::Slow(slot, require_bounded_delay(*span)?))
             }
             Input::SlowDisk(node, span) => {
-                let slot = self.known(*node)?;
+                let slot = self.require_node(*node)?;
                 let disk = self.slots[slot].slow_disk;
-                changed(*span, disk, || format!("the disk of {node} already has this delay"))?;
-                Ok(Checked::SlowDisk(slot, bounded(*span)?))
+                require_change(*span, disk, || {
+                    format!("the disk of {node} already has this delay")
+                })?;
+                Ok(ValidatedInput::SlowDisk(slot, require_bounded_delay(*span)?))
             }
             Input::Skew(node, ppm) => {
-                let slot = self.known(*node)?;
+                let slot = self.require_node(*node)?;
                 if ppm.unsigned_abs() > SKEW_MAX_PPM.unsigned_abs() {
                     return refuse(format!("a clock can be skewed by at most {SKEW_MAX_PPM} ppm"));
                 }
                 let now = self.slots[slot].clock.ppm;
-                changed(*ppm, now, || format!("the clock of {node} already has this skew"))?;
-                Ok(Checked::Skew(slot, *ppm))
+                require_change(*ppm, now, || format!("the clock of {node} already has this skew"))?;
+                Ok(ValidatedInput::Skew(slot, *ppm))
             }
             Input::Cut(from, to) => {
-                let link = self.known_link(*from, *to)?;
+                let link = self.require_link(*from, *to)?;
                 if self.is_cut(*from, *to) {
                     return refuse(format!("the link from {from} to {to} is cut already"));
                 }
-                Ok(Checked::Rewire(vec![link], Vec::new()))
+                Ok(ValidatedInput::Rewire(vec![link], Vec::new()))
             }
             Input::Heal(from, to) => {
-                let link = self.known_link(*from, *to)?;
+                let link = self.require_link(*from, *to)?;
                 if !self.is_cut(*from, *to) {
                     return refuse(format!("the link from {from} to {to} is not cut"));
                 }
-                Ok(Checked::Rewire(Vec::new(), vec![link]))
+                Ok(ValidatedInput::Rewire(Vec::new(), vec![link]))
             }
             Input::HealAll => {
-                let healthy = |link: &Link| link.cut_by.is_none() && !link.altered;
+                let healthy = |link: &Link| link.cut_by.is_none() && !link.has_override;
                 if self.links.iter().all(healthy) {
                     return refuse("no link is cut or altered");
                 }
-                Ok(Checked::HealAll)
+                Ok(ValidatedInput::HealAll)
             }
             Input::Partition(groups) => self.check_partition(groups),
             Input::Link(from, to, settings) => {
-                let (from_slot, to_slot) = self.known_link(*from, *to)?;
-                let now = self.settings(from_slot, to_slot).0;
-                changed(*settings, now, || {
+                let (from_slot, to_slot) = self.require_link(*from, *to)?;
+                let now = self.link_settings(from_slot, to_slot).0;
+                require_change(*settings, now, || {
                     format!("the link from {from} to {to} already has these settings")
                 })?;
-                Ok(Checked::Link(from_slot, to_slot, *settings))
+                Ok(ValidatedInput::Link(from_slot, to_slot, *settings))
             }
-            Input::Drop(msg) => self.check_message(*msg, Tamper::Drop),
-            Input::Duplicate(msg) => self.check_message(*msg, Tamper::Duplicate),
+            Input::Drop(msg) => self.check_message(*msg, MessageEdit::Drop),
+            Input::Duplicate(msg) => self.check_message(*msg, MessageEdit::Duplicate),
             Input::Delay(msg, span) => {
                 if *span == Span::ZERO {
                     return refuse("the delay must be greater than zero");
                 }
-                self.check_message(*msg, Tamper::Delay(bounded(*span)?))
+                self.check_message(*msg, MessageEdit::Delay(require_bounded_delay(*span)?))
             }
-            Input::Hurry(msg) => self.check_message(*msg, Tamper::Hurry),
-            Input::Corrupt(msg) => self.check_message(*msg, Tamper::Corrupt),
+            Input::Hurry(msg) => self.check_message(*msg, MessageEdit::Hurry),
+            Input::Corrupt(msg) => self.check_message(*msg, MessageEdit::Corrupt),
             Input::FireTimer(node, name) => self.check_timer(nodes, *node, name),
             Input::Command(node, _) => {
-                let slot = self.up(*node)?;
+                let slot = self.require_up(*node)?;
                 nodes
                     .parse_input(input)
                     .and_then(|()| nodes.accepts_now(slot))
                     .map_err(InputError)?;
-                Ok(Checked::Command(slot))
+                Ok(ValidatedInput::Command(slot))
             }
             Input::Fault(node, _) => {
-                let slot = self.up(*node)?;
+                let slot = self.require_up(*node)?;
                 nodes
                     .parse_input(input)
                     .and_then(|()| nodes.accepts_now(slot))
                     .map_err(InputError)?;
-                Ok(Checked::Fault(slot))
+                Ok(ValidatedInput::Fault(slot))
             }
             Input::Set(..) => {
                 nodes.parse_input(input).map_err(InputError)?;
-                Ok(Checked::Set)
+                Ok(ValidatedInput::Set)
             }
         }
     }
 
-    fn check_partition(&self, groups: &[Vec<NodeId>]) -> Refusal<Checked> {
+    fn check_partition(&self, groups: &[Vec<NodeId>]) -> CheckResult<ValidatedInput> {
         if groups.iter().filter(|group| !group.is_empty()).count() < 2 {
             return refuse("a partition has at least two groups: partition n1 n2 | n3");
         }
         let mut members: Vec<(usize, usize)> = Vec::new();
         for (group, nodes) in groups.iter().enumerate() {
             for &node in nodes {
-                let slot = self.known(node)?;
+                let slot = self.require_node(node)?;
                 if members.iter().any(|&(other, _)| other == slot) {
                     return refuse(format!("{node} is in the partition twice"));
                 }
@@ -175,7 +179,7 @@ impl Core {
         let (mut cut, mut heal) = (Vec::new(), Vec::new());
         for &(from, from_group) in &members {
             for &(to, to_group) in members.iter().filter(|&&(to, _)| to != from) {
-                let is_cut = self.links[self.link(from, to)].cut_by.is_some();
+                let is_cut = self.links[self.link_index(from, to)].cut_by.is_some();
                 match (from_group == to_group, is_cut) {
                     (true, true) => heal.push((from, to)),
                     (false, false) => cut.push((from, to)),
@@ -186,10 +190,10 @@ impl Core {
         if cut.is_empty() && heal.is_empty() {
             return refuse("the network already has this partition");
         }
-        Ok(Checked::Rewire(cut, heal))
+        Ok(ValidatedInput::Rewire(cut, heal))
     }
 
-    fn check_message(&self, msg: MsgId, tamper: Tamper) -> Refusal<Checked> {
+    fn check_message(&self, msg: MsgId, tamper: MessageEdit) -> CheckResult<ValidatedInput> {
         let Some(index) = self.flights.find(msg) else {
             return refuse(if msg.0 >= self.next_msg || msg.0 == 0 {
                 format!("{msg} has not been sent yet")
@@ -202,7 +206,9 @@ impl Core {
             (DeliveryOutcome::Waiting, _) => {
                 refuse(format!("{msg} has arrived and waits at {}", flight.to))
             }
-            (DeliveryOutcome::Dropped, Tamper::Drop) => refuse(format!("{msg} is dropped already")),
+            (DeliveryOutcome::Dropped, MessageEdit::Drop) => {
+                refuse(format!("{msg} is dropped already"))
+            }
             (
                 DeliveryOutcome::Dropped
                 | DeliveryOutcome::Lost
@@ -210,19 +216,24 @@ impl Core {
                 | DeliveryOutcome::Overflow,
                 _,
             ) => refuse(format!("{msg} will not arrive, whatever is done to it")),
-            (DeliveryOutcome::Corrupted, Tamper::Corrupt) => {
+            (DeliveryOutcome::Corrupted, MessageEdit::Corrupt) => {
                 refuse(format!("{msg} is damaged already"))
             }
-            _ => Ok(Checked::Message(index, tamper)),
+            _ => Ok(ValidatedInput::Message(index, tamper)),
         }
     }
 
-    fn check_timer(&self, nodes: &dyn Nodes, node: NodeId, name: &str) -> Refusal<Checked> {
-        let slot = self.up(node)?;
+    fn check_timer(
+        &self,
+        nodes: &dyn Nodes,
+        node: NodeId,
+        name: &str,
+    ) -> CheckResult<ValidatedInput> {
+        let slot = self.require_up(node)?;
         let indices = 0..self.slots[slot].timers.len();
-        let names: Vec<String> = indices.map(|at| nodes.timer(slot, at).to_string()).collect();
+        let names: Vec<String> = indices.map(|at| nodes.timer_name(slot, at).to_string()).collect();
         match names.iter().position(|pending| pending == name) {
-            Some(index) => Ok(Checked::Timer(slot, index)),
+            Some(index) => Ok(ValidatedInput::Timer(slot, index)),
             None if names.is_empty() => refuse(format!("{node} has no timer pending")),
             None => {
                 refuse(format!("{node} has no `{name}` timer pending; it has {}", names.join(", ")))
@@ -230,23 +241,23 @@ impl Core {
         }
     }
 
-    fn known(&self, node: NodeId) -> Refusal<usize> {
+    fn require_node(&self, node: NodeId) -> CheckResult<usize> {
         self.roster.slot(node).ok_or_else(|| {
             let ids = self.roster.ids().iter().map(NodeId::to_string).collect::<Vec<_>>();
             InputError(format!("there is no {node} here; there are {}", ids.join(", ")))
         })
     }
 
-    fn down(&self, node: NodeId) -> Refusal<usize> {
-        let slot = self.known(node)?;
+    fn require_down(&self, node: NodeId) -> CheckResult<usize> {
+        let slot = self.require_node(node)?;
         match self.slots[slot].condition {
             Condition::Down => Ok(slot),
             Condition::Up | Condition::Paused => refuse(format!("{node} is not down")),
         }
     }
 
-    fn up(&self, node: NodeId) -> Refusal<usize> {
-        let slot = self.known(node)?;
+    fn require_up(&self, node: NodeId) -> CheckResult<usize> {
+        let slot = self.require_node(node)?;
         match self.slots[slot].condition {
             Condition::Up if !self.slots[slot].started => {
                 refuse(format!("{node} has not started yet"))
@@ -257,19 +268,19 @@ impl Core {
         }
     }
 
-    fn known_link(&self, from: NodeId, to: NodeId) -> Refusal<(usize, usize)> {
+    fn require_link(&self, from: NodeId, to: NodeId) -> CheckResult<(usize, usize)> {
         if from == to {
             return refuse(format!("{from} has no link to itself"));
         }
-        Ok((self.known(from)?, self.known(to)?))
+        Ok((self.require_node(from)?, self.require_node(to)?))
     }
 }
 
-fn changed<T: PartialEq>(new: T, old: T, why: impl FnOnce() -> String) -> Refusal<()> {
+fn require_change<T: PartialEq>(new: T, old: T, why: impl FnOnce() -> String) -> CheckResult<()> {
     if new == old { refuse(why()) } else { Ok(()) }
 }
 
-fn bounded(span: Span) -> Refusal<Span> {
+fn require_bounded_delay(span: Span) -> CheckResult<Span> {
     if span > DELAY_MAX {
         return refuse(format!("{span} is too long; at most {DELAY_MAX}"));
     }

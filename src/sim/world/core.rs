@@ -8,7 +8,7 @@ use std::hash::{Hash, Hasher};
 use std::ops::Range;
 use std::rc::Rc;
 
-use crate::faults::{Ledger, Moment};
+use crate::faults::{Ledger, RunPoint};
 use crate::id::{FaultId, NodeId, StepIndex};
 use crate::network::LinkSettings;
 use crate::protocol::Roster;
@@ -34,7 +34,7 @@ pub struct Core {
     pub links: Vec<Link>,
     pub default_link: LinkSettings,
     /// The links that have their own settings, sorted by link index.
-    pub altered: Vec<Altered>,
+    pub link_overrides: Vec<LinkOverride>,
     pub flights: Flights,
     pub queue: Queue,
     pub ledger: Ledger,
@@ -55,7 +55,7 @@ pub struct Slot {
     pub started: bool,
     pub condition: Condition,
     /// The pending timers. `Nodes` stores their kinds at the same indices.
-    pub timers: Vec<Pending>,
+    pub timers: Vec<PendingTimer>,
     pub clock: Clock,
     pub draws: u64,
     pub slow: Span,
@@ -75,7 +75,7 @@ pub struct Slot {
     /// crash is listed here too if the machine has restarted but its software is still down.
     pub lab_faults: Vec<LabFault>,
     /// The dormant faults, activated or not, each with the step that injected it.
-    pub dormant: Vec<(StepIndex, FaultId)>,
+    pub dormant_faults: Vec<(StepIndex, FaultId)>,
     /// The node's most recently ended fault and its end time. It explains suspicions that are raised shortly
     /// afterwards.
     pub ended_fault: Option<(FaultId, Time)>,
@@ -83,7 +83,7 @@ pub struct Slot {
 
 /// A pending timer.
 #[derive(Clone, Copy, Debug)]
-pub struct Pending {
+pub struct PendingTimer {
     pub range: (Span, Span),
     pub set_at: Time,
     pub due: Time,
@@ -110,17 +110,17 @@ pub struct Link {
     /// Number of messages sent so far, which is the position in the link's random stream.
     pub sent: u64,
     pub cut_by: Option<FaultId>,
-    pub altered: bool,
+    pub has_override: bool,
     /// When a message was last delivered.
     pub last_delivery: Time,
     /// The latest loss since the last delivery: its step, and the fault responsible, if any.
-    pub silenced: Option<(StepIndex, Option<FaultId>)>,
+    pub last_loss: Option<(StepIndex, Option<FaultId>)>,
     /// The latest fault that lost or delayed a message on this link, and the end of that message's flight.
-    pub disturbed: Option<(FaultId, Time)>,
+    pub last_disturbance: Option<(FaultId, Time)>,
 }
 
 #[derive(Clone, Debug)]
-pub struct Altered {
+pub struct LinkOverride {
     /// The link's index in `Core::links`.
     pub link: usize,
     pub settings: LinkSettings,
@@ -166,7 +166,7 @@ impl Core {
             slots,
             links: vec![Link::default(); count * count],
             default_link,
-            altered: Vec::new(),
+            link_overrides: Vec::new(),
             flights: Flights::default(),
             queue,
             ledger: Ledger::default(),
@@ -192,7 +192,7 @@ impl Core {
     }
 
     pub fn is_sound(&self) -> bool {
-        let healthy = |link: &Link| link.cut_by.is_none() && !link.altered;
+        let healthy = |link: &Link| link.cut_by.is_none() && !link.has_override;
         let well = |slot: &Slot| {
             slot.condition == Condition::Down
                 || (slot.condition == Condition::Up
@@ -207,7 +207,7 @@ impl Core {
         let (Some(from), Some(to)) = (self.roster.slot(from), self.roster.slot(to)) else {
             return false;
         };
-        self.links[self.link(from, to)].cut_by.is_some()
+        self.links[self.link_index(from, to)].cut_by.is_some()
     }
 
     pub fn wait_until(&mut self, time: Time) {
@@ -224,33 +224,33 @@ impl Core {
             return false;
         };
         self.now = self.now.max(event.time);
-        match event.what {
-            EventKind::Start(slot) => self.begin_node(nodes, usize::from(slot), recording),
+        match event.kind {
+            EventKind::Start(slot) => self.start_node(nodes, usize::from(slot), recording),
             EventKind::Timer(slot) => {
-                self.timer_due(nodes, usize::from(slot), event.seq, recording)
+                self.handle_timer(nodes, usize::from(slot), event.seq, recording)
             }
-            EventKind::Deliver(index) => self.arrive(nodes, index, event.time, recording),
+            EventKind::Deliver(index) => self.handle_arrival(nodes, index, event.time, recording),
         }
         self.refresh_queue();
         true
     }
 
     /// Begins a step. The step is recorded if `cause` is given.
-    pub fn begin(
+    pub fn begin_step(
         &mut self,
         nodes: &mut dyn Nodes,
         slot: Option<usize>,
-        happening: StepKind,
+        kind: StepKind,
         parent: Option<StepIndex>,
         cause: Option<Cause>,
     ) {
         let node = slot.map(|slot| self.slots[slot].id);
-        nodes.begin();
+        nodes.begin_step();
         let last = &mut self.last;
         last.index = self.next_step;
         last.time = self.now;
         last.node = node;
-        last.happening = happening;
+        last.happening = kind;
         last.sent.clear();
         // Keep the initial stage changes, so that the first step reports them.
         if self.next_step > 0 {
@@ -279,45 +279,51 @@ impl Core {
         });
     }
 
-    pub fn moment(&self) -> Moment {
-        Moment { time: self.last.time, step: self.last.index, node: self.last.node }
+    pub fn run_point(&self) -> RunPoint {
+        RunPoint { time: self.last.time, step: self.last.index, node: self.last.node }
     }
 
-    fn begin_node(&mut self, nodes: &mut dyn Nodes, slot: usize, recording: bool) {
-        self.begin(nodes, Some(slot), StepKind::Start, None, recording.then_some(Cause::Start));
-        self.call(nodes, slot, Call::Start);
+    fn start_node(&mut self, nodes: &mut dyn Nodes, slot: usize, recording: bool) {
+        self.begin_step(
+            nodes,
+            Some(slot),
+            StepKind::Start,
+            None,
+            recording.then_some(Cause::Start),
+        );
+        self.call_handler(nodes, slot, Call::Start);
     }
 
-    fn timer_due(&mut self, nodes: &mut dyn Nodes, slot: usize, seq: u64, recording: bool) {
+    fn handle_timer(&mut self, nodes: &mut dyn Nodes, slot: usize, seq: u64, recording: bool) {
         let timers = &mut self.slots[slot].timers;
         let index = timers.iter().position(|pending| pending.seq == seq);
         let index = index.expect("outdated events are taken out of the queue");
         let parent = Some(timers[index].parent);
-        let name = recording.then(|| nodes.timer(slot, index).to_string());
+        let name = recording.then(|| nodes.timer_name(slot, index).to_string());
         if self.slots[slot].condition == Condition::Paused {
             let cause = name.map(|name| Cause::Held(Held::Timer(name)));
-            self.begin(nodes, Some(slot), StepKind::Held, parent, cause);
-            let timer = nodes.timer(slot, index);
+            self.begin_step(nodes, Some(slot), StepKind::Held, parent, cause);
+            let timer = nodes.timer_name(slot, index);
             let what = (EventKind::Timer(slot as u16), seq);
-            return self.hold(slot, what, &|| format!("its {timer} timer waits"));
+            return self.hold_event(slot, what, &|| format!("its {timer} timer waits"));
         }
-        self.begin(nodes, Some(slot), StepKind::Timer, parent, name.map(Cause::Timer));
+        self.begin_step(nodes, Some(slot), StepKind::Timer, parent, name.map(Cause::Timer));
         if let Some(fault) = self.slots[slot].skew_by {
-            let timer = nodes.timer(slot, index);
+            let timer = nodes.timer_name(slot, index);
             let how = || format!("its {timer} timer ran on a skewed clock");
-            self.ledger.activate(fault, self.moment(), &how);
+            self.ledger.activate(fault, self.run_point(), &how);
         }
-        self.fire(nodes, slot, index);
+        self.fire_timer(nodes, slot, index);
     }
 
     /// Fires the node's timer at this index.
-    pub fn fire(&mut self, nodes: &mut dyn Nodes, slot: usize, index: usize) {
+    pub fn fire_timer(&mut self, nodes: &mut dyn Nodes, slot: usize, index: usize) {
         self.slots[slot].timers.swap_remove(index);
-        self.call(nodes, slot, Call::Timer(index));
+        self.call_handler(nodes, slot, Call::Timer(index));
     }
 
     /// Handles the end of a message's flight: it is delivered, held or lost.
-    fn arrive(&mut self, nodes: &mut dyn Nodes, index: u32, time: Time, recording: bool) {
+    fn handle_arrival(&mut self, nodes: &mut dyn Nodes, index: u32, time: Time, recording: bool) {
         let flight =
             self.flights.get_mut(index).expect("outdated events are taken out of the queue");
         flight.arrives_at = time;
@@ -325,7 +331,7 @@ impl Core {
         let ((from, to), parent) = (flight.slots(), Some(flight.parent));
         let Flight { id, fault, from: sender, .. } = *flight;
         let envelope = recording.then(|| self.flights.envelope(index, flight, nodes));
-        let link = self.link(from, to);
+        let link = self.link_index(from, to);
         let receiver = &self.slots[to];
         let loss = Loss::of(flight.fate).map(|loss| (loss, fault)).or_else(|| {
             if let Some(cut) = self.links[link].cut_by {
@@ -340,26 +346,26 @@ impl Core {
             let flight = self.flights.take(index);
             nodes.forget_message(index);
             let cause = envelope.map(|message| Cause::Undelivered { message, why });
-            self.begin(nodes, Some(to), StepKind::Undelivered, parent, cause);
-            self.undelivered(&flight, why, fault, link);
+            self.begin_step(nodes, Some(to), StepKind::Undelivered, parent, cause);
+            self.record_loss(&flight, why, fault, link);
             return self.end_tampering(&flight);
         }
         if receiver.condition == Condition::Paused {
             let cause = envelope.map(|message| Cause::Held(Held::Message(message)));
-            self.begin(nodes, Some(to), StepKind::Held, parent, cause);
+            self.begin_step(nodes, Some(to), StepKind::Held, parent, cause);
             self.flights.get_mut(index).expect("the message is in flight").fate =
                 DeliveryOutcome::Waiting;
-            return self.hold(to, (EventKind::Deliver(index), 0), &|| format!("{id} waits"));
+            return self.hold_event(to, (EventKind::Deliver(index), 0), &|| format!("{id} waits"));
         }
         let flight = self.flights.take(index);
         let happening = StepKind::Deliver { from: sender, msg: id };
-        self.begin(nodes, Some(to), happening, parent, envelope.map(Cause::Deliver));
+        self.begin_step(nodes, Some(to), happening, parent, envelope.map(Cause::Deliver));
         self.digest.write_u64(id.0);
         let link = &mut self.links[link];
         link.last_delivery = self.now;
-        link.silenced = None;
+        link.last_loss = None;
         if let Some(fault) = fault {
-            let moment = self.moment();
+            let moment = self.run_point();
             self.ledger.activate(fault, moment, &|| {
                 let what =
                     if flight.copy_of.is_some() { "a second time" } else { "at another time" };
@@ -367,24 +373,24 @@ impl Core {
             });
         }
         self.end_tampering(&flight);
-        self.call(nodes, to, Call::Message { from: sender, index });
+        self.call_handler(nodes, to, Call::Message { from: sender, index });
     }
 
     /// Ends a fault that targeted only this message, now that its flight is over.
     #[inline(always)]
     pub fn end_tampering(&mut self, flight: &Flight) {
         if let (Some(fault), true) = (flight.fault, flight.tampered) {
-            self.ledger.end(fault, self.moment());
+            self.ledger.end(fault, self.run_point());
         }
     }
 
-    fn undelivered(&mut self, flight: &Flight, why: Loss, fault: Option<FaultId>, link: usize) {
+    fn record_loss(&mut self, flight: &Flight, why: Loss, fault: Option<FaultId>, link: usize) {
         self.digest.write_u64(flight.id.0);
         why.hash(&mut self.digest);
-        let moment = self.moment();
-        self.links[link].silenced = Some((moment.step, fault));
+        let moment = self.run_point();
+        self.links[link].last_loss = Some((moment.step, fault));
         let Some(fault) = fault else { return };
-        self.links[link].disturbed = Some((fault, self.now));
+        self.links[link].last_disturbance = Some((fault, self.now));
         self.blame(fault);
         let Flight { id, from, to, .. } = *flight;
         self.ledger.activate(fault, moment, &|| match why {
@@ -403,27 +409,28 @@ impl Core {
     }
 
     /// Holds an event at a paused node.
-    fn hold(&mut self, slot: usize, what: (EventKind, u64), how: &dyn Fn() -> String) {
+    fn hold_event(&mut self, slot: usize, event: (EventKind, u64), note: &dyn Fn() -> String) {
         let slot = &mut self.slots[slot];
-        slot.waiting.push(what);
+        slot.waiting.push(event);
         let fault = slot.down_by.expect("a paused node has a pause fault");
         self.blame(fault);
-        let moment = self.moment();
-        self.ledger.activate(fault, moment, how);
+        let moment = self.run_point();
+        self.ledger.activate(fault, moment, note);
     }
 
     /// Calls a node's handler and applies its effects.
-    pub fn call(&mut self, nodes: &mut dyn Nodes, slot: usize, call: Call) {
+    pub fn call_handler(&mut self, nodes: &mut dyn Nodes, slot: usize, call: Call) {
         let shown = self.views.get_mut(slot).and_then(Option::take);
         let before = shown.or_else(|| self.record.as_ref().and_then(|_| nodes.view(slot)));
-        let hung_by = self.triggered_fault(slot).filter(|_| nodes.has_active_fault(slot));
+        let hung_by = self.newest_triggered_fault(slot).filter(|_| nodes.has_active_fault(slot));
         nodes.handle(self, slot, call);
         if let Some(fault) = hung_by.filter(|_| !nodes.has_active_fault(slot)) {
             self.slots[slot].ended_fault = Some((fault, self.now));
         }
         self.slots[slot].started = true;
         if !self.slots[slot].lab_faults.is_empty() && !nodes.has_active_fault(slot) {
-            self.slots[slot].ended_fault = self.lab_fault(slot).map(|fault| (fault, self.now));
+            self.slots[slot].ended_fault =
+                self.newest_active_lab_fault(slot).map(|fault| (fault, self.now));
             self.end_lab_faults(slot);
         }
         let Some(record) = &mut self.record else { return };
@@ -456,17 +463,17 @@ impl Core {
             range.start
         };
         let due = self.now + clock.global_span(wait);
-        let seq = self.queue.number();
+        let seq = self.queue.allocate_seq();
         let event = match index.map(|index| timers[index].event) {
             Some(event) if event.0 <= due => event,
             Some(_) | None => {
                 let what = EventKind::Timer(slot as u16);
-                self.queue.push_again(Event { time: due, seq, what });
+                self.queue.push_with_seq(Event { time: due, seq, kind: what });
                 (due, seq)
             }
         };
         let range = (range.start, Span(range.end.0.saturating_sub(1)).max(range.start));
-        let pending = Pending { range, set_at: self.now, due, seq, event, parent };
+        let pending = PendingTimer { range, set_at: self.now, due, seq, event, parent };
         match index {
             Some(index) => timers[index] = pending,
             None => timers.push(pending),
@@ -479,12 +486,13 @@ impl Core {
 
     // ---- helpers ----
 
-    pub fn link(&self, from: usize, to: usize) -> usize {
+    pub fn link_index(&self, from: usize, to: usize) -> usize {
         from * self.slots.len() + to
     }
 }
 
-/// Allocates an empty list of a step's record at its final size, which is faster and smaller than letting it grow.
+/// Preallocates `count` items if `list` is empty. For the lists in a step's record, this is faster and smaller than
+/// letting them grow.
 #[inline(always)]
 pub fn reserve<T>(list: &mut Vec<T>, count: usize) {
     if list.is_empty() {
@@ -512,7 +520,7 @@ impl Slot {
             skew_by: None,
             wiped_by: None,
             lab_faults: Vec::new(),
-            dormant: Vec::new(),
+            dormant_faults: Vec::new(),
             ended_fault: None,
         }
     }
@@ -530,7 +538,7 @@ impl Clone for Core {
             slots: self.slots.clone(),
             links: self.links.clone(),
             default_link: self.default_link,
-            altered: self.altered.clone(),
+            link_overrides: self.link_overrides.clone(),
             flights: self.flights.clone(),
             queue: self.queue.clone(),
             ledger: self.ledger.clone(),

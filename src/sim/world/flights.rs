@@ -41,7 +41,7 @@ pub struct Flight {
     pub(super) parent: StepIndex,
 }
 
-/// Finds a message in flight in constant time: see [`World::flight`](super::World::flight).
+/// A handle for finding an in-flight message in constant time: see [`World::flight`](super::World::flight).
 #[derive(Clone, Copy, Debug)]
 pub struct FlightKey {
     pub(super) id: MsgId,
@@ -122,7 +122,7 @@ impl Flights {
     }
 
     /// Returns the number of entries in the slab, occupied or free.
-    pub fn entries(&self) -> u32 {
+    pub fn slab_len(&self) -> u32 {
         self.entries.len() as u32
     }
 
@@ -141,14 +141,14 @@ impl Flights {
     }
 
     #[inline(always)]
-    pub fn put(&mut self, flight: Flight) -> u32 {
+    pub fn insert(&mut self, flight: Flight) -> u32 {
         match self.free.pop() {
             Some(index) => {
                 self.entries[index as usize] = Some(Flight { index, ..flight });
                 index
             }
             None => {
-                let index = self.entries();
+                let index = self.slab_len();
                 self.entries.push(Some(Flight { index, ..flight }));
                 index
             }

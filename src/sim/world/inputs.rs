@@ -10,8 +10,8 @@ use crate::time::Time;
 use crate::trace::{Cause, Change};
 use crate::view::{Condition, DeliveryOutcome};
 
-use super::check::{Checked, Tamper};
-use super::core::{Altered, Clock, Core};
+use super::check::{MessageEdit, ValidatedInput};
+use super::core::{Clock, Core, LinkOverride};
 use super::flights::Flight;
 use super::nodes::{Call, Nodes};
 use super::queue::EventKind;
@@ -50,20 +50,20 @@ impl Core {
             Cause::Input { input: input.clone(), fault, message }
         });
         let happening = match &checked {
-            Checked::Restart(_) => StepKind::Start,
-            Checked::Timer(..) => StepKind::Timer,
-            Checked::Command(_) | Checked::Fault(_) => StepKind::Asked,
+            ValidatedInput::Restart(_) => StepKind::Start,
+            ValidatedInput::Timer(..) => StepKind::Timer,
+            ValidatedInput::Command(_) | ValidatedInput::Fault(_) => StepKind::Asked,
             _ => StepKind::Disturbed,
         };
-        self.begin(nodes, slot, happening, None, cause);
+        self.begin_step(nodes, slot, happening, None, cause);
         self.digest.write(input.to_string().as_bytes());
-        self.ledger.note_input(self.now);
+        self.ledger.record_input(self.now);
         if fault.is_some() {
-            let moment = self.moment();
+            let moment = self.run_point();
             let id = self.ledger.introduce(input.to_string(), moment);
             match input {
                 Input::Crash(_) | Input::Pause(_) | Input::Partition(_) => {}
-                // Random loss can pause for a long time, even in a lab with a short settling time.
+                // Random loss can have long gaps between losses, even in a lab with a short settling time.
                 Input::Link(..) => self.ledger.require_quiet_period(id, HOLD_MAX),
                 _ => self.ledger.mark_intermittent(id),
             }
@@ -74,14 +74,14 @@ impl Core {
                 Input::Set(param, _) => Some(param.clone()),
                 _ => None,
             };
-            let moment = self.moment();
-            self.ledger.note_intervention(input.to_string(), param, moment);
+            let moment = self.run_point();
+            self.ledger.record_intervention(input.to_string(), param, moment);
         }
-        self.carry_out(nodes, &first, checked, fault);
+        self.apply_validated(nodes, &first, checked, fault);
         for member in members {
             if let Ok(checked) = self.check(nodes, &member) {
-                nodes.begin();
-                self.carry_out(nodes, &member, checked, fault);
+                nodes.begin_step();
+                self.apply_validated(nodes, &member, checked, fault);
             }
         }
         self.refresh_queue();
@@ -90,74 +90,76 @@ impl Core {
 
     /// Returns whether a potentially harmful input is only a repair here: a partition that cuts no new link, or a link
     /// that returns to the default settings.
-    fn only_heals(&self, checked: &Checked) -> bool {
+    fn only_heals(&self, checked: &ValidatedInput) -> bool {
         match checked {
-            Checked::Rewire(cut, _) => cut.is_empty(),
-            Checked::Link(_, _, settings) => *settings == self.default_link,
+            ValidatedInput::Rewire(cut, _) => cut.is_empty(),
+            ValidatedInput::Link(_, _, settings) => *settings == self.default_link,
             _ => false,
         }
     }
 
-    fn carry_out(
+    fn apply_validated(
         &mut self,
         nodes: &mut dyn Nodes,
         input: &Input,
-        checked: Checked,
+        checked: ValidatedInput,
         fault: Option<FaultId>,
     ) {
         match checked {
-            Checked::Crash(slot) => self.crash(nodes, slot, fault),
-            Checked::Restart(slot) => self.restart(nodes, slot),
-            Checked::Wipe(slot) => {
+            ValidatedInput::Crash(slot) => self.crash(nodes, slot, fault),
+            ValidatedInput::Restart(slot) => self.restart(nodes, slot),
+            ValidatedInput::Wipe(slot) => {
                 nodes.wipe(slot);
-                for (_, fault) in std::mem::take(&mut self.slots[slot].dormant) {
+                for (_, fault) in std::mem::take(&mut self.slots[slot].dormant_faults) {
                     self.end_fault(Some(fault));
                 }
                 self.slots[slot].wiped_by = fault;
-                self.note_change("disk", "as saved", "empty");
+                self.record_change("disk", "as saved", "empty");
             }
-            Checked::Pause(slot) => {
+            ValidatedInput::Pause(slot) => {
                 self.slots[slot].down_by = fault;
                 self.set_condition(slot, Condition::Paused);
             }
-            Checked::Resume(slot) => self.resume(slot),
-            Checked::Slow(slot, span) => {
+            ValidatedInput::Resume(slot) => self.resume(slot),
+            ValidatedInput::Slow(slot, span) => {
                 self.slots[slot].slow = span;
                 let old = std::mem::replace(&mut self.slots[slot].slow_by, fault);
                 self.end_fault(old);
             }
-            Checked::SlowDisk(slot, span) => {
+            ValidatedInput::SlowDisk(slot, span) => {
                 self.slots[slot].slow_disk = span;
                 let old = std::mem::replace(&mut self.slots[slot].slow_disk_by, fault);
                 self.end_fault(old);
             }
-            Checked::Skew(slot, ppm) => {
-                self.skew(slot, ppm);
+            ValidatedInput::Skew(slot, ppm) => {
+                self.set_skew(slot, ppm);
                 let old = std::mem::replace(&mut self.slots[slot].skew_by, fault);
                 self.end_fault(old);
             }
-            Checked::Rewire(cut, heal) => self.rewire(&cut, &heal, fault),
-            Checked::HealAll => self.heal_all(),
-            Checked::Link(from, to, settings) => self.alter(from, to, settings, fault),
-            Checked::Message(index, tamper) => self.tamper(nodes, index, tamper, fault),
-            Checked::Timer(slot, index) => self.fire(nodes, slot, index),
-            Checked::Command(slot) => self.call(nodes, slot, Call::Input),
-            Checked::Fault(slot) if nodes.is_dormant() => {
-                let injected_in = self.last.index;
-                self.slots[slot].dormant.extend(fault.map(|fault| (injected_in, fault)));
-                self.call(nodes, slot, Call::Input);
+            ValidatedInput::Rewire(cut, heal) => self.rewire(&cut, &heal, fault),
+            ValidatedInput::HealAll => self.heal_all(),
+            ValidatedInput::Link(from, to, settings) => {
+                self.set_link_settings(from, to, settings, fault)
             }
-            Checked::Fault(slot) => {
+            ValidatedInput::Message(index, tamper) => self.tamper(nodes, index, tamper, fault),
+            ValidatedInput::Timer(slot, index) => self.fire_timer(nodes, slot, index),
+            ValidatedInput::Command(slot) => self.call_handler(nodes, slot, Call::Input),
+            ValidatedInput::Fault(slot) if nodes.is_dormant() => {
+                let injected_in = self.last.index;
+                self.slots[slot].dormant_faults.extend(fault.map(|fault| (injected_in, fault)));
+                self.call_handler(nodes, slot, Call::Input);
+            }
+            ValidatedInput::Fault(slot) => {
                 if let (Some(fault), Input::Fault(_, text)) = (fault, input) {
                     if !nodes.is_latent() {
                         let how = || "it took effect at once".into();
-                        self.ledger.activate(fault, self.moment(), &how);
+                        self.ledger.activate(fault, self.run_point(), &how);
                     }
                     self.add_lab_fault(slot, fault, text);
                 }
-                self.call(nodes, slot, Call::Input);
+                self.call_handler(nodes, slot, Call::Input);
             }
-            Checked::Set => {
+            ValidatedInput::Set => {
                 // Messages in flight keep the outcome that was drawn when they were sent.
                 if let Some(link) = nodes.configure() {
                     self.default_link = link;
@@ -182,7 +184,7 @@ impl Core {
         self.requeue(waiting);
         self.discard_unsent(nodes, slot);
         if let (true, Some(fault)) = (had_timers, fault) {
-            let moment = self.moment();
+            let moment = self.run_point();
             self.ledger.activate(fault, moment, &|| "its pending work is gone".into());
         }
     }
@@ -190,7 +192,7 @@ impl Core {
     /// Discards the messages that a slow node had not yet sent when it crashed.
     fn discard_unsent(&mut self, nodes: &mut dyn Nodes, slot: usize) {
         let now = self.now;
-        for index in 0..self.flights.entries() {
+        for index in 0..self.flights.slab_len() {
             let leaves_later =
                 |flight: &Flight| usize::from(flight.from_slot) == slot && flight.sent_at > now;
             if self.flights.get(index).is_some_and(leaves_later) {
@@ -208,13 +210,13 @@ impl Core {
         let crashed_by = self.slots[slot].down_by.take();
         self.slots[slot].ended_fault = crashed_by.map(|fault| (fault, self.now));
         if let Some(wiped) = self.slots[slot].wiped_by.take() {
-            let moment = self.moment();
+            let moment = self.run_point();
             self.ledger.activate(wiped, moment, &|| format!("{id} starts with an empty disk"));
             self.end_fault(Some(wiped));
         }
         self.set_condition(slot, Condition::Up);
         self.slots[slot].busy_until = self.now;
-        self.call(nodes, slot, Call::Start);
+        self.call_handler(nodes, slot, Call::Start);
         match crashed_by {
             Some(fault) if nodes.has_active_fault(slot) => self.add_lab_fault(slot, fault, "crash"),
             Some(_) | None => self.end_fault(crashed_by),
@@ -232,9 +234,9 @@ impl Core {
 
     /// Reschedules the events that were waiting at a node for the current time, in their original order.
     fn requeue(&mut self, waiting: Vec<(EventKind, u64)>) {
-        for (what, seq) in waiting {
-            let new_seq = self.queue.push(self.now, what);
-            match what {
+        for (kind, seq) in waiting {
+            let new_seq = self.queue.push(self.now, kind);
+            match kind {
                 EventKind::Start(_) => {}
                 EventKind::Timer(slot) => {
                     let timers = &mut self.slots[usize::from(slot)].timers;
@@ -254,7 +256,7 @@ impl Core {
     }
 
     /// Changes the rate of a node's clock. Pending timers run on that clock, so they are rescheduled.
-    fn skew(&mut self, slot: usize, ppm: i32) {
+    fn set_skew(&mut self, slot: usize, ppm: i32) {
         let now = self.now;
         let this = &mut self.slots[slot];
         let old = this.clock;
@@ -272,74 +274,82 @@ impl Core {
     fn rewire(&mut self, cut: &[(usize, usize)], heal: &[(usize, usize)], fault: Option<FaultId>) {
         let mut healed = Vec::new();
         for &(from, to) in heal {
-            let link = self.link(from, to);
+            let link = self.link_index(from, to);
             healed.extend(self.links[link].cut_by.take());
         }
         for &(from, to) in cut {
-            let link = self.link(from, to);
+            let link = self.link_index(from, to);
             self.links[link].cut_by = fault;
         }
-        self.end_gone(healed);
+        self.end_cleared_link_faults(healed);
     }
 
     fn heal_all(&mut self) {
         let mut over = Vec::new();
         for link in &mut self.links {
             over.extend(link.cut_by.take());
-            link.altered = false;
+            link.has_override = false;
         }
-        over.extend(self.altered.iter().map(|altered| altered.fault));
-        self.altered.clear();
-        self.end_gone(over);
+        over.extend(self.link_overrides.iter().map(|altered| altered.fault));
+        self.link_overrides.clear();
+        self.end_cleared_link_faults(over);
     }
 
-    fn alter(&mut self, from: usize, to: usize, settings: LinkSettings, fault: Option<FaultId>) {
-        let link = self.link(from, to);
-        let index = self.altered_index(link);
-        let before = index.ok().map(|index| self.altered.remove(index).fault);
-        self.links[link].altered = settings != self.default_link;
+    fn set_link_settings(
+        &mut self,
+        from: usize,
+        to: usize,
+        settings: LinkSettings,
+        fault: Option<FaultId>,
+    ) {
+        let link = self.link_index(from, to);
+        let index = self.override_index(link);
+        let before = index.ok().map(|index| self.link_overrides.remove(index).fault);
+        self.links[link].has_override = settings != self.default_link;
         if let Some(fault) = fault {
             let index = index.unwrap_or_else(|index| index);
-            self.altered.insert(index, Altered { link, settings, fault });
+            self.link_overrides.insert(index, LinkOverride { link, settings, fault });
         }
-        self.end_gone(before.into_iter().collect());
+        self.end_cleared_link_faults(before.into_iter().collect());
     }
 
     fn tamper(
         &mut self,
         nodes: &mut dyn Nodes,
         index: u32,
-        tamper: Tamper,
+        tamper: MessageEdit,
         fault: Option<FaultId>,
     ) {
         let arrives_at = self.flights.get(index).expect("the input was validated").arrives_at;
         match tamper {
-            Tamper::Drop => self.set_fate(index, DeliveryOutcome::Dropped, fault),
-            Tamper::Corrupt => self.set_fate(index, DeliveryOutcome::Corrupted, fault),
-            Tamper::Delay(span) => self.reschedule(index, arrives_at + span, fault),
-            Tamper::Hurry => {
+            MessageEdit::Drop => self.set_delivery_outcome(index, DeliveryOutcome::Dropped, fault),
+            MessageEdit::Corrupt => {
+                self.set_delivery_outcome(index, DeliveryOutcome::Corrupted, fault)
+            }
+            MessageEdit::Delay(span) => self.reschedule(index, arrives_at + span, fault),
+            MessageEdit::Hurry => {
                 // The message may not have left its slow sender yet.
                 let now = self.now;
                 let flight = self.flights.get_mut(index).expect("the input was validated");
                 flight.sent_at = flight.sent_at.min(now);
                 self.reschedule(index, now, None);
             }
-            Tamper::Duplicate => {
+            MessageEdit::Duplicate => {
                 let copy = self.duplicate(index, fault);
                 nodes.copy_message(self, index, copy);
             }
         }
     }
 
-    fn set_fate(&mut self, index: u32, fate: DeliveryOutcome, fault: Option<FaultId>) {
+    fn set_delivery_outcome(&mut self, index: u32, fate: DeliveryOutcome, fault: Option<FaultId>) {
         let flight = self.flights.get_mut(index).expect("the input was validated");
         let before = (flight.fault, flight.tampered);
         (flight.fate, flight.fault, flight.tampered) = (fate, fault, true);
-        self.supersede(before);
+        self.end_superseded_fault(before);
     }
 
     /// Ends the previous fault on a message when a new one replaces it.
-    fn supersede(&mut self, (fault, tampered): (Option<FaultId>, bool)) {
+    fn end_superseded_fault(&mut self, (fault, tampered): (Option<FaultId>, bool)) {
         if tampered {
             self.end_fault(fault);
         }
@@ -355,8 +365,8 @@ impl Core {
         if flight.fate == DeliveryOutcome::Travelling {
             (flight.fault, flight.tampered) = (fault, true);
             let (id, (from, to)) = (flight.id, flight.slots());
-            self.hold_back(self.link(from, to), delay, id, time);
-            self.supersede(before);
+            self.record_delay(self.link_index(from, to), delay, id, time);
+            self.end_superseded_fault(before);
         } else {
             // The message will not be delivered anyway, so the delay has no effect.
             self.end_fault(fault);
@@ -367,10 +377,10 @@ impl Core {
 
     fn set_condition(&mut self, slot: usize, condition: Condition) {
         let old = std::mem::replace(&mut self.slots[slot].condition, condition);
-        self.note_change("condition", old.word(), condition.word());
+        self.record_change("condition", old.word(), condition.word());
     }
 
-    fn note_change(&mut self, field: &'static str, old: &'static str, new: &'static str) {
+    fn record_change(&mut self, field: &'static str, old: &'static str, new: &'static str) {
         if let Some(record) = &mut self.record {
             let (old, new) = (old.into(), new.into());
             record.changes.push(Change { field, old, new, notable: true });
@@ -382,18 +392,18 @@ impl Core {
         if let Some(fault) = fault
             && !self.remains_in_group(fault)
         {
-            let moment = self.moment();
+            let moment = self.run_point();
             self.ledger.end(fault, moment);
         }
     }
 
     /// Ends each of these faults that no longer affects any link.
-    fn end_gone(&mut self, mut faults: Vec<FaultId>) {
+    fn end_cleared_link_faults(&mut self, mut faults: Vec<FaultId>) {
         faults.sort();
         faults.dedup();
         for fault in faults {
             let cut = self.links.iter().any(|link| link.cut_by == Some(fault));
-            if !cut && !self.altered.iter().any(|altered| altered.fault == fault) {
+            if !cut && !self.link_overrides.iter().any(|altered| altered.fault == fault) {
                 self.end_fault(Some(fault));
             }
         }

@@ -49,22 +49,22 @@ impl Core {
     }
 
     /// Returns the newest fault of a node that has had an effect.
-    pub fn lab_fault(&self, slot: usize) -> Option<FaultId> {
+    pub fn newest_active_lab_fault(&self, slot: usize) -> Option<FaultId> {
         self.active_lab_faults(slot).last()
     }
 
     /// Returns the newest dormant fault of a node that has been activated.
-    pub fn triggered_fault(&self, slot: usize) -> Option<FaultId> {
-        let mut faults = self.slots[slot].dormant.iter().map(|(_, fault)| *fault);
+    pub fn newest_triggered_fault(&self, slot: usize) -> Option<FaultId> {
+        let mut faults = self.slots[slot].dormant_faults.iter().map(|(_, fault)| *fault);
         faults.rfind(|fault| self.ledger.is_activated(*fault))
     }
 
-    /// Activates the faults of a node whose text starts with `words`, or all of them if `words` is empty.
-    pub fn activate_lab_faults(&mut self, slot: usize, words: &str) {
-        let moment = self.moment();
+    /// Activates the faults of a node whose text starts with `prefix`, or all of them if `prefix` is empty.
+    pub fn activate_lab_faults(&mut self, slot: usize, prefix: &str) {
+        let moment = self.run_point();
         for LabFault { fault, text } in &self.slots[slot].lab_faults {
-            let rest = text.strip_prefix(words);
-            if words.is_empty() || rest.is_some_and(|it| it.is_empty() || it.starts_with(' ')) {
+            let rest = text.strip_prefix(prefix);
+            if prefix.is_empty() || rest.is_some_and(|it| it.is_empty() || it.starts_with(' ')) {
                 self.ledger.activate(*fault, moment, &|| "it has its first effect".into());
             }
         }
@@ -72,28 +72,33 @@ impl Core {
 
     /// Records that a node's self-check has detected the dormant fault injected in step `injected_in`. If `injected_in` is `None`, it
     /// has detected all of the node's active faults.
-    pub fn self_check(&mut self, slot: usize, injected_in: Option<StepIndex>, how: &str) {
+    pub fn record_self_detection(
+        &mut self,
+        slot: usize,
+        injected_in: Option<StepIndex>,
+        note: &str,
+    ) {
         let dormant =
-            self.slots[slot].dormant.iter().filter(|(step, _)| Some(*step) == injected_in);
+            self.slots[slot].dormant_faults.iter().filter(|(step, _)| Some(*step) == injected_in);
         let found: Vec<FaultId> = match injected_in {
             Some(_) => dormant.map(|(_, fault)| *fault).collect(),
             None => self.active_lab_faults(slot).collect(),
         };
         for fault in found {
-            self.ledger.detect(Some(fault), self.slots[slot].id, self.moment(), &|| how.into());
+            self.ledger.detect(Some(fault), self.slots[slot].id, self.run_point(), &|| note.into());
         }
     }
 
     /// Activates or cures the dormant fault that was injected in step `injected_in`.
-    pub fn dormant_fault(&mut self, slot: usize, injected_in: StepIndex, cured: bool) {
-        let dormant = &mut self.slots[slot].dormant;
+    pub fn update_dormant_fault(&mut self, slot: usize, injected_in: StepIndex, cured: bool) {
+        let dormant = &mut self.slots[slot].dormant_faults;
         let Some(index) = dormant.iter().position(|(step, _)| *step == injected_in) else { return };
         if cured {
             let (_, fault) = dormant.remove(index);
             self.end_fault(Some(fault));
         } else {
             let fault = dormant[index].1;
-            self.ledger.activate(fault, self.moment(), &|| "its trigger has occurred".into());
+            self.ledger.activate(fault, self.run_point(), &|| "its trigger has occurred".into());
         }
     }
 }

@@ -6,7 +6,7 @@ use crate::id::{FaultId, MsgId, NodeId};
 use crate::network::LinkSettings;
 use crate::rng::{Purpose, Rng};
 use crate::time::{Span, Time};
-use crate::trace::Sent;
+use crate::trace::SentMessage;
 use crate::view::DeliveryOutcome;
 
 use super::IN_FLIGHT_MAX;
@@ -19,7 +19,7 @@ impl Core {
     /// Returns when the messages that a node sends in this step leave. A slow node is busy until then. `saved` is true
     /// if the node wrote to its disk.
     #[inline(always)]
-    pub fn departs(&mut self, slot: usize, saved: bool) -> Time {
+    pub fn schedule_departure(&mut self, slot: usize, saved: bool) -> Time {
         let mut busy = self.slots[slot].slow;
         if busy > Span::ZERO {
             self.activate_slow(self.slots[slot].slow_by, busy);
@@ -43,7 +43,7 @@ impl Core {
     }
 
     fn activate_slow(&mut self, fault: Option<FaultId>, by: Span) {
-        let moment = self.moment();
+        let moment = self.run_point();
         if let Some(fault) = fault {
             self.ledger.activate(fault, moment, &|| format!("one event took {by} longer"));
         }
@@ -57,9 +57,9 @@ impl Core {
             panic!("{sender} sends to {to}, which does not exist");
         };
         assert_ne!(from, to_slot, "{sender} sends a message to itself");
-        let link = self.link(from, to_slot);
+        let link = self.link_index(from, to_slot);
         let mut rng = self.link_rng(link, sender, to);
-        let (settings, altered_by) = self.settings(from, to_slot);
+        let (settings, altered_by) = self.link_settings(from, to_slot);
         // Do not reorder these draws: that would change the run behind every shared URL.
         let lost = rng.chance(settings.loss);
         let corrupted = rng.chance(settings.corruption);
@@ -77,13 +77,13 @@ impl Core {
             && settings.latency != self.default_link.latency
         {
             fault = Some(altered_by);
-            self.hold_back(link, altered_by, MsgId(self.next_msg), departs + latency);
+            self.record_delay(link, altered_by, MsgId(self.next_msg), departs + latency);
         }
-        let flight = Flight { fate, fault, ..self.flight(from, to_slot, departs, latency) };
+        let flight = Flight { fate, fault, ..self.new_flight(from, to_slot, departs, latency) };
         let copy_of = Some(flight.id);
         let index = self.launch(flight);
         let copy = duplicated.then(|| {
-            let copy = self.flight(from, to_slot, departs, settings.latency.draw(&mut rng));
+            let copy = self.new_flight(from, to_slot, departs, settings.latency.draw(&mut rng));
             let fault = if fate == DeliveryOutcome::Travelling { altered_by } else { fault };
             Box::new(Flight { fate, fault, copy_of, ..copy })
         });
@@ -91,10 +91,10 @@ impl Core {
     }
 
     /// Records that a fault changes a message's arrival time.
-    pub fn hold_back(&mut self, link: usize, fault: FaultId, msg: MsgId, arrives_at: Time) {
-        self.links[link].disturbed = Some((fault, arrives_at));
+    pub fn record_delay(&mut self, link: usize, fault: FaultId, msg: MsgId, arrives_at: Time) {
+        self.links[link].last_disturbance = Some((fault, arrives_at));
         self.ledger
-            .activate(fault, self.moment(), &|| format!("{msg} will arrive at another time"));
+            .activate(fault, self.run_point(), &|| format!("{msg} will arrive at another time"));
     }
 
     /// Returns a duplicate of a message in flight, for the `duplicate` input.
@@ -102,16 +102,16 @@ impl Core {
         let original = self.flights.get(index).expect("the input was validated").clone();
         let Flight { id, from, to, fate, .. } = original;
         let (from_slot, to_slot) = original.slots();
-        let mut rng = self.link_rng(self.link(from_slot, to_slot), from, to);
-        let latency = self.settings(from_slot, to_slot).0.latency.draw(&mut rng);
-        let copy = self.flight(from_slot, to_slot, self.now, latency);
+        let mut rng = self.link_rng(self.link_index(from_slot, to_slot), from, to);
+        let latency = self.link_settings(from_slot, to_slot).0.latency.draw(&mut rng);
+        let copy = self.new_flight(from_slot, to_slot, self.now, latency);
         Flight { fate, fault, tampered: true, copy_of: Some(id), ..copy }
     }
 
     #[inline(always)]
-    fn flight(&mut self, from: usize, to: usize, sent_at: Time, latency: Span) -> Flight {
+    fn new_flight(&mut self, from: usize, to: usize, sent_at: Time, latency: Span) -> Flight {
         Flight {
-            id: self.next_msg(),
+            id: self.allocate_message_id(),
             from: self.slots[from].id,
             to: self.slots[to].id,
             sent_at,
@@ -128,7 +128,7 @@ impl Core {
         }
     }
 
-    fn next_msg(&mut self) -> MsgId {
+    fn allocate_message_id(&mut self) -> MsgId {
         let id = MsgId(self.next_msg);
         self.next_msg += 1;
         id
@@ -144,9 +144,9 @@ impl Core {
         let arrives_at = flight.arrives_at;
         self.digest.write_u64(arrives_at.0);
         self.digest.write_u8(flight.to_slot as u8);
-        flight.seq = self.queue.number();
-        let (seq, index) = (flight.seq, self.flights.put(flight));
-        self.queue.push_again(Event { time: arrives_at, seq, what: EventKind::Deliver(index) });
+        flight.seq = self.queue.allocate_seq();
+        let (seq, index) = (flight.seq, self.flights.insert(flight));
+        self.queue.push_with_seq(Event { time: arrives_at, seq, kind: EventKind::Deliver(index) });
         self.last.sent.push(index);
         index
     }
@@ -155,7 +155,7 @@ impl Core {
     pub fn record_sent(&mut self, index: u32, nodes: &dyn Nodes) {
         self.flights.cache_content(index, nodes);
         let Some(flight) = self.flights.get(index) else { return };
-        let sent = Sent {
+        let sent = SentMessage {
             message: self.flights.envelope(index, flight, nodes),
             fate: flight.fate,
             copy_of: flight.copy_of,
@@ -174,18 +174,18 @@ impl Core {
     }
 
     #[inline(always)]
-    pub fn settings(&self, from: usize, to: usize) -> (LinkSettings, Option<FaultId>) {
-        let link = self.link(from, to);
-        if !self.links[link].altered {
+    pub fn link_settings(&self, from: usize, to: usize) -> (LinkSettings, Option<FaultId>) {
+        let link = self.link_index(from, to);
+        if !self.links[link].has_override {
             return (self.default_link, None);
         }
-        let index = self.altered_index(link).expect("an altered link has its settings");
-        let altered = &self.altered[index];
+        let index = self.override_index(link).expect("an altered link has its settings");
+        let altered = &self.link_overrides[index];
         (altered.settings, Some(altered.fault))
     }
 
-    /// Returns the index of a link's entry in `altered`, or else the index at which to insert it.
-    pub fn altered_index(&self, link: usize) -> Result<usize, usize> {
-        self.altered.binary_search_by_key(&link, |altered| altered.link)
+    /// Returns the index of a link's entry in `link_overrides`, or else the index at which to insert it.
+    pub fn override_index(&self, link: usize) -> Result<usize, usize> {
+        self.link_overrides.binary_search_by_key(&link, |altered| altered.link)
     }
 }

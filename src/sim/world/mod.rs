@@ -8,7 +8,7 @@
 //! | `flights.rs` | the messages in flight |
 //! | `changes.rs` | comparing a node's views before and after a step |
 //! | `links.rs` | sending messages, and drawing their outcomes |
-//! | `silence.rs` | checking suspicions, and finding their causes |
+//! | `suspicion.rs` | checking suspicions, and finding their causes |
 //! | `lab_faults.rs` | lab-specific faults |
 //! | `check.rs`, `inputs.rs` | validating and applying external inputs |
 //! | `groups.rs` | inputs that name a group of replicas |
@@ -25,7 +25,7 @@ mod links;
 mod nodes;
 mod queue;
 mod scene;
-mod silence;
+mod suspicion;
 
 use std::borrow::Cow;
 
@@ -42,7 +42,7 @@ use super::view::{Condition, Scene};
 
 use self::core::Core;
 pub use flights::{Flight, FlightKey};
-use nodes::NodesOf;
+use nodes::ProtocolNodes;
 
 /// Maximum number of messages in flight. Further messages are lost, and reported as an overflow.
 pub const IN_FLIGHT_MAX: usize = 65_536;
@@ -51,7 +51,7 @@ pub const IN_FLIGHT_MAX: usize = 65_536;
 #[derive(Clone)]
 pub struct World<P: Protocol> {
     core: Core,
-    nodes: NodesOf<P>,
+    nodes: ProtocolNodes<P>,
 }
 
 /// A summary of the last step, for a [`Spec`](super::Spec) to inspect.
@@ -102,14 +102,14 @@ impl<P: Protocol> World<P> {
         config: P::Config,
         default_link: LinkSettings,
     ) -> World<P> {
-        let nodes = NodesOf::new(roster.ids().len(), config);
+        let nodes = ProtocolNodes::new(roster.ids().len(), config);
         World { core: Core::new(seed, roster, default_link), nodes }
     }
 
     /// Records the reason why the initial settings cannot work, if there is one. They then appear as a fault from the
     /// start.
-    pub fn with_config_warning(mut self, wrong: Option<String>) -> World<P> {
-        if let Some(what) = wrong {
+    pub fn with_config_warning(mut self, warning: Option<String>) -> World<P> {
+        if let Some(what) = warning {
             self.core.ledger.record_config_warning(what);
         }
         self
@@ -123,7 +123,7 @@ impl<P: Protocol> World<P> {
 
     /// Names the trouble that this setup causes without any injected fault.
     pub fn name_weakness(&mut self, weakness: &'static str) {
-        self.core.ledger.name_weakness(weakness);
+        self.core.ledger.set_weakness(weakness);
     }
 
     /// Returns the settings of all links that have not been altered.
@@ -349,7 +349,7 @@ impl<P: Protocol> World<P> {
 
     /// Updates the fault stages from the findings after the last step.
     pub fn judge_step(&mut self, findings: Findings<'_>) {
-        self.core.ledger.assess(findings, self.core.moment());
+        self.core.ledger.assess(findings, self.core.run_point());
     }
 
     /// Updates the fault stages at a `time` between two steps, when a deadline has passed. The next step reports the

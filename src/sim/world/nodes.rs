@@ -1,7 +1,7 @@
 //! The protocol-specific part of a world: the nodes' states and disks, the kinds of their timers, and the content of
 //! the messages.
 //!
-//! [`NodesOf`] is compiled once per protocol, so it contains as little code as possible. It stores timers and messages
+//! [`ProtocolNodes`] is compiled once per protocol, so it contains as little code as possible. It stores timers and messages
 //! at the same indices at which [`Core`] stores their metadata.
 
 use std::fmt::Display;
@@ -21,13 +21,13 @@ use super::flights::{Content, Flight};
 /// The type-erased interface through which [`Core`] uses the nodes. A slot is a node's index in the roster.
 pub trait Nodes {
     /// Begins a step by clearing the effects of the previous one.
-    fn begin(&mut self);
+    fn begin_step(&mut self);
 
     /// Calls a node's handler and applies its effects.
     fn handle(&mut self, core: &mut Core, slot: usize, call: Call);
 
     /// Returns the name of the node's timer at this index.
-    fn timer(&self, slot: usize, index: usize) -> &dyn Display;
+    fn timer_name(&self, slot: usize, index: usize) -> &dyn Display;
 
     /// Removes all timers of a node.
     fn forget_timers(&mut self, slot: usize);
@@ -95,7 +95,7 @@ pub enum Call {
 }
 
 /// The nodes of one protocol.
-pub struct NodesOf<P: Protocol> {
+pub struct ProtocolNodes<P: Protocol> {
     pub config: Rc<P::Config>,
     pub slots: Vec<Slot<P>>,
     /// The content of the messages in flight, by index.
@@ -120,10 +120,10 @@ enum ParsedInput<P: Protocol> {
     Set(P::Config),
 }
 
-impl<P: Protocol> NodesOf<P> {
-    pub fn new(count: usize, config: P::Config) -> NodesOf<P> {
+impl<P: Protocol> ProtocolNodes<P> {
+    pub fn new(count: usize, config: P::Config) -> ProtocolNodes<P> {
         let slot = |_| Slot { node: None, durable: P::Durable::default(), timers: Vec::new() };
-        NodesOf {
+        ProtocolNodes {
             config: Rc::new(config),
             slots: (0..count).map(slot).collect(),
             messages: Vec::new(),
@@ -172,12 +172,12 @@ impl<P: Protocol> NodesOf<P> {
         }
     }
 
-    fn carry_out(&mut self, core: &mut Core, slot: usize) {
+    fn apply_effects(&mut self, core: &mut Core, slot: usize) {
         for rule in &self.effects.fired {
             rule.hash(&mut core.digest);
         }
         let saved = self.effects.saved.take();
-        let departs = core.departs(slot, saved.is_some());
+        let departs = core.schedule_departure(slot, saved.is_some());
         if let Some(durable) = saved {
             self.slots[slot].durable = durable;
         }
@@ -229,28 +229,28 @@ impl<P: Protocol> NodesOf<P> {
     }
 
     /// Adds the node's random draws and fired rules to the step's record.
-    fn record(&mut self, core: &mut Core) {
+    fn record_effects(&mut self, core: &mut Core) {
         let Some(record) = &mut core.record else { return };
         record.picks.append(&mut self.effects.picks);
         reserve(&mut record.fired, self.effects.fired.len());
-        for (rule, because) in self.effects.fired.iter().zip(self.effects.because.drain(..)) {
+        for (rule, because) in self.effects.fired.iter().zip(self.effects.reasons.drain(..)) {
             record.fired.push(Firing { rule: (*rule).into(), because });
         }
     }
 }
 
-impl<P: Protocol> Nodes for NodesOf<P> {
-    fn begin(&mut self) {
+impl<P: Protocol> Nodes for ProtocolNodes<P> {
+    fn begin_step(&mut self) {
         self.effects.clear();
     }
 
     fn handle(&mut self, core: &mut Core, slot: usize, call: Call) {
         self.run_handler(core, slot, call);
-        self.carry_out(core, slot);
-        self.record(core);
+        self.apply_effects(core, slot);
+        self.record_effects(core);
     }
 
-    fn timer(&self, slot: usize, index: usize) -> &dyn Display {
+    fn timer_name(&self, slot: usize, index: usize) -> &dyn Display {
         &self.slots[slot].timers[index]
     }
 
@@ -362,9 +362,9 @@ impl<P: Protocol> Nodes for NodesOf<P> {
 }
 
 /// Takes a snapshot without the effects of the last step.
-impl<P: Protocol> Clone for NodesOf<P> {
-    fn clone(&self) -> NodesOf<P> {
-        NodesOf {
+impl<P: Protocol> Clone for ProtocolNodes<P> {
+    fn clone(&self) -> ProtocolNodes<P> {
+        ProtocolNodes {
             config: Rc::clone(&self.config),
             slots: self.slots.clone(),
             messages: self.messages.clone(),

@@ -6,7 +6,7 @@ use std::collections::{BinaryHeap, VecDeque};
 use crate::time::Time;
 use crate::view::{Condition, DeliveryOutcome};
 
-use super::core::{Core, Pending, Slot};
+use super::core::{Core, PendingTimer, Slot};
 use super::flights::Flight;
 
 /// A scheduled event. Simultaneous events happen in the order of their sequence numbers.
@@ -14,7 +14,7 @@ use super::flights::Flight;
 pub struct Event {
     pub time: Time,
     pub seq: u64,
-    pub what: EventKind,
+    pub kind: EventKind,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -45,22 +45,22 @@ struct Backlog {
     slot: usize,
     at: Time,
     /// Never empty.
-    events: Waiting,
+    events: BacklogEvents,
 }
 
 /// Events, sorted by sequence number.
-type Waiting = VecDeque<(u64, EventKind)>;
+type BacklogEvents = VecDeque<(u64, EventKind)>;
 
 impl Queue {
     /// Schedules an event and returns its sequence number. Numbers are never reused.
-    pub fn push(&mut self, time: Time, what: EventKind) -> u64 {
-        let seq = self.number();
-        self.heap.push(Reverse(Event { time, seq, what }));
+    pub fn push(&mut self, time: Time, kind: EventKind) -> u64 {
+        let seq = self.allocate_seq();
+        self.heap.push(Reverse(Event { time, seq, kind }));
         seq
     }
 
     /// Allocates a sequence number for an event that will be scheduled later.
-    pub fn number(&mut self) -> u64 {
+    pub fn allocate_seq(&mut self) -> u64 {
         let seq = self.next_seq;
         self.next_seq += 1;
         seq
@@ -68,7 +68,7 @@ impl Queue {
 
     /// Schedules an event that already has a sequence number.
     #[inline(always)]
-    pub fn push_again(&mut self, event: Event) {
+    pub fn push_with_seq(&mut self, event: Event) {
         self.heap.push(Reverse(event));
     }
 
@@ -101,15 +101,15 @@ impl Queue {
     }
 
     /// Pops the first event, and the events of its backlog that follow before any other event.
-    fn pop_waiting(&mut self) -> Waiting {
-        let Some(first) = self.peek() else { return Waiting::new() };
+    fn pop_waiting(&mut self) -> BacklogEvents {
+        let Some(first) = self.peek() else { return BacklogEvents::new() };
         let Some(index) = self.backlogs.iter().position(|backlog| backlog.first() == first) else {
             self.heap.pop();
-            return Waiting::from([(first.seq, first.what)]);
+            return BacklogEvents::from([(first.seq, first.kind)]);
         };
         let Backlog { slot, at, mut events } = self.backlogs.swap_remove(index);
         if let Some(other) = self.peek().filter(|other| other.time == at) {
-            // The first event always goes, so that the queue advances.
+            // Always pop at least the first event, so that the queue advances.
             let count = events.partition_point(|(seq, _)| *seq < other.seq).max(1);
             let rest = if count <= events.len() / 2 {
                 let front = events.drain(..count).collect();
@@ -123,7 +123,7 @@ impl Queue {
     }
 
     /// Postpones events until a busy node is free. They must be sorted by sequence number.
-    fn postpone(&mut self, slot: usize, until: Time, mut events: Waiting) {
+    fn postpone(&mut self, slot: usize, until: Time, mut events: BacklogEvents) {
         if events.is_empty() {
             return;
         }
@@ -143,14 +143,14 @@ impl Queue {
 }
 
 /// Returns the index of the event with this sequence number.
-fn find(events: &Waiting, seq: u64) -> Option<usize> {
+fn find_by_seq(events: &BacklogEvents, seq: u64) -> Option<usize> {
     events.binary_search_by_key(&seq, |(seq, _)| *seq).ok()
 }
 
 impl Backlog {
     fn first(&self) -> Event {
         let &(seq, what) = self.events.front().expect("a backlog is never empty");
-        Event { time: self.at, seq, what }
+        Event { time: self.at, seq, kind: what }
     }
 }
 
@@ -185,7 +185,7 @@ enum EventStatus {
     /// The event was cancelled or replaced.
     Outdated,
     /// The event's timer was reset, and now expires later.
-    Later(Event),
+    Rescheduled(Event),
     /// The event is due at the node in this slot.
     Due(usize),
 }
@@ -195,11 +195,11 @@ impl Core {
     /// always the next event to happen.
     pub fn refresh_queue(&mut self) {
         while let Some(event) = self.queue.peek() {
-            match self.status(event.seq, event.what) {
+            match self.status(event.seq, event.kind) {
                 EventStatus::Outdated => drop(self.queue.pop()),
-                EventStatus::Later(later) => {
+                EventStatus::Rescheduled(later) => {
                     self.queue.pop();
-                    self.queue.push_again(later);
+                    self.queue.push_with_seq(later);
                 }
                 EventStatus::Due(slot) => {
                     let Slot { busy_until, condition, .. } = self.slots[slot];
@@ -213,8 +213,8 @@ impl Core {
     }
 
     #[inline(always)]
-    fn status(&mut self, seq: u64, what: EventKind) -> EventStatus {
-        match what {
+    fn status(&mut self, seq: u64, kind: EventKind) -> EventStatus {
+        match kind {
             EventKind::Start(slot) => {
                 let slot = usize::from(slot);
                 let starts =
@@ -226,9 +226,9 @@ impl Core {
                 match timers.iter_mut().find(|pending| pending.event.1 == seq) {
                     Some(pending) if pending.seq == seq => EventStatus::Due(usize::from(slot)),
                     Some(pending) => {
-                        let Pending { due: time, seq, .. } = *pending;
+                        let PendingTimer { due: time, seq, .. } = *pending;
                         pending.event = (time, seq);
-                        EventStatus::Later(Event { time, seq, what })
+                        EventStatus::Rescheduled(Event { time, seq, kind })
                     }
                     None => EventStatus::Outdated,
                 }
@@ -247,12 +247,12 @@ impl Core {
         let mut events = self.queue.pop_waiting();
         // Do not visit every event: a backlog may grow for as long as the run lasts.
         for pending in &mut self.slots[slot].timers {
-            let Some(index) = find(&events, pending.event.1) else { continue };
+            let Some(index) = find_by_seq(&events, pending.event.1) else { continue };
             if pending.event.1 == pending.seq {
                 pending.due = until;
             } else if let Some((_, what)) = events.remove(index) {
                 // The timer was reset while its event was waiting.
-                self.queue.push_again(Event { time: pending.due, seq: pending.seq, what });
+                self.queue.push_with_seq(Event { time: pending.due, seq: pending.seq, kind: what });
             }
             pending.event = (pending.due, pending.seq);
         }
@@ -263,7 +263,7 @@ impl Core {
     pub fn arrival(&self, flight: &Flight) -> Time {
         let holds = |backlog: &&Backlog| {
             backlog.slot == usize::from(flight.to_slot)
-                && find(&backlog.events, flight.seq).is_some()
+                && find_by_seq(&backlog.events, flight.seq).is_some()
         };
         self.queue.backlogs.iter().find(holds).map_or(flight.arrives_at, |backlog| backlog.at)
     }

@@ -54,15 +54,15 @@ impl Core {
         let mut links = Vec::new();
         for from in 0..self.slots.len() {
             for to in 0..self.slots.len() {
-                let link = &self.links[self.link(from, to)];
-                if link.cut_by.is_none() && !link.altered {
+                let link = &self.links[self.link_index(from, to)];
+                if link.cut_by.is_none() && !link.has_override {
                     continue;
                 }
                 links.push(SceneLink {
                     from: self.slots[from].id,
                     to: self.slots[to].id,
                     cut: link.cut_by.is_some(),
-                    settings: link.altered.then(|| self.settings(from, to).0),
+                    settings: link.has_override.then(|| self.link_settings(from, to).0),
                 });
             }
         }
@@ -75,7 +75,7 @@ impl Core {
         let pending = slot.timers.iter().enumerate();
         let mut timers: Vec<SceneTimer> = pending
             .map(|(timer, pending)| SceneTimer {
-                name: nodes.timer(index, timer).to_string(),
+                name: nodes.timer_name(index, timer).to_string(),
                 range: pending.range,
                 set_at: pending.set_at,
                 due: pending.due,
@@ -96,7 +96,7 @@ impl Core {
             standing: None,
             suspects: slot.suspects.clone(),
             waiting: slot.waiting.len() as u64,
-            ails: !slot.lab_faults.is_empty() || !slot.dormant.is_empty(),
+            ails: !slot.lab_faults.is_empty() || !slot.dormant_faults.is_empty(),
             caption: None,
         }
     }

@@ -2,9 +2,9 @@
 
 use yew::prelude::{Callback, Html, html};
 
-use crate::parts::menu::{segmented_control, switch};
-use crate::parts::{Icon, Menu};
 use crate::settings::{Settings, Theme};
+use crate::widgets::menu::{segmented_control, switch};
+use crate::widgets::{Icon, Menu};
 
 const THEMES: [(Theme, &str); 4] = [
     (Theme::Auto, "Auto"),

@@ -10,12 +10,14 @@ use faultline_kit::{Lab, Setup};
 use faultline_play::RunTab;
 use faultline_play::course::lessons_of;
 
-use crate::parts::menu::Item;
-use crate::parts::{Icon, Menu, brand};
 use crate::route::{course_hash, is_framed, lab_hash, learn_hash, teach_hash};
 use crate::settings::Settings;
 use crate::shared::Shared;
-use crate::state::{ComparisonMsg, Dialog, Edit, Layout, Msg, Play, Say, Show, Tab};
+use crate::state::{
+    ComparisonMsg, Dialog, Edit, Layout, Msg, NotifyMsg, PanelMsg, PlaybackMsg, Tab,
+};
+use crate::widgets::menu::Item;
+use crate::widgets::{Icon, Menu, brand};
 
 pub use main_menu::main_menu;
 use picker::Picker;
@@ -30,7 +32,7 @@ pub enum Subject {
         /// The session's saved runs.
         runs: Shared<Vec<RunTab>>,
         /// Whether "Break it for me" is offered. It is hidden where a lesson or a host page sets the task.
-        searches: bool,
+        offers_search: bool,
     },
     /// A lesson, with its own items for the menu.
     Lesson(&'static Listed, Html),
@@ -64,14 +66,14 @@ pub fn Bar(props: &BarProps) -> Html {
     let (has_room, is_wide) = (props.layout > Layout::Phone, props.layout == Layout::Wide);
     let lesson =
         lessons_of(props.lab.id).next().filter(|_| matches!(props.subject, Subject::Lab { .. }));
-    let (experiments, share) = (props.experiments(), props.share());
+    let (experiments, share) = (props.experiment_items(), props.share_items());
     let moved = [
         lesson
             .filter(|_| !has_room)
             .map(|it| Item::new(Icon::Book, "Lesson").link(&learn_hash(it.id))),
         experiments.clone().filter(|_| !has_room),
         share.clone().filter(|_| !is_wide),
-        props.own_items(),
+        props.page_specific_items(),
     ];
     let first = html! { for items in moved.into_iter().flatten() { { items }<hr /> } };
     html! {
@@ -89,9 +91,9 @@ pub fn Bar(props: &BarProps) -> Html {
             { props.back_button().filter(|_| has_room) }
             { experiments.filter(|_| has_room).map(|items| menu(Icon::Flask, "Experiments", items)) }
             { share.filter(|_| is_wide).map(|items| menu(Icon::Share, "Share", items)) }
-            { main_menu(&props.settings, &props.set_settings, first, props.reference()) }
+            { main_menu(&props.settings, &props.set_settings, first, props.reference_items()) }
             <button type="button" class="button raised look-inside" aria-pressed={props.is_inside_open.to_string()}
-                onclick={props.on(|| Msg::Show(Show::ToggleSide))}>
+                onclick={props.dispatch_on_click(|| Msg::Show(PanelMsg::ToggleSide))}>
                 { Icon::Panel.html() }{ "Look inside" }
             </button>
         </header>
@@ -99,12 +101,12 @@ pub fn Bar(props: &BarProps) -> Html {
 }
 
 impl BarProps {
-    fn on(&self, msg: impl Fn() -> Msg + 'static) -> Callback<MouseEvent> {
+    fn dispatch_on_click(&self, msg: impl Fn() -> Msg + 'static) -> Callback<MouseEvent> {
         self.dispatch.reform(move |_| msg())
     }
 
     fn open_dialog_callback(&self, dialog: Dialog) -> Callback<MouseEvent> {
-        self.on(move || Msg::Show(Show::Open(Some(dialog))))
+        self.dispatch_on_click(move || Msg::Show(PanelMsg::Open(Some(dialog))))
     }
 
     fn title(&self) -> Html {
@@ -118,7 +120,7 @@ impl BarProps {
                 if setup.variant().name != self.lab.variants[0].name {
                     detail = format!("{detail}, {}", setup.variant().name.replace('-', " "));
                 }
-                let restart = self.on(|| Msg::Play(Play::Reset));
+                let restart = self.dispatch_on_click(|| Msg::Play(PlaybackMsg::Reset));
                 let here = Some(scenario.unwrap_or_default());
                 (
                     label(self.lab.title, &detail),
@@ -140,7 +142,7 @@ impl BarProps {
                         for (name, hash, is_chosen) in scenarios {
                             { Item::new(Icon::Play, *name).current(*is_chosen).link(hash) }
                         }
-                        { Item::new(Icon::Reset, "To the start").button(self.on(|| Msg::Play(Play::ToTime(Default::default())))) }
+                        { Item::new(Icon::Reset, "To the start").button(self.dispatch_on_click(|| Msg::Play(PlaybackMsg::ToTime(Default::default())))) }
                     </>
                 };
                 (label("Side by side", &detail), items)
@@ -153,7 +155,7 @@ impl BarProps {
         let Subject::Comparison { is_opened_from_lab, .. } = self.subject else { return None };
         Some(match is_opened_from_lab {
             true => html! {
-                <button type="button" class="button quiet" onclick={self.on(|| Msg::Versus(ComparisonMsg::Close))}>
+                <button type="button" class="button quiet" onclick={self.dispatch_on_click(|| Msg::Versus(ComparisonMsg::Close))}>
                     { Icon::Back.html() }{ "Back to the lab" }
                 </button>
             },
@@ -163,44 +165,45 @@ impl BarProps {
         })
     }
 
-    fn experiments(&self) -> Option<Html> {
-        let Subject::Lab { runs, searches, .. } = &self.subject else { return None };
+    fn experiment_items(&self) -> Option<Html> {
+        let Subject::Lab { runs, offers_search: searches, .. } = &self.subject else { return None };
         let run = |run: &RunTab| {
             let id = run.id;
             let origin = run
                 .origin
                 .as_ref()
                 .map(|origin| format!("from {} at {}", origin.from.name(), origin.time));
-            let item = Item::new(Icon::Play, run.name.clone()).aside(origin.unwrap_or_default());
-            item.current(run.current).button(self.on(move || Msg::Edit(Edit::Switch(id))))
+            let item = Item::new(Icon::Play, run.name.clone()).note(origin.unwrap_or_default());
+            item.current(run.current)
+                .button(self.dispatch_on_click(move || Msg::Edit(Edit::Switch(id))))
         };
         Some(html! {
             <>
                 if *searches {
-                    { Item::new(Icon::Bolt, "Break it for me").about("Find the smallest fault that does harm").button(self.open_dialog_callback(Dialog::Break)) }
+                    { Item::new(Icon::Bolt, "Break it for me").description("Find the smallest fault that does harm").button(self.open_dialog_callback(Dialog::Break)) }
                 }
-                { Item::new(Icon::Twice, "Compare").about("The same faults, other code or settings").button(self.open_dialog_callback(Dialog::Compare)) }
-                { Item::new(Icon::Spread, "Run many seeds").about("See what is usual and what is rare").button(self.open_dialog_callback(Dialog::Seeds)) }
+                { Item::new(Icon::Columns, "Compare").description("The same faults, other code or settings").button(self.open_dialog_callback(Dialog::Compare)) }
+                { Item::new(Icon::BarChart, "Run many seeds").description("See what is usual and what is rare").button(self.open_dialog_callback(Dialog::Seeds)) }
                 if runs.len() > 1 {
                     <p class="eyebrow">{ "Your runs" }</p>
                     <div class="runs">{ for runs.iter().map(run) }</div>
-                    { Item::new(Icon::Twice, "Show my runs side by side").button(self.on(|| Msg::Versus(ComparisonMsg::Runs))) }
+                    { Item::new(Icon::Columns, "Show my runs side by side").button(self.dispatch_on_click(|| Msg::Versus(ComparisonMsg::Runs))) }
                 }
             </>
         })
     }
 
-    fn share(&self) -> Option<Html> {
+    fn share_items(&self) -> Option<Html> {
         let (link, more) = match self.subject {
             Subject::Lab { .. } => (
-                self.on(|| Msg::Say(Say::CopyLink)),
+                self.dispatch_on_click(|| Msg::Say(NotifyMsg::CopyLink)),
                 Item::new(Icon::Code, "Embed, QR code, present, file")
                     .button(self.open_dialog_callback(Dialog::Share)),
             ),
             Subject::Comparison { .. } => (
-                self.on(|| Msg::Versus(ComparisonMsg::CopyLink)),
+                self.dispatch_on_click(|| Msg::Versus(ComparisonMsg::CopyLink)),
                 Item::new(Icon::Code, "Copy a frame for another page")
-                    .button(self.on(|| Msg::Versus(ComparisonMsg::CopyFrame))),
+                    .button(self.dispatch_on_click(|| Msg::Versus(ComparisonMsg::CopyFrame))),
             ),
             Subject::Lesson(..) => return None,
         };
@@ -210,9 +213,10 @@ impl BarProps {
     }
 
     /// Returns the items that only this kind of page has.
-    fn own_items(&self) -> Option<Html> {
+    fn page_specific_items(&self) -> Option<Html> {
         let panel = |icon, word, tab| {
-            Item::new(icon, word).button(self.on(move || Msg::Show(Show::Tab(tab))))
+            Item::new(icon, word)
+                .button(self.dispatch_on_click(move || Msg::Show(PanelMsg::Tab(tab))))
         };
         match &self.subject {
             Subject::Lab { .. } => None,
@@ -220,7 +224,7 @@ impl BarProps {
             Subject::Comparison { is_opened_from_lab, .. } => Some(html! {
                 <>
                     if *is_opened_from_lab && self.layout == Layout::Phone {
-                        { Item::new(Icon::Back, "Back to the lab").button(self.on(|| Msg::Versus(ComparisonMsg::Close))) }
+                        { Item::new(Icon::Back, "Back to the lab").button(self.dispatch_on_click(|| Msg::Versus(ComparisonMsg::Close))) }
                     }
                     { panel(Icon::Eye, "State of each run", Tab::Inspector) }
                     { panel(Icon::Question, "Why did this happen?", Tab::Why) }
@@ -229,7 +233,7 @@ impl BarProps {
         }
     }
 
-    fn reference(&self) -> Html {
+    fn reference_items(&self) -> Html {
         html! {
             <>
                 { Item::new(Icon::Bulb, "What the marks mean").button(self.open_dialog_callback(Dialog::Legend)) }

@@ -6,9 +6,9 @@ use faultline_kit::catalogue::{self, Listed};
 use faultline_kit::{Lab, Scenario};
 use faultline_play::course::{Progress, challenges_of, lessons_of};
 
-use crate::parts::Icon;
-use crate::parts::menu::Item;
 use crate::route::{lab_hash, learn_hash, scenario_hash};
+use crate::widgets::Icon;
+use crate::widgets::menu::Item;
 use crate::{browser, progress};
 
 /// Number of scenarios listed until the user expands the list.
@@ -29,7 +29,7 @@ pub fn Picker(&PickerProps { lab, here, ref restart }: &PickerProps) -> Html {
     let (query, shows_all) = (use_state(String::new), use_state(|| false));
     let oninput = {
         let query = query.clone();
-        move |event: InputEvent| query.set(browser::value_of(&event))
+        move |event: InputEvent| query.set(browser::target_value(&event))
     };
     let show_all = {
         let shows_all = shows_all.clone();
@@ -38,7 +38,7 @@ pub fn Picker(&PickerProps { lab, here, ref restart }: &PickerProps) -> Html {
     let scenario = |it: &Scenario| {
         Item::new(Icon::Play, it.title).current(here == Some(it.id)).link(&scenario_hash(lab, it))
     };
-    let progress = progress::kept();
+    let progress = progress::load();
     let wanted = query.trim().to_lowercase();
     let matches = |texts: &[&str]| texts.iter().any(|text| text.to_lowercase().contains(&wanted));
     let found = || {
@@ -92,5 +92,5 @@ pub fn exercise_item(exercise: &Listed, progress: &Progress) -> Html {
         }
         false => (Icon::Flag, format!("{} min", exercise.minutes)),
     };
-    Item::new(icon, exercise.title).aside(aside).link(&learn_hash(exercise.id))
+    Item::new(icon, exercise.title).note(aside).link(&learn_hash(exercise.id))
 }

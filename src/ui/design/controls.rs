@@ -7,41 +7,42 @@ use faultline_sim::Span;
 
 use super::{Editor, selection_of};
 use crate::browser;
-use crate::parts::Icon;
-use crate::parts::menu::{segmented_control, switch};
-use crate::state::{Choose, Edit, Msg};
+use crate::state::{Edit, Msg, SelectionMsg};
+use crate::widgets::Icon;
+use crate::widgets::menu::{segmented_control, switch};
 
 /// Returns the element of a control.
 pub fn control(editor: &Editor, control: &Control) -> Html {
     match control {
         Control::Slider(slider) => {
-            html! { <SliderField slider={slider.clone()} onchange={editor.change(&slider.key)} /> }
+            html! { <SliderField slider={slider.clone()} onchange={editor.on_change(&slider.key)} /> }
         }
         Control::Choice { key, label, options, chosen } => html! {
             <div class="design-choice">
                 <span aria-hidden="true">{ *label }</span>
-                { segmented_control(label, options.iter().copied(), chosen, &editor.change(key).reform(String::from)) }
+                { segmented_control(label, options.iter().copied(), chosen, &editor.on_change(key).reform(String::from)) }
             </div>
         },
         Control::Switch { key, label, is_on } => switch(
             label,
             *is_on,
-            &editor.change(key).reform(|is_on| if is_on { "on" } else { "off" }.into()),
+            &editor.on_change(key).reform(|is_on| if is_on { "on" } else { "off" }.into()),
         ),
         Control::Name { key, label, value } => html! {
             <label class="design-choice">
                 <span>{ *label }</span>
                 <input type="text" maxlength="40" autocapitalize="off" spellcheck="false" value={value.clone()}
-                    onchange={editor.change(key).reform(|event: Event| browser::value_of(&event))} />
+                    onchange={editor.on_change(key).reform(|event: Event| browser::target_value(&event))} />
             </label>
         },
         Control::Button { key, label, .. } => {
-            html! { <button type="button" class="button small" onclick={editor.press(key)}>{ label }</button> }
+            html! { <button type="button" class="button small" onclick={editor.on_press(key)}>{ label }</button> }
         }
         Control::Link { label, detail, subject } => {
             let selection = selection_of(*subject);
-            let onclick =
-                editor.dispatch.reform(move |_: MouseEvent| Msg::Choose(Choose::Pick(selection)));
+            let onclick = editor
+                .dispatch
+                .reform(move |_: MouseEvent| Msg::Choose(SelectionMsg::Pick(selection)));
             html! { <button type="button" class="design-link" {onclick}><b>{ label }</b>{ " " }<small>{ detail }</small>{ Icon::Right.html() }</button> }
         }
         Control::Action(action) => {
@@ -94,13 +95,13 @@ pub struct SliderProps {
 /// A label, a value that can be typed, and a slider.
 #[component]
 pub fn SliderField(SliderProps { slider, onchange }: &SliderProps) -> Html {
-    // Setting it also renders again, which puts back the old value if a change is refused.
+    // Setting this state also re-renders, which restores the old value if a change is rejected.
     let dragged = use_state(|| None::<usize>);
     let last = slider.steps.len().saturating_sub(1);
     let position = dragged.unwrap_or(slider.position).min(last);
     let Some((_, shown)) = slider.steps.get(position).cloned() else { return html! {} };
     let step_of = move |event: &Event| {
-        browser::value_of(event).parse::<usize>().unwrap_or_default().min(last)
+        browser::target_value(event).parse::<usize>().unwrap_or_default().min(last)
     };
     let oninput = {
         let dragged = dragged.clone();
@@ -116,7 +117,7 @@ pub fn SliderField(SliderProps { slider, onchange }: &SliderProps) -> Html {
     };
     let steps = slider.steps.clone();
     let typed = onchange.reform(move |event: Event| {
-        let text = browser::value_of(&event);
+        let text = browser::target_value(&event);
         dragged.set(None);
         steps
             .iter()

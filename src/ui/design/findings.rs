@@ -8,20 +8,20 @@ use faultline_play::script::read_with;
 use faultline_sim::{Scene, Time};
 
 use super::Editor;
-use crate::chunk::later;
+use crate::chunk::lazy_view;
 use crate::fault_search::FAULT_SEARCH;
-use crate::parts::Icon;
 use crate::shared::Shared;
-use crate::state::{Edit, Msg, NewRun, Play, Say, Start};
+use crate::state::{Edit, Msg, NewRun, NotifyMsg, PlaybackMsg, Start};
+use crate::widgets::Icon;
 
 /// The properties of [`Findings`].
 #[derive(Properties, PartialEq)]
 pub struct FindingsProps {
     /// The design.
     pub editor: Editor,
-    /// The present moment of the run.
+    /// The run's current scene.
     pub scene: Shared<Scene>,
-    /// The number of times that a search was asked for.
+    /// Number of searches requested so far. A new search starts whenever it changes.
     pub requests: u32,
 }
 
@@ -31,11 +31,11 @@ enum State {
     Done(SearchReport),
 }
 
-/// The card.
+/// The card that shows the search result and the goal's status.
 pub struct Findings {
     state: State,
-    /// The setup that the search is about.
-    searched: Option<Setup>,
+    /// The setup of the latest search.
+    searched_setup: Option<Setup>,
 }
 
 /// A message of [`Findings`].
@@ -51,7 +51,7 @@ impl Component for Findings {
     type Properties = FindingsProps;
 
     fn create(_: &Context<Findings>) -> Findings {
-        Findings { state: State::Idle, searched: None }
+        Findings { state: State::Idle, searched_setup: None }
     }
 
     fn changed(&mut self, ctx: &Context<Findings>, old: &FindingsProps) -> bool {
@@ -67,20 +67,20 @@ impl Component for Findings {
         let editor = &ctx.props().editor;
         match msg {
             FindingsMsg::Start => {
-                (self.state, self.searched) = (State::Searching, Some(editor.setup.clone()));
-                editor.dispatch.emit(Msg::Play(Play::Run(false)));
+                (self.state, self.searched_setup) = (State::Searching, Some(editor.setup.clone()));
+                editor.dispatch.emit(Msg::Play(PlaybackMsg::Run(false)));
             }
             FindingsMsg::End(Ok(report)) => self.state = State::Done(report),
             FindingsMsg::End(Err(why)) => {
                 self.state = State::Idle;
-                editor.dispatch.emit(Msg::Say(Say::ShowError(why)));
+                editor.dispatch.emit(Msg::Say(NotifyMsg::ShowError(why)));
             }
         }
         true
     }
 
     fn view(&self, ctx: &Context<Findings>) -> Html {
-        let goals = GoalStatus::of(&ctx.props().scene);
+        let goals = GoalStatus::from_scene(&ctx.props().scene);
         let goal = goals.iter().find(|goal| !goal.is_met()).or(goals.first());
         html! {
             <div class="card findings">
@@ -96,7 +96,7 @@ impl Component for Findings {
 
 impl Findings {
     fn is_outdated(&self, ctx: &Context<Findings>) -> bool {
-        self.searched.as_ref() != Some(&ctx.props().editor.setup)
+        self.searched_setup.as_ref() != Some(&ctx.props().editor.setup)
     }
 
     fn finding(&self, ctx: &Context<Findings>) -> Html {
@@ -111,7 +111,7 @@ impl Findings {
             },
             State::Searching => {
                 let (setup, on_end) = (editor.setup.clone(), ctx.link().callback(FindingsMsg::End));
-                later(vec![&FAULT_SEARCH], move || {
+                lazy_view(vec![&FAULT_SEARCH], move || {
                     (FAULT_SEARCH.get().design)(setup.clone(), on_end.clone())
                 })
             }
@@ -133,7 +133,7 @@ impl Findings {
                             // Shortly before the fault.
                             start: Start::PlayingFrom(Time(3_000_000)),
                         }))),
-                        Err(why) => Msg::Say(Say::ShowError(why.to_string())),
+                        Err(why) => Msg::Say(NotifyMsg::ShowError(why.to_string())),
                     })
                 });
                 let points = if report.single_points.is_empty() {

@@ -14,10 +14,10 @@ use faultline_kit::design::{Control, Designer, Form, Subject};
 use faultline_sim::Scene;
 
 use crate::chunk::chunk;
-use crate::parts::menu::Item;
-use crate::parts::{Icon, Menu};
 use crate::shared::Shared;
-use crate::state::{Dialog, Edit, Msg, Say, Selection, Show};
+use crate::state::{Dialog, Edit, Msg, NotifyMsg, PanelMsg, Selection};
+use crate::widgets::menu::Item;
+use crate::widgets::{Icon, Menu};
 use controls::SliderField;
 use findings::Findings;
 use panel::Panel;
@@ -38,7 +38,7 @@ pub struct Views {
     pub panel: fn(Editor, Option<Setup>) -> Html,
     /// The buttons in the dock.
     pub tools: fn(Editor) -> Html,
-    /// The card under the picture. A search starts whenever the number changes.
+    /// The findings card under the picture. A search starts whenever the request counter, its last argument, changes.
     pub findings: fn(Editor, Shared<Scene>, u32) -> Html,
 }
 
@@ -49,7 +49,7 @@ pub struct Editor {
     pub setup: Setup,
     /// The selection in the picture.
     pub selection: Selection,
-    /// Whether a lesson brings the faults, so that only the design may change.
+    /// Whether a lesson injects the faults, so that the learner may change only the design.
     pub is_task: bool,
     /// Sends to the player.
     pub dispatch: Callback<Msg>,
@@ -85,7 +85,7 @@ impl Editor {
     }
 
     /// Returns the callback that applies a new value of the control with this key.
-    fn change(&self, key: &str) -> Callback<String> {
+    fn on_change(&self, key: &str) -> Callback<String> {
         let (editor, key) = (self.clone(), key.to_string());
         self.dispatch.reform(move |value: String| {
             match (editor.designer().edit)(&editor.text(), editor.subject(), &key, &value) {
@@ -97,20 +97,20 @@ impl Editor {
                         source,
                     })
                 }
-                Err(why) => Msg::Say(Say::ShowError(why)),
+                Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
             }
         })
     }
 
     /// Returns the click handler of a control that needs no value.
-    fn press(&self, key: &str) -> Callback<MouseEvent> {
-        self.change(key).reform(|_| String::new())
+    fn on_press(&self, key: &str) -> Callback<MouseEvent> {
+        self.on_change(key).reform(|_| String::new())
     }
 
     fn add_menu(&self, additions: &[Control], class: &'static str) -> Html {
         let item = |control: &Control| match control {
             Control::Button { key, label, about } => {
-                Item::new(Icon::Plus, label.clone()).about(about).button(self.press(key))
+                Item::new(Icon::Plus, label.clone()).description(about).button(self.on_press(key))
             }
             _ => html! {},
         };
@@ -128,14 +128,15 @@ struct ToolsProps {
 #[component]
 fn Tools(props: &ToolsProps) -> Html {
     let (editor, form) = (&props.editor, props.editor.form());
-    let search = editor.dispatch.reform(|_: MouseEvent| Msg::Show(Show::Open(Some(Dialog::Break))));
+    let search =
+        editor.dispatch.reform(|_: MouseEvent| Msg::Show(PanelMsg::Open(Some(Dialog::Break))));
     html! {
         <>
             <button type="button" class="button break" onclick={search}>{ Icon::Bolt.html() }{ "Break it for me" }</button>
             if !editor.is_task {
                 { editor.add_menu(&form.additions, "up") }
                 if let Some(slider) = form.load {
-                    <div class="dock-settings design-load"><SliderField onchange={editor.change(&slider.key)} {slider} /></div>
+                    <div class="dock-settings design-load"><SliderField onchange={editor.on_change(&slider.key)} {slider} /></div>
                 }
             }
         </>

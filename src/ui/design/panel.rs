@@ -1,4 +1,4 @@
-//! The panel beside the picture: the form of what is selected, or the whole text.
+//! The panel beside the picture: the form for the selected item, or the design as text.
 
 use yew::prelude::*;
 
@@ -9,8 +9,8 @@ use super::Editor;
 use super::controls::control;
 use super::text::TextEditor;
 use crate::browser;
-use crate::parts::Icon;
-use crate::state::{Choose, ComparisonMsg, Msg, Selection};
+use crate::state::{ComparisonMsg, Msg, Selection, SelectionMsg};
+use crate::widgets::Icon;
 
 /// The properties of a [`Panel`].
 #[derive(Properties, PartialEq)]
@@ -21,7 +21,7 @@ pub struct PanelProps {
     pub previous: Option<Setup>,
 }
 
-/// The panel.
+/// The design panel, with a tab for the form and a tab for the text.
 #[component]
 pub fn Panel(PanelProps { editor, previous }: &PanelProps) -> Html {
     let shows_text = use_state_eq(|| false);
@@ -46,7 +46,7 @@ pub fn Panel(PanelProps { editor, previous }: &PanelProps) -> Html {
             .dispatch
             .reform(move |_: MouseEvent| Msg::Versus(ComparisonMsg::With(setup.clone(), None)))
     });
-    // A control that leads to another form disappears with its own, and the focus must not get lost.
+    // Opening another form removes the focused control, so move the focus to the new form's title.
     let is_first = use_mut_ref(|| true);
     use_effect_with(form.title.clone(), move |_| {
         if !is_first.replace(false) && browser::focus_is_lost() {
@@ -65,7 +65,7 @@ pub fn Panel(PanelProps { editor, previous }: &PanelProps) -> Html {
             </div>
             <footer class="design-foot">
                 if let Some(onclick) = compare {
-                    <button type="button" class="button" {onclick}>{ Icon::Twice.html() }{ "Compare with my previous design" }</button>
+                    <button type="button" class="button" {onclick}>{ Icon::Columns.html() }{ "Compare with my previous design" }</button>
                 }
                 <p class="soft">{ "A model for learning, not a capacity planner." }</p>
             </footer>
@@ -75,7 +75,7 @@ pub fn Panel(PanelProps { editor, previous }: &PanelProps) -> Html {
 
 fn body(editor: &Editor, form: &Form) -> Html {
     let back =
-        editor.dispatch.reform(|_: MouseEvent| Msg::Choose(Choose::Pick(Selection::Nothing)));
+        editor.dispatch.reform(|_: MouseEvent| Msg::Choose(SelectionMsg::Pick(Selection::Nothing)));
     let is_shown = |section: &&Section| {
         section
             .controls
@@ -83,7 +83,7 @@ fn body(editor: &Editor, form: &Form) -> Html {
             .is_some_and(|first| !(editor.is_task && matches!(first, Control::Action(_))))
     };
     html! {
-        // With another key the panel is scrolled to its top.
+        // A new key recreates the element, which scrolls the panel to the top.
         <div key={form.title.clone()} class="design-form">
             <header>
                 <div>

@@ -1,4 +1,4 @@
-//! The text of a design. A valid text runs as soon as the typing pauses; a wrong one shows its mistake in place.
+//! The text editor for a design. Valid text runs as soon as typing pauses; invalid text shows its error inline.
 
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
@@ -7,8 +7,8 @@ use faultline_kit::design::TextError;
 
 use super::Editor;
 use crate::browser;
-use crate::parts::prose;
-use crate::state::{Edit, Msg, Say};
+use crate::state::{Edit, Msg, NotifyMsg};
+use crate::widgets::prose;
 
 /// The pause in typing after which a valid text runs, in milliseconds.
 const PAUSE_MS: u32 = 600;
@@ -24,7 +24,7 @@ const DRAFT_KEY: &str = "design draft";
 pub struct TextProps {
     /// The design.
     pub editor: Editor,
-    /// The line of what is selected.
+    /// Line number of the selected item.
     pub line: Option<usize>,
 }
 
@@ -45,13 +45,13 @@ pub enum TextMsg {
 }
 
 /// Returns whether two texts differ at most in white space at the ends of lines.
-fn is_same(one: &str, other: &str) -> bool {
+fn is_same_text(one: &str, other: &str) -> bool {
     one.trim_end().lines().map(str::trim_end).eq(other.trim_end().lines().map(str::trim_end))
 }
 
-/// Returns the draft of the running text, or else that text.
-fn draft_of(running: String) -> String {
-    let kept = browser::kept(DRAFT_KEY).unwrap_or_default();
+/// Returns the stored draft if it is based on the running text, and otherwise the running text.
+fn load_draft(running: String) -> String {
+    let kept = browser::storage_get(DRAFT_KEY).unwrap_or_default();
     kept.split_once('\0')
         .filter(|(base, _)| *base == running)
         .map_or(running.clone(), |(_, draft)| draft.into())
@@ -62,13 +62,13 @@ impl Component for TextEditor {
     type Properties = TextProps;
 
     fn create(ctx: &Context<TextEditor>) -> TextEditor {
-        TextEditor { text: draft_of(ctx.props().editor.text()), pending: None }
+        TextEditor { text: load_draft(ctx.props().editor.text()), pending: None }
     }
 
     fn changed(&mut self, ctx: &Context<TextEditor>, old: &TextProps) -> bool {
         let running = ctx.props().editor.text();
-        if running != old.editor.text() && !is_same(&running, &self.text) {
-            self.text = draft_of(running);
+        if running != old.editor.text() && !is_same_text(&running, &self.text) {
+            self.text = load_draft(running);
         }
         true
     }
@@ -78,20 +78,20 @@ impl Component for TextEditor {
         self.pending = None;
         match msg {
             TextMsg::Typed(text) => {
-                browser::keep(DRAFT_KEY, &format!("{}\0{text}", editor.text()));
+                browser::storage_set(DRAFT_KEY, &format!("{}\0{text}", editor.text()));
                 self.text = text;
                 let link = ctx.link().clone();
                 self.pending =
                     Some(Timeout::new(PAUSE_MS, move || link.send_message(TextMsg::Run)));
             }
             TextMsg::Run
-                if is_same(&self.text, &editor.text())
+                if is_same_text(&self.text, &editor.text())
                     || (editor.designer().check)(&self.text).is_err() =>
             {
                 return false;
             }
             TextMsg::Run => {
-                browser::forget(DRAFT_KEY);
+                browser::storage_remove(DRAFT_KEY);
                 editor.dispatch.emit(Msg::Edit(Edit::Design {
                     text: self.text.clone(),
                     selection: editor.selection,
@@ -99,7 +99,7 @@ impl Component for TextEditor {
                 }));
             }
             TextMsg::Revert => {
-                browser::forget(DRAFT_KEY);
+                browser::storage_remove(DRAFT_KEY);
                 self.text = editor.text();
             }
         }
@@ -116,15 +116,16 @@ impl Component for TextEditor {
             html! { <div {class}>{ highlight_line(text, error) }{ "\n" }</div> }
         };
         let text = self.text.clone();
-        let copy =
-            editor.dispatch.reform(move |_: MouseEvent| Msg::Say(Say::Copy(text.clone(), "text")));
+        let copy = editor
+            .dispatch
+            .reform(move |_: MouseEvent| Msg::Say(NotifyMsg::Copy(text.clone(), "text")));
         html! {
             <div class="design-text">
                 <div class="design-source">
                     <div aria-hidden="true">{ for (1..).zip(self.text.split('\n')).map(line) }</div>
                     <textarea aria-label="Design as text" aria-invalid={error.is_some().to_string()} aria-describedby="design-error"
                         maxlength={LENGTH_MAX} spellcheck="false" autocapitalize="off" autocomplete="off" value={self.text.clone()}
-                        oninput={ctx.link().callback(|event: InputEvent| TextMsg::Typed(browser::value_of(&event)))}
+                        oninput={ctx.link().callback(|event: InputEvent| TextMsg::Typed(browser::target_value(&event)))}
                         onblur={ctx.link().callback(|_| TextMsg::Run)} />
                 </div>
                 <div id="design-error" role="status">
@@ -145,7 +146,7 @@ impl Component for TextEditor {
     }
 }
 
-/// Colours a line by the shape of its words, and underlines the word of an error.
+/// Highlights the syntax of a line, and underlines the token at which an error occurs.
 fn highlight_line(line: &str, error: Option<&TextError>) -> Html {
     let (code, comment) = line.split_at(line.find('#').unwrap_or(line.len()));
     let (is_call, mut column, mut is_clause) = (code.contains("->"), 1, false);

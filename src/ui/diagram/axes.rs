@@ -18,25 +18,25 @@ const ANCHOR_WINDOWS: u64 = 128;
 /// Maps times and nodes to surface coordinates. Time runs right, or down if the surface is narrow.
 #[derive(Clone, Copy, PartialEq)]
 pub struct Axes {
-    pub down: bool,
-    /// Size of the plot along the time axis, in pixels. `across` is the other dimension.
-    pub long: f64,
-    pub across: f64,
+    pub is_vertical: bool,
+    /// Size of the plot along the time axis, in pixels. `breadth` is the other dimension.
+    pub length: f64,
+    pub breadth: f64,
     /// Offset of the plot from the surface's left edge, in pixels.
     pub left: f64,
     pub top: f64,
     /// Scale factor for text; 1 by default.
-    pub unit: f64,
+    pub text_scale: f64,
     /// Space before the first lane for fault bars. When time runs down, it also holds the time labels.
-    pub lead: f64,
+    pub lane_offset: f64,
     /// Layout of the lane names.
-    pub names: Names,
-    lanes: f64,
+    pub names: LaneLabels,
+    lane_count: f64,
     /// Time at the plot's origin. It rarely changes, so elements keep their coordinates while the window scrolls.
     anchor: Time,
     /// The visible time range, used to clamp long shapes.
     window: (Time, Time),
-    per_us: f64,
+    px_per_us: f64,
 }
 
 /// Returns whether time runs downwards on a surface of this size, which it does if the surface is narrow and tall.
@@ -46,16 +46,16 @@ pub fn is_vertical((width, height): (f64, f64)) -> bool {
 
 /// Layout of the lane names. If the lanes are close together, the names are staggered over several columns.
 #[derive(Clone, Copy, PartialEq)]
-pub struct Names {
-    pub size: f64,
-    /// Number of columns. If they are not enough, only one in `every` lanes is named.
+pub struct LaneLabels {
+    pub font_size: f64,
+    /// Number of columns. If they are not enough, only one in `stride` lanes is labelled.
     pub columns: usize,
-    pub every: usize,
+    pub stride: usize,
     pub width: f64,
 }
 
-impl Names {
-    fn new(diagram: &Diagram, down: bool, apart: f64, unit: f64) -> Names {
+impl LaneLabels {
+    fn new(diagram: &Diagram, down: bool, apart: f64, unit: f64) -> LaneLabels {
         // The projector theme needs at least 20 px. Other themes may shrink a name further to fit.
         let least = if unit >= 1.5 { 20.0 } else { 11.0 * unit };
         let size = (apart * 0.95).min(14.0 * unit).max(least);
@@ -66,16 +66,16 @@ impl Names {
         let long = if down { width } else { size * 0.95 };
         let needed = ((long / apart.max(0.5)).ceil() as usize).max(1);
         let (columns, every) = if down { (1, needed) } else { (needed.min(3), needed.div_ceil(3)) };
-        Names { size, columns, every, width }
+        LaneLabels { font_size: size, columns, stride: every, width }
     }
 
-    fn room(self) -> f64 {
+    fn total_width(self) -> f64 {
         self.width * self.columns as f64 + 12.0
     }
 
     /// Returns the distance from the end of a lane's name to the plot, in pixels.
-    pub fn end(self, row: usize) -> f64 {
-        10.0 + self.width * (self.columns - 1 - row / self.every % self.columns) as f64
+    pub fn offset(self, row: usize) -> f64 {
+        10.0 + self.width * (self.columns - 1 - row / self.stride % self.columns) as f64
     }
 }
 
@@ -86,8 +86,8 @@ impl Axes {
         let unit = browser::drawing_unit();
         let (top, lead) = if down { (26.0, 78.0) } else { (0.0, 22.0 * unit) };
         let apart = (if down { width } else { height - TIME_LABEL_HEIGHT } - lead - 4.0) / lanes;
-        let names = Names::new(diagram, down, apart, unit);
-        let left = if down { 0.0 } else { names.room().max(44.0 * unit) };
+        let names = LaneLabels::new(diagram, down, apart, unit);
+        let left = if down { 0.0 } else { names.total_width().max(44.0 * unit) };
         let (long, across) =
             if down { (height - top, width) } else { (width - left, height - TIME_LABEL_HEIGHT) };
         let (long, across) = (long.max(1.0), across.max(1.0));
@@ -95,50 +95,64 @@ impl Axes {
         let anchor = Time(diagram.from.0 / (ANCHOR_WINDOWS * span) * (ANCHOR_WINDOWS * span));
         let per_us = long / span as f64;
         let window = (diagram.from, diagram.to);
-        Axes { down, long, across, left, top, unit, lead, names, lanes, anchor, window, per_us }
+        Axes {
+            is_vertical: down,
+            length: long,
+            breadth: across,
+            left,
+            top,
+            text_scale: unit,
+            lane_offset: lead,
+            names,
+            lane_count: lanes,
+            anchor,
+            window,
+            px_per_us: per_us,
+        }
     }
 
     /// Returns these axes without the window, so that they compare equal while it scrolls. Use them only for shapes
     /// that need no clamping.
-    pub fn fixed(self) -> Axes {
+    pub fn without_window(self) -> Axes {
         Axes { window: (Time::ZERO, Time::ZERO), ..self }
     }
 
     /// Returns the coordinate of `time` on the time axis.
     pub fn along(self, time: Time) -> f64 {
-        (time.0 as f64 - self.anchor.0 as f64) * self.per_us
+        (time.0 as f64 - self.anchor.0 as f64) * self.px_per_us
     }
 
     /// Like `along`, but clamped to one plot length on either side of the window.
-    pub fn near(self, time: Time) -> f64 {
+    pub fn along_clamped(self, time: Time) -> f64 {
         let (from, to) = (self.along(self.window.0), self.along(self.window.1));
-        self.along(time).max(from - self.long).min(to + self.long)
+        self.along(time).max(from - self.length).min(to + self.length)
     }
 
     /// Returns a lane's coordinate across the time axis.
     pub fn lane(self, row: usize) -> f64 {
-        self.lead + (row as f64 + 0.5) * (self.across - self.lead - 4.0) / self.lanes
+        self.lane_offset
+            + (row as f64 + 0.5) * (self.breadth - self.lane_offset - 4.0) / self.lane_count
     }
 
     /// Converts coordinates along and across the time axis to x and y.
-    pub fn at(self, along: f64, across: f64) -> (f64, f64) {
-        if self.down { (across, along) } else { (along, across) }
+    pub fn to_xy(self, along: f64, across: f64) -> (f64, f64) {
+        if self.is_vertical { (across, along) } else { (along, across) }
     }
 
     /// Returns an SVG transform that translates along the time axis.
-    pub fn shift(self, along: f64) -> String {
-        let (x, y) = self.at(along, 0.0);
+    pub fn translation(self, along: f64) -> String {
+        let (x, y) = self.to_xy(along, 0.0);
         format!("translate({} {})", decimal(x, 1), decimal(y, 1))
     }
 
     /// Returns the fraction of the time window at a point of the surface.
     pub fn fraction_at(self, x: f64, y: f64) -> f64 {
-        let along = if self.down { y - self.top } else { x - self.left };
-        along / self.long.max(1.0)
+        let along = if self.is_vertical { y - self.top } else { x - self.left };
+        along / self.length.max(1.0)
     }
 
     pub fn line(self, class: Classes, from: (f64, f64), to: (f64, f64)) -> Html {
-        let ((x1, y1), (x2, y2)) = (self.at(from.0, from.1), self.at(to.0, to.1));
+        let ((x1, y1), (x2, y2)) = (self.to_xy(from.0, from.1), self.to_xy(to.0, to.1));
         html! { <line {class} x1={px(x1)} y1={px(y1)} x2={px(x2)} y2={px(y2)} /> }
     }
 
@@ -146,7 +160,7 @@ impl Axes {
     /// set here could be painted before the playhead moves, and the two would not line up.
     pub fn rect(self, class: Classes, along: (f64, f64), across: (f64, f64), lasts: bool) -> Html {
         let end = if lasts { along.0 } else { along.1 };
-        let ((x1, y1), (x2, y2)) = (self.at(along.0, across.0), self.at(end, across.1));
+        let ((x1, y1), (x2, y2)) = (self.to_xy(along.0, across.0), self.to_xy(end, across.1));
         let (width, height) = ((x2 - x1).max(1.0), (y2 - y1).max(1.0));
         html! {
             <rect {class} data-lasts={lasts.then_some("")} x={px(x1)} y={px(y1)} width={px(width)} height={px(height)} />
@@ -154,7 +168,7 @@ impl Axes {
     }
 
     pub fn text(self, class: &'static str, along: f64, across: f64, text: String) -> Html {
-        let (x, y) = self.at(along, across);
+        let (x, y) = self.to_xy(along, across);
         html! { <text {class} x={px(x)} y={px(y)}>{ text }</text> }
     }
 }

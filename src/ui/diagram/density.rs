@@ -3,7 +3,7 @@
 use yew::prelude::{Html, html};
 
 use faultline_draw::{Density, DensityBin, Diagram};
-use faultline_play::words::brief;
+use faultline_play::words::format_span;
 
 use crate::number::px;
 
@@ -49,7 +49,7 @@ fn outline(
             continue;
         }
         for (place, (along, across)) in corners.into_iter().enumerate() {
-            let (x, y) = axes.at(along, across);
+            let (x, y) = axes.to_xy(along, across);
             d.push(if place == 0 { 'M' } else { 'L' });
             d.push_str(&px(x).to_string());
             d.push(' ');
@@ -62,7 +62,7 @@ fn outline(
 
 /// Renders the histograms' legend.
 pub fn legend(density: &Density) -> Html {
-    let stretch = brief(density.stretch);
+    let stretch = format_span(density.stretch);
     html! {
         <>
             <span class="kind">{ format!("Bars: delivered messages, up to {} in {stretch}; below the line: lost.", density.most) }</span>

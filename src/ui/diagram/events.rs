@@ -10,9 +10,9 @@ use faultline_sim::{NodeId, StepIndex, Time};
 
 use crate::browser;
 use crate::number::px;
-use crate::parts::Icon;
 use crate::shared::Shared;
-use crate::state::{Choose, Edit, Msg, Play, Selection};
+use crate::state::{Edit, Msg, PlaybackMsg, Selection, SelectionMsg};
+use crate::widgets::Icon;
 
 use super::axes::Axes;
 
@@ -35,12 +35,12 @@ pub struct EventsProps {
 #[component]
 pub fn Events(props: &EventsProps) -> Html {
     let badges = badges(&props.diagram, props.axes);
-    let taken = badges.iter().map(|badge| badge.at).collect();
+    let taken = badges.iter().map(|badge| badge.position).collect();
     html! {
         <>
             { message_arrows(props, taken) }
             { points(props) }
-            <>{ for badges.iter().map(|Badge { key, at: (x, y), words }| html! {
+            <>{ for badges.iter().map(|Badge { key, position: (x, y), text: words }| html! {
                 <text key={key.clone()} class="lane-badge" x={px(*x)} y={px(*y)}>{ *words }</text>
             }) }</>
         </>
@@ -51,8 +51,8 @@ pub fn Events(props: &EventsProps) -> Html {
 struct Badge<'a> {
     /// Unique key, made of the lane, the time and the text.
     key: String,
-    at: (f64, f64),
-    words: &'a String,
+    position: (f64, f64),
+    text: &'a String,
 }
 
 /// Lays out the badges. Of two that overlap, the later one is shown, because the node stays in that state. Returns none
@@ -63,14 +63,15 @@ fn badges(diagram: &Diagram, axes: Axes) -> Vec<Badge<'_>> {
         let mut next = f64::INFINITY;
         for (time, words) in lane.badges.iter().rev() {
             let along = axes.along(*time);
-            let room = if axes.down { 13.0 } else { words.chars().count() as f64 * 7.0 + 4.0 };
-            if along + room * axes.unit > next {
+            let room =
+                if axes.is_vertical { 13.0 } else { words.chars().count() as f64 * 7.0 + 4.0 };
+            if along + room * axes.text_scale > next {
                 continue;
             }
             next = along;
-            let (x, y) = axes.at(along, axes.lane(row));
+            let (x, y) = axes.to_xy(along, axes.lane(row));
             let key = format!("{row}@{} {words}", time.0);
-            all.push(Badge { key, at: (x + 3.0, y - 7.0), words });
+            all.push(Badge { key, position: (x + 3.0, y - 7.0), text: words });
         }
     }
     if all.len() > 60 { Vec::new() } else { all }
@@ -80,7 +81,7 @@ fn badges(diagram: &Diagram, axes: Axes) -> Vec<Badge<'_>> {
 fn message_arrows(props: &EventsProps, mut taken: Vec<(f64, f64)>) -> Html {
     let (diagram, axes) = (&*props.diagram, props.axes);
     // Omit labels if they would overlap the next lane.
-    let unit = axes.unit;
+    let unit = axes.text_scale;
     let has_labels =
         diagram.slants.len() <= LABELS_MAX && axes.lane(1) - axes.lane(0) > 14.0 * unit;
     let mut named: Vec<(NodeId, &'static str, Time)> = Vec::new();
@@ -126,7 +127,7 @@ const LABEL_SPACING: (f64, f64) = (26.0, 11.0);
 fn label_position(axes: &Axes, slant: &MessageArrow, from: usize, to: usize) -> (f64, f64) {
     let (start, end) = (axes.along(slant.sent_at), axes.along(slant.ends_at));
     let (top, bottom) = (axes.lane(from), axes.lane(to));
-    axes.at(start + (end - start) * 0.3, top + (bottom - top) * 0.3)
+    axes.to_xy(start + (end - start) * 0.3, top + (bottom - top) * 0.3)
 }
 
 /// Properties of [`ArrowPicture`].
@@ -175,15 +176,15 @@ fn ArrowPicture(picture: &ArrowPictureProps) -> Html {
         lit.then_some("lit"),
         in_causal_chain.then_some("chain")
     );
-    let end = axes.at(end, bottom);
-    let (line, pointed) = arrow(axes.at(start, top), end);
+    let end = axes.to_xy(end, bottom);
+    let (line, pointed) = arrow_paths(axes.to_xy(start, top), end);
     let (word_x, word_y) = label_position(axes, slant, picture.lanes.0, picture.lanes.1);
     html! {
-        <g {class} onpointerdown={chosen(picture)} data-step={slant.step.or(slant.sent_in).map(|step| step.to_string())}>
+        <g {class} onpointerdown={select_handler(picture)} data-step={slant.step.or(slant.sent_in).map(|step| step.to_string())}>
             <title>{ format!("{} {} to {}: {}", slant.kind, slant.from, slant.to, slant.text) }</title>
             <path class="reach" d={line.clone()} />
             <path class="shaft" d={if dead { line } else { pointed }} />
-            if dead { { Icon::Cross.at(end.0, end.1, 12.0) } }
+            if dead { { Icon::Cross.svg_at(end.0, end.1, 12.0) } }
             if *words || *selected || *lit {
                 <text class="slant-words" x={px(word_x)} y={px(word_y)}>{ initials(slant.kind) }</text>
             }
@@ -192,7 +193,7 @@ fn ArrowPicture(picture: &ArrowPictureProps) -> Html {
 }
 
 /// Returns two SVG paths: a plain line, and the same line with an arrowhead.
-fn arrow((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> (String, String) {
+fn arrow_paths((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> (String, String) {
     let line = format!("M{} {}L{} {}", px(x1), px(y1), px(x2), px(y2));
     let length = ((x2 - x1) * (x2 - x1) + (y2 - y1) * (y2 - y1)).sqrt().max(1.0);
     let (ux, uy) = ((x2 - x1) / length, (y2 - y1) / length);
@@ -205,11 +206,11 @@ fn arrow((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> (String, String) {
 }
 
 /// Returns a handler that selects the message. If it is no longer in flight, the player seeks back to when it was.
-fn chosen(picture: &ArrowPictureProps) -> Callback<PointerEvent> {
+fn select_handler(picture: &ArrowPictureProps) -> Callback<PointerEvent> {
     let id = picture.slant.id;
     picture.dispatch.reform(move |event: PointerEvent| {
         event.stop_propagation();
-        Msg::Choose(Choose::Message(id))
+        Msg::Choose(SelectionMsg::Message(id))
     })
 }
 
@@ -254,7 +255,7 @@ fn PointPicture(picture: &PointPictureProps) -> Html {
     let along = axes.along(point.time);
     let across = match picture.lane {
         Some(row) => axes.lane(row),
-        None => axes.lead - 11.0,
+        None => axes.lane_offset - 11.0,
     };
     let (kind, size) = match point.kind {
         PointKind::Timer => ("timer", 4.0),
@@ -271,13 +272,13 @@ fn PointPicture(picture: &PointPictureProps) -> Html {
         lit.then_some("lit"),
         in_causal_chain.then_some("chain")
     );
-    let (x, y) = axes.at(along, across);
+    let (x, y) = axes.to_xy(along, across);
     let (step, is_act) = (point.step, point.kind == PointKind::Input);
     let seek = picture.dispatch.reform(move |event: PointerEvent| {
         event.stop_propagation();
         browser::capture_pointer(&event);
         // A user's action can be dragged to another time.
-        if is_act { Msg::Edit(Edit::Grab(step)) } else { Msg::Play(Play::ToStep(step + 1)) }
+        if is_act { Msg::Edit(Edit::Grab(step)) } else { Msg::Play(PlaybackMsg::ToStep(step + 1)) }
     });
     html! {
         <g {class} transform={format!("translate({} {})", px(x), px(y))} onpointerdown={seek} data-step={step.to_string()}>
@@ -290,8 +291,8 @@ fn PointPicture(picture: &PointPictureProps) -> Html {
 
 fn shape(kind: PointKind, size: f64) -> Html {
     match kind {
-        PointKind::Input => Icon::Bolt.at(0.0, 0.0, size * 2.4),
-        PointKind::Violation => Icon::Warning.at(0.0, -14.0, size * 2.0),
+        PointKind::Input => Icon::Bolt.svg_at(0.0, 0.0, size * 2.4),
+        PointKind::Violation => Icon::Warning.svg_at(0.0, -14.0, size * 2.0),
         PointKind::Timer => html! {
             <path class="dot" d={format!("M{0} 0 L0 {0} L-{0} 0 L0 -{0}Z", px(size))} />
         },

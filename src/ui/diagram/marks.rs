@@ -6,41 +6,41 @@ use faultline_draw::{Diagram, Lane, LaneState, Stretch};
 use faultline_sim::{Look, Span, Time};
 
 use crate::number::px;
-use crate::parts::Icon;
 use crate::state::Selection;
+use crate::widgets::Icon;
 
 use super::DiagramViewProps;
 use super::axes::{Axes, TIME_LABEL_HEIGHT};
 use super::density::density;
 use super::events::Events;
-use super::hold::{cursor, drag_indicator};
+use super::overlays::{cursor, drag_indicator};
 
 /// Renders the whole diagram.
 pub fn picture(props: &DiagramViewProps) -> Html {
     let diagram = &*props.diagram;
     let axes = Axes::new(diagram, props.size);
     let (width, height) = props.size;
-    let (plot_width, plot_height) = if axes.down {
-        (axes.across, axes.long)
+    let (plot_width, plot_height) = if axes.is_vertical {
+        (axes.breadth, axes.length)
     } else {
-        (axes.long, axes.across + TIME_LABEL_HEIGHT)
+        (axes.length, axes.breadth + TIME_LABEL_HEIGHT)
     };
     html! {
-        <svg class={classes!("diagram-picture", axes.down.then_some("down"))}
+        <svg class={classes!("diagram-picture", axes.is_vertical.then_some("down"))}
             width={px(width)} height={px(height)} aria-hidden="true">
-            { hatch() }
-            <>{ for diagram.lanes.iter().enumerate().map(|(row, lane)| label(props, axes, row, lane)) }</>
+            { hatch_pattern() }
+            <>{ for diagram.lanes.iter().enumerate().map(|(row, lane)| lane_label(props, axes, row, lane)) }</>
             <svg x={px(axes.left)} y={px(axes.top)} width={px(plot_width)} height={px(plot_height)}>
                 <g data-moving="">
-                    <>{ for diagram.failing.iter().map(|stretch| failing(axes, stretch)) }</>
-                    { bands(diagram, axes) }
+                    <>{ for diagram.failing.iter().map(|stretch| failure_area(axes, stretch)) }</>
+                    { partition_bands(diagram, axes) }
                     { ticks(diagram, axes) }
-                    { faults(diagram, axes) }
+                    { fault_bars(diagram, axes) }
                     <>{ for diagram.lanes.iter().enumerate().map(|(row, lane)| lifeline(diagram, axes, row, lane)) }</>
                     { density(diagram, axes) }
                     <Events
                         diagram={props.diagram.clone()}
-                        axes={axes.fixed()}
+                        axes={axes.without_window()}
                         selection={props.selection}
                         lit={props.lit}
                         chain={props.chain.clone()}
@@ -48,10 +48,10 @@ pub fn picture(props: &DiagramViewProps) -> Html {
                     />
                     { cursor(props, axes) }
                     { drag_indicator(props, axes) }
-                    { moments(diagram, axes) }
+                    { time_markers(diagram, axes) }
                 </g>
                 <g data-present="" class="present">
-                    { axes.line(classes!("present-line"), (0.0, 0.0), (0.0, axes.across)) }
+                    { axes.line(classes!("present-line"), (0.0, 0.0), (0.0, axes.breadth)) }
                 </g>
             </svg>
         </svg>
@@ -59,7 +59,7 @@ pub fn picture(props: &DiagramViewProps) -> Html {
 }
 
 /// Defines the hatch pattern of the partition bands.
-fn hatch() -> Html {
+fn hatch_pattern() -> Html {
     html! {
         <defs>
             <pattern id="band" width="9" height="9" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
@@ -69,19 +69,19 @@ fn hatch() -> Html {
     }
 }
 
-fn label(props: &DiagramViewProps, axes: Axes, row: usize, lane: &Lane) -> Html {
-    let (x, y) = if axes.down {
+fn lane_label(props: &DiagramViewProps, axes: Axes, row: usize, lane: &Lane) -> Html {
+    let (x, y) = if axes.is_vertical {
         (axes.left + axes.lane(row), 17.0)
     } else {
-        (axes.left - axes.names.end(row), axes.lane(row) + axes.names.size * 0.36)
+        (axes.left - axes.names.offset(row), axes.lane(row) + axes.names.font_size * 0.36)
     };
     let selected = props.selection == Selection::Node(lane.id);
-    if !selected && !row.is_multiple_of(axes.names.every) {
+    if !selected && !row.is_multiple_of(axes.names.stride) {
         return html! {};
     }
     html! {
         <text class={classes!("lane-id", selected.then_some("selected"))} x={px(x)} y={px(y)}
-            font-size={px(axes.names.size)}>
+            font-size={px(axes.names.font_size)}>
             { lane.id.to_string() }
         </text>
     }
@@ -90,8 +90,8 @@ fn label(props: &DiagramViewProps, axes: Axes, row: usize, lane: &Lane) -> Html 
 /// Renders grid lines and time labels at round intervals.
 fn ticks(diagram: &Diagram, axes: Axes) -> Html {
     let span = diagram.to.since(diagram.from);
-    let per_px = span.us() as f64 / axes.long.max(1.0);
-    let step = round_step(per_px * if axes.down { 70.0 } else { 110.0 });
+    let per_px = span.us() as f64 / axes.length.max(1.0);
+    let step = round_step(per_px * if axes.is_vertical { 70.0 } else { 110.0 });
     let first = diagram.from.0.div_ceil(step) * step;
     let times = (0..60)
         .map(|i| Time(first + i * step))
@@ -101,9 +101,9 @@ fn ticks(diagram: &Diagram, axes: Axes) -> Html {
             { for times.map(|time| {
                 let along = axes.along(time);
                 html! { <>
-                    { axes.line(classes!("tick"), (along, 0.0), (along, axes.across)) }
-                    if !axes.down { { axes.text("tick-words", along + 4.0, axes.across + 15.0, tick_label(time)) } }
-                    if axes.down { { axes.text("tick-words", along - 4.0, 2.0, tick_label(time)) } }
+                    { axes.line(classes!("tick"), (along, 0.0), (along, axes.breadth)) }
+                    if !axes.is_vertical { { axes.text("tick-words", along + 4.0, axes.breadth + 15.0, tick_label(time)) } }
+                    if axes.is_vertical { { axes.text("tick-words", along - 4.0, 2.0, tick_label(time)) } }
                 </> }
             }) }
         </g>
@@ -132,18 +132,18 @@ fn tick_label(time: Time) -> String {
     }
 }
 
-fn failing(axes: Axes, stretch: &Stretch) -> Html {
-    let along = (axes.near(stretch.from), axes.near(stretch.to));
-    let wide = along.1 - along.0 > if axes.down { 22.0 } else { 70.0 * axes.unit };
+fn failure_area(axes: Axes, stretch: &Stretch) -> Html {
+    let along = (axes.along_clamped(stretch.from), axes.along_clamped(stretch.to));
+    let wide = along.1 - along.0 > if axes.is_vertical { 22.0 } else { 70.0 * axes.text_scale };
     // The label goes at the start of the interval if time runs down, otherwise below the lanes.
-    let (words_along, words_across) = match axes.down {
-        true => (along.0 + 14.0, axes.lead + 4.0),
-        false => (along.0 + 6.0, axes.across - 6.0),
+    let (words_along, words_across) = match axes.is_vertical {
+        true => (along.0 + 14.0, axes.lane_offset + 4.0),
+        false => (along.0 + 6.0, axes.breadth - 6.0),
     };
     html! {
         <g class="failing">
             <title>{ stretch.text.clone() }</title>
-            { axes.rect(classes!("failing-area"), along, (axes.lead, axes.across), stretch.lasts) }
+            { axes.rect(classes!("failing-area"), along, (axes.lane_offset, axes.breadth), stretch.lasts) }
             if wide {
                 { axes.text("failing-words", words_along, words_across, stretch.text.clone()) }
             }
@@ -152,13 +152,13 @@ fn failing(axes: Axes, stretch: &Stretch) -> Html {
 }
 
 /// Renders a hatched band across all lanes for each partition.
-fn bands(diagram: &Diagram, axes: Axes) -> Html {
+fn partition_bands(diagram: &Diagram, axes: Axes) -> Html {
     let apart = diagram.faults.iter().filter(|stretch| stretch.apart);
     html! {
         { for apart.map(|stretch| {
-            let along = (axes.near(stretch.from), axes.near(stretch.to));
+            let along = (axes.along_clamped(stretch.from), axes.along_clamped(stretch.to));
             html! {
-                <g class="band" fill="url(#band)">{ axes.rect(classes!("apart"), along, (axes.lead, axes.across), stretch.lasts) }</g>
+                <g class="band" fill="url(#band)">{ axes.rect(classes!("apart"), along, (axes.lane_offset, axes.breadth), stretch.lasts) }</g>
             }
         }) }
     }
@@ -166,10 +166,10 @@ fn bands(diagram: &Diagram, axes: Axes) -> Html {
 
 /// Renders a bar for the duration of each fault. A fault that overlaps earlier ones gets a thinner bar in front of
 /// theirs. A label is shown only if it fits in the uncovered part of its bar.
-fn faults(diagram: &Diagram, axes: Axes) -> Html {
+fn fault_bars(diagram: &Diagram, axes: Axes) -> Html {
     let along = |stretch: &Stretch| {
-        let from = axes.near(stretch.from);
-        (from, axes.near(stretch.to).max(from + 3.0))
+        let from = axes.along_clamped(stretch.from);
+        (from, axes.along_clamped(stretch.to).max(from + 3.0))
     };
     let bars: Vec<(f64, f64)> = diagram.faults.iter().map(along).collect();
     html! {
@@ -177,14 +177,14 @@ fn faults(diagram: &Diagram, axes: Axes) -> Html {
             let (from, to) = bars[place];
             let under = bars[..place].iter().filter(|(_, end)| *end > from).count();
             let seen_to = bars[place + 1..].iter().fold(to, |least, (start, _)| least.min(*start));
-            let top = axes.lead - (19.0 - 3.0 * under.min(3) as f64) * axes.unit;
-            let room = if axes.down || under > 1 { 0.0 } else { seen_to - from };
-            let fits = room > stretch.text.len() as f64 * 7.0 * axes.unit + 10.0;
+            let top = axes.lane_offset - (19.0 - 3.0 * under.min(3) as f64) * axes.text_scale;
+            let room = if axes.is_vertical || under > 1 { 0.0 } else { seen_to - from };
+            let fits = room > stretch.text.len() as f64 * 7.0 * axes.text_scale + 10.0;
             html! {
                 <g class="fault-bar">
                     <title>{ stretch.text.clone() }</title>
-                    { axes.rect(classes!("bar"), (from, to), (top, axes.lead - 4.0), stretch.lasts) }
-                    if fits { { axes.text("bar-words", from + 6.0, axes.lead - 4.0 - 4.0 * axes.unit, stretch.text.clone()) } }
+                    { axes.rect(classes!("bar"), (from, to), (top, axes.lane_offset - 4.0), stretch.lasts) }
+                    if fits { { axes.text("bar-words", from + 6.0, axes.lane_offset - 4.0 - 4.0 * axes.text_scale, stretch.text.clone()) } }
                 </g>
             }
         }) }
@@ -192,15 +192,15 @@ fn faults(diagram: &Diagram, axes: Axes) -> Html {
 }
 
 /// Renders a line across all lanes for each marked time.
-fn moments(diagram: &Diagram, axes: Axes) -> Html {
+fn time_markers(diagram: &Diagram, axes: Axes) -> Html {
     html! {
         { for diagram.moments.iter().map(|(time, words)| {
             let along = axes.along(*time);
             html! {
                 <g class="moment">
-                    { axes.line(classes!("moment-line"), (along, 0.0), (along, axes.across)) }
+                    { axes.line(classes!("moment-line"), (along, 0.0), (along, axes.breadth)) }
                     <title>{ words.clone() }</title>
-                    { flag(axes.at(along, axes.across), axes) }
+                    { flag(axes.to_xy(along, axes.breadth), axes) }
                 </g>
             }
         }) }
@@ -209,11 +209,11 @@ fn moments(diagram: &Diagram, axes: Axes) -> Html {
 
 /// Renders the flag at the foot of a marker line.
 fn flag((x, y): (f64, f64), axes: Axes) -> Html {
-    let size = 8.0 * axes.unit;
+    let size = 8.0 * axes.text_scale;
     let (x, y) = (x + size, y - size);
     html! { <>
         <circle class="moment-flag" cx={px(x)} cy={px(y)} r={px(size)} />
-        { Icon::Flag.at(x, y, size * 1.4) }
+        { Icon::Flag.svg_at(x, y, size * 1.4) }
     </> }
 }
 
@@ -224,17 +224,17 @@ fn lifeline(diagram: &Diagram, axes: Axes, row: usize, lane: &Lane) -> Html {
     html! {
         <g class={classes!("life", narrow.then_some("narrow"))}>
             <>{ for lane.states.iter().enumerate().map(|(place, &(from, to, state))| {
-                let start = axes.near(from);
+                let start = axes.along_clamped(from);
                 // Extend the last segment past the edge, so that scrolling reveals no gap.
                 let beyond = to + diagram.to.since(diagram.from);
-                let end = axes.near(if place == last { beyond } else { to });
+                let end = axes.along_clamped(if place == last { beyond } else { to });
                 // Yew diffs an unkeyed list from its end, so each new segment would redraw all the others.
                 html! { <g key={place}>{ lane_segment(axes, state, start, end, across) }</g> }
             }) }</>
             <>{ for lane.timers.iter().map(|(since, due, name)| html! {
                 <g class="wait">
                     <title>{ name.clone() }</title>
-                    { axes.rect(classes!("wait-bar"), (axes.near(*since), axes.near(*due)), (across + 5.0, across + 7.0), false) }
+                    { axes.rect(classes!("wait-bar"), (axes.along_clamped(*since), axes.along_clamped(*due)), (across + 5.0, across + 7.0), false) }
                 </g>
             }) }</>
         </g>
@@ -257,8 +257,8 @@ fn lane_segment(axes: Axes, state: LaneState, start: f64, end: f64, across: f64)
         LaneState::Role(Look::Server | Look::Store | Look::Relay) => one("server", 0.0),
         LaneState::Paused => one("paused", 0.0),
         LaneState::Down => {
-            let (x, y) = axes.at(start, across);
-            html! { <>{ one("down", 0.0) }<g class="down-mark">{ Icon::Cross.at(x, y, 15.0) }</g></> }
+            let (x, y) = axes.to_xy(start, across);
+            html! { <>{ one("down", 0.0) }<g class="down-mark">{ Icon::Cross.svg_at(x, y, 15.0) }</g></> }
         }
     }
 }

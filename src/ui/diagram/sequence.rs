@@ -11,10 +11,10 @@ use faultline_sim::{Condition, Look, NodeId, Scene};
 use crate::browser;
 use crate::number::decimal;
 use crate::panels::EventDescription;
-use crate::parts::Icon;
 use crate::shared::Shared;
 use crate::stage::topic_class;
-use crate::state::{Msg, Play, Show};
+use crate::state::{Msg, PanelMsg, PlaybackMsg};
+use crate::widgets::Icon;
 
 /// Properties of [`SequenceView`].
 #[derive(PartialEq, Properties)]
@@ -29,7 +29,7 @@ pub struct SequenceViewProps {
 /// The message diagram as a sequence of rows.
 #[component]
 pub fn SequenceView(props: &SequenceViewProps) -> Html {
-    let Sequence { columns, rows } = &*props.sequence;
+    let Sequence { columns, step_rows: rows } = &*props.sequence;
     let (past, future) =
         rows.split_at(rows.partition_point(|row| row.step < props.scene.next_step));
     let times = |rows: &[SequenceRow], is_ahead| {
@@ -83,8 +83,8 @@ impl SequenceViewProps {
         let step = row.step;
         let is_folded = matches!(row.content, RowContent::Folded { .. });
         let onclick = self.dispatch.reform(move |_: MouseEvent| match is_folded {
-            true => Msg::Show(Show::Unfold(step)),
-            false => Msg::Play(Play::ToStep(step + 1)),
+            true => Msg::Show(PanelMsg::Unfold(step)),
+            false => Msg::Play(PlaybackMsg::ToStep(step + 1)),
         });
         let content = match &row.content {
             RowContent::Message { from, to, label, name, travelled } => {
@@ -108,7 +108,7 @@ impl SequenceViewProps {
         let name = format!(
             "{}, {}{}",
             format_clock(row.time),
-            row.words(),
+            row.description(),
             if is_folded { ". Unfold" } else { "" }
         );
         html! {

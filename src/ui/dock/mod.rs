@@ -8,15 +8,15 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, classes, component, h
 use faultline_draw::stage::SuggestedAction;
 use faultline_play::compare::Move;
 use faultline_play::embed::options::Action;
-use faultline_play::words::brief;
+use faultline_play::words::format_span;
 use faultline_sim::{Input, Scene, Span};
 
-use crate::parts::menu::Item;
-use crate::parts::{Icon, Menu};
 use crate::shared::Shared;
-use crate::state::{Edit, GroupEdit, Groups, Layout, Msg, Play, Selection};
+use crate::state::{Edit, GroupEdit, Groups, Layout, Msg, PlaybackMsg, Selection};
+use crate::widgets::menu::Item;
+use crate::widgets::{Icon, Menu};
 
-pub use selection::{cut_both, drop_request, isolation};
+pub use selection::{cut_both_directions, drop_request, isolation_inputs};
 pub use settings::DockSettings;
 use settings::{InDock, InMenu};
 
@@ -66,13 +66,13 @@ pub fn Dock(props: &DockProps) -> Html {
 }
 
 impl DockProps {
-    fn on(&self, msg: impl Fn() -> Msg + 'static) -> Callback<MouseEvent> {
+    fn on_click(&self, msg: impl Fn() -> Msg + 'static) -> Callback<MouseEvent> {
         self.dispatch.reform(move |_| msg())
     }
 
     fn on_action(&self, act: &SuggestedAction) -> Callback<MouseEvent> {
         let inputs = act.inputs.clone();
-        self.on(move || Msg::Edit(Edit::Act(inputs.clone())))
+        self.on_click(move || Msg::Edit(Edit::Act(inputs.clone())))
     }
 
     /// Renders the dock when nothing is selected. Items that do not fit go into its menu.
@@ -89,7 +89,7 @@ impl DockProps {
             if self.is_task { (self.acts.len(), true) } else { (count, shows_split) };
         let (shown, others) = self.acts.split_at(count.min(self.acts.len()));
         let breaking = shown.iter().position(|act| icon_of(act) == Icon::Bolt && !self.is_task);
-        let split = self.on(|| Msg::Edit(Edit::Groups(GroupEdit::Toggle)));
+        let split = self.on_click(|| Msg::Edit(Edit::Groups(GroupEdit::Toggle)));
         let is_cut = self.scene.links.iter().any(|link| link.cut || link.settings.is_some());
         let heal = SuggestedAction::new("Heal the network", vec![Input::HealAll]);
         let heal =
@@ -148,8 +148,8 @@ impl DockProps {
         match self.quiet {
             Some(quiet) => html! {
                 <>
-                    <p class="hint">{ format!("Nothing happens for {}.", brief(quiet)) }</p>
-                    <button type="button" class="button" onclick={self.on(|| Msg::Play(Play::Go(Move::Step)))}>
+                    <p class="hint">{ format!("Nothing happens for {}.", format_span(quiet)) }</p>
+                    <button type="button" class="button" onclick={self.on_click(|| Msg::Play(PlaybackMsg::Go(Move::Step)))}>
                         { Icon::Step.html() }{ "Skip ahead" }
                     </button>
                 </>

@@ -8,21 +8,23 @@ use faultline_play::embed::options::Action;
 use faultline_play::words::SceneExt;
 use faultline_sim::{Condition, Input, LinkSettings, MsgId, NodeId, Ppm, Scene, Span};
 
-use crate::parts::{Icon, plain, short};
-use crate::state::{Choose, Dialog, Edit, GroupEdit, Groups, Msg, Preset, Selection, Show};
+use crate::state::{
+    Dialog, Edit, GroupEdit, Groups, Msg, PanelMsg, Preset, Selection, SelectionMsg,
+};
+use crate::widgets::{Icon, short, spoken_name};
 
 use super::DockProps;
 
 pub fn actions(props: &DockProps) -> Html {
     let actions = match (&props.groups, props.selection) {
-        (Some(groups), _) => return partition(props, groups),
+        (Some(groups), _) => return partition_editor(props, groups),
         (None, Selection::Nothing) => html! {},
-        (None, Selection::Node(id)) => node(props, id),
-        (None, Selection::Link(a, b)) => link(props, a, b),
-        (None, Selection::Message(id)) => message(props, id),
-        (None, Selection::Request(it)) => request(props, it),
+        (None, Selection::Node(id)) => node_actions(props, id),
+        (None, Selection::Link(a, b)) => link_actions(props, a, b),
+        (None, Selection::Message(id)) => message_actions(props, id),
+        (None, Selection::Request(it)) => request_actions(props, it),
     };
-    let deselect = props.on(|| Msg::Choose(Choose::Pick(Selection::Nothing)));
+    let deselect = props.on_click(|| Msg::Choose(SelectionMsg::Pick(Selection::Nothing)));
     html! { <>{ actions }<button type="button" class="button quiet done" onclick={deselect}>{ "Deselect" }</button></> }
 }
 
@@ -37,34 +39,36 @@ fn button(
     let name = (!object.is_empty()).then(|| format!("{verb} {object}"));
     html! {
         <button type="button" class={classes!("button", kind, (icon == Icon::Bolt).then_some("break"))}
-            aria-label={name} onclick={props.on(msg)}>{ icon.html() }{ verb.to_string() }</button>
+            aria-label={name} onclick={props.on_click(msg)}>{ icon.html() }{ verb.to_string() }</button>
     }
 }
 
-fn act(props: &DockProps, icon: Icon, words: (&str, &str), input: Input) -> Html {
-    acts(props, icon, words, vec![input])
+fn input_button(props: &DockProps, icon: Icon, words: (&str, &str), input: Input) -> Html {
+    inputs_button(props, icon, words, vec![input])
 }
 
-fn acts(props: &DockProps, icon: Icon, words: (&str, &str), inputs: Vec<Input>) -> Html {
+fn inputs_button(props: &DockProps, icon: Icon, words: (&str, &str), inputs: Vec<Input>) -> Html {
     let kind = inputs.first().map_or("", |input| Action::of(input).class());
     button(props, icon, words, kind, move || Msg::Edit(Edit::Act(inputs.clone())))
 }
 
 /// Renders the button that opens the dialog for actions with numeric parameters.
 fn more_button(props: &DockProps) -> Html {
-    button(props, Icon::Sliders, ("More…", ""), "", || Msg::Show(Show::Open(Some(Dialog::More))))
+    button(props, Icon::Sliders, ("More…", ""), "", || {
+        Msg::Show(PanelMsg::Open(Some(Dialog::More)))
+    })
 }
 
-fn node(props: &DockProps, id: NodeId) -> Html {
+fn node_actions(props: &DockProps, id: NodeId) -> Html {
     let Some(node) = props.scene.node(id) else { return html! {} };
-    let name = plain(id);
+    let name = spoken_name(id);
     let ask = props.commands.then(|| {
         button(
             props,
             Icon::Speech,
             ("Request", &format!("of {name}…")),
             Action::Load.class(),
-            move || Msg::Show(Show::Open(Some(Dialog::Ask(id)))),
+            move || Msg::Show(PanelMsg::Open(Some(Dialog::Ask(id)))),
         )
     });
     let now = match node.condition {
@@ -72,29 +76,29 @@ fn node(props: &DockProps, id: NodeId) -> Html {
         Condition::Paused => "paused",
         Condition::Down => "crashed",
     };
-    let cut = isolation(&props.scene, id);
+    let cut = isolation_inputs(&props.scene, id);
     let isolated = cut.is_empty();
     html! {
         <>
             { title(format!("{name}, {now}")) }
             { match node.condition {
                 Condition::Down => html! { <>
-                    { act(props, Icon::Restart, ("Restart", &name), Input::Restart(id)) }
-                    { act(props, Icon::Broken, ("Wipe disk", &format!("of {name}")), Input::Wipe(id)) }
+                    { input_button(props, Icon::Restart, ("Restart", &name), Input::Restart(id)) }
+                    { input_button(props, Icon::Corrupt, ("Wipe disk", &format!("of {name}")), Input::Wipe(id)) }
                 </> },
                 // Keep the buttons where they were before the pause, so that a second click resumes the node and does
                 // not kill it.
                 Condition::Paused => html! { <>
-                    { act(props, Icon::Bolt, ("Kill", &name), Input::Crash(id)) }
-                    { act(props, Icon::Play, ("Resume", &name), Input::Resume(id)) }
+                    { input_button(props, Icon::Bolt, ("Kill", &name), Input::Crash(id)) }
+                    { input_button(props, Icon::Play, ("Resume", &name), Input::Resume(id)) }
                 </> },
                 Condition::Up => html! { <>
-                    { act(props, Icon::Bolt, ("Kill", &name), Input::Crash(id)) }
-                    { act(props, Icon::Pause, ("Pause", &name), Input::Pause(id)) }
+                    { input_button(props, Icon::Bolt, ("Kill", &name), Input::Crash(id)) }
+                    { input_button(props, Icon::Pause, ("Pause", &name), Input::Pause(id)) }
                 </> },
             } }
-            if !isolated { { acts(props, Icon::Cut, ("Cut off", &name), cut) } }
-            if isolated || props.scene.links.iter().any(|link| link.cut) { { act(props, Icon::Check, ("Heal the network", ""), Input::HealAll) } }
+            if !isolated { { inputs_button(props, Icon::Cut, ("Cut off", &name), cut) } }
+            if isolated || props.scene.links.iter().any(|link| link.cut) { { input_button(props, Icon::Check, ("Heal the network", ""), Input::HealAll) } }
             { ask }
             { more_button(props) }
         </>
@@ -102,7 +106,7 @@ fn node(props: &DockProps, id: NodeId) -> Html {
 }
 
 /// Returns the inputs that isolate a node. Uses a single partition where possible, so that one undo reverts it.
-pub fn isolation(scene: &Scene, id: NodeId) -> Vec<Input> {
+pub fn isolation_inputs(scene: &Scene, id: NodeId) -> Vec<Input> {
     let others = scene.nodes.iter().map(|node| node.id).filter(|&other| other != id);
     let others: Vec<NodeId> = others.collect();
     let joined = |&&other: &&NodeId| !(scene.is_cut(id, other) && scene.is_cut(other, id));
@@ -122,7 +126,7 @@ fn title(words: String) -> Html {
     html! { <p class="dock-title">{ words }</p> }
 }
 
-fn link(props: &DockProps, a: NodeId, b: NodeId) -> Html {
+fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
     let (there, back) = (props.scene.is_cut(a, b), props.scene.is_cut(b, a));
     let (first, second) = (short(a), short(b));
     let own = |link: &&faultline_sim::view::SceneLink| {
@@ -137,7 +141,7 @@ fn link(props: &DockProps, a: NodeId, b: NodeId) -> Html {
     };
     let lossy = set(&|settings| settings.loss = Ppm::percent(30));
     let usual = vec![Input::Link(a, b, default), Input::Link(b, a, default)];
-    let cut = cut_both(&props.scene, a, b);
+    let cut = cut_both_directions(&props.scene, a, b);
     let heal: Vec<Input> = [(there, a, b), (back, b, a)]
         .into_iter()
         .filter(|(cut, ..)| *cut)
@@ -147,19 +151,19 @@ fn link(props: &DockProps, a: NodeId, b: NodeId) -> Html {
         <>
             { title(format!("link {first} to {second}")) }
             if let Some(cut) = cut {
-                { act(props, Icon::Bolt, ("Cut", &format!("link {first} to {second}")), cut) }
+                { input_button(props, Icon::Bolt, ("Cut", &format!("link {first} to {second}")), cut) }
             }
             if !there && !back {
-                { act(props, Icon::Cut, (&format!("Cut only {first} → {second}"), ""), Input::Cut(a, b)) }
-                { act(props, Icon::Cut, (&format!("Cut only {second} → {first}"), ""), Input::Cut(b, a)) }
+                { input_button(props, Icon::Cut, (&format!("Cut only {first} → {second}"), ""), Input::Cut(a, b)) }
+                { input_button(props, Icon::Cut, (&format!("Cut only {second} → {first}"), ""), Input::Cut(b, a)) }
             }
             if !heal.is_empty() {
-                { acts(props, Icon::Link, ("Repair", &format!("link {first} to {second}")), heal) }
+                { inputs_button(props, Icon::Link, ("Repair", &format!("link {first} to {second}")), heal) }
             }
             if altered {
-                { acts(props, Icon::Link, ("Usual settings", ""), usual) }
+                { inputs_button(props, Icon::Link, ("Usual settings", ""), usual) }
             } else {
-                { acts(props, Icon::Broken, ("Lose 30 %", ""), lossy) }
+                { inputs_button(props, Icon::Corrupt, ("Lose 30 %", ""), lossy) }
             }
             { more_button(props) }
         </>
@@ -172,7 +176,7 @@ pub fn drop_request(Request { node, number, .. }: Request) -> Input {
 }
 
 /// Returns the single input that cuts a link in both directions, or `None` if both are cut already.
-pub fn cut_both(scene: &Scene, a: NodeId, b: NodeId) -> Option<Input> {
+pub fn cut_both_directions(scene: &Scene, a: NodeId, b: NodeId) -> Option<Input> {
     match (scene.is_cut(a, b), scene.is_cut(b, a)) {
         (false, false) => Some(Input::Partition(vec![vec![a], vec![b]])),
         (false, true) => Some(Input::Cut(a, b)),
@@ -181,41 +185,41 @@ pub fn cut_both(scene: &Scene, a: NodeId, b: NodeId) -> Option<Input> {
     }
 }
 
-fn message(props: &DockProps, id: MsgId) -> Html {
+fn message_actions(props: &DockProps, id: MsgId) -> Html {
     let number = id.0;
     let kind = props.scene.messages.iter().find(|flight| flight.message.id == id);
     let kind = kind.map_or("", |flight| flight.message.kind);
     html! {
         <>
             { title(format!("message {number}, {kind}")) }
-            { act(props, Icon::Bolt, ("Drop", &format!("message {number}")), Input::Drop(id)) }
-            { act(props, Icon::Snail, ("Delay by 50 ms", ""), Input::Delay(id, Span::from_ms(50))) }
-            { act(props, Icon::Twice, ("Duplicate", &format!("message {number}")), Input::Duplicate(id)) }
-            { act(props, Icon::Broken, ("Damage", &format!("message {number}")), Input::Corrupt(id)) }
-            { act(props, Icon::Fast, ("Deliver now", ""), Input::Hurry(id)) }
+            { input_button(props, Icon::Bolt, ("Drop", &format!("message {number}")), Input::Drop(id)) }
+            { input_button(props, Icon::Snail, ("Delay by 50 ms", ""), Input::Delay(id, Span::from_ms(50))) }
+            { input_button(props, Icon::Columns, ("Duplicate", &format!("message {number}")), Input::Duplicate(id)) }
+            { input_button(props, Icon::Corrupt, ("Damage", &format!("message {number}")), Input::Corrupt(id)) }
+            { input_button(props, Icon::FastForward, ("Deliver now", ""), Input::Hurry(id)) }
             { more_button(props) }
         </>
     }
 }
 
 /// Renders the actions for a request that is queued or being processed at a server.
-fn request(props: &DockProps, it: Request) -> Html {
+fn request_actions(props: &DockProps, it: Request) -> Html {
     let Request { node, number, came } = it;
     let requests = props.scene.stage.requests();
     let fate = requests.iter().find(|(other, _)| *other == it).map_or("", |(_, look)| look.word());
-    let why = move || Msg::Show(Show::Why(Some(WhySubject::Arrival(node, came))));
+    let why = move || Msg::Show(PanelMsg::Why(Some(WhySubject::Arrival(node, came))));
     let later = Input::Fault(node, format!("delay {number} 500ms"));
     html! {
         <>
             { title(format!("request {number} at {node}, {fate}")) }
-            { act(props, Icon::Bolt, ("Drop", &format!("request {number}")), drop_request(it)) }
-            { act(props, Icon::Snail, ("Work on it 0.5 s longer", ""), later) }
+            { input_button(props, Icon::Bolt, ("Drop", &format!("request {number}")), drop_request(it)) }
+            { input_button(props, Icon::Snail, ("Work on it 0.5 s longer", ""), later) }
             { button(props, Icon::Question, ("Why is it here?", ""), "", why) }
         </>
     }
 }
 
-fn partition(props: &DockProps, groups: &Groups) -> Html {
+fn partition_editor(props: &DockProps, groups: &Groups) -> Html {
     let edit =
         |edit: GroupEdit| props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Groups(edit)));
     let presets = [

@@ -5,9 +5,9 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 use faultline_kit::{Lab, Param, Setup, VariantKind};
 use faultline_sim::Input;
 
-use crate::parts::menu::{Item, segmented_control};
-use crate::parts::{Icon, Setting, settings_of};
-use crate::state::{Dialog, Edit, Msg, Say, Show};
+use crate::state::{Dialog, Edit, Msg, NotifyMsg, PanelMsg};
+use crate::widgets::menu::{Item, segmented_control};
+use crate::widgets::{Icon, Setting, group_params};
 
 /// Maximum number of settings in the dock and its menu combined. The rest are under "All settings".
 const SETTINGS_MAX: usize = 6;
@@ -26,7 +26,7 @@ pub struct DockSettings {
 impl DockSettings {
     /// Returns whether any settings are left for the menu when the dock shows `count` of them.
     pub fn has_more_than(&self, count: usize) -> bool {
-        self.setup.is_some() || settings_of(&self.live).len() > count
+        self.setup.is_some() || group_params(&self.live).len() > count
     }
 
     /// Renders a setting. Changing a live parameter affects the current run; changing any other restarts it.
@@ -43,18 +43,18 @@ impl DockSettings {
                         None => Ok(Edit::Act(vec![Input::Set(param.name.into(), value)])),
                     }
                 });
-                edit.map_or_else(|why| Msg::Say(Say::ShowError(why)), Msg::Edit)
+                edit.map_or_else(|why| Msg::Say(NotifyMsg::ShowError(why)), Msg::Edit)
             });
         let key = params[0].0.name;
         html! { <Setting {key} lab={self.lab} {params} {onchange} /> }
     }
 
     fn open_all(&self) -> Callback<MouseEvent> {
-        self.dispatch.reform(|_| Msg::Show(Show::Open(Some(Dialog::Setup))))
+        self.dispatch.reform(|_| Msg::Show(PanelMsg::Open(Some(Dialog::Setup))))
     }
 
     /// Renders the variant selector. "With a bug" opens the setup dialog, which explains each bug.
-    fn code(&self, setup: &Setup) -> Html {
+    fn variant_selector(&self, setup: &Setup) -> Html {
         let variants = setup.lab().variants;
         let kinds = [
             (VariantKind::Corrected, "Corrected"),
@@ -74,8 +74,8 @@ impl DockSettings {
                 .map(|variant| setup.set_variant(variant.name).and_then(|()| setup.start()))
             {
                 Some(Ok(_)) => Msg::Edit(Edit::Load(setup)),
-                Some(Err(why)) => Msg::Say(Say::ShowError(why)),
-                None => Msg::Show(Show::Open(Some(Dialog::Setup))),
+                Some(Err(why)) => Msg::Say(NotifyMsg::ShowError(why)),
+                None => Msg::Show(PanelMsg::Open(Some(Dialog::Setup))),
             }
         });
         html! { <><p class="eyebrow">{ "Code" }</p>{ segmented_control("Code", kinds, &setup.variant().kind, &choose) }<hr /></> }
@@ -92,7 +92,7 @@ pub struct InDockProps {
 /// The settings shown in the dock: the first `in_dock` live ones.
 #[component]
 pub fn InDock(props: &InDockProps) -> Html {
-    let shown: Vec<Html> = settings_of(&props.settings.live)
+    let shown: Vec<Html> = group_params(&props.settings.live)
         .into_iter()
         .take(props.in_dock)
         .map(|it| props.settings.setting(it))
@@ -118,10 +118,10 @@ pub fn InMenu(props: &InMenuProps) -> Html {
     let others =
         others.filter(|(param, _)| settings.live.iter().all(|(live, _)| live.name != param.name));
     let all: Vec<_> = settings.live.iter().copied().chain(others).collect();
-    let shown = settings_of(&all)
+    let shown = group_params(&all)
         .into_iter()
         .take(SETTINGS_MAX)
-        .skip(settings_of(&settings.live).len().min(*in_dock));
+        .skip(group_params(&settings.live).len().min(*in_dock));
     let reseed = |setup: &Setup| {
         let setup = setup.clone();
         settings.dispatch.reform(move |_: MouseEvent| {
@@ -132,12 +132,12 @@ pub fn InMenu(props: &InMenuProps) -> Html {
     };
     html! {
         <>
-            { settings.setup.as_ref().map(|setup| settings.code(setup)) }
+            { settings.setup.as_ref().map(|setup| settings.variant_selector(setup)) }
             <div>{ for shown.map(|params| settings.setting(params)) }</div>
             if let Some(setup) = &settings.setup {
                 { Item::new(Icon::Sliders, "All settings").button(settings.open_all()) }
                 <hr />
-                { Item::new(Icon::Restart, "New random seed").aside(format!("now {}", setup.seed)).button(reseed(setup)) }
+                { Item::new(Icon::Restart, "New random seed").note(format!("now {}", setup.seed)).button(reseed(setup)) }
             }
         </>
     }

@@ -16,36 +16,41 @@ pub struct Channel {
     /// The only origin allowed to send requests, if the URL restricts it.
     allowed_origin: Option<String>,
     /// The origin that sent `hello`.
-    host: RefCell<Option<String>>,
+    host_origin: RefCell<Option<String>>,
     pub topics: RefCell<Vec<Topic>>,
     /// The frame's id, included in outgoing messages.
-    name: String,
+    frame_id: String,
 }
 
 impl Channel {
     pub fn new(allowed_origin: Option<String>, name: String) -> Channel {
-        Channel { allowed_origin, host: RefCell::new(None), topics: RefCell::new(Vec::new()), name }
+        Channel {
+            allowed_origin,
+            host_origin: RefCell::new(None),
+            topics: RefCell::new(Vec::new()),
+            frame_id: name,
+        }
     }
 
     /// Returns whether this channel has the given origin restriction and frame id, and so can be reused.
     pub fn has_config(&self, allowed_origin: Option<&str>, name: &str) -> bool {
-        self.allowed_origin.as_deref() == allowed_origin && self.name == name
+        self.allowed_origin.as_deref() == allowed_origin && self.frame_id == name
     }
 
     /// Returns whether to accept messages from `origin`. The allowed origin is the one in the URL, or else the first to
     /// send `hello`.
     pub fn accepts_origin(&self, origin: &str) -> bool {
-        let host = self.host.borrow();
+        let host = self.host_origin.borrow();
         self.allowed_origin.as_deref().or(host.as_deref()).is_none_or(|known| known == origin)
     }
 
     /// Records the origin that sent `hello` as the host.
-    pub fn greet(&self, origin: &str) {
-        *self.host.borrow_mut() = Some(origin.to_string());
+    pub fn set_host_origin(&self, origin: &str) {
+        *self.host_origin.borrow_mut() = Some(origin.to_string());
     }
 
-    pub fn is_greeted(&self) -> bool {
-        self.host.borrow().is_some()
+    pub fn has_host(&self) -> bool {
+        self.host_origin.borrow().is_some()
     }
 
     pub fn wants_steps(&self) -> bool {
@@ -55,17 +60,17 @@ impl Channel {
 
     /// Sends a public message to the parent, whatever its origin.
     pub fn announce(&self, public: Public) {
-        send(&public.write(&self.name, json_string), "*");
+        send(&public.write(&self.frame_id, json_string), "*");
     }
 
     /// Returns the frame's id.
-    pub fn name(&self) -> &str {
-        &self.name
+    pub fn frame_id(&self) -> &str {
+        &self.frame_id
     }
 
     /// Sends a JSON message to the host. Does nothing before `hello`.
     pub fn send(&self, text: &str) {
-        if let Some(host) = &*self.host.borrow() {
+        if let Some(host) = &*self.host_origin.borrow() {
             reply(text, host);
         }
     }
@@ -114,7 +119,7 @@ pub fn forward_slide_key(key: &str) {
 }
 
 /// Returns the focus to the parent window.
-pub fn leave() {
+pub fn focus_parent() {
     let focused =
         browser::focused().and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok());
     // Both may fail harmlessly: nothing may be focused, and the parent may refuse the focus.

@@ -19,17 +19,17 @@ const BAR_SELECTORS: [&str; 6] =
 const COMPARISON_SELECTORS: [&str; 4] = [".frame-bar", "header.bar", ".compare-main", ".timeline"];
 
 /// The stage's height as a fraction of its width, then its minimum and maximum height in pixels.
-const STAGE: (f64, i32, i32) = (0.45, 340, 480);
+const STAGE_HEIGHT: (f64, i32, i32) = (0.45, 340, 480);
 /// Height changes up to this many pixels, about one line of text, are not reported, to avoid reflowing the host page.
 const TOLERANCE_PX: u32 = 24;
 
 /// Reports the preferred height initially and whenever it changes.
-pub struct Height {
+pub struct HeightWatch {
     _watches: Vec<SizeWatch>,
 }
 
-impl Height {
-    pub fn watch(report: impl Fn(u32) + 'static) -> Height {
+impl HeightWatch {
+    pub fn watch(report: impl Fn(u32) + 'static) -> HeightWatch {
         let last_reported = Cell::new(0);
         let measure = Rc::new(move || {
             let px = preferred_height();
@@ -47,7 +47,7 @@ impl Height {
             let measure = measure.clone();
             SizeWatch::new(&part, move |_, _| measure())
         };
-        Height { _watches: root.into_iter().chain(parts).map(watch).collect() }
+        HeightWatch { _watches: root.into_iter().chain(parts).map(watch).collect() }
     }
 }
 
@@ -55,7 +55,7 @@ fn preferred_height() -> u32 {
     let all = |parts: &[&str]| parts.iter().map(|part| height(part)).sum::<i32>();
     let px = match browser::find(".compare") {
         Some(_) => all(&COMPARISON_SELECTORS),
-        None => all(&BAR_SELECTORS) + flexible_height(".work", STAGE),
+        None => all(&BAR_SELECTORS) + flexible_height(".work", STAGE_HEIGHT),
     };
     px.unsigned_abs()
 }

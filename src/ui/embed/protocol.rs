@@ -12,10 +12,10 @@ use faultline_sim::faults::StageChange;
 use crate::browser;
 use crate::route::lab_hash;
 use crate::settings::Theme;
-use crate::state::{Edit, HostMessage, Msg, Play, Screen};
+use crate::state::{BrowserEvent, Edit, HostMessage, Msg, PlaybackMsg};
 
 use super::channel::{Channel, reply};
-use super::{Frame, acts, navigate};
+use super::{Frame, navigate, unscripted_actions};
 
 /// Maximum number of steps reported at once.
 const STEPS_MAX: u64 = 500;
@@ -26,7 +26,7 @@ pub fn on_start(frame: &Frame) {
 }
 
 /// Notifies the host of everything that has changed since the last call.
-pub fn after(frame: &Frame, session: &mut Session) {
+pub fn report_changes(frame: &Frame, session: &mut Session) {
     frame.report_steps(session);
     frame.report_actions(session);
     frame.report_checks(session);
@@ -34,7 +34,7 @@ pub fn after(frame: &Frame, session: &mut Session) {
 }
 
 /// Notifies the host of a forwarded key.
-pub fn pressed(frame: &Frame, key: &str) {
+pub fn report_key(frame: &Frame, key: &str) {
     frame.channel.notify(&match key {
         "Escape" => Notice::FocusExit,
         key => Notice::Key { key: key.to_string() },
@@ -46,13 +46,13 @@ impl Channel {
     fn notify(&self, notice: &Notice) {
         let wanted = notice.topic().is_none_or(|topic| self.topics.borrow().contains(&topic));
         if wanted {
-            self.send(&notice.write(self.name()));
+            self.send(&notice.write(self.frame_id()));
         }
     }
 }
 
 /// Returns a link to the run's current state, in the form that `setState` accepts.
-fn state(session: &Session) -> String {
+fn state_link(session: &Session) -> String {
     Link::of_script(&session.resumable(), Some(session.position())).short_hash()
 }
 
@@ -63,18 +63,18 @@ impl Frame {
     }
 
     /// Sends an xAPI statement whose object is the given route.
-    fn send_statement_about(&self, place: &str, verb: Verb, grade: Option<Grade>) {
-        let statement = statement(verb, &browser::address(place), &self.content.title, grade);
+    fn send_statement_about(&self, route: &str, verb: Verb, grade: Option<Grade>) {
+        let statement = statement(verb, &browser::absolute_url(route), &self.content.title, grade);
         self.channel.notify(&Notice::Xapi { statement });
     }
 
     /// Reports an interaction if the learner has changed the run. Inputs injected by the host do not count.
     fn report_actions(&self, session: &Session) {
-        let count = acts(session).count();
-        if self.acts.replace(count) == count {
+        let count = unscripted_actions(session).count();
+        if self.action_count.replace(count) == count {
             return;
         }
-        let last = acts(session).last().map(|made| made.input.clone());
+        let last = unscripted_actions(session).last().map(|made| made.input.clone());
         if last.is_none() || last != self.injected.take() {
             self.send_statement(Verb::Interacted, None);
         }
@@ -93,7 +93,7 @@ impl Frame {
             let text = session.sentence(&step);
             self.channel.notify(&Notice::Event { index: step.index, time: step.time, text });
             for change in &step.faults {
-                self.channel.notify(&stage(change, step.time));
+                self.channel.notify(&stage_notice(change, step.time));
             }
         }
     }
@@ -101,7 +101,7 @@ impl Frame {
     /// Reports each expectation that a rewind has reopened, then each newly checked one, with the resulting grade.
     fn report_checks(&self, session: &Session) {
         let tried = session.tried_here();
-        let before = self.checked.replace(tried.clone());
+        let before = self.reported_checks.replace(tried.clone());
         let same = before.iter().zip(&tried).take_while(|(before, now)| before == now).count();
         let of = grade(session).of;
         let met =
@@ -121,14 +121,14 @@ impl Frame {
         let over = session.followed().is_some() && session.waits_for().is_none();
         let grade = grade(session);
         // Report again if the learner rewinds and finishes with a different grade.
-        if !over || self.ended.replace(Some(grade)) == Some(grade) {
+        if !over || self.reported_grade.replace(Some(grade)) == Some(grade) {
             return;
         }
         self.channel.notify(&Notice::Completed(grade));
         self.send_statement(Verb::Completed, None);
         if grade.of > 0 {
             let verb = if grade.met == grade.of { Verb::Passed } else { Verb::Failed };
-            self.send_statement_about(&state(session), verb, Some(grade));
+            self.send_statement_about(&state_link(session), verb, Some(grade));
         }
     }
 }
@@ -139,7 +139,7 @@ fn grade(session: &Session) -> Grade {
     Grade { met, of }
 }
 
-fn stage(change: &StageChange, time: Time) -> Notice {
+fn stage_notice(change: &StageChange, time: Time) -> Notice {
     Notice::Stage {
         fault: change.fault.map_or_else(String::new, |fault| fault.to_string()),
         stage: change.stage.word().to_string(),
@@ -172,9 +172,9 @@ type Answer = Result<(Notice, Vec<Msg>), String>;
 /// Handles a request. Rejects all requests until the host has sent `hello`.
 fn answer_request(frame: &Frame, request: Request, origin: &str, session: &mut Session) -> Answer {
     if request == Request::Hello {
-        frame.channel.greet(origin);
+        frame.channel.set_host_origin(origin);
     }
-    if !frame.channel.is_greeted() {
+    if !frame.channel.has_host() {
         return Err("send `hello` first; the page then replies only to your origin".into());
     }
     handle_request(frame, request, session)
@@ -184,14 +184,14 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Ans
     let done = |msgs: Vec<Msg>| Ok((Notice::Done, msgs));
     match request {
         Request::Hello => done(Vec::new()),
-        Request::Play => done(vec![Msg::Play(Play::Run(true))]),
-        Request::Pause => done(vec![Msg::Play(Play::Run(false))]),
-        Request::Step => done(vec![Msg::Play(Play::Go(Move::Step))]),
-        Request::Back => done(vec![Msg::Play(Play::Go(Move::Back))]),
-        Request::Reset => done(vec![Msg::Play(Play::Reset)]),
-        Request::Seek { step: Some(step), .. } => done(vec![frame.reach_step(session, step)]),
-        Request::Seek { t: Some(t), .. } => match moment(t) {
-            Some(time) => done(vec![frame.reach_time(session, time)]),
+        Request::Play => done(vec![Msg::Play(PlaybackMsg::Run(true))]),
+        Request::Pause => done(vec![Msg::Play(PlaybackMsg::Run(false))]),
+        Request::Step => done(vec![Msg::Play(PlaybackMsg::Go(Move::Step))]),
+        Request::Back => done(vec![Msg::Play(PlaybackMsg::Go(Move::Back))]),
+        Request::Reset => done(vec![Msg::Play(PlaybackMsg::Reset)]),
+        Request::Seek { step: Some(step), .. } => done(vec![frame.seek_step(session, step)]),
+        Request::Seek { t: Some(t), .. } => match time_from_ms(t) {
+            Some(time) => done(vec![frame.seek_time(session, time)]),
             None => Err("`t` is a number of simulated milliseconds".into()),
         },
         Request::Seek { .. } => Err("`seek` takes `t` in milliseconds, or `step`".into()),
@@ -199,7 +199,7 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Ans
             let act = session.input_of(&act).map_err(|refused| refused.to_string())?;
             // Skip this check in a comparison, where another run may accept the action.
             if !frame.content.is_comparison {
-                session.would_take(&act).map_err(|refused| refused.to_string())?;
+                session.check_input(&act).map_err(|refused| refused.to_string())?;
             }
             *frame.injected.borrow_mut() = Some(act.clone());
             done(vec![Msg::Edit(Edit::Act(vec![act]))])
@@ -209,7 +209,7 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Ans
         {
             Err("this frame shows several runs; it has no state and no grade".into())
         }
-        Request::GetState => Ok((Notice::State { state: state(session) }, Vec::new())),
+        Request::GetState => Ok((Notice::State { state: state_link(session) }, Vec::new())),
         Request::SetState { mut state } => {
             let path = format!("{}?", lab_hash(frame.content.id));
             if !state.starts_with(&path) {
@@ -229,18 +229,18 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Ans
         Request::Subscribe { to } => {
             // On the first subscription, report the run's results so far.
             if frame.channel.topics.replace(to).is_empty() {
-                frame.checked.take();
-                frame.ended.set(None);
+                frame.reported_checks.take();
+                frame.reported_grade.set(None);
                 on_start(frame);
             }
             done(Vec::new())
         }
-        Request::SetTheme { theme } => match Theme::read(&theme) {
+        Request::SetTheme { theme } => match Theme::from_id(&theme) {
             Some(theme) => {
-                theme.show();
+                theme.apply();
                 frame.theme.set(theme);
                 // The new theme may have a different font size.
-                done(vec![Msg::Screen(Screen::Resized)])
+                done(vec![Msg::Screen(BrowserEvent::Resized)])
             }
             None => Err(format!("there is no theme `{theme}`")),
         },
@@ -257,7 +257,7 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Ans
 }
 
 /// Converts the host's time in milliseconds. Returns `None` if it is out of range.
-fn moment(ms: f64) -> Option<Time> {
+fn time_from_ms(ms: f64) -> Option<Time> {
     let fits = ms.is_finite() && (0.0..=1e11).contains(&ms);
     fits.then_some(Time((ms * 1_000.0) as u64))
 }

@@ -6,11 +6,11 @@ use faultline_kit::Setup;
 use faultline_kit::design::{DesignSearch, SearchReport};
 use faultline_play::search::{DesignJob, DesignTrial};
 
-use crate::jobs::{Handler, Runner};
+use crate::jobs::{Runner, TaskKind};
 
 #[derive(Properties, PartialEq)]
 pub struct DesignProgressProps {
-    /// The setup to search. Only the first value counts.
+    /// The setup to search. Changes after the component is created are ignored.
     pub setup: Setup,
     /// Receives the report when the search ends or is stopped, or the reason why it cannot start.
     pub on_end: Callback<Result<SearchReport, String>>,
@@ -39,7 +39,7 @@ impl Component for DesignProgress {
         DesignProgress {
             search: (designer.search)(&setup),
             setup,
-            runner: Runner::new(Handler::DesignSearch, wake),
+            runner: Runner::new(TaskKind::DesignSearch, wake),
         }
     }
 

@@ -4,12 +4,12 @@ use yew::prelude::{Callback, Component, Context, Event, Html, Properties, Submit
 
 use faultline_kit::{Definition, Lab, Promise, Setup};
 use faultline_play::script::values;
-use faultline_play::search::{LASTS, Plan, RUNS_MAX, Search, Target, promises};
+use faultline_play::search::{DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target, promises};
 
 use crate::browser;
 
 /// The headings of the menu, in order.
-const GROUPS: [&str; 5] = [
+const GROUP_HEADINGS: [&str; 5] = [
     "The lab’s promises",
     "Anything",
     "Make this false",
@@ -79,24 +79,24 @@ impl Component for SearchForm {
         let (link, lab) = (ctx.link(), ctx.props().setup.lab());
         let onsubmit = link.callback(|event: SubmitEvent| {
             event.prevent_default();
-            SearchFormMsg::Submit(browser::field(&event, "lasts"))
+            SearchFormMsg::Submit(browser::field_value(&event, "lasts"))
         });
         let choose = link.callback(|event: Event| {
-            SearchFormMsg::Choose(browser::value_of(&event).parse().unwrap_or(0))
+            SearchFormMsg::Choose(browser::target_value(&event).parse().unwrap_or(0))
         });
-        let wipe = link.callback(|event: Event| SearchFormMsg::Wipe(browser::checked(&event)));
+        let wipe = link.callback(|event: Event| SearchFormMsg::Wipe(browser::is_checked(&event)));
         html! {
             <form class="stack" {onsubmit}>
                 <p>{ "The search injects faults in run after run with your settings, and keeps the mildest ones that succeed." }</p>
                 <div class="row seeds-fields">
                     <label class="field grow search-target">
                         <span>{ "What to break" }</span>
-                        <select onchange={choose} autofocus=true>{ for (0..GROUPS.len()).map(|group| self.group(group, lab)) }</select>
+                        <select onchange={choose} autofocus=true>{ for (0..GROUP_HEADINGS.len()).map(|group| self.group(group, lab)) }</select>
                     </label>
                     if matches!(self.chosen, Choice::Target(target) if target.lasts()) {
                         <label class="field">
                             <span>{ "For at least" }</span>
-                            <input class="number" type="text" name="lasts" autocomplete="off" ~defaultValue={LASTS.to_string()} />
+                            <input class="number" type="text" name="lasts" autocomplete="off" ~defaultValue={DEFAULT_FAILURE_DURATION.to_string()} />
                         </label>
                     }
                     <button type="submit" class="button main">{ "Break it" }</button>
@@ -120,7 +120,7 @@ impl SearchForm {
         };
         let lasts = match target.lasts() {
             true => values::span(lasts, "s").map_err(|why| format!("for at least: {why}"))?,
-            false => LASTS,
+            false => DEFAULT_FAILURE_DURATION,
         };
         Search::new(Plan { setup, target, lasts, wipe: self.wipe, runs: RUNS_MAX })
     }
@@ -131,12 +131,12 @@ impl SearchForm {
             (own == group).then(|| html! { <option value={index.to_string()} selected={*choice == self.chosen}>{ label }</option> })
         };
         let options: Vec<Html> = self.choices.iter().enumerate().filter_map(option).collect();
-        html! { if !options.is_empty() { <optgroup label={GROUPS[group]}>{ for options }</optgroup> } }
+        html! { if !options.is_empty() { <optgroup label={GROUP_HEADINGS[group]}>{ for options }</optgroup> } }
     }
 }
 
 impl Choice {
-    /// Returns its index in [`GROUPS`], and its label.
+    /// Returns its index in [`GROUP_HEADINGS`], and its label.
     fn entry(self, lab: &Lab) -> (usize, String) {
         let meaning = |definitions: &[Definition], name: &str| {
             let definition = definitions.iter().find(|definition| definition.name == name);

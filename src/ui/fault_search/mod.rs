@@ -7,15 +7,15 @@ use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, h
 
 use faultline_kit::Setup;
 use faultline_kit::design::SearchReport;
-use faultline_play::jobs::answer;
+use faultline_play::jobs::run_serialized;
 use faultline_play::search::{Counterexample, DesignTrial, Progress, RUNS_MAX, Round, Search};
 use faultline_sim::{Span, Time};
 
 use crate::browser;
 use crate::chunk::chunk;
-use crate::jobs::{Answer, Handler, Runner};
-use crate::parts::Icon;
-use crate::state::{Edit, Msg, NewRun, Say, Start};
+use crate::jobs::{Runner, TaskFn, TaskKind};
+use crate::state::{Edit, Msg, NewRun, NotifyMsg, Start};
+use crate::widgets::Icon;
 use design::DesignProgress;
 use form::SearchForm;
 
@@ -33,8 +33,8 @@ chunk! {
     pub FAULT_SEARCH: SearchChunk = SearchChunk {
         view: |setup, run, dispatch| html! { <FaultSearch {setup} {run} {dispatch} /> },
         design: |setup, on_end| html! { <DesignProgress {setup} {on_end} /> },
-        answer: |task| answer::<Round>(task).ok(),
-        answer_for_design: |task| answer::<DesignTrial>(task).ok(),
+        answer: |task| run_serialized::<Round>(task).ok(),
+        answer_for_design: |task| run_serialized::<DesignTrial>(task).ok(),
     }, in breaking
 }
 
@@ -45,8 +45,8 @@ pub struct SearchChunk {
     pub view: fn(Setup, String, Callback<Msg>) -> Html,
     /// Searches a design and shows the progress.
     pub design: fn(Setup, Callback<Result<SearchReport, String>>) -> Html,
-    pub answer: Answer,
-    pub answer_for_design: Answer,
+    pub answer: TaskFn,
+    pub answer_for_design: TaskFn,
 }
 
 #[derive(Properties, PartialEq)]
@@ -65,7 +65,7 @@ struct FaultSearch {
     /// Whether the search has ended since the last render.
     has_just_ended: bool,
     /// Time at which the search pauses, in milliseconds on the page's clock.
-    until: f64,
+    pause_at: f64,
     /// Time of the last render, on the same clock.
     rendered_at: f64,
 }
@@ -83,13 +83,13 @@ impl Component for FaultSearch {
 
     fn create(ctx: &Context<FaultSearch>) -> FaultSearch {
         let runner =
-            Runner::new(Handler::Search, ctx.link().callback(|()| FaultSearchMsg::Advance));
+            Runner::new(TaskKind::Search, ctx.link().callback(|()| FaultSearchMsg::Advance));
         FaultSearch {
             search: None,
             runner,
             is_running: false,
             has_just_ended: false,
-            until: 0.0,
+            pause_at: 0.0,
             rendered_at: 0.0,
         }
     }
@@ -98,22 +98,22 @@ impl Component for FaultSearch {
         let now = browser::now_ms();
         match msg {
             FaultSearchMsg::Start(Err(why)) => {
-                ctx.props().dispatch.emit(Msg::Say(Say::ShowError(why)))
+                ctx.props().dispatch.emit(Msg::Say(NotifyMsg::ShowError(why)))
             }
             FaultSearchMsg::Start(Ok(search)) => {
                 self.runner.cancel();
-                (self.search, self.until) = (Some(*search), now + PAUSE_AFTER_MS);
+                (self.search, self.pause_at) = (Some(*search), now + PAUSE_AFTER_MS);
             }
             FaultSearchMsg::Advance => {}
-            FaultSearchMsg::Stop => self.until = 0.0,
+            FaultSearchMsg::Stop => self.pause_at = 0.0,
             FaultSearchMsg::Continue => {
-                self.search.iter_mut().for_each(|search| search.search_on(RUNS_MAX));
-                self.until = now + PAUSE_AFTER_MS;
+                self.search.iter_mut().for_each(|search| search.resume(RUNS_MAX));
+                self.pause_at = now + PAUSE_AFTER_MS;
             }
         }
         let Some(search) = &mut self.search else { return false };
-        if now > self.until {
-            search.wind_up();
+        if now > self.pause_at {
+            search.stop_exploring();
         }
         let was_running = std::mem::replace(&mut self.is_running, self.runner.drive(search));
         self.has_just_ended |= was_running && !self.is_running;
@@ -173,8 +173,12 @@ fn result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
         };
     };
     let first = found.acts.first().map_or(found.time, |act| act.at);
-    let replay = open(ctx, found, Start::PlayingFrom(Time(first.0.saturating_sub(LEAD_IN.us()))));
-    let inspect = open(ctx, found, Start::PausedAt(found.step + 1));
+    let replay = on_open_counterexample(
+        ctx,
+        found,
+        Start::PlayingFrom(Time(first.0.saturating_sub(LEAD_IN.us()))),
+    );
+    let inspect = on_open_counterexample(ctx, found, Start::PausedAt(found.step + 1));
     html! {
         <div class="stack search-result">
             <p class="eyebrow">{ format!("Broken after {} runs", search.progress().runs) }</p>
@@ -192,7 +196,11 @@ fn result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
 }
 
 /// Returns a callback that opens a counterexample as a new run, and keeps the current one.
-fn open(ctx: &Context<FaultSearch>, found: &Counterexample, start: Start) -> Callback<MouseEvent> {
+fn on_open_counterexample(
+    ctx: &Context<FaultSearch>,
+    found: &Counterexample,
+    start: Start,
+) -> Callback<MouseEvent> {
     let (dispatch, kept) =
         (ctx.props().dispatch.clone(), format!("Your run is kept as {}.", ctx.props().run));
     let run = NewRun {
@@ -202,6 +210,6 @@ fn open(ctx: &Context<FaultSearch>, found: &Counterexample, start: Start) -> Cal
     };
     Callback::from(move |_| {
         dispatch.emit(Msg::Edit(Edit::Open(Box::new(run.clone()))));
-        dispatch.emit(Msg::Say(Say::Tell(kept.clone())));
+        dispatch.emit(Msg::Say(NotifyMsg::Confirm(kept.clone())));
     })
 }

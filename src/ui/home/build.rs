@@ -2,8 +2,8 @@
 
 use yew::prelude::{Html, classes, html};
 
-use crate::parts::Icon;
-use crate::route::{lab_hash, listed};
+use crate::route::{find_listing, lab_hash};
+use crate::widgets::Icon;
 
 /// Each card: the lab, the query of its link, the tint, the title, the description and the link's text.
 const CARDS: [[&str; 6]; 2] = [
@@ -28,7 +28,7 @@ const CARDS: [[&str; 6]; 2] = [
 /// Returns the section. The page of a single lab may have neither card.
 pub fn section() -> Option<Html> {
     let card = |[id, query, tint, title, about, link]: [&'static str; 6]| {
-        listed(id).map(|lab| html! {
+        find_listing(id).map(|lab| html! {
             <a class={classes!("card", "make", tint)} href={format!("#{}{query}", lab_hash(id))}>
                 { super::thumbnail(lab.thumbnail) }
                 <div><h3>{ title }</h3><p>{ about }</p><span class="link">{ link }{ Icon::Arrow.html() }</span></div>

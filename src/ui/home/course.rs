@@ -11,16 +11,16 @@ use faultline_play::course::{Progress, challenges_of, lessons_of, sections};
 use crate::bar::exercise_item;
 use crate::chunk::AnyChunk;
 use crate::labs;
-use crate::parts::menu::segmented_control;
-use crate::parts::{Icon, Menu};
-use crate::route::{compare_hash, lab_hash, learn_hash, listed};
+use crate::route::{compare_hash, find_listing, lab_hash, learn_hash};
+use crate::widgets::menu::segmented_control;
+use crate::widgets::{Icon, Menu};
 
 /// The filter options: `None` for all labs, or an index into [`BREAKS`](faultline_kit::BREAKS).
 const FILTERS: [(Option<usize>, &str); 4] =
     [(None, "All"), (Some(0), "Crashes"), (Some(1), "Partitions"), (Some(2), "Overload")];
 
 /// Number of background colours that the chapters cycle through.
-const TINTS: usize = 4;
+const TINT_COUNT: usize = 4;
 
 /// Number of tiles in a row of the widest layout.
 const COLUMNS_MAX: usize = 7;
@@ -71,7 +71,7 @@ fn up_next(next: &Listed, progress: &Progress) -> Html {
             <a class="card resume" href={format!("#{}", learn_hash(next.id))}>
                 <span class="eyebrow">{ format!("{kind}, {} min", next.minutes) }</span>
                 <b>{ next.title }</b>
-                <small>{ listed(next.lab).map(|lab| lab.title) }</small>
+                <small>{ find_listing(next.lab).map(|lab| lab.title) }</small>
                 <span class="button main">{ if progress.0.is_empty() { "Start" } else { "Continue" } }{ Icon::Arrow.html() }</span>
             </a>
         </section>
@@ -88,15 +88,15 @@ fn chapter(
     let pairs = available_pairs()
         .filter(|pair| filter.is_none() && labs.iter().any(|lab| lab.id == pair.labs[0]));
     let pairs = pairs.map(|pair| {
-        let [one, other] = pair.labs.map(|id| listed(id).map_or(id, |lab| lab.title));
+        let [one, other] = pair.labs.map(|id| find_listing(id).map_or(id, |lab| lab.title));
         let about = format!("{one} and {other} under the same faults.");
         let foot = html! { <p class="progress">{ "Free play" }</p> };
-        html! { <article class="tile">{ face(include_str!("comparison.svg"), compare_hash(pair.id, &[]), "Side by side", about, foot) }</article> }
+        html! { <article class="tile">{ tile_content(include_str!("comparison.svg"), compare_hash(pair.id, &[]), "Side by side", about, foot) }</article> }
     });
     let tiles: Vec<Html> = shown.map(|lab| tile(lab, progress)).chain(pairs).collect();
     (!tiles.is_empty()).then(|| {
         html! {
-            <section class={classes!("chapter", format!("tint-{}", index % TINTS), format!("span-{}", tiles.len().min(COLUMNS_MAX)))}>
+            <section class={classes!("chapter", format!("tint-{}", index % TINT_COUNT), format!("span-{}", tiles.len().min(COLUMNS_MAX)))}>
                 <h3><span class="soft">{ index + 1 }</span>{ labs[0].section }</h3>
                 <>{ for tiles }</>
             </section>
@@ -104,7 +104,7 @@ fn chapter(
     })
 }
 
-fn face(
+fn tile_content(
     thumbnail: &'static str,
     hash: String,
     title: &'static str,
@@ -149,7 +149,7 @@ fn tile(lab: &Listing, progress: &Progress) -> Html {
     };
     html! {
         <article class="tile" id={format!("course-{id}")} {onpointerenter}>
-            { face(lab.thumbnail, lab_hash(id), lab.title, lab.tagline.into(), foot) }
+            { tile_content(lab.thumbnail, lab_hash(id), lab.title, lab.tagline.into(), foot) }
         </article>
     }
 }

@@ -10,12 +10,12 @@ use faultline_sim::{Condition, Input, Span, Time};
 use crate::browser::{self, VisibilityWatch};
 use crate::chunk::AnyChunk;
 use crate::labs;
-use crate::parts::Icon;
-use crate::parts::emit_some;
-use crate::player::{Moment, View};
-use crate::route::{lab_hash, listed};
+use crate::player::{View, ViewOptions};
+use crate::route::{find_listing, lab_hash};
 use crate::stage::{RingStage, RingStageProps};
-use crate::state::{Edit, Msg, SPEEDS, Screen, Selection};
+use crate::state::{BrowserEvent, Edit, Msg, SPEEDS, Selection};
+use crate::widgets::Icon;
+use crate::widgets::emit_some;
 
 /// Id of the lab that the demo runs.
 pub const LAB: &str = "raft";
@@ -101,7 +101,7 @@ impl Component for Hero {
             (HeroMsg::Toggle, _) => {
                 (self.is_playing, self.last_frame_at) = (!self.is_playing, None)
             }
-            (HeroMsg::Stage(Msg::Screen(Screen::Stage(width, height))), Some((_, view))) => {
+            (HeroMsg::Stage(Msg::Screen(BrowserEvent::Stage(width, height))), Some((_, view))) => {
                 has_changed = view.resize_stage((width, height));
             }
             (HeroMsg::Stage(Msg::Edit(Edit::Act(inputs))), Some((session, view))) => {
@@ -120,17 +120,17 @@ impl Component for Hero {
         });
         if has_changed {
             let playing = Some((SPEED, 0));
-            view.read(
+            view.update(
                 session,
-                Moment {
+                ViewOptions {
                     playing,
-                    lit: None,
-                    alone: true,
+                    hovered_step: None,
+                    is_only_run: true,
                     shows_nodes: true,
                     is_concealed: false,
                     window: None,
                     protocol_names: false,
-                    moments: Vec::new(),
+                    time_markers: Vec::new(),
                 },
             );
         } else {
@@ -146,7 +146,7 @@ impl Component for Hero {
                 <div>
                     <h1><span class="is-fault">{ "Break it." }</span>{ " Watch it recover." }</h1>
                     <p class="lead">{ "Real distributed protocols, running in your browser. Crash a server, cut a link, then rewind and see why it held, or why it didn’t." }</p>
-                    if listed(LAB).is_some() {
+                    if find_listing(LAB).is_some() {
                         <div class="row">
                             { self.main_button() }
                             <a class="button quiet large" href={format!("#{}{LAB_QUERY}", lab_hash(LAB))}>{ "Open the Raft lab" }{ Icon::Arrow.html() }</a>
@@ -261,7 +261,7 @@ impl Hero {
             spotlight: Default::default(),
             is_demo: true,
             measured: view.measured.0,
-            place: view.places.0.clone(),
+            place: view.node_refs.0.clone(),
             dispatch: self.dispatch.clone(),
         }
     }

@@ -15,10 +15,10 @@ use faultline_play::course::Progress;
 use crate::bar::main_menu;
 use crate::chunk::chunk;
 use crate::glossary::glossary;
-use crate::parts::menu::Item;
-use crate::parts::{Icon, Menu, brand};
-use crate::route::{learn_hash, listed};
+use crate::route::{find_listing, learn_hash};
 use crate::settings::Settings;
+use crate::widgets::menu::Item;
+use crate::widgets::{Icon, Menu, brand};
 use crate::{browser, progress};
 
 use course::Course;
@@ -61,9 +61,9 @@ pub struct HomeProps {
 #[component]
 fn Home(HomeProps { settings, set_settings, at }: &HomeProps) -> Html {
     let progress =
-        use_state(|| if browser::IS_AVAILABLE { progress::kept() } else { Progress::default() });
+        use_state(|| if browser::IS_AVAILABLE { progress::load() } else { Progress::default() });
     use_effect_with(at.clone(), |at| {
-        if let Some(lab) = at.as_deref().and_then(listed) {
+        if let Some(lab) = at.as_deref().and_then(find_listing) {
             browser::focus(&format!("#course-{} a", lab.id));
         }
     });

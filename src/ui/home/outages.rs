@@ -2,12 +2,12 @@
 
 use yew::prelude::{Html, classes, html};
 
-use faultline_kit::catalogue::{self, ListedOutage};
+use faultline_kit::catalogue::{self, OutageEntry};
 use faultline_play::course::Progress;
 
 use crate::number::path;
-use crate::parts::Icon;
 use crate::route::learn_hash;
+use crate::widgets::Icon;
 
 /// Returns the row, or nothing in a page whose labs have no outages.
 pub fn row(progress: &Progress) -> Html {
@@ -27,8 +27,8 @@ pub fn row(progress: &Progress) -> Html {
     }
 }
 
-fn card(outage: &ListedOutage, progress: &Progress) -> Html {
-    let ListedOutage { listed, setting, failures } = outage;
+fn card(outage: &OutageEntry, progress: &Progress) -> Html {
+    let OutageEntry { listed, setting, failures } = outage;
     let step = 100.0 / (failures.len().max(2) - 1) as f64;
     let point =
         |(index, digit): (usize, u8)| (index as f64 * step, 94.0 - f64::from(digit - b'0') * 10.0);

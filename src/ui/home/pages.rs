@@ -4,9 +4,9 @@ use yew::prelude::{Callback, Html, html};
 
 use faultline_kit::catalogue;
 
-use crate::parts::Help;
 use crate::route::lab_hash;
 use crate::settings::Settings;
+use crate::widgets::Help;
 
 pub fn keys((settings, set_settings): (Settings, Callback<Settings>)) -> Html {
     html! {
@@ -18,11 +18,11 @@ pub fn keys((settings, set_settings): (Settings, Callback<Settings>)) -> Html {
     }
 }
 
-pub fn not_found(what: String) -> Html {
+pub fn not_found(message: String) -> Html {
     html! {
         <main class="page lost">
             <h1>{ "This link leads nowhere" }</h1>
-            <p class="notice">{ what }</p>
+            <p class="notice">{ message }</p>
             <ul class="row">
                 <>{ for catalogue::listing().iter().map(|lab| html! {
                     <li><a class="button" href={format!("#{}", lab_hash(lab.id))}>{ lab.title }</a></li>

@@ -5,9 +5,9 @@ use yew::prelude::{Callback, Component, Context, Html, InputEvent, MouseEvent, P
 use faultline_play::course::Progress;
 use faultline_play::narrate::capital;
 
-use crate::browser::{copy, value_of};
-use crate::parts::Icon;
+use crate::browser::{copy_to_clipboard, target_value};
 use crate::progress;
+use crate::widgets::Icon;
 
 /// The form that exports and imports progress.
 pub struct ProgressTransfer {
@@ -43,7 +43,9 @@ impl Component for ProgressTransfer {
             ProgressTransferMsg::Type(text) => self.typed = Some(text),
             ProgressTransferMsg::Copy => {
                 let done = ctx.link().callback(ProgressTransferMsg::Copied);
-                copy(&ctx.props().progress.to_string(), move |copied| done.emit(copied));
+                copy_to_clipboard(&ctx.props().progress.to_string(), move |copied| {
+                    done.emit(copied)
+                });
                 return false;
             }
             ProgressTransferMsg::Copied(true) => self.status = "Copied.".into(),
@@ -54,7 +56,7 @@ impl Component for ProgressTransfer {
             ProgressTransferMsg::Add => {
                 match Progress::read(self.typed.as_deref().unwrap_or_default()) {
                     Ok(more) => {
-                        ctx.props().changed.emit(progress::add(&more));
+                        ctx.props().changed.emit(progress::merge(&more));
                         *self = ProgressTransfer {
                             typed: None,
                             status: "Added. Nothing was lost.".into(),
@@ -69,8 +71,9 @@ impl Component for ProgressTransfer {
 
     fn view(&self, ctx: &Context<ProgressTransfer>) -> Html {
         let text = self.typed.clone().unwrap_or_else(|| ctx.props().progress.to_string());
-        let oninput =
-            ctx.link().callback(|event: InputEvent| ProgressTransferMsg::Type(value_of(&event)));
+        let oninput = ctx
+            .link()
+            .callback(|event: InputEvent| ProgressTransferMsg::Type(target_value(&event)));
         let copy = ctx.link().callback(|_: MouseEvent| ProgressTransferMsg::Copy);
         let add = ctx.link().callback(|_: MouseEvent| ProgressTransferMsg::Add);
         html! {

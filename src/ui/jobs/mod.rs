@@ -17,11 +17,11 @@ use pool::{Pool, Ticket};
 pub const SLICE_MS: f64 = 20.0;
 
 /// Runs a serialized task and returns its serialized output, or `None` if the task cannot be read.
-pub type Answer = fn(&str) -> Option<String>;
+pub type TaskFn = fn(&str) -> Option<String>;
 
-/// The kinds of task. Each is answered by the chunk of the view that needs it.
+/// The kinds of task. A worker runs each kind with code from the chunk of the view that submits it.
 #[derive(Clone, Copy)]
-pub enum Handler {
+pub enum TaskKind {
     Search,
     DesignSearch,
     Seeds,
@@ -31,12 +31,12 @@ pub enum Handler {
 
 /// Executes the tasks of one job at a time. Dropping it cancels them.
 pub struct Runner<T: Task> {
-    handler: Handler,
+    handler: TaskKind,
     wake: Callback<()>,
     pool: Pool,
     schedule: Schedule<T>,
-    /// The tasks that the workers have.
-    sent: Vec<(Ticket, T)>,
+    /// The tasks that were sent to workers and have not finished.
+    in_flight: Vec<(Ticket, T)>,
     /// The task that runs on this thread, and the timer of its next slice.
     local: Option<(T, Work<T::Output>)>,
     timer: Option<Timeout>,
@@ -45,21 +45,21 @@ pub struct Runner<T: Task> {
 impl<T: Task> Runner<T> {
     /// Creates a runner, which calls `wake` whenever [`drive`](Runner::drive) has something to do. No worker starts
     /// before there is a task for it.
-    pub fn new(handler: Handler, wake: Callback<()>) -> Runner<T> {
+    pub fn new(handler: TaskKind, wake: Callback<()>) -> Runner<T> {
         let pool = Pool::new(wake.clone());
         let schedule = Schedule::new(pool.size());
-        Runner { handler, wake, pool, schedule, sent: Vec::new(), local: None, timer: None }
+        Runner { handler, wake, pool, schedule, in_flight: Vec::new(), local: None, timer: None }
     }
 
     /// Gives the job the outputs that have arrived, and starts further tasks. Returns whether it has work left.
     pub fn drive(&mut self, job: &mut impl Job<Task = T>) -> bool {
-        self.collect();
+        self.collect_replies();
         while self.schedule.deliver(job) {}
-        while self.pool.has_room()
+        while self.pool.has_capacity()
             && let Some(task) = self.schedule.start(job)
         {
             let ticket = self.pool.send(self.handler, &task.labs(), &encode(&task));
-            self.sent.push((ticket, task));
+            self.in_flight.push((ticket, task));
         }
         if self.pool.has_failed() {
             self.run_slice(job);
@@ -75,16 +75,16 @@ impl<T: Task> Runner<T> {
     pub fn cancel(&mut self) {
         self.pool.stop_busy_workers();
         self.schedule = Schedule::new(self.pool.size());
-        (self.sent, self.local, self.timer) = (Vec::new(), None, None);
+        (self.in_flight, self.local, self.timer) = (Vec::new(), None, None);
     }
 
-    fn collect(&mut self) {
+    fn collect_replies(&mut self) {
         for (ticket, output) in self.pool.take_replies() {
-            let Some(index) = self.sent.iter().position(|(sent, _)| *sent == ticket) else {
+            let Some(index) = self.in_flight.iter().position(|(sent, _)| *sent == ticket) else {
                 continue;
             };
             match output.and_then(|output| decode(&output).ok()) {
-                Some(output) => self.schedule.finish(&self.sent.remove(index).1, output),
+                Some(output) => self.schedule.finish(&self.in_flight.remove(index).1, output),
                 None => self.pool.fail(),
             }
         }

@@ -9,14 +9,14 @@ use wasm_bindgen::JsCast;
 use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 use yew::prelude::Callback;
 
-use super::Handler;
+use super::TaskKind;
 use crate::browser;
 
 /// The workers' script, next to the program.
-const SCRIPT: &str = "jobs.js";
+const WORKER_SCRIPT: &str = "jobs.js";
 /// Maximum number of workers. Each has its own copy of the program's memory.
 const WORKERS_MAX: usize = 16;
-/// A worker has its next task queued, so that it does not wait while the page renders.
+/// Maximum number of tasks per worker: one running and one queued, so that it does not idle while the page renders.
 const TASKS_PER_WORKER: usize = 2;
 
 /// Identifies a task that was sent.
@@ -26,7 +26,7 @@ pub struct Pool {
     /// The script's URL.
     url: String,
     size: usize,
-    members: Vec<Member>,
+    workers: Vec<PoolWorker>,
     last_ticket: Ticket,
     inbox: Rc<Inbox>,
 }
@@ -38,14 +38,14 @@ struct Inbox {
     wake: Callback<()>,
 }
 
-struct Member {
+struct PoolWorker {
     worker: Worker,
-    /// The tasks that it has not answered yet.
+    /// Tickets of this worker's unfinished tasks.
     tickets: Vec<Ticket>,
     _listeners: [EventListener; 2],
 }
 
-impl Drop for Member {
+impl Drop for PoolWorker {
     fn drop(&mut self) {
         self.worker.terminate();
     }
@@ -53,12 +53,12 @@ impl Drop for Member {
 
 impl Pool {
     pub fn new(wake: Callback<()>) -> Pool {
-        let (window, url) = (browser::window(), browser::build_file_url(SCRIPT));
-        // The single file has no folder, and a sandboxed frame may not start a worker from its own site.
-        let has_failed = Cell::new(url == SCRIPT || window.origin() == "null");
+        let (window, url) = (browser::window(), browser::build_file_url(WORKER_SCRIPT));
+        // The single-file build has no worker script, and a sandboxed frame may not start a worker from its own site.
+        let has_failed = Cell::new(url == WORKER_SCRIPT || window.origin() == "null");
         let size = (window.navigator().hardware_concurrency() as usize).clamp(1, WORKERS_MAX);
         let inbox = Rc::new(Inbox { replies: RefCell::default(), has_failed, wake });
-        Pool { url, size, members: Vec::new(), last_ticket: 0, inbox }
+        Pool { url, size, workers: Vec::new(), last_ticket: 0, inbox }
     }
 
     /// Returns the maximum number of workers.
@@ -74,22 +74,22 @@ impl Pool {
     /// Stops using workers.
     pub fn fail(&mut self) {
         self.inbox.has_failed.set(true);
-        self.members.clear();
+        self.workers.clear();
     }
 
     /// Returns whether a task can be sent now.
-    pub fn has_room(&self) -> bool {
-        let tasks: usize = self.members.iter().map(|member| member.tickets.len()).sum();
+    pub fn has_capacity(&self) -> bool {
+        let tasks: usize = self.workers.iter().map(|member| member.tickets.len()).sum();
         !self.has_failed() && tasks < self.size * TASKS_PER_WORKER
     }
 
     /// Sends a task to the least busy worker, or to a new one. If that is impossible, the pool has failed.
-    pub fn send(&mut self, handler: Handler, labs: &[&str], task: &str) -> Ticket {
+    pub fn send(&mut self, handler: TaskKind, labs: &[&str], task: &str) -> Ticket {
         self.last_ticket += 1;
-        if self.members.len() < self.size
-            && self.members.iter().all(|member| !member.tickets.is_empty())
+        if self.workers.len() < self.size
+            && self.workers.iter().all(|member| !member.tickets.is_empty())
         {
-            self.members.extend(self.start_worker());
+            self.workers.extend(self.start_worker());
         }
         let request = Array::of4(
             &self.last_ticket.into(),
@@ -97,7 +97,7 @@ impl Pool {
             &labs.join(" ").into(),
             &task.into(),
         );
-        match self.members.iter_mut().min_by_key(|member| member.tickets.len()) {
+        match self.workers.iter_mut().min_by_key(|member| member.tickets.len()) {
             Some(member) if member.worker.post_message(&request).is_ok() => {
                 member.tickets.push(self.last_ticket)
             }
@@ -108,11 +108,11 @@ impl Pool {
 
     pub fn take_replies(&mut self) -> Vec<(Ticket, Option<String>)> {
         let replies = self.inbox.replies.take();
-        for member in &mut self.members {
+        for member in &mut self.workers {
             member.tickets.retain(|ticket| replies.iter().all(|(answered, _)| answered != ticket));
         }
         if self.has_failed() {
-            self.members.clear();
+            self.workers.clear();
         }
         replies
     }
@@ -120,10 +120,10 @@ impl Pool {
     /// Cancels all tasks. Idle workers are kept for the next job.
     pub fn stop_busy_workers(&mut self) {
         self.take_replies();
-        self.members.retain(|member| member.tickets.is_empty());
+        self.workers.retain(|member| member.tickets.is_empty());
     }
 
-    fn start_worker(&self) -> Option<Member> {
+    fn start_worker(&self) -> Option<PoolWorker> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         let worker = Worker::new_with_options(&self.url, &options).ok()?;
@@ -143,6 +143,6 @@ impl Pool {
                 inbox.has_failed.set(true);
                 inbox.wake.emit(());
             });
-        Some(Member { worker, tickets: Vec::new(), _listeners: [on_message, on_error] })
+        Some(PoolWorker { worker, tickets: Vec::new(), _listeners: [on_message, on_error] })
     }
 }

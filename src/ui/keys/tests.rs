@@ -1,9 +1,9 @@
 //! Checks that the key handler does what the help dialog says.
 
-use super::{BINDINGS, Binding, Chord, Command, FocusRegion, Press, Scope, command};
+use super::{BINDINGS, Binding, Chord, Command, FocusRegion, KeyPress, Scope, command};
 
 /// Returns a focus region in which a scope's shortcuts are active.
-fn place(scope: Scope) -> FocusRegion {
+fn region_for(scope: Scope) -> FocusRegion {
     match scope {
         Scope::Lab => FocusRegion::Elsewhere,
         Scope::Views | Scope::Stage => FocusRegion::Stage,
@@ -12,17 +12,17 @@ fn place(scope: Scope) -> FocusRegion {
     }
 }
 
-fn press(chord: &Chord, place: FocusRegion) -> Press<'_> {
+fn press(chord: &Chord, region: FocusRegion) -> KeyPress<'_> {
     let code = chord.key.starts_with(char::is_uppercase);
-    Press {
+    KeyPress {
         key: if code { "" } else { chord.key },
         code: if code { chord.key } else { "" },
         shift: chord.shift,
         control: chord.control,
         alt: chord.alt,
-        place,
-        typing: false,
-        letters: true,
+        region,
+        is_typing: false,
+        character_keys_enabled: true,
     }
 }
 
@@ -33,15 +33,15 @@ fn chords() -> impl Iterator<Item = (&'static Binding, &'static Chord)> {
 #[test]
 fn every_key_triggers_its_listed_command() {
     for (binding, chord) in chords() {
-        let does = command(&press(chord, place(binding.scope)));
-        assert_eq!(does, Some(chord.command), "{} ({})", binding.shown, binding.does);
+        let does = command(&press(chord, region_for(binding.scope)));
+        assert_eq!(does, Some(chord.command), "{} ({})", binding.label, binding.description);
     }
 }
 
 #[test]
 fn the_help_names_each_key_as_it_is_printed_on_the_keyboard() {
     for binding in BINDINGS {
-        let shown = binding.shown.to_ascii_lowercase();
+        let shown = binding.label.to_ascii_lowercase();
         for chord in binding.keys {
             let key = chord.key.to_ascii_lowercase();
             let name = match key.as_str() {
@@ -53,19 +53,23 @@ fn the_help_names_each_key_as_it_is_printed_on_the_keyboard() {
                 key if key.starts_with("digit") => "1 to 9",
                 key => key.trim_start_matches("arrow").trim_start_matches("key"),
             };
-            assert!(shown.contains(name), "{} does not name {name}", binding.shown);
+            assert!(shown.contains(name), "{} does not name {name}", binding.label);
             let modifiers = [(chord.control, "ctrl"), (chord.alt, "alt")];
             for (needed, name) in modifiers {
-                assert_eq!(needed, shown.contains(name), "{}: {name}", binding.shown);
+                assert_eq!(needed, shown.contains(name), "{}: {name}", binding.label);
             }
             // Typing a question mark needs Shift on some layouts but not on others.
             assert!(
                 !chord.shift || shown.contains("shift") || chord.key == "?",
                 "{}",
-                binding.shown
+                binding.label
             );
         }
-        assert!(!binding.does.is_empty() && !binding.does.ends_with('.'), "{}", binding.does);
+        assert!(
+            !binding.description.is_empty() && !binding.description.ends_with('.'),
+            "{}",
+            binding.description
+        );
     }
 }
 
@@ -88,7 +92,7 @@ fn no_key_is_bound_twice_in_one_region() {
                     && chord.command != other.command
             };
             let clash = same && places.iter().any(both);
-            assert!(!clash, "{} and {}", one.does, two.does);
+            assert!(!clash, "{} and {}", one.description, two.description);
         }
     }
 }
@@ -104,7 +108,7 @@ fn the_browsers_own_keys_are_left_alone() {
             || key == "tab"
             || chord.control
                 && matches!(key.as_str(), "c" | "v" | "x" | "t" | "w" | "n" | "r" | "l");
-        assert!(!taken, "{}", binding.shown);
+        assert!(!taken, "{}", binding.label);
     }
 }
 
@@ -114,13 +118,13 @@ fn character_shortcuts_apply_only_in_the_views_and_can_be_disabled() {
         if chord.control || chord.alt {
             continue;
         }
-        let here = place(binding.scope);
-        let off = Press { letters: false, ..press(chord, here) };
-        assert_eq!(command(&off), None, "{}", binding.shown);
-        let typing = Press { typing: true, ..press(chord, here) };
-        assert_eq!(command(&typing), None, "{}", binding.shown);
+        let here = region_for(binding.scope);
+        let off = KeyPress { character_keys_enabled: false, ..press(chord, here) };
+        assert_eq!(command(&off), None, "{}", binding.label);
+        let typing = KeyPress { is_typing: true, ..press(chord, here) };
+        assert_eq!(command(&typing), None, "{}", binding.label);
         if chord.command != Command::Help {
-            assert_eq!(command(&press(chord, FocusRegion::Elsewhere)), None, "{}", binding.shown);
+            assert_eq!(command(&press(chord, FocusRegion::Elsewhere)), None, "{}", binding.label);
         }
     }
 }

@@ -11,14 +11,14 @@ use faultline_play::lesson::{
     LessonCheck, Listed, NameSeedCheck, is_lesson, listed, outline, text_of, without_solutions,
 };
 
-use crate::browser::{self, checked, value_of};
+use crate::browser::{self, is_checked, target_value};
 use crate::chunk::{AnyChunk, LOAD_ERROR};
-use crate::jobs::{Handler, Runner};
+use crate::jobs::{Runner, TaskKind};
 use crate::labs;
-use crate::parts::Icon;
-use crate::route::{custom_lesson_hash, learn_hash, parameter};
+use crate::route::{custom_lesson_hash, learn_hash, query_param};
+use crate::widgets::Icon;
 
-use super::packages::Save;
+use super::packages::SaveButton;
 
 /// Value of the `<option>` for a lesson that the teacher wrote.
 const CUSTOM_LESSON_VALUE: &str = "own";
@@ -26,10 +26,10 @@ const CUSTOM_LESSON_VALUE: &str = "own";
 /// The height of a lesson's frame, in pixels.
 const FRAME_HEIGHT: u32 = 720;
 
-pub struct Assign {
+pub struct AssignForm {
     task: &'static Listed,
     /// Text of the teacher's own lesson, which replaces `task` if present.
-    own: Option<String>,
+    custom_text: Option<String>,
     is_homework: bool,
     name_seeds: NameSeeds,
     status: &'static str,
@@ -40,12 +40,12 @@ pub struct Assign {
 /// State of the option that derives each learner's seed from their name.
 #[derive(Clone, PartialEq)]
 enum NameSeeds {
-    No,
+    Off,
     /// The task is being checked with other seeds. Holds the number checked so far.
-    Trying(usize),
-    Yes,
+    Checking(usize),
+    On,
     /// The task does not work with every seed. Holds the reason.
-    Refused(String),
+    Unsupported(String),
 }
 
 pub enum AssignMsg {
@@ -60,35 +60,38 @@ pub enum AssignMsg {
     Copied(bool),
 }
 
-impl Component for Assign {
+impl Component for AssignForm {
     type Message = AssignMsg;
     type Properties = ();
 
-    fn create(ctx: &Context<Assign>) -> Assign {
-        let task = parameter("task").and_then(|id| listed(&id)).unwrap_or(&catalogue::lessons()[0]);
-        Assign {
+    fn create(ctx: &Context<AssignForm>) -> AssignForm {
+        let task =
+            query_param("task").and_then(|id| listed(&id)).unwrap_or(&catalogue::lessons()[0]);
+        AssignForm {
             task,
-            own: parameter("script"),
+            custom_text: query_param("script"),
             is_homework: false,
-            name_seeds: NameSeeds::No,
+            name_seeds: NameSeeds::Off,
             status: "",
             check: None,
-            runner: Runner::new(Handler::Lesson, ctx.link().callback(|()| AssignMsg::Try)),
+            runner: Runner::new(TaskKind::Lesson, ctx.link().callback(|()| AssignMsg::Try)),
         }
     }
 
-    fn update(&mut self, ctx: &Context<Assign>, msg: AssignMsg) -> bool {
+    fn update(&mut self, ctx: &Context<AssignForm>, msg: AssignMsg) -> bool {
         self.status = "";
         match msg {
             AssignMsg::Choose(id) => {
-                (self.task, self.name_seeds) = (listed(&id).unwrap_or(self.task), NameSeeds::No);
-                self.own = (id == CUSTOM_LESSON_VALUE).then(String::new);
+                (self.task, self.name_seeds) = (listed(&id).unwrap_or(self.task), NameSeeds::Off);
+                self.custom_text = (id == CUSTOM_LESSON_VALUE).then(String::new);
             }
-            AssignMsg::Write(text) => (self.own, self.name_seeds) = (Some(text), NameSeeds::No),
+            AssignMsg::Write(text) => {
+                (self.custom_text, self.name_seeds) = (Some(text), NameSeeds::Off)
+            }
             AssignMsg::Homework(is_on) => self.is_homework = is_on,
-            AssignMsg::NameSeeds(false) => self.name_seeds = NameSeeds::No,
+            AssignMsg::NameSeeds(false) => self.name_seeds = NameSeeds::Off,
             AssignMsg::NameSeeds(true) => {
-                (self.name_seeds, self.check) = (NameSeeds::Trying(0), None);
+                (self.name_seeds, self.check) = (NameSeeds::Checking(0), None);
                 let (link, lab) = (ctx.link().clone(), self.lab().and_then(labs::find));
                 spawn_local(async move {
                     let is_loaded = match lab {
@@ -99,25 +102,30 @@ impl Component for Assign {
                 });
             }
             AssignMsg::Fetched(true) => {
-                self.check =
-                    self.own.as_deref().or_else(|| text_of(self.task.id)).map(NameSeedCheck::new);
+                self.check = self
+                    .custom_text
+                    .as_deref()
+                    .or_else(|| text_of(self.task.id))
+                    .map(NameSeedCheck::new);
                 ctx.link().send_message(AssignMsg::Try);
             }
-            AssignMsg::Fetched(false) => self.name_seeds = NameSeeds::Refused(LOAD_ERROR.into()),
+            AssignMsg::Fetched(false) => {
+                self.name_seeds = NameSeeds::Unsupported(LOAD_ERROR.into())
+            }
             AssignMsg::Try => {
-                let (NameSeeds::Trying(_), Some(check)) = (&self.name_seeds, &mut self.check)
+                let (NameSeeds::Checking(_), Some(check)) = (&self.name_seeds, &mut self.check)
                 else {
                     self.runner.cancel();
                     return false;
                 };
                 self.name_seeds = match self.runner.drive(check) {
-                    true => NameSeeds::Trying(check.passed),
-                    false => check.error.clone().map_or(NameSeeds::Yes, NameSeeds::Refused),
+                    true => NameSeeds::Checking(check.passed),
+                    false => check.error.clone().map_or(NameSeeds::On, NameSeeds::Unsupported),
                 };
             }
             AssignMsg::Copy => {
                 let link = ctx.link().clone();
-                browser::copy(&self.address(), move |done| {
+                browser::copy_to_clipboard(&self.url(), move |done| {
                     link.send_message(AssignMsg::Copied(done))
                 });
             }
@@ -129,20 +137,21 @@ impl Component for Assign {
         true
     }
 
-    fn view(&self, ctx: &Context<Assign>) -> Html {
-        let choose = ctx.link().callback(|event: Event| AssignMsg::Choose(value_of(&event)));
-        let name_seeds = ctx.link().callback(|event: Event| AssignMsg::NameSeeds(checked(&event)));
+    fn view(&self, ctx: &Context<AssignForm>) -> Html {
+        let choose = ctx.link().callback(|event: Event| AssignMsg::Choose(target_value(&event)));
+        let name_seeds =
+            ctx.link().callback(|event: Event| AssignMsg::NameSeeds(is_checked(&event)));
         let write =
-            ctx.link().callback(|event: yew::InputEvent| AssignMsg::Write(value_of(&event)));
-        let homework = ctx.link().callback(|event: Event| AssignMsg::Homework(checked(&event)));
+            ctx.link().callback(|event: yew::InputEvent| AssignMsg::Write(target_value(&event)));
+        let homework = ctx.link().callback(|event: Event| AssignMsg::Homework(is_checked(&event)));
         let copy = ctx.link().callback(|_: MouseEvent| AssignMsg::Copy);
         let options = |kind: &'static str, list: Vec<&'static Listed>| {
             let option = move |listed: &'static Listed| {
-                html! { <option value={listed.id} selected={self.own.is_none() && listed == self.task}>{ format!("{kind}: {}", listed.title) }</option> }
+                html! { <option value={listed.id} selected={self.custom_text.is_none() && listed == self.task}>{ format!("{kind}: {}", listed.title) }</option> }
             };
             list.into_iter().map(option).collect::<Vec<Html>>()
         };
-        let is_on = !matches!(self.name_seeds, NameSeeds::No | NameSeeds::Refused(_));
+        let is_on = !matches!(self.name_seeds, NameSeeds::Off | NameSeeds::Unsupported(_));
         html! {
             <div class="stack">
                 <label class="field"><span>{ "Task" }</span>
@@ -150,10 +159,10 @@ impl Component for Assign {
                         <>{ for options("Lesson", catalogue::lessons().iter().collect()) }</>
                         <>{ for options("Challenge", catalogue::challenges().iter().collect()) }</>
                         <>{ for options("Outage", catalogue::outages().into_iter().map(|it| &it.listed).collect()) }</>
-                        <option value={CUSTOM_LESSON_VALUE} selected={self.own.is_some()}>{ "A lesson or challenge that I wrote" }</option>
+                        <option value={CUSTOM_LESSON_VALUE} selected={self.custom_text.is_some()}>{ "A lesson or challenge that I wrote" }</option>
                     </select>
                 </label>
-                if let Some(text) = &self.own {
+                if let Some(text) = &self.custom_text {
                     <label class="field"><span>{ "Its text" }</span>
                         <textarea rows="8" spellcheck="false" value={text.clone()} oninput={write} />
                     </label>
@@ -169,18 +178,18 @@ impl Component for Assign {
                     <input type="checkbox" checked={is_on} onchange={name_seeds} />
                     { "Each learner's name gives the seed: everybody has another run, and what was copied need not work" }
                 </label>
-                if let NameSeeds::Trying(done) = &self.name_seeds { <p role="status">{ format!("Trying the task with other seeds: {done} of {}", SEEDS_TRIED.len()) }</p> }
-                if let NameSeeds::Refused(why) = &self.name_seeds { <p class="notice" role="alert">{ format!("Not with this task: {why}.") }</p> }
+                if let NameSeeds::Checking(done) = &self.name_seeds { <p role="status">{ format!("Trying the task with other seeds: {done} of {}", SEEDS_TRIED.len()) }</p> }
+                if let NameSeeds::Unsupported(why) = &self.name_seeds { <p class="notice" role="alert">{ format!("Not with this task: {why}.") }</p> }
                 <label class="field"><span>{ "The link for your learners" }</span>
-                    <input type="text" readonly=true value={self.address()} />
+                    <input type="text" readonly=true value={self.url()} />
                 </label>
                 <p class="row">
-                    <button type="button" class="button" onclick={copy} disabled={matches!(self.name_seeds, NameSeeds::Trying(_))}>{ Icon::Copy.html() }{ "Copy the link" }</button>
-                    <Save lessons={self.package()} label="Save for a course" />
+                    <button type="button" class="button" onclick={copy} disabled={matches!(self.name_seeds, NameSeeds::Checking(_))}>{ Icon::Copy.html() }{ "Copy the link" }</button>
+                    <SaveButton lessons={self.package()} label="Save for a course" />
                     <span role="status">{ self.status }</span>
                 </p>
                 <label class="field"><span>{ "HTML that embeds it in a course page" }</span>
-                    <textarea rows="3" readonly=true value={self.frame()} />
+                    <textarea rows="3" readonly=true value={self.embed_html()} />
                 </label>
                 }
             </div>
@@ -188,28 +197,28 @@ impl Component for Assign {
     }
 }
 
-impl Assign {
+impl AssignForm {
     /// Returns the id of the task's lab, or `None` if the teacher's text is not a lesson yet.
     fn lab(&self) -> Option<&'static str> {
-        match &self.own {
+        match &self.custom_text {
             Some(text) => outline(text).labs.first().copied().filter(|_| is_lesson(text)),
             None => Some(self.task.lab),
         }
     }
 
     fn title(&self) -> String {
-        self.own.as_ref().map_or_else(|| self.task.title.into(), |text| outline(text).title)
+        self.custom_text.as_ref().map_or_else(|| self.task.title.into(), |text| outline(text).title)
     }
 
     fn hash(&self) -> String {
-        let mut hash = match &self.own {
+        let mut hash = match &self.custom_text {
             Some(text) if self.is_homework => custom_lesson_hash(&without_solutions(text)),
             Some(text) => custom_lesson_hash(text),
             None => learn_hash(self.task.id),
         };
         let options = [
-            (self.name_seeds == NameSeeds::Yes, "seed=name"),
-            (self.is_homework && self.own.is_none(), "homework=1"),
+            (self.name_seeds == NameSeeds::On, "seed=name"),
+            (self.is_homework && self.custom_text.is_none(), "homework=1"),
         ];
         for (_, option) in options.into_iter().filter(|(is_on, _)| *is_on) {
             hash.push(if hash.contains('?') { '&' } else { '?' });
@@ -218,17 +227,17 @@ impl Assign {
         hash
     }
 
-    fn address(&self) -> String {
-        browser::address(&self.hash())
+    fn url(&self) -> String {
+        browser::absolute_url(&self.hash())
     }
 
-    fn frame(&self) -> String {
-        let url = browser::address(&format!("/embed{}", self.hash()));
+    fn embed_html(&self) -> String {
+        let url = browser::absolute_url(&format!("/embed{}", self.hash()));
         (SNIPPETS[0].write)(&Frame { url, title: self.title(), height: FRAME_HEIGHT })
     }
 
     fn package(&self) -> Lessons {
-        let is_challenge = match &self.own {
+        let is_challenge = match &self.custom_text {
             Some(text) => outline(text).is_challenge,
             None => !catalogue::lessons().contains(self.task),
         };

@@ -6,9 +6,10 @@ use yew::prelude::{Html, MouseEvent, html};
 use faultline_play::lesson::{CardView, ChecksView, GoalView, Listed, Move, TaskView};
 
 use super::{Lesson, LessonMsg, hints};
-use crate::parts::Icon;
+use crate::widgets::Icon;
 
-/// Returns both parts. `learner` says who is working, and `footer` has the summary and the navigation.
+/// Renders the task and the checks. `learner` shows the learner's name, and `footer` has the summary and the
+/// navigation.
 pub fn card(
     shown: &CardView,
     task: &TaskView,

@@ -10,17 +10,17 @@ use faultline_play::lesson::{
 };
 use faultline_sim::StepIndex;
 
-use crate::browser::value_of;
-use crate::parts::{Icon, options};
+use crate::browser::target_value;
 use crate::route::{course_hash, lab_hash};
+use crate::widgets::{Icon, options};
 
-use super::class::{self, Class};
+use super::classroom::{self, Classroom};
 use super::{Lesson, LessonMsg, LessonProps, assignment, ending, hints, store};
 
 type Link = Scope<Lesson>;
 
 /// Returns the player's CSS classes, which hide the actions that this card does not allow.
-pub fn frame_class(shown: &CardView) -> String {
+pub fn player_classes(shown: &CardView) -> String {
     let mut classes = "lesson-player".to_string();
     // In a programming assignment the script injects the faults, so the learner gets no actions.
     let Some(task) = shown.task.as_ref().filter(|task| !task.is_assignment) else {
@@ -39,14 +39,14 @@ pub fn card(
     LessonProps { listed, lab, learner, on_leave, .. }: &LessonProps,
     shown: &CardView,
     marked: Option<usize>,
-    class: Option<&Class>,
+    class: Option<&Classroom>,
     link: &Link,
 ) -> Html {
     let CardView { step, steps, heading, texts, .. } = shown;
     let header = html! {
         <>
             if class.is_some() {
-                <header class="lesson-head"><b>{ listed.title }</b>{ class::header_buttons(link) }</header>
+                <header class="lesson-head"><b>{ listed.title }</b>{ classroom::header_buttons(link) }</header>
             }
             if let Some(learner) = learner {
                 <p class="learner soft small">
@@ -64,7 +64,7 @@ pub fn card(
                 { ending::summary(ending, *steps == 1) }
             }
             { match class {
-                Some(class) => class::navigation(shown, class, link),
+                Some(class) => classroom::navigation(shown, class, link),
                 None => navigation(listed, shown, link),
             } }
         </>
@@ -89,8 +89,8 @@ pub fn card(
             <>{ for texts.iter().map(|text| html! { <p>{ text }</p> }) }</>
             if let Some(question) = &shown.question {
                 { match class {
-                    Some(class) => class::ask(question, class, link),
-                    None => ask(question, marked, link),
+                    Some(class) => classroom::question_view(question, class, link),
+                    None => question_view(question, marked, link),
                 } }
             }
             if let Some(task) = &shown.task {                 { task_view(task, lab, shown.is_done, link) }
@@ -102,15 +102,15 @@ pub fn card(
 
 // ---- questions ----
 
-fn ask(question: &QuestionView, marked: Option<usize>, link: &Link) -> Html {
+fn question_view(question: &QuestionView, marked: Option<usize>, link: &Link) -> Html {
     match (&question.outcome, question.chosen) {
         (Some(outcome), _) => outcome_view(question, outcome, link),
         (None, Some(chosen)) => pending_prediction(question, chosen, link),
-        (None, None) => open(question, marked, link),
+        (None, None) => question_form(question, marked, link),
     }
 }
 
-fn open(question: &QuestionView, marked: Option<usize>, link: &Link) -> Html {
+fn question_form(question: &QuestionView, marked: Option<usize>, link: &Link) -> Html {
     let onsubmit = link.callback(|event: SubmitEvent| {
         event.prevent_default();
         LessonMsg::Commit
@@ -120,7 +120,7 @@ fn open(question: &QuestionView, marked: Option<usize>, link: &Link) -> Html {
         html! {
             <label class="offer">
                 <input type="radio" name="offer" checked={marked == Some(place)} {onchange} />
-                <span>{ text }{ lines(code) }</span>
+                <span>{ text }{ code_lines(code) }</span>
             </label>
         }
     });
@@ -135,7 +135,7 @@ fn open(question: &QuestionView, marked: Option<usize>, link: &Link) -> Html {
     }
 }
 
-pub fn lines(code: &[String]) -> Html {
+pub fn code_lines(code: &[String]) -> Html {
     html! {
         if !code.is_empty() { <code class="offer-code">{ code.join("\n") }</code> }
     }
@@ -170,7 +170,7 @@ fn outcome_view(question: &QuestionView, outcome: &Outcome, link: &Link) -> Html
             </dl>
             if let Some(reply) = &outcome.reply { <p>{ reply }</p> }
             if let Some(onclick) = see {
-                <button type="button" class="button" {onclick}>{ Icon::Eye.html() }{ SHOW_MOMENT }</button>
+                <button type="button" class="button" {onclick}>{ Icon::Eye.html() }{ SHOW_MOMENT_LABEL }</button>
             }
             <>{ for outcome.answer.iter().map(|text| html! { <p>{ text }</p> }) }</>
         </div>
@@ -201,12 +201,12 @@ fn task_view(task: &TaskView, lab: &'static Lab, done: bool, link: &Link) -> Htm
                 <p class="soft small" role="status">{ if task.is_auditing { "Checking the design…" } else { "Select a part or a call, and change its settings. Each change is checked." } }</p>
             }
             <ul class="goals" role="status">{ for goals }</ul>
-            if let Some(seeds) = &task.seeds { { other_seeds(seeds, go(Move::Failed)) } }
+            if let Some(seeds) = &task.seeds { { seed_check_status(seeds, go(Move::Failed)) } }
             if let Some(trouble) = &task.trouble { <p class="notice" role="alert">{ trouble }</p> }
             if let Some(missed) = &task.missed {
-                { not_reached(missed) }
+                { missed_goal_view(missed) }
                 if let Some((step, _)) = &missed.event {
-                    <button type="button" class="button" onclick={show_step_callback(*step, link)}>{ Icon::Eye.html() }{ SHOW_MOMENT }</button>
+                    <button type="button" class="button" onclick={show_step_callback(*step, link)}>{ Icon::Eye.html() }{ SHOW_MOMENT_LABEL }</button>
                 }
             }
             <>{ for task.done.iter().map(|text| html! { <p>{ text }</p> }) }</>
@@ -220,9 +220,9 @@ fn task_view(task: &TaskView, lab: &'static Lab, done: bool, link: &Link) -> Htm
     }
 }
 
-const SHOW_MOMENT: &str = "Show me the moment";
+const SHOW_MOMENT_LABEL: &str = "Show me the moment";
 
-fn not_reached(missed: &MissedGoal) -> Html {
+fn missed_goal_view(missed: &MissedGoal) -> Html {
     let why = missed.event.as_ref().map_or(
         missed.reason.as_deref().unwrap_or("Nothing in this run achieved it."),
         |(_, outcome_view)| outcome_view,
@@ -235,12 +235,12 @@ fn show_step_callback(step: StepIndex, link: &Link) -> Callback<MouseEvent> {
 }
 
 /// Renders the progress or failure of checking the learner's solution with other seeds.
-fn other_seeds(seeds: &SeedsView, show: Callback<MouseEvent>) -> Html {
+fn seed_check_status(seeds: &SeedsView, show: Callback<MouseEvent>) -> Html {
     let SeedsView { passed, of, has_failed, missed } = seeds;
     html! {
         if *has_failed {
             <p class="notice" role="alert">{ format!("It worked with this random seed, but not with others: seed {} of {of} failed.", passed + 1) }</p>
-            <>{ for missed.iter().map(not_reached) }</>
+            <>{ for missed.iter().map(missed_goal_view) }</>
             <button type="button" class="button" onclick={show}>{ Icon::Eye.html() }{ "Show me that run" }</button>
         } else {
             <p role="status">{ format!("Reached. Checking run {} of {of} with other random seeds…", (passed + 1).min(*of)) }</p>
@@ -250,7 +250,8 @@ fn other_seeds(seeds: &SeedsView, show: Callback<MouseEvent>) -> Html {
 
 /// Renders a field for a parameter: a drop-down list for choices, otherwise a number input.
 fn setting(lab: &Lab, param: &'static Param, value: u64, link: &Link) -> Html {
-    let onchange = link.callback(move |event: Event| LessonMsg::Set(param.name, value_of(&event)));
+    let onchange =
+        link.callback(move |event: Event| LessonMsg::Set(param.name, target_value(&event)));
     let now = param.text(value);
     html! {
         <label class="task-setting">
@@ -282,7 +283,7 @@ fn navigation(listed: &'static Listed, shown: &CardView, link: &Link) -> Html {
             if shown.is_done && shown.is_last && !store::is_framed() {
                 <a class="button quiet" href={format!("#{}", lab_hash(listed.lab))}>{ "Open the lab" }</a>
                 <a class="button quiet" href={format!("#{}", course_hash(listed.lab))}>{ "All lessons" }</a>
-                if let Some(next) = ending::next(listed) {
+                if let Some(next) = ending::next_exercise(listed) {
                     <a class="button main" href={format!("#/learn/{}", next.id)}>{ format!("Next: {}", next.title) }</a>
                 }
             }

@@ -4,10 +4,17 @@ use yew::prelude::{Html, html};
 
 use faultline_kit::catalogue;
 use faultline_play::course;
-use faultline_play::lesson::{Ending, Listed};
+use faultline_play::lesson::{LessonSummary, Listed};
 
-pub fn summary(ending: &Ending, is_challenge: bool) -> Html {
-    let Ending { recap, questions, right, tasks, solved, shown } = ending;
+pub fn summary(ending: &LessonSummary, is_challenge: bool) -> Html {
+    let LessonSummary {
+        recap,
+        questions,
+        right_answers: right,
+        tasks,
+        solved,
+        solutions_shown: shown,
+    } = ending;
     let scores = [
         (*questions > 0).then(|| format!("{right} of {questions} predictions right")),
         (*tasks > 0).then(|| format!("{solved} of {tasks} tasks solved")),
@@ -32,7 +39,7 @@ pub fn summary(ending: &Ending, is_challenge: bool) -> Html {
 }
 
 /// Returns what follows in the course: the next lesson after a lesson, the next task of any kind after a challenge.
-pub fn next(listed: &Listed) -> Option<&'static Listed> {
+pub fn next_exercise(listed: &Listed) -> Option<&'static Listed> {
     let is_lesson = |it: &Listed| catalogue::lessons().iter().any(|lesson| lesson.id == it.id);
     let mut later = course::tasks().skip_while(|it| it.id != listed.id).skip(1);
     later.find(|it| is_lesson(it) || !is_lesson(listed))

@@ -6,34 +6,34 @@ use web_sys::{DragEvent, File};
 use yew::html::Scope;
 use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, SubmitEvent, html};
 
-use faultline_play::jobs::answer;
+use faultline_play::jobs::run_serialized;
 use faultline_play::lesson::submission::{
-    Attempts, ClassList, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv, gradebook,
+    AttemptPolicy, ClassList, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv, gradebook,
     is_hidden,
 };
 
 use crate::chunk::{AnyChunk, LOAD_ERROR, chunk};
-use crate::files::{bytes_of, chosen, dropped, files_in, save_text};
-use crate::jobs::{Answer, Handler, Runner};
-use crate::parts::menu::segmented_control;
+use crate::files::{dropped_items, list_files, read_bytes, save_text, selected_files};
+use crate::jobs::{Runner, TaskFn, TaskKind};
+use crate::widgets::menu::segmented_control;
 use crate::{browser, labs};
 
-use super::assign::Assign;
-use super::grade_tables::{marks, missed_questions};
+use super::assign::AssignForm;
+use super::grade_tables::{grades_table, missed_questions};
 
 /// Interval between table updates during grading, in milliseconds.
-const TABLE_MS: f64 = 1_000.0;
+const TABLE_REFRESH_MS: f64 = 1_000.0;
 
 /// Entry point of the grading page. It is a separate chunk from the lessons because it includes parsers for mail and
 /// archives.
 #[derive(Clone, Copy)]
 pub struct GradePage {
     pub page: fn(()) -> Html,
-    pub answer: Answer,
+    pub answer: TaskFn,
 }
 
 chunk! {
-    pub GRADE: GradePage = GradePage { page, answer: |task| answer::<GradingTask>(task).ok() }, in grade
+    pub GRADE: GradePage = GradePage { page, answer: |task| run_serialized::<GradingTask>(task).ok() }, in grade
 }
 
 fn page(_: ()) -> Html {
@@ -42,12 +42,12 @@ fn page(_: ()) -> Html {
 
 struct Grade {
     /// The class list, or the error from reading it.
-    class: Option<Result<ClassList, String>>,
-    attempts: Attempts,
+    class_list: Option<Result<ClassList, String>>,
+    attempts: AttemptPolicy,
     grading: Grading,
     rows: Vec<Row>,
     /// Time of the last table update, in milliseconds on the page's clock.
-    drawn: f64,
+    rendered_at: f64,
     runner: Runner<GradingTask>,
     /// Whether a lab is being downloaded.
     is_fetching: bool,
@@ -59,7 +59,7 @@ enum GradeMsg {
         bytes: Result<Vec<u8>, String>,
     },
     Class(Result<Vec<u8>, String>),
-    Count(Attempts),
+    Count(AttemptPolicy),
     SaveGradebook,
     Advance,
     /// The labs for the next submission have been downloaded; `false` if that failed.
@@ -74,12 +74,12 @@ impl Component for Grade {
 
     fn create(ctx: &Context<Grade>) -> Grade {
         Grade {
-            class: None,
-            attempts: Attempts::default(),
+            class_list: None,
+            attempts: AttemptPolicy::default(),
             grading: Grading::default(),
             rows: Vec::new(),
-            drawn: 0.0,
-            runner: Runner::new(Handler::Grading, ctx.link().callback(|()| GradeMsg::Advance)),
+            rendered_at: 0.0,
+            runner: Runner::new(TaskKind::Grading, ctx.link().callback(|()| GradeMsg::Advance)),
             is_fetching: false,
         }
     }
@@ -89,7 +89,7 @@ impl Component for Grade {
             GradeMsg::Add { file, bytes } => {
                 match bytes {
                     Ok(bytes) => self.grading.add_file(&file, &bytes),
-                    Err(why) => self.grading.cannot(&file, String::new(), why),
+                    Err(why) => self.grading.add_ungradable(&file, String::new(), why),
                 }
                 self.advance(ctx);
             }
@@ -106,12 +106,12 @@ impl Component for Grade {
                 save_text(
                     "gradebook.csv",
                     "text/csv",
-                    &gradebook(&self.rows, self.class(), self.attempts).csv,
+                    &gradebook(&self.rows, self.class_list(), self.attempts).csv,
                 );
             }
             GradeMsg::Count(attempts) => self.attempts = attempts,
             GradeMsg::Class(bytes) => {
-                self.class = Some(bytes.and_then(|bytes| Ok(ClassList::read(&bytes)?)));
+                self.class_list = Some(bytes.and_then(|bytes| Ok(ClassList::read(&bytes)?)));
                 self.update_rows();
             }
             GradeMsg::Clear => *self = Grade::create(ctx),
@@ -126,7 +126,7 @@ impl Component for Grade {
                 <p class="lead">{ "Give out a lesson or a challenge, collect what your learners hand in, and grade all of it at once. Nothing leaves this browser." }</p>
                 <section class="stack">
                     <h2>{ "Give out a task" }</h2>
-                    if !faultline_kit::catalogue::lessons().is_empty() { <Assign /> }
+                    if !faultline_kit::catalogue::lessons().is_empty() { <AssignForm /> }
                 </section>
                 <section class="stack">
                     <h2>{ "Package a week or the whole course" }</h2>
@@ -144,14 +144,14 @@ impl Component for Grade {
 }
 
 impl Grade {
-    fn class(&self) -> Option<&ClassList> {
-        self.class.as_ref()?.as_ref().ok()
+    fn class_list(&self) -> Option<&ClassList> {
+        self.class_list.as_ref()?.as_ref().ok()
     }
 
     fn update_rows(&mut self) {
         let (mut rows, (done, all)) = (self.grading.rows(), self.grading.progress());
         // Do not report missing students until all submissions have been replayed.
-        self.class()
+        self.class_list()
             .filter(|_| done == all)
             .into_iter()
             .for_each(|class| class.note_unlisted_students(&mut rows));
@@ -167,11 +167,11 @@ impl Grade {
             self.is_fetching = true;
             ctx.link().send_future(async move { GradeMsg::Fetched(lab.fetch().await) });
         }
-        if (is_busy || self.is_fetching) && now - self.drawn < TABLE_MS {
+        if (is_busy || self.is_fetching) && now - self.rendered_at < TABLE_REFRESH_MS {
             return false;
         }
         self.update_rows();
-        self.drawn = now;
+        self.rendered_at = now;
         true
     }
 
@@ -181,8 +181,8 @@ impl Grade {
             let input =
                 event.target().and_then(|it| it.dyn_into::<web_sys::HtmlInputElement>().ok());
             let Some(input) = input else { return };
-            let files = input.files().map_or_else(Vec::new, |files| chosen(&files));
-            spawn_local(read(files, link.clone()));
+            let files = input.files().map_or_else(Vec::new, |files| selected_files(&files));
+            spawn_local(read_files(files, link.clone()));
             // Reset the input, so that choosing the same files again fires another event.
             input.set_value("");
         });
@@ -190,16 +190,16 @@ impl Grade {
         let ondrop = Callback::from(move |event: DragEvent| {
             event.prevent_default();
             let Some(data) = event.data_transfer() else { return };
-            let (link, (entries, mut files)) = (link.clone(), dropped(&data));
+            let (link, (entries, mut files)) = (link.clone(), dropped_items(&data));
             spawn_local(async move {
-                files.extend(files_in(entries).await);
-                read(files, link).await;
+                files.extend(list_files(entries).await);
+                read_files(files, link).await;
             });
         });
         let onsubmit = ctx.link().callback(|event: SubmitEvent| {
             event.prevent_default();
-            let text = browser::field(&event, "text");
-            browser::set_field(&event, "text", "");
+            let text = browser::field_value(&event, "text");
+            browser::set_field_value(&event, "text", "");
             GradeMsg::Add { file: "pasted".into(), bytes: Ok(text.into_bytes()) }
         });
         let link = ctx.link().clone();
@@ -218,7 +218,7 @@ impl Grade {
                     <label class="field"><span>{ "Or a whole folder" }</span><input type="file" webkitdirectory=true {onchange} /></label>
                     <label class="field"><span>{ "Class list (optional)" }</span><input type="file" accept=".csv,.tsv,.txt" onchange={onclass} /></label>
                 </div>
-                if let Some(Err(why)) = &self.class { <p class="notice" role="alert">{ format!("The class list cannot be read: {why}.") }</p> }
+                if let Some(Err(why)) = &self.class_list { <p class="notice" role="alert">{ format!("The class list cannot be read: {why}.") }</p> }
                 <form class="stack" {onsubmit}>
                     <label class="field"><span>{ "Or paste texts, one below the other" }</span><textarea name="text" rows="4" spellcheck="false" /></label>
                     <p><button type="submit" class="button">{ "Grade these" }</button></p>
@@ -248,10 +248,10 @@ impl Grade {
                     <button type="button" class="button" disabled={done < of} onclick={ctx.link().callback(|_| GradeMsg::SaveGradebook)}>
                         { "Save for the gradebook (.csv)" }
                     </button>
-                    { segmented_control("Which attempt counts", [(Attempts::Best, "Best attempt"), (Attempts::Last, "Last attempt")], &self.attempts, &ctx.link().callback(GradeMsg::Count)) }
+                    { segmented_control("Which attempt counts", [(AttemptPolicy::Best, "Best attempt"), (AttemptPolicy::Last, "Last attempt")], &self.attempts, &ctx.link().callback(GradeMsg::Count)) }
                     <button type="button" class="button quiet" onclick={clear}>{ "Clear" }</button>
                 </div>
-                { marks(&self.rows) }
+                { grades_table(&self.rows) }
                 { missed_questions(&self.rows) }
                 <p class="soft small">{ "This checks work, not identity. The same actions at the same times suggest copying, but in a short task two people may honestly do the same." }</p>
             </>
@@ -260,7 +260,7 @@ impl Grade {
 }
 
 /// Reads files sequentially, sorted by path, and skips hidden ones.
-async fn read(mut files: Vec<(String, File)>, link: Scope<Grade>) {
+async fn read_files(mut files: Vec<(String, File)>, link: Scope<Grade>) {
     files.retain(|(path, _)| !is_hidden(path));
     files.sort_by(|(one, _), (other, _)| one.cmp(other));
     for (path, file) in files {
@@ -269,5 +269,5 @@ async fn read(mut files: Vec<(String, File)>, link: Scope<Grade>) {
 }
 
 async fn read_limited(file: &File) -> Result<Vec<u8>, String> {
-    if file.size() > FILE_MAX as f64 { Err(FILE_TOO_LARGE.into()) } else { bytes_of(file).await }
+    if file.size() > FILE_MAX as f64 { Err(FILE_TOO_LARGE.into()) } else { read_bytes(file).await }
 }

@@ -4,9 +4,9 @@ use yew::prelude::{Html, html};
 
 use faultline_play::lesson::submission::{Fraction, Row, questions};
 
-use crate::parts::Icon;
+use crate::widgets::Icon;
 
-pub fn marks(rows: &[Row]) -> Html {
+pub fn grades_table(rows: &[Row]) -> Html {
     html! {
         <div class="scroll" tabindex="0" role="region" aria-label="Marks">
             <table class="table">
@@ -65,7 +65,7 @@ pub fn missed_questions(rows: &[Row]) -> Html {
                         for it in missed {
                             <tr>
                                 <td>{ it.task }</td><td>{ it.question }</td>
-                                <td class="number">{ format!("{} of {}", it.wrong, it.answered) }</td><td>{ it.commonest_mistake }</td>
+                                <td class="number">{ format!("{} of {}", it.wrong, it.answered) }</td><td>{ it.most_common_wrong_answer }</td>
                             </tr>
                         }
                     </tbody>

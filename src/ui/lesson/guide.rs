@@ -18,7 +18,7 @@ use crate::host::Host;
 use crate::jobs::{Runner, SLICE_MS};
 use crate::program;
 use crate::settings::lesson_key;
-use crate::state::{HostMessage, LessonCommand, Msg, Play, SPEEDS, Say, Tab};
+use crate::state::{HostMessage, LessonCommand, Msg, NotifyMsg, PlaybackMsg, SPEEDS, Tab};
 
 /// Approximate wall-clock time, in seconds, for playing to a question's answer or through a goal's required duration.
 const PLAYBACK_SECONDS: u64 = 6;
@@ -28,14 +28,14 @@ pub struct Guide {
     /// The id under which the learner's programs are stored.
     programs_id: String,
     /// The lesson's menu items.
-    items: Html,
-    playing: RefCell<LessonPlayer>,
+    menu_items: Html,
+    lesson_player: RefCell<LessonPlayer>,
     /// The first card's run, held until the player is ready.
-    first: RefCell<Option<Session>>,
+    initial_session: RefCell<Option<Session>>,
     player: RefCell<Option<Callback<Msg>>>,
     /// Whether a run has been sent to the player, which still shows the previous one.
     is_replacing: Cell<bool>,
-    shown: RefCell<Option<CardView>>,
+    card: RefCell<Option<CardView>>,
     /// Called whenever the card's contents change.
     on_change: Callback<CardView>,
 }
@@ -52,12 +52,12 @@ impl Guide {
         Guide {
             lesson,
             programs_id,
-            items,
-            playing: RefCell::new(playing),
-            first: RefCell::new(Some(session)),
+            menu_items: items,
+            lesson_player: RefCell::new(playing),
+            initial_session: RefCell::new(Some(session)),
             player: RefCell::new(None),
             is_replacing: Cell::new(false),
-            shown: RefCell::new(None),
+            card: RefCell::new(None),
             on_change,
         }
     }
@@ -70,19 +70,19 @@ impl Guide {
 
     /// Returns whether a question is waiting for an answer.
     pub fn has_open_question(&self) -> bool {
-        let shown = self.shown.borrow();
+        let shown = self.card.borrow();
         let question = shown.as_ref().and_then(|shown| shown.question.as_ref());
         question.is_some_and(|question| question.chosen.is_none())
     }
 
     /// Commits the learner's prediction and plays the run to the outcome.
-    pub fn choose(&self, choice: usize) {
+    pub fn commit_prediction(&self, choice: usize) {
         self.command(LessonCommand::Predict(choice));
     }
 
     /// Reveals the next hint.
-    pub fn hint(&self) {
-        self.playing.borrow_mut().hint();
+    pub fn reveal_hint(&self) {
+        self.lesson_player.borrow_mut().hint();
         self.command(LessonCommand::Refresh);
     }
 
@@ -92,12 +92,12 @@ impl Guide {
     }
 
     /// Continues checking the learner's solution. Returns `true` if work remains for the page's own thread; otherwise
-    /// the runner wakes the lesson when there is news.
-    pub fn examine(&self, runner: &mut Runner<LessonCheck>, source: &LessonSource) -> bool {
-        let is_auditing = self.playing.borrow().is_auditing();
+    /// the runner wakes the lesson when a result arrives.
+    pub fn advance_checks(&self, runner: &mut Runner<LessonCheck>, source: &LessonSource) -> bool {
+        let is_auditing = self.lesson_player.borrow().is_auditing();
         let end = browser::now_ms() + SLICE_MS;
         let more = loop {
-            let player = &mut self.playing.borrow_mut();
+            let player = &mut self.lesson_player.borrow_mut();
             if runner.drive(&mut Examination { player, source }) || !player.examine() {
                 break false;
             }
@@ -106,7 +106,7 @@ impl Guide {
             }
         };
         if is_auditing || self.offers_editor() {
-            // The learner's own run plays on while the checks run.
+            // The learner's own run keeps playing during the checks.
             self.command(LessonCommand::Poll);
         } else {
             self.command(LessonCommand::Refresh);
@@ -115,39 +115,39 @@ impl Guide {
     }
 
     /// Loads a run in which the learner's program misses a goal, at the step that decides it.
-    pub fn watch(&self, goal: usize) {
-        let session = self.playing.borrow_mut().failing_run(goal);
-        session.into_iter().for_each(|session| self.put(session));
+    pub fn show_failing_run(&self, goal: usize) {
+        let session = self.lesson_player.borrow_mut().failing_run(goal);
+        session.into_iter().for_each(|session| self.load_session(session));
     }
 
     /// Returns the learner's answers and actions so far.
     pub fn work(&self) -> Work {
-        self.playing.borrow_mut().record().work.clone()
+        self.lesson_player.borrow_mut().record().work.clone()
     }
 
     pub fn forget_programs(&self) {
-        for card in self.playing.borrow().programs().keys() {
-            store::forget(&program_key(&self.programs_id, *card));
+        for card in self.lesson_player.borrow().programs().keys() {
+            store::remove(&program_key(&self.programs_id, *card));
         }
     }
 
     /// Moves to another card and loads its run.
     pub fn go(&self, to: Move) {
-        let went = self.playing.borrow_mut().go(to);
+        let went = self.lesson_player.borrow_mut().go(to);
         match went {
-            Ok(Some(session)) => self.put(session),
+            Ok(Some(session)) => self.load_session(session),
             Ok(None) => {}
-            Err(why) => self.send(Msg::Say(Say::ShowError(why))),
+            Err(why) => self.send(Msg::Say(NotifyMsg::ShowError(why))),
         }
     }
 
-    fn put(&self, session: Session) {
-        let needed = Some(Span(self.playing.borrow().lasts().us() / PLAYBACK_SECONDS));
+    fn load_session(&self, session: Session) {
+        let needed = Some(Span(self.lesson_player.borrow().time_scale().us() / PLAYBACK_SECONDS));
         let speed = session.tempo().max(needed.filter(|span| *span > Span::ZERO));
         self.is_replacing.set(true);
         self.command(LessonCommand::Load(Box::new(session)));
         if let Some(speed) = speed {
-            self.send(Msg::Play(Play::Speed(speed_for(speed))));
+            self.send(Msg::Play(PlaybackMsg::Speed(speed_for(speed))));
         }
     }
 
@@ -163,7 +163,7 @@ fn program_key(lesson: &str, card: usize) -> String {
 
 /// Loads the stored programs of a lesson with `cards` cards, by card index.
 pub fn stored_programs(lesson: &str, cards: usize) -> BTreeMap<usize, String> {
-    let kept = |card| Some((card, store::kept(&program_key(lesson, card))?));
+    let kept = |card| Some((card, store::get(&program_key(lesson, card))?));
     (0..cards).filter_map(kept).filter(|(_, text)| !text.is_empty()).collect()
 }
 
@@ -175,8 +175,8 @@ fn speed_for(wanted: Span) -> usize {
 impl Host for Guide {
     fn on_start(&self, player: Callback<Msg>, _session: &mut Session) {
         *self.player.borrow_mut() = Some(player);
-        if let Some(session) = self.first.take() {
-            self.put(session);
+        if let Some(session) = self.initial_session.take() {
+            self.load_session(session);
         }
     }
 
@@ -184,16 +184,16 @@ impl Host for Guide {
         Vec::new()
     }
 
-    fn after(&self, session: &mut Session, _playing: bool) {
+    fn on_update(&self, session: &mut Session, _playing: bool) {
         // Ignore the placeholder run with which the player starts, and a run that is being replaced.
         if self.player.borrow().is_none() || self.is_replacing.get() {
             return;
         }
-        let mut playing = self.playing.borrow_mut();
+        let mut playing = self.lesson_player.borrow_mut();
         playing.follow(session);
-        let shown = playing.shown(session);
-        if self.shown.borrow().as_ref() != Some(&shown) {
-            *self.shown.borrow_mut() = Some(shown.clone());
+        let shown = playing.card_view(session);
+        if self.card.borrow().as_ref() != Some(&shown) {
+            *self.card.borrow_mut() = Some(shown.clone());
             self.on_change.emit(shown);
         }
     }
@@ -202,8 +202,8 @@ impl Host for Guide {
         true
     }
 
-    fn forbids(&self) -> ActionFilter {
-        self.playing.borrow().forbids()
+    fn action_filter(&self) -> ActionFilter {
+        self.lesson_player.borrow().forbids()
     }
 
     fn on_load(&self) {
@@ -211,10 +211,10 @@ impl Host for Guide {
     }
 
     fn predict(&self, choice: usize, session: &mut Session) -> Vec<Msg> {
-        match self.playing.borrow_mut().choose(choice, session) {
+        match self.lesson_player.borrow_mut().choose(choice, session) {
             Some(took) if took > Span::ZERO && !browser::prefers_reduced_motion() => {
                 let speed = speed_for(Span(took.us() / PLAYBACK_SECONDS));
-                vec![Msg::Play(Play::Speed(speed)), Msg::Play(Play::Run(true))]
+                vec![Msg::Play(PlaybackMsg::Speed(speed)), Msg::Play(PlaybackMsg::Run(true))]
             }
             Some(_) => vec![Msg::Lesson(LessonCommand::SkipToAnswer)],
             None => Vec::new(),
@@ -222,16 +222,16 @@ impl Host for Guide {
     }
 
     fn handles_program(&self, text: &str) -> bool {
-        let run = self.playing.borrow_mut().run_program(text);
+        let run = self.lesson_player.borrow_mut().run_program(text);
         match run {
             Ok(session) => {
-                for (card, text) in self.playing.borrow().programs() {
-                    store::keep(&program_key(&self.programs_id, *card), text);
+                for (card, text) in self.lesson_player.borrow().programs() {
+                    store::set(&program_key(&self.programs_id, *card), text);
                 }
-                self.put(session);
-                self.send(Msg::Play(Play::Run(true)));
+                self.load_session(session);
+                self.send(Msg::Play(PlaybackMsg::Run(true)));
             }
-            Err(why) => self.send(Msg::Say(Say::ShowError(why))),
+            Err(why) => self.send(Msg::Say(NotifyMsg::ShowError(why))),
         }
         true
     }
@@ -241,7 +241,7 @@ impl Host for Guide {
     }
 
     fn is_assignment(&self) -> bool {
-        self.shown
+        self.card
             .borrow()
             .as_ref()
             .and_then(|shown| shown.task.as_ref())
@@ -249,11 +249,11 @@ impl Host for Guide {
     }
 
     fn lesson(&self) -> Option<(&'static Listed, Html)> {
-        Some((self.lesson, self.items.clone()))
+        Some((self.lesson, self.menu_items.clone()))
     }
 
     fn guidance(&self) -> Option<Guidance> {
-        Some(self.playing.borrow().guidance())
+        Some(self.lesson_player.borrow().guidance())
     }
 
     fn shows_captions(&self) -> bool {

@@ -3,13 +3,13 @@
 //! ```text
 //! click ─▶ LessonMsg ─▶ LessonPlayer (lesson state) ─▶ Msg::Lesson ─▶ the player's session
 //!                          ▲                                             │
-//!                          └───────── Host::after ◀──────────────────────┘
+//!                          └─────── Host::on_update ◀────────────────────┘
 //! ```
 
 mod assign;
 mod assignment;
 mod card;
-mod class;
+mod classroom;
 mod custom;
 mod ending;
 mod grade;
@@ -31,7 +31,7 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::{Callback, Component, Context, Html, Properties, classes, html};
 
 use faultline_kit::Lab;
-use faultline_play::jobs::answer;
+use faultline_play::jobs::run_serialized;
 use faultline_play::lesson::submission::LessonRef;
 use faultline_play::lesson::{
     self, CardView, LessonCheck, LessonPlayer, LessonSource, Listed, Move, TaskView,
@@ -42,39 +42,39 @@ use faultline_sim::{Input, StepIndex};
 use super::browser;
 use super::chunk::chunk;
 use super::host::{Host, HostRef};
-use super::jobs::{Answer, Handler, Runner};
-use super::parts::Icon;
-use super::parts::menu::Item;
+use super::jobs::{Runner, TaskFn, TaskKind};
 use super::player::{self, PlayerUrl};
 use super::program;
 use super::progress;
 use super::settings::{DONE, Settings};
-use super::state::{Edit, Msg, Play, Say, Show, Tab};
+use super::state::{Edit, Msg, NotifyMsg, PanelMsg, PlaybackMsg, Tab};
+use super::widgets::Icon;
+use super::widgets::menu::Item;
 
-use class::{Class, ClassMsg, Next};
+use classroom::{Classroom, ClassroomMsg, Next};
 use custom::text_of;
 pub use grade::GRADE;
 use guide::Guide;
 use name_prompt::{Learner, NamePrompt};
-use report::Report;
+use report::ScoreReport;
 use submission::WorkStore;
 
 chunk! {
     /// The chunk with the lesson player and the lessons' texts.
-    pub LESSON: Lessons = Lessons { page, written, answer: |task| answer::<LessonCheck>(task).ok() }, in lesson
+    pub LESSON: LessonChunk = LessonChunk { page, load_custom, answer: |task| run_serialized::<LessonCheck>(task).ok() }, in lesson
 }
 
 #[derive(Clone, Copy)]
-pub struct Lessons {
+pub struct LessonChunk {
     /// Renders a lesson, given its lab, the settings and a callback that changes them.
     pub page: fn(&'static Listed, &'static Lab, Settings, Callback<Settings>) -> Html,
     /// Returns the catalogue entry for a user-written lesson, or the error that prevents it from starting.
-    pub written: fn(&str, &'static Lab) -> Result<&'static Listed, String>,
-    pub answer: Answer,
+    pub load_custom: fn(&str, &'static Lab) -> Result<&'static Listed, String>,
+    pub answer: TaskFn,
 }
 
 /// Parses and starts a user-written lesson before it is shown, so that its author sees any error.
-fn written(text: &str, lab: &'static Lab) -> Result<&'static Listed, String> {
+fn load_custom(text: &str, lab: &'static Lab) -> Result<&'static Listed, String> {
     let lesson = lesson::read(text, &[lab]).map_err(|why| why.to_string())?;
     if lesson.outage.is_none() {
         LessonPlayer::begin(lesson, 0)?;
@@ -126,20 +126,20 @@ pub struct Lesson {
     /// Whether the submission dialog is open.
     is_submitting: bool,
     /// The current card's contents.
-    shown: CardView,
+    card: CardView,
     /// The selected answer, before the learner commits to it.
-    marked: Option<usize>,
+    selected_answer: Option<usize>,
     /// Selector of the element to focus after the next render.
-    focus: Option<&'static str>,
+    pending_focus: Option<&'static str>,
     /// Timer for the next slice of checking the solution with other seeds.
-    next: Option<Timeout>,
+    slice_timer: Option<Timeout>,
     runner: Runner<LessonCheck>,
     source: LessonSource,
     /// Classroom state, if classroom mode is on.
-    class: Option<Class>,
+    class: Option<Classroom>,
     /// The score being computed for the embedding page.
-    report: Option<Rc<RefCell<Report>>>,
-    _clicks: Option<EventListener>,
+    report: Option<Rc<RefCell<ScoreReport>>>,
+    _key_listener: Option<EventListener>,
 }
 
 pub enum LessonMsg {
@@ -163,7 +163,7 @@ pub enum LessonMsg {
     Watch(usize),
     /// Opens or closes the submission dialog.
     Submit(bool),
-    Class(ClassMsg),
+    Class(ClassroomMsg),
     /// Deletes the stored work, which belongs to another learner, and restarts the lesson.
     Forget,
 }
@@ -192,10 +192,10 @@ impl Component for Lesson {
         let mut programs = guide::stored_programs(&programs_id, lesson.cards.len());
         programs.retain(|_, text| lab.id != program::LAB || program::watchdog::admit(text));
         let (mut playing, session) =
-            LessonPlayer::resume(lesson, stored_step(&place(ctx.props())), programs)
+            LessonPlayer::resume(lesson, stored_step(&step_storage_key(ctx.props())), programs)
                 .unwrap_or_else(|why| panic!("{}: {why}", listed.id));
-        playing.restore(work_store.kept());
-        let shown = playing.shown(&session);
+        playing.restore(work_store.load());
+        let shown = playing.card_view(&session);
         let link = ctx.link().clone();
         let on_change =
             Callback::from(move |shown| link.send_message(LessonMsg::CardChanged(Box::new(shown))));
@@ -203,56 +203,60 @@ impl Component for Lesson {
             .button(ctx.link().callback(|_| LessonMsg::Submit(true)));
         let share = Item::new(Icon::Share, "Share, embed or package").link(&assign_hash(listed));
         let is_teacher = !store::is_framed() && !name_prompt::is_homework(listed);
-        let items = html! { <>{ hand_in } if is_teacher { { share }{ class::menu_item() } }</> };
+        let items =
+            html! { <>{ hand_in } if is_teacher { { share }{ classroom::menu_item() } }</> };
         let guide = Rc::new(Guide::new(listed, programs_id, items, playing, session, on_change));
-        let class = class::is_enabled().then(Class::default);
+        let class = classroom::is_enabled().then(Classroom::default);
         let clicks = class.is_some().then(|| {
             let guide = guide.clone();
-            class::listen(move || guide.has_open_question(), ctx.link().callback(LessonMsg::Class))
+            classroom::listen(
+                move || guide.has_open_question(),
+                ctx.link().callback(LessonMsg::Class),
+            )
         });
         Lesson {
             guide,
             work_store: Rc::new(work_store),
             is_submitting: false,
-            shown,
-            marked: None,
-            focus: None,
-            next: None,
-            runner: Runner::new(Handler::Lesson, ctx.link().callback(|()| LessonMsg::Examine)),
+            card: shown,
+            selected_answer: None,
+            pending_focus: None,
+            slice_timer: None,
+            runner: Runner::new(TaskKind::Lesson, ctx.link().callback(|()| LessonMsg::Examine)),
             source,
             class,
             report: None,
-            _clicks: clicks,
+            _key_listener: clicks,
         }
     }
 
     fn update(&mut self, ctx: &Context<Lesson>, msg: LessonMsg) -> bool {
         match msg {
             LessonMsg::CardChanged(shown) => {
-                let was = std::mem::replace(&mut self.shown, *shown);
-                let focus = focus_after(&was, &self.shown);
+                let was = std::mem::replace(&mut self.card, *shown);
+                let focus = focus_after(&was, &self.card);
                 match &mut self.class {
-                    Some(class) if focus == Some(HEADING) => *class = Class::default(),
+                    Some(class) if focus == Some(HEADING_SELECTOR) => *class = Classroom::default(),
                     Some(_) => {}
                     // Save work only outside classroom mode: a class's answers belong to no learner.
                     None => {
-                        keep(&place(ctx.props()), &self.shown);
-                        self.work_store.keep(&self.guide.work());
-                        let task = self.shown.task.as_ref().filter(|_| self.shown.steps == 1);
-                        self.report = Report::begin(
+                        store_step(&step_storage_key(ctx.props()), &self.card);
+                        self.work_store.save(&self.guide.work());
+                        let task = self.card.task.as_ref().filter(|_| self.card.steps == 1);
+                        self.report = ScoreReport::start(
                             || self.work_store.replay(self.guide.work()),
-                            self.shown.ending.is_some(),
+                            self.card.ending.is_some(),
                             task.is_some_and(|task| task.missed.is_some()),
                         );
-                        if is_earned(&self.shown) {
-                            progress::done(ctx.props().listed.id);
+                        if counts_as_done(&self.card) {
+                            progress::mark_done(ctx.props().listed.id);
                         }
                     }
                 }
-                if let Some(panel) = self.shown.panel.filter(|_| focus == Some(HEADING)) {
+                if let Some(panel) = self.card.panel.filter(|_| focus == Some(HEADING_SELECTOR)) {
                     let tab =
-                        Tab::ALL.into_iter().find(|tab| tab.word().eq_ignore_ascii_case(panel));
-                    tab.into_iter().for_each(|tab| self.guide.send(Msg::Show(Show::Tab(tab))));
+                        Tab::ALL.into_iter().find(|tab| tab.label().eq_ignore_ascii_case(panel));
+                    tab.into_iter().for_each(|tab| self.guide.send(Msg::Show(PanelMsg::Tab(tab))));
                 }
                 // Pause when an attempt fails, so that the failure stays on screen.
                 let has_failed = |shown: &CardView| {
@@ -260,86 +264,90 @@ impl Component for Lesson {
                         task.missed.as_ref().is_some_and(|missed| missed.reason.is_none())
                     })
                 };
-                if has_failed(&self.shown) && !has_failed(&was) {
-                    self.guide.send(Msg::Play(Play::Run(false)));
+                if has_failed(&self.card) && !has_failed(&was) {
+                    self.guide.send(Msg::Play(PlaybackMsg::Run(false)));
                     // Focusing the missed goal scrolls to it: on a phone it is below the fold.
                     // In an assignment, the focus stays in the editor.
-                    self.focus = (!self.guide.offers_editor()).then_some("#lesson-missed");
+                    self.pending_focus = (!self.guide.offers_editor()).then_some("#lesson-missed");
                 }
-                self.focus = focus.or(self.focus);
+                self.pending_focus = focus.or(self.pending_focus);
             }
-            LessonMsg::Examine if !self.shown.task.as_ref().is_some_and(is_being_checked) => {
+            LessonMsg::Examine if !self.card.task.as_ref().is_some_and(is_being_checked) => {
                 self.runner.cancel();
-                self.next = None;
+                self.slice_timer = None;
                 return false;
             }
             LessonMsg::Examine => {
-                self.next =
-                    self.guide.examine(&mut self.runner, &self.source).then(|| schedule_slice(ctx));
+                self.slice_timer = self
+                    .guide
+                    .advance_checks(&mut self.runner, &self.source)
+                    .then(|| schedule_slice(ctx));
                 return false;
             }
-            LessonMsg::Mark(choice) => self.marked = Some(choice),
+            LessonMsg::Mark(choice) => self.selected_answer = Some(choice),
             LessonMsg::Commit => {
-                if let Some(choice) = self.marked {
-                    self.guide.choose(choice);
+                if let Some(choice) = self.selected_answer {
+                    self.guide.commit_prediction(choice);
                 }
             }
             LessonMsg::ToAnswer => self.guide.skip_to_outcome(),
             LessonMsg::Go(to) => {
-                self.marked = None;
+                self.selected_answer = None;
                 self.guide.go(to);
                 if to == Move::ShowHow && !browser::prefers_reduced_motion() {
-                    self.guide.send(Msg::Play(Play::Run(true)));
+                    self.guide.send(Msg::Play(PlaybackMsg::Run(true)));
                 }
             }
             LessonMsg::Hint => {
-                self.guide.hint();
-                self.focus = Some(".hints .button");
+                self.guide.reveal_hint();
+                self.pending_focus = Some(".hints .button");
             }
-            LessonMsg::Set(name, typed) => self.guide.send(set(ctx.props().lab, name, &typed)),
-            LessonMsg::See(step) => self.guide.send(Msg::Play(Play::ToStep(step + 1))),
+            LessonMsg::Set(name, typed) => {
+                self.guide.send(set_param_message(ctx.props().lab, name, &typed))
+            }
+            LessonMsg::See(step) => self.guide.send(Msg::Play(PlaybackMsg::ToStep(step + 1))),
             LessonMsg::Forget => {
-                self.work_store.forget();
+                self.work_store.clear();
                 self.guide.forget_programs();
-                store::keep(&place(ctx.props()), "0");
+                store::set(&step_storage_key(ctx.props()), "0");
                 browser::reload();
                 return false;
             }
             LessonMsg::Submit(open) => self.is_submitting = open,
             LessonMsg::Class(msg) => self.handle_classroom_message(msg),
-            LessonMsg::Watch(goal) => self.guide.watch(goal),
+            LessonMsg::Watch(goal) => self.guide.show_failing_run(goal),
         }
         true
     }
 
     fn view(&self, ctx: &Context<Lesson>) -> Html {
         let LessonProps { lab, settings, set_settings, .. } = ctx.props();
-        let (what, query) = (lab.id.to_string(), class::look());
-        let at = PlayerUrl { what, query, labs: vec![*lab], notices: Vec::new() };
+        let (what, query) = (lab.id.to_string(), classroom::display_params());
+        let at = PlayerUrl { id: what, query, labs: vec![*lab], notices: Vec::new() };
         let host = Some(HostRef(self.guide.clone()));
         let player = player::lab(at, settings.clone(), set_settings.clone(), host);
         html! {
-            <div class={classes!("lesson", self.class.as_ref().map(Class::look), store::is_framed().then_some("framed"))}>
-                { card::card(ctx.props(), &self.shown, self.marked, self.class.as_ref(), ctx.link()) }
-                <div class={card::frame_class(&self.shown)}>{ player }</div>
+            <div class={classes!("lesson", self.class.as_ref().map(Classroom::css_classes), store::is_framed().then_some("framed"))}>
+                { card::card(ctx.props(), &self.card, self.selected_answer, self.class.as_ref(), ctx.link()) }
+                <div class={card::player_classes(&self.card)}>{ player }</div>
                 if self.is_submitting {
                     { submission::submit_dialog(&self.work_store, self.guide.work(), ctx.link().callback(|msg| msg)) }
                 }
-                if self.class.as_ref().is_some_and(|class| class.shows_code) {
-                    { class::code(ctx.link()) }
+                if self.class.as_ref().is_some_and(|class| class.shows_qr_code) {
+                    { classroom::qr_code_dialog(ctx.link()) }
                 }
             </div>
         }
     }
 
     fn rendered(&mut self, ctx: &Context<Lesson>, _first: bool) {
-        if self.next.is_none() && self.shown.task.as_ref().is_some_and(is_being_checked) {
-            self.next = Some(schedule_slice(ctx));
+        if self.slice_timer.is_none() && self.card.task.as_ref().is_some_and(is_being_checked) {
+            self.slice_timer = Some(schedule_slice(ctx));
         }
         if self.class.is_some() {
-            class::fit_card();
+            classroom::fit_card();
         }
-        if let Some(focus) = self.focus.take() {
+        if let Some(focus) = self.pending_focus.take() {
             browser::focus(focus);
         }
         if let Some(dialog) = browser::find(".wall dialog") {
@@ -350,28 +358,28 @@ impl Component for Lesson {
 
 impl Lesson {
     /// Handles a message in classroom mode.
-    fn handle_classroom_message(&mut self, msg: ClassMsg) {
+    fn handle_classroom_message(&mut self, msg: ClassroomMsg) {
         let Some(class) = &mut self.class else { return };
-        let question = self.shown.question.as_ref();
+        let question = self.card.question.as_ref();
         let open = question.filter(|question| question.chosen.is_none());
         match msg {
-            ClassMsg::Hide => class.is_hidden = !class.is_hidden,
-            ClassMsg::Code(shown) => class.shows_code = shown,
-            ClassMsg::Hand(answer) => {
-                open.into_iter().for_each(|it| class.count(it, answer, None));
+            ClassroomMsg::Hide => class.is_hidden = !class.is_hidden,
+            ClassroomMsg::Code(shown) => class.shows_qr_code = shown,
+            ClassroomMsg::Hand(answer) => {
+                open.into_iter().for_each(|it| class.record_votes(it, answer, None));
             }
-            ClassMsg::Hands(answer, hands) => {
-                open.into_iter().for_each(|it| class.count(it, answer, Some(hands)));
+            ClassroomMsg::Hands(answer, hands) => {
+                open.into_iter().for_each(|it| class.record_votes(it, answer, Some(hands)));
             }
-            ClassMsg::Back => self.guide.go(Move::Back),
-            ClassMsg::Next => match class::next(&self.shown, class) {
+            ClassroomMsg::Back => self.guide.go(Move::Back),
+            ClassroomMsg::Next => match classroom::next_action(&self.card, class) {
                 Some(Next::Discuss) => class.has_discussed = true,
-                Some(Next::Reveal) => self.guide.choose(class.choice()),
+                Some(Next::Reveal) => self.guide.commit_prediction(class.most_voted()),
                 Some(Next::ToAnswer) => self.guide.skip_to_outcome(),
                 Some(Next::ShowHow) => {
                     class.has_seen_solution = true;
                     self.guide.go(Move::ShowHow);
-                    self.guide.send(Msg::Play(Play::Run(true)));
+                    self.guide.send(Msg::Play(PlaybackMsg::Run(true)));
                 }
                 Some(Next::Card) => self.guide.go(Move::Next),
                 None => {}
@@ -381,7 +389,7 @@ impl Lesson {
 }
 
 /// Selector of the card's heading.
-const HEADING: &str = "#lesson-heading";
+const HEADING_SELECTOR: &str = "#lesson-heading";
 
 fn is_being_checked(task: &TaskView) -> bool {
     task.is_auditing
@@ -394,11 +402,11 @@ fn schedule_slice(ctx: &Context<Lesson>) -> Timeout {
     Timeout::new(0, move || link.send_message(LessonMsg::Examine))
 }
 
-fn set(lab: &'static Lab, name: &str, typed: &str) -> Msg {
+fn set_param_message(lab: &'static Lab, name: &str, typed: &str) -> Msg {
     let param = lab.param(name).ok_or_else(|| format!("{} has no `{name}`", lab.title));
     match param.and_then(|param| values::param(param, typed)) {
         Ok(value) => Msg::Edit(Edit::Act(vec![Input::Set(name.to_string(), value)])),
-        Err(why) => Msg::Say(Say::ShowError(why)),
+        Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
     }
 }
 
@@ -411,7 +419,7 @@ fn focus_after(was: &CardView, is: &CardView) -> Option<&'static str> {
         (shown.step, shown.texts.clone(), shown.question.as_ref().map(|it| it.text.clone()))
     };
     if card(was) != card(is) {
-        Some(HEADING)
+        Some(HEADING_SELECTOR)
     } else if !answered(was) && answered(is) {
         Some("#lesson-outcome")
     } else {
@@ -420,7 +428,7 @@ fn focus_after(was: &CardView, is: &CardView) -> Option<&'static str> {
 }
 
 /// Returns the storage key of the learner's current step.
-fn place(LessonProps { listed, learner, .. }: &LessonProps) -> String {
+fn step_storage_key(LessonProps { listed, learner, .. }: &LessonProps) -> String {
     name_prompt::step_key(listed.id, learner.as_ref().map(|it| it.seed.is_some()))
 }
 
@@ -435,25 +443,25 @@ fn programs_id(LessonProps { listed, learner, .. }: &LessonProps) -> String {
 /// Returns the route of the form with which a teacher assigns this lesson.
 fn assign_hash(listed: &Listed) -> String {
     match custom::is_custom(listed) {
-        true => format!("/grade?script={}", browser::encode(text_of(listed))),
+        true => format!("/grade?script={}", browser::percent_encode(text_of(listed))),
         false => format!("/grade?task={}", listed.id),
     }
 }
 
 /// Returns the stored step at which to resume. A finished lesson restarts from the first step.
-fn stored_step(place: &str) -> usize {
-    store::kept(place).and_then(|kept| kept.parse().ok()).unwrap_or(0)
+fn stored_step(key: &str) -> usize {
+    store::get(key).and_then(|kept| kept.parse().ok()).unwrap_or(0)
 }
 
 /// Returns whether the lesson counts as done. A challenge does not if its solution was only shown.
-fn is_earned(shown: &CardView) -> bool {
+fn counts_as_done(shown: &CardView) -> bool {
     shown.ending.as_ref().is_some_and(|ending| shown.steps > 1 || ending.solved == ending.tasks)
 }
 
-fn keep(place: &str, shown: &CardView) {
-    let step = match is_earned(shown) {
+fn store_step(key: &str, shown: &CardView) {
+    let step = match counts_as_done(shown) {
         true => DONE.to_string(),
         false => (shown.step - 1).to_string(),
     };
-    store::keep(place, &step);
+    store::set(key, &step);
 }

@@ -7,11 +7,11 @@ use faultline_play::lesson::submission::{for_name, normalize_name};
 use faultline_play::lesson::{Listed, outline, read};
 
 use crate::browser;
-use crate::route::parameter;
+use crate::route::query_param;
 use crate::settings::{Settings, lesson_key};
 
 use super::custom::text_of;
-use super::submission::stored_at;
+use super::submission::load_submission;
 use super::{LessonProps, exercise, store};
 
 /// The learner's name, and the seed derived from it, if any.
@@ -23,12 +23,12 @@ pub struct Learner {
 
 /// Returns whether the link, or the lesson itself, withholds the solutions.
 pub fn is_homework(listed: &Listed) -> bool {
-    parameter("homework").is_some_and(|value| value != "0")
+    query_param("homework").is_some_and(|value| value != "0")
         || outline(text_of(listed)).homework.is_some()
 }
 
 fn has_seed_from_name(listed: &Listed) -> bool {
-    parameter("seed").as_deref() == Some("name") || outline(text_of(listed)).seed_from_name
+    query_param("seed").as_deref() == Some("name") || outline(text_of(listed)).seed_from_name
 }
 
 /// Returns whether a name is required. Embedded homework needs none, because the host knows the learner.
@@ -49,7 +49,7 @@ pub fn step_key(id: &str, has_seed: Option<bool>) -> String {
 
 /// Returns the keys of a learner's work and step, each paired with the key that holds it while another learner is
 /// active.
-fn places(id: &str, learner: &Learner) -> [(String, String); 2] {
+fn storage_keys(id: &str, learner: &Learner) -> [(String, String); 2] {
     let has_seed = Some(learner.seed.is_some());
     [work_key(id, has_seed), step_key(id, has_seed)]
         .map(|place| (place.clone(), format!("{place}@{}", learner.name.to_lowercase())))
@@ -66,7 +66,7 @@ pub struct NamePromptProps {
 pub struct NamePrompt {
     learner: Option<Learner>,
     /// Error message for the name that was entered.
-    why: Option<String>,
+    error: Option<String>,
 }
 
 impl Component for NamePrompt {
@@ -76,15 +76,16 @@ impl Component for NamePrompt {
 
     fn create(ctx: &Context<NamePrompt>) -> NamePrompt {
         let listed = ctx.props().listed;
-        let kept = stored_at(&work_key(listed.id, Some(has_seed_from_name(listed))));
+        let kept = load_submission(&work_key(listed.id, Some(has_seed_from_name(listed))));
         let learner = kept.map(|kept| Learner { name: kept.name, seed: kept.about.seed });
-        NamePrompt { learner, why: None }
+        NamePrompt { learner, error: None }
     }
 
     fn update(&mut self, ctx: &Context<NamePrompt>, name: Option<String>) -> bool {
         let NamePromptProps { listed, lab, .. } = ctx.props();
         let Some(name) = name else {
-            for (place, waiting) in self.learner.take().iter().flat_map(|it| places(listed.id, it))
+            for (place, waiting) in
+                self.learner.take().iter().flat_map(|it| storage_keys(listed.id, it))
             {
                 store::rename(&place, &waiting);
             }
@@ -98,9 +99,9 @@ impl Component for NamePrompt {
             false if name.is_empty() => Err("write your name first".into()),
             false => Ok(None),
         };
-        self.why = seed.as_ref().err().cloned();
+        self.error = seed.as_ref().err().cloned();
         self.learner = seed.ok().map(|seed| Learner { name, seed });
-        for (place, waiting) in self.learner.iter().flat_map(|it| places(listed.id, it)) {
+        for (place, waiting) in self.learner.iter().flat_map(|it| storage_keys(listed.id, it)) {
             store::rename(&waiting, &place);
         }
         true
@@ -119,7 +120,7 @@ impl Component for NamePrompt {
         }
         let onsubmit = ctx.link().callback(|event: SubmitEvent| {
             event.prevent_default();
-            Some(browser::field(&event, "name"))
+            Some(browser::field_value(&event, "name"))
         });
         html! {
             <main class="page lost">
@@ -134,7 +135,7 @@ impl Component for NamePrompt {
                     </label>
                     <button type="submit" class="button main">{ "Begin" }</button>
                 </form>
-                if let Some(why) = &self.why { <p class="notice" role="alert">{ format!("It cannot begin: {why}.") }</p> }
+                if let Some(why) = &self.error { <p class="notice" role="alert">{ format!("It cannot begin: {why}.") }</p> }
                 <p class="soft small">{ "The name stays in this browser and in what you hand in." }</p>
             </main>
         }

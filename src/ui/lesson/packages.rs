@@ -8,7 +8,7 @@ use faultline_play::course::{tasks_of, term_lengths, weeks};
 use faultline_play::embed::package::{Item, Lessons};
 use faultline_play::lesson::Listed;
 
-use crate::browser::{checked, value_of};
+use crate::browser::{is_checked, target_value};
 use crate::chunk::{AnyChunk, LOAD_ERROR};
 use crate::route::learn_hash;
 use crate::share::SHARE;
@@ -17,14 +17,14 @@ use crate::share::SHARE;
 const DEFAULT_TERM_WEEKS: usize = 12;
 
 #[derive(Properties, PartialEq)]
-pub struct SaveProps {
+pub struct SaveButtonProps {
     pub lessons: Lessons,
     pub label: &'static str,
 }
 
 /// A button that saves a package.
 #[component]
-pub fn Save(SaveProps { lessons, label }: &SaveProps) -> Html {
+pub fn SaveButton(SaveButtonProps { lessons, label }: &SaveButtonProps) -> Html {
     let problem = use_state(|| None::<String>);
     let (lessons, set_problem) = (lessons.clone(), problem.setter());
     let onclick = move |_| {
@@ -71,14 +71,14 @@ pub fn WeekForm() -> Html {
         <div class="stack">
             <div class="row">
                 <label class="field"><span>{ "Weeks in the term" }</span>
-                    <select onchange={move |event: Event| set_count.set(value_of(&event).parse().unwrap_or(DEFAULT_TERM_WEEKS))}>
+                    <select onchange={move |event: Event| set_count.set(target_value(&event).parse().unwrap_or(DEFAULT_TERM_WEEKS))}>
                         for number in term_lengths(catalogue::listing().len()) {
                             <option selected={number == plan.len()}>{ number.to_string() }</option>
                         }
                     </select>
                 </label>
                 <label class="field"><span>{ "Part of the course" }</span>
-                    <select onchange={move |event: Event| set_week.set(value_of(&event).parse().ok())}>
+                    <select onchange={move |event: Event| set_week.set(target_value(&event).parse().ok())}>
                         <option value="all" selected={chosen.is_none()}>{ "The whole course" }</option>
                         for (index, labs) in plan.iter().enumerate() {
                             <option value={index.to_string()} selected={*week == Some(index)}>{ week_title(index, labs) }</option>
@@ -87,12 +87,12 @@ pub fn WeekForm() -> Html {
                 </label>
             </div>
             <label class="check">
-                <input type="checkbox" checked={*is_homework} onchange={move |event: Event| set_homework.set(checked(&event))} />
+                <input type="checkbox" checked={*is_homework} onchange={move |event: Event| set_homework.set(is_checked(&event))} />
                 { "Without solutions" }
             </label>
             <p class="row">
                 <span>{ format!("{} lessons and challenges, each with its own score.", lessons.items.len()) }</span>
-                <Save lessons={lessons.clone()} label="Save them for a course" />
+                <SaveButton lessons={lessons.clone()} label="Save them for a course" />
             </p>
         </div>
     }

@@ -10,46 +10,52 @@ use faultline_play::lesson::submission::Replay;
 
 use super::store;
 use crate::browser;
-use crate::route::parameter;
+use crate::route::query_param;
 
 /// A score computation in progress. Dropping it cancels the computation.
-pub struct Report {
+pub struct ScoreReport {
     replay: Replay,
     origin: String,
     is_finished: bool,
-    has_missed: bool,
-    next: Option<Timeout>,
+    has_missed_goal: bool,
+    slice_timer: Option<Timeout>,
 }
 
-impl Report {
+impl ScoreReport {
     /// Sends the state immediately, and the score once it is computed. Returns `None` unless the page is embedded and
     /// its URL names an `origin` to send them to.
-    pub fn begin(
+    pub fn start(
         replay: impl FnOnce() -> Replay,
         is_finished: bool,
         has_missed: bool,
-    ) -> Option<Rc<RefCell<Report>>> {
-        let origin = parameter("origin").filter(|_| store::is_framed())?;
+    ) -> Option<Rc<RefCell<ScoreReport>>> {
+        let origin = query_param("origin").filter(|_| store::is_framed())?;
         send(&origin, "null");
-        let report = Report { replay: replay(), origin, is_finished, has_missed, next: None };
+        let report = ScoreReport {
+            replay: replay(),
+            origin,
+            is_finished,
+            has_missed_goal: has_missed,
+            slice_timer: None,
+        };
         let report = Rc::new(RefCell::new(report));
-        report.borrow_mut().next = Some(schedule_slice(Rc::downgrade(&report)));
+        report.borrow_mut().slice_timer = Some(schedule_slice(Rc::downgrade(&report)));
         Some(report)
     }
 }
 
 /// Schedules the next slice of the replay, yielding so that the browser can paint.
-fn schedule_slice(weak: Weak<RefCell<Report>>) -> Timeout {
+fn schedule_slice(weak: Weak<RefCell<ScoreReport>>) -> Timeout {
     Timeout::new(0, move || {
         let Some(report) = weak.upgrade() else { return };
         let mut report = report.borrow_mut();
         match report.replay.advance() {
-            None => report.next = Some(schedule_slice(weak)),
+            None => report.slice_timer = Some(schedule_slice(weak)),
             Some(Ok(_)) => {
                 let points = report.replay.points();
                 let score = format!(
                     r#"{{"points":{},"of":{},"finished":{},"missed":{}}}"#,
-                    points.got, points.of, report.is_finished, report.has_missed
+                    points.got, points.of, report.is_finished, report.has_missed_goal
                 );
                 send(&report.origin, &score);
             }

@@ -6,44 +6,46 @@ use faultline_play::lesson::SavedState;
 
 use crate::browser;
 pub use crate::route::is_framed;
-use crate::route::parameter;
+use crate::route::query_param;
 
 thread_local! {
     /// An embedded lesson's storage, initialized from the URL's `state` parameter.
-    static SAVED: RefCell<SavedState> =
-        RefCell::new(parameter("state").and_then(|text| SavedState::read(&text)).unwrap_or_default());
+    static FRAME_STORAGE: RefCell<SavedState> =
+        RefCell::new(query_param("state").and_then(|text| SavedState::decode(&text)).unwrap_or_default());
 }
 
-pub fn kept(name: &str) -> Option<String> {
+pub fn get(name: &str) -> Option<String> {
     match is_framed() {
-        true => SAVED.with_borrow(|saved| saved.0.get(name).cloned()),
-        false => browser::kept(name),
+        true => FRAME_STORAGE.with_borrow(|saved| saved.0.get(name).cloned()),
+        false => browser::storage_get(name),
     }
 }
 
-pub fn keep(name: &str, value: &str) {
+pub fn set(name: &str, value: &str) {
     match is_framed() {
-        true => SAVED.with_borrow_mut(|saved| drop(saved.0.insert(name.into(), value.into()))),
-        false => browser::keep(name, value),
+        true => {
+            FRAME_STORAGE.with_borrow_mut(|saved| drop(saved.0.insert(name.into(), value.into())))
+        }
+        false => browser::storage_set(name, value),
     }
 }
 
-pub fn forget(name: &str) {
+pub fn remove(name: &str) {
     match is_framed() {
-        true => SAVED.with_borrow_mut(|saved| drop(saved.0.remove(name))),
-        false => browser::forget(name),
+        true => FRAME_STORAGE.with_borrow_mut(|saved| drop(saved.0.remove(name))),
+        false => browser::storage_remove(name),
     }
 }
 
 /// Moves a stored value to another key. Does nothing if there is no value.
 pub fn rename(from: &str, to: &str) {
-    if let Some(value) = kept(from) {
-        keep(to, &value);
-        forget(from);
+    if let Some(value) = get(from) {
+        set(to, &value);
+        remove(from);
     }
 }
 
 /// Serializes an embedded lesson's storage, for the `state` parameter of the next visit.
 pub fn state() -> String {
-    SAVED.with_borrow(SavedState::text)
+    FRAME_STORAGE.with_borrow(SavedState::encode)
 }

@@ -12,9 +12,9 @@ use faultline_play::lesson::submission::{
 
 use crate::browser;
 use crate::files::save_text;
-use crate::parts::{Icon, dialog};
 use crate::shared::Shared;
 use crate::state::Msg;
+use crate::widgets::{Icon, dialog};
 
 use super::name_prompt::{Learner, step_key, work_key};
 use super::{LessonMsg, store};
@@ -25,7 +25,7 @@ const NAME_KEY: &str = "name";
 /// Stores a learner's work on one lesson.
 pub struct WorkStore {
     key: Rc<Key>,
-    place: String,
+    work_key: String,
     /// The storage key of the learner's position.
     pub step_key: String,
     /// The learner's name, if the lesson asked for it at the start.
@@ -37,31 +37,32 @@ impl WorkStore {
         let place = work_key(id, learner.map(|it| it.seed.is_some()));
         let step_key = step_key(id, learner.map(|it| it.seed.is_some()));
         let name = learner.map(|it| it.name.clone());
-        WorkStore { key: Rc::new(Key::new(about, lesson)), place, step_key, name }
+        WorkStore { key: Rc::new(Key::new(about, lesson)), work_key: place, step_key, name }
     }
 
     /// Loads the stored work. Returns empty work if it does not match the current version of the lesson.
-    pub fn kept(&self) -> Work {
-        let kept = stored_at(&self.place).filter(|kept| kept.about.leads_to(&self.key.about));
+    pub fn load(&self) -> Work {
+        let kept = load_submission(&self.work_key)
+            .filter(|kept| kept.about.is_compatible_with(&self.key.about));
         kept.and_then(|kept| kept.work(&self.key.lesson).ok()).unwrap_or_default()
     }
 
-    pub fn keep(&self, work: &Work) {
+    pub fn save(&self, work: &Work) {
         let name = self.name.as_deref().unwrap_or_default();
-        store::keep(&self.place, &saved_work(name, &self.key.about, &self.key.lesson, work));
+        store::set(&self.work_key, &saved_work(name, &self.key.about, &self.key.lesson, work));
     }
 
     pub fn replay(&self, work: Work) -> Replay {
         Replay::new(self.key.clone(), work)
     }
 
-    pub fn forget(&self) {
-        store::keep(&self.place, "");
+    pub fn clear(&self) {
+        store::set(&self.work_key, "");
     }
 }
 
-pub fn stored_at(place: &str) -> Option<Submission> {
-    find_in_plain(&store::kept(place)?).pop()?.ok()
+pub fn load_submission(key: &str) -> Option<Submission> {
+    find_in_plain(&store::get(key)?).pop()?.ok()
 }
 
 /// Renders the submission dialog, which sends a message when it closes.
@@ -91,7 +92,7 @@ struct SubmitDialog {
     name: String,
     /// The replay in progress, which computes the score.
     replay: Option<Replay>,
-    next: Option<Timeout>,
+    slice_timer: Option<Timeout>,
     text: Option<Result<String, String>>,
     /// Status message of the "Copy" button.
     status: &'static str,
@@ -113,8 +114,8 @@ impl Component for SubmitDialog {
 
     fn create(ctx: &Context<SubmitDialog>) -> SubmitDialog {
         let (work_store, _) = &*ctx.props().snapshot;
-        let name = work_store.name.clone().or_else(|| store::kept(NAME_KEY)).unwrap_or_default();
-        SubmitDialog { name, replay: None, next: None, text: None, status: "" }
+        let name = work_store.name.clone().or_else(|| store::get(NAME_KEY)).unwrap_or_default();
+        SubmitDialog { name, replay: None, slice_timer: None, text: None, status: "" }
     }
 
     fn update(&mut self, ctx: &Context<SubmitDialog>, msg: SubmitMsg) -> bool {
@@ -127,23 +128,25 @@ impl Component for SubmitDialog {
                     self.text = Some(Err("Write your name first.".into()));
                     return true;
                 }
-                store::keep(NAME_KEY, &self.name);
+                store::set(NAME_KEY, &self.name);
                 self.replay = Some(work_store.replay(work.clone()));
-                self.next = Some(schedule_slice(ctx));
+                self.slice_timer = Some(schedule_slice(ctx));
             }
             SubmitMsg::Slice => {
                 let Some(done) = self.replay.as_mut().and_then(Replay::advance) else {
-                    self.next = Some(schedule_slice(ctx));
+                    self.slice_timer = Some(schedule_slice(ctx));
                     return false;
                 };
-                (self.replay, self.next) = (None, None);
+                (self.replay, self.slice_timer) = (None, None);
                 let text = done.map(|score| write(&self.name, &work_store.key, work, &score));
                 self.text = Some(text.map_err(|why| format!("This cannot be handed in. {why}.")));
             }
             SubmitMsg::Copy => {
                 if let Some(Ok(text)) = &self.text {
                     let link = ctx.link().clone();
-                    browser::copy(text, move |done| link.send_message(SubmitMsg::Copied(done)));
+                    browser::copy_to_clipboard(text, move |done| {
+                        link.send_message(SubmitMsg::Copied(done))
+                    });
                 }
             }
             SubmitMsg::Copied(true) => self.status = "Copied. Paste it into your assignment.",
@@ -170,7 +173,7 @@ impl Component for SubmitDialog {
         let forget = ctx.link().callback(|_: MouseEvent| SubmitMsg::Forget);
         let onsubmit = ctx.link().callback(|event: SubmitEvent| {
             event.prevent_default();
-            SubmitMsg::Make(browser::field(&event, "name"))
+            SubmitMsg::Make(browser::field_value(&event, "name"))
         });
         let body = html! {
             <>

@@ -7,7 +7,7 @@ use faultline_play::METRICS_MAX;
 use faultline_play::words::format_metric;
 use faultline_sim::{Panel, Scene};
 
-use crate::folded::Folded;
+use crate::collapsible::Collapsible;
 use crate::number::path;
 use crate::pictures::node_panels;
 use crate::shared::Shared;
@@ -34,7 +34,7 @@ pub fn Charts(props: &ChartsProps) -> Html {
                     </div>
                 }
             </dl>
-            <Folded summary="Larger, and as tables"><LargeCharts panels={props.metrics.clone()} /></Folded>
+            <Collapsible summary="Larger, and as tables"><LargeCharts panels={props.metrics.clone()} /></Collapsible>
         </section>
     }
 }

@@ -4,27 +4,27 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_kit::Lab;
 use faultline_play::WhySubject;
-use faultline_play::words::{SceneExt, brief};
+use faultline_play::words::{SceneExt, format_span};
 use faultline_sim::view::{DeliveryOutcome, Flight, SceneNode, SceneTimer};
 use faultline_sim::{Belief, Condition, Input, MsgId, NodeId, Scene, Time};
 
-use crate::parts::{Icon, LinkForm, NodeForm, plain};
 use crate::pictures::node_panels;
 use crate::shared::Shared;
-use crate::state::{Choose, Edit, Msg, Selection, Show};
+use crate::state::{Edit, Msg, PanelMsg, Selection, SelectionMsg};
+use crate::widgets::{Icon, LinkForm, NodeForm, spoken_name};
 
-/// Properties of [`Selected`].
+/// Properties of [`SelectionDetails`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct SelectedProps {
+pub struct SelectionDetailsProps {
     pub scene: Shared<Scene>,
     pub selection: Selection,
     pub lab: &'static Lab,
     pub dispatch: Callback<Msg>,
 }
 
-impl SelectedProps {
+impl SelectionDetailsProps {
     /// Returns whether the inspector has anything to show for a selection.
-    pub fn has(scene: &Scene, selection: Selection) -> bool {
+    pub fn has_details(scene: &Scene, selection: Selection) -> bool {
         match selection {
             Selection::Node(id) => scene.node(id).is_some(),
             Selection::Message(id) => flight(scene, id).is_some(),
@@ -36,8 +36,8 @@ impl SelectedProps {
 
 /// The state of the selected node, link or message.
 #[component]
-pub fn Selected(props: &SelectedProps) -> Html {
-    let SelectedProps { scene, dispatch, .. } = props;
+pub fn SelectionDetails(props: &SelectionDetailsProps) -> Html {
+    let SelectionDetailsProps { scene, dispatch, .. } = props;
     let shown = match props.selection {
         Selection::Node(id) => scene.node(id).map(|node| node_details(props, node)),
         Selection::Link(a, b) => Some(html! {
@@ -59,13 +59,13 @@ fn flight(scene: &Scene, id: MsgId) -> Option<&Flight> {
     scene.messages.iter().find(|flight| flight.message.id == id)
 }
 
-fn node_details(props: &SelectedProps, node: &SceneNode) -> Html {
+fn node_details(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
     html! {
         <>
             <p class="inspect-head">
-                <strong>{ plain(node.id) }</strong>
-                { why_value(props, WhySubject::State(node.id, "role"), node.view.role) }
-                { why_value(props, WhySubject::State(node.id, "condition"), node.condition.word()) }
+                <strong>{ spoken_name(node.id) }</strong>
+                { explainable_value(props, WhySubject::State(node.id, "role"), node.view.role) }
+                { explainable_value(props, WhySubject::State(node.id, "condition"), node.condition.word()) }
             </p>
             { beliefs(&node.beliefs) }
             { fields(props, node) }
@@ -114,8 +114,8 @@ fn beliefs(beliefs: &[Belief]) -> Html {
 }
 
 /// Renders a value as a button that shows the event that caused it.
-fn why_value(props: &SelectedProps, about: WhySubject, words: &str) -> Html {
-    let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Show(Show::Why(Some(about))));
+fn explainable_value(props: &SelectionDetailsProps, about: WhySubject, words: &str) -> Html {
+    let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Show(PanelMsg::Why(Some(about))));
     html! {
         <button type="button" class="why-value" {onclick} title="Why this value?">
             { words.to_string() }<span class="unseen">{ ": why?" }</span>
@@ -123,13 +123,13 @@ fn why_value(props: &SelectedProps, about: WhySubject, words: &str) -> Html {
     }
 }
 
-fn fields(props: &SelectedProps, node: &SceneNode) -> Html {
+fn fields(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
     html! {
         <section class="facts">
             <h2>{ "State" }<span class="soft hint">{ "Click a value to see why" }</span></h2>
             <dl class="pairs">
                 <>{ for node.view.fields.iter().map(|field| html! {
-                    <div><dt>{ field.name.replace('_', " ") }</dt><dd class="number">{ why_value(props, WhySubject::State(node.id, field.name), &field.value.to_string()) }</dd></div>
+                    <div><dt>{ field.name.replace('_', " ") }</dt><dd class="number">{ explainable_value(props, WhySubject::State(node.id, field.name), &field.value.to_string()) }</dd></div>
                 }) }</>
                 if !node.suspects.is_empty() {
                     <div><dt>{ "suspects" }</dt><dd>{ list(&node.suspects) }</dd></div>
@@ -143,7 +143,7 @@ fn list(nodes: &[NodeId]) -> String {
     nodes.iter().map(NodeId::to_string).collect::<Vec<_>>().join(", ")
 }
 
-fn timers(props: &SelectedProps, node: &SceneNode) -> Html {
+fn timers(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
     if node.timers.is_empty() || node.condition == Condition::Down {
         return html! {};
     }
@@ -159,7 +159,7 @@ fn timers(props: &SelectedProps, node: &SceneNode) -> Html {
 const MAILBOX_MAX: usize = 8;
 
 /// Lists the messages in flight to the node or waiting at it, in order of arrival.
-fn mailbox(props: &SelectedProps, node: &SceneNode) -> Html {
+fn mailbox(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
     let its = props.scene.messages.iter().filter(|flight| flight.message.to == node.id);
     let mut its: Vec<&Flight> = its.collect();
     if its.is_empty() {
@@ -171,7 +171,7 @@ fn mailbox(props: &SelectedProps, node: &SceneNode) -> Html {
         let id = message.id;
         let select = props
             .dispatch
-            .reform(move |_: MouseEvent| Msg::Choose(Choose::Pick(Selection::Message(id))));
+            .reform(move |_: MouseEvent| Msg::Choose(SelectionMsg::Pick(Selection::Message(id))));
         let when = match flight.fate {
             DeliveryOutcome::Waiting => "waits".to_string(),
             DeliveryOutcome::Travelling
@@ -180,7 +180,7 @@ fn mailbox(props: &SelectedProps, node: &SceneNode) -> Html {
             | DeliveryOutcome::Dropped
             | DeliveryOutcome::Corrupted
             | DeliveryOutcome::Overflow => {
-                format!("in {}", brief(message.arrives_at.since(props.scene.time)))
+                format!("in {}", format_span(message.arrives_at.since(props.scene.time)))
             }
         };
         html! {
@@ -202,7 +202,7 @@ fn mailbox(props: &SelectedProps, node: &SceneNode) -> Html {
     }
 }
 
-fn timer_line(props: &SelectedProps, node: &SceneNode, timer: &SceneTimer) -> Html {
+fn timer_line(props: &SelectionDetailsProps, node: &SceneNode, timer: &SceneTimer) -> Html {
     let now: Time = props.scene.time;
     let left = timer.due.since(now);
     let whole = timer.due.since(timer.set_at).us().max(1);
@@ -220,22 +220,22 @@ fn timer_line(props: &SelectedProps, node: &SceneNode, timer: &SceneTimer) -> Ht
     html! {
         <li>
             <span class="timer-name">{ &timer.name }<span class="small soft">{ range }</span></span>
-            <span class="timer-left number">{ brief(left) }</span>
+            <span class="timer-left number">{ format_span(left) }</span>
             <svg class="timer-bar" viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
                 <rect class="timer-bar-track" width="100" height="6" /><rect class="timer-bar-left" {width} height="6" />
             </svg>
             <button type="button" class="button small" onclick={fire}
-                aria-label={format!("Fire {} timer of {}", timer.name, plain(node.id))}>{ "Fire" }</button>
+                aria-label={format!("Fire {} timer of {}", timer.name, spoken_name(node.id))}>{ "Fire" }</button>
         </li>
     }
 }
 
-fn message_details(props: &SelectedProps, flight: &Flight) -> Html {
+fn message_details(props: &SelectionDetailsProps, flight: &Flight) -> Html {
     let (message, id) = (&flight.message, flight.message.id);
     let left = message.arrives_at.since(props.scene.time);
     let why = props
         .dispatch
-        .reform(move |_: MouseEvent| Msg::Show(Show::Why(Some(WhySubject::Message(id)))));
+        .reform(move |_: MouseEvent| Msg::Show(PanelMsg::Why(Some(WhySubject::Message(id)))));
     let pair = |name: &'static str, value: String| {
         html! { <div><dt>{ name }</dt><dd class="number">{ value }</dd></div> }
     };
@@ -247,7 +247,7 @@ fn message_details(props: &SelectedProps, flight: &Flight) -> Html {
                     { pair("from", message.from.to_string()) }
                     { pair("to", message.to.to_string()) }
                     { pair("sent", message.sent_at.to_string()) }
-                    { pair("arrives in", brief(left)) }
+                    { pair("arrives in", format_span(left)) }
                 </dl>
                 <pre class="code">{ message.text.to_string() }</pre>
                 <button type="button" class="button small" onclick={why}>{ "Why was it sent?" }</button>

@@ -4,9 +4,9 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_kit::{Lab, Rulebook};
 
-use crate::parts::Icon;
 use crate::shared::Shared;
-use crate::state::{Msg, Show};
+use crate::state::{Msg, PanelMsg};
+use crate::widgets::Icon;
 
 use super::EventDescription;
 
@@ -21,7 +21,7 @@ pub struct LastRuleProps {
 /// The rule that fired in the current event.
 #[component]
 pub fn LastRule(props: &LastRuleProps) -> Html {
-    let why = props.dispatch.reform(|_: MouseEvent| Msg::Show(Show::Why(None)));
+    let why = props.dispatch.reform(|_: MouseEvent| Msg::Show(PanelMsg::Why(None)));
     let fired = props.event.rules.last();
     let book = fired.and_then(|_| Rulebook::parse(props.lab.rules).ok()).unwrap_or_default();
     let text = fired.and_then(|(name, _)| book.rules.iter().find(|rule| rule.name == *name));

@@ -10,7 +10,7 @@ use faultline_sim::{NodeId, StepIndex, Time};
 
 use crate::browser;
 use crate::shared::Shared;
-use crate::state::{LogRow, Msg, Play, Show};
+use crate::state::{LogRow, Msg, PanelMsg, PlaybackMsg};
 
 /// Properties of [`Log`].
 #[derive(Clone, PartialEq, Properties)]
@@ -37,7 +37,7 @@ pub struct EventDescription {
 /// The filtered list of events.
 #[component]
 pub fn Log(props: &LogProps) -> Html {
-    let last = props.rows.iter().rposition(|row| !row.ahead);
+    let last = props.rows.iter().rposition(|row| !row.is_future);
     html! {
         <>
             { filters(props) }
@@ -83,17 +83,17 @@ fn filters(props: &LogProps) -> Html {
         props.dispatch.reform(move |event: Event| {
             let mut filter = filter.clone();
             change(&mut filter, &event);
-            Msg::Show(Show::Log(filter))
+            Msg::Show(PanelMsg::Log(filter))
         })
     };
     let filter = &props.filter;
-    let turning = change(|filter, event| filter.key_events = browser::checked(event));
-    let node = change(|filter, event| filter.node = browser::value_of(event).parse().ok());
+    let turning = change(|filter, event| filter.key_events = browser::is_checked(event));
+    let node = change(|filter, event| filter.node = browser::target_value(event).parse().ok());
     let kind = change(|filter, event| {
-        let word = browser::value_of(event);
+        let word = browser::target_value(event);
         filter.kind = KINDS.iter().find(|(_, known)| *known == word).map(|(kind, _)| *kind);
     });
-    let words = change(|filter, event| filter.words = browser::value_of(event));
+    let words = change(|filter, event| filter.words = browser::target_value(event));
     let words = words.reform(|event: InputEvent| event.into());
     html! {
         <div class="log-filters">
@@ -120,11 +120,11 @@ fn filters(props: &LogProps) -> Html {
 fn line(props: &LogProps, row: &LogRow, here: bool) -> Html {
     let step = row.step;
     let lit = props.lit == Some(step);
-    let seek = props.dispatch.reform(move |_: MouseEvent| Msg::Play(Play::ToStep(step + 1)));
+    let seek = props.dispatch.reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::ToStep(step + 1)));
     let class = classes!(
         "log-row",
-        row.turning.then_some("turning"),
-        row.ahead.then_some("ahead"),
+        row.is_turning_point.then_some("turning"),
+        row.is_future.then_some("ahead"),
         here.then_some("here"),
         lit.then_some("lit")
     );

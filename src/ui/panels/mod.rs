@@ -10,10 +10,10 @@ mod script;
 mod why;
 
 pub use charts::Charts;
-pub use inspector::{Selected, SelectedProps};
+pub use inspector::{SelectionDetails, SelectionDetailsProps};
 pub use last_rule::LastRule;
 pub use log::{EventDescription, Log};
 pub use overview::Overview;
-pub use rules::{Fired, Rules};
+pub use rules::{RuleFiring, Rules};
 pub use script::Script;
 pub use why::Why;

@@ -7,10 +7,10 @@ use faultline_play::WhySubject;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Scene};
 
-use crate::parts::{Icon, prose};
 use crate::pictures::node_panels;
 use crate::shared::Shared;
-use crate::state::{Choose, Msg, Selection, Show};
+use crate::state::{Msg, PanelMsg, Selection, SelectionMsg};
+use crate::widgets::{Icon, prose};
 
 /// Properties of [`Overview`].
 #[derive(PartialEq, Properties)]
@@ -53,7 +53,7 @@ fn violations(props: &OverviewProps) -> Html {
         <ul class="stack">
             { for props.scene.violations.iter().map(|violation| {
                 let step = violation.step;
-                let why = props.dispatch.reform(move |_: MouseEvent| Msg::Show(Show::Why(Some(WhySubject::Step(step)))));
+                let why = props.dispatch.reform(move |_: MouseEvent| Msg::Show(PanelMsg::Why(Some(WhySubject::Step(step)))));
                 html! {
                     <li class="notice">
                         <p><strong>{ violation.invariant.replace(['-', '_'], " ") }</strong>{ " is broken: " }{ &violation.why }</p>
@@ -67,8 +67,9 @@ fn violations(props: &OverviewProps) -> Html {
 
 fn node_line(props: &OverviewProps, node: &SceneNode) -> Html {
     let id = node.id;
-    let onclick =
-        props.dispatch.reform(move |_: MouseEvent| Msg::Choose(Choose::Pick(Selection::Node(id))));
+    let onclick = props
+        .dispatch
+        .reform(move |_: MouseEvent| Msg::Choose(SelectionMsg::Pick(Selection::Node(id))));
     let condition = match node.condition {
         Condition::Up => node.view.role,
         Condition::Paused => "paused",

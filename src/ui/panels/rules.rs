@@ -5,37 +5,37 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, classes, component, h
 use faultline_kit::{Lab, RuleText, Rulebook};
 use faultline_play::WhySubject;
 use faultline_play::sources::Source;
-use faultline_play::words::{brief, format_clock};
+use faultline_play::words::{format_clock, format_span};
 use faultline_sim::{NodeId, StepIndex, Time};
 
-use crate::parts::{Icon, prose};
 use crate::shared::Shared;
-use crate::state::{Msg, Play, RulesAs, Show};
+use crate::state::{Msg, PanelMsg, PlaybackMsg, RulesForm};
+use crate::widgets::{Icon, prose};
 
 use super::EventDescription;
 
 /// The last firing of a rule.
 #[derive(Clone, PartialEq)]
-pub struct Fired {
+pub struct RuleFiring {
     pub rule: &'static str,
-    pub because: String,
+    pub reason: String,
     pub step: StepIndex,
     pub time: Time,
     pub node: Option<NodeId>,
     /// Whether the rule fired in the current step.
-    pub now: bool,
+    pub is_current: bool,
 }
 
 /// Properties of [`Rules`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct RulesProps {
     pub lab: &'static Lab,
-    pub fired: Shared<Vec<Fired>>,
+    pub fired: Shared<Vec<RuleFiring>>,
     pub clock: Time,
     /// The current event.
     pub event: Shared<EventDescription>,
     /// The selected form: as printed, corrected, or Rust source.
-    pub form: RulesAs,
+    pub form: RulesForm,
     /// Whether the run uses the as-printed variant.
     pub printed: bool,
     /// The rules' Rust source; empty until it has been requested and downloaded.
@@ -46,26 +46,26 @@ pub struct RulesProps {
 /// The lab's rules, with the last firing of each.
 #[component]
 pub fn Rules(props: &RulesProps) -> Html {
-    let now: Vec<&Fired> = props.fired.iter().filter(|fired| fired.now).collect();
+    let now: Vec<&RuleFiring> = props.fired.iter().filter(|fired| fired.is_current).collect();
     let printed = match props.form {
-        RulesAs::Printed => true,
-        RulesAs::Corrected => false,
-        RulesAs::Rust => props.printed,
+        RulesForm::Printed => true,
+        RulesForm::Corrected => false,
+        RulesForm::Rust => props.printed,
     };
     let book = Rulebook::parse(props.lab.rules).unwrap_or_default();
     let rules = book.rules.iter().filter(|rule| is_printed(rule) == printed);
     let rules: Vec<&RuleText> = rules.collect();
     let first = now.first().map(|fired| fired.rule);
-    let is_listed = |fired: &&&Fired| rules.iter().any(|rule| rule.name == fired.rule);
+    let is_listed = |fired: &&&RuleFiring| rules.iter().any(|rule| rule.name == fired.rule);
     let elsewhere = now.iter().find(|fired| !is_listed(fired)).copied();
     html! {
         <>
-            { choice(props, &book) }
+            { form_selector(props, &book) }
             <p class="event-line small"><span class="number soft">{ format_clock(props.event.time) }</span>{ " " }{ &props.event.sentence }</p>
             if now.is_empty() {
                 <p class="soft small">{ "No rule fired in the last event. Below, each rule with its last firing." }</p>
             }
-            { elsewhere.map(|fired| other_form(props, fired)) }
+            { elsewhere.map(|fired| other_form_notice(props, fired)) }
             <ol class="rules">
                 { for rules.into_iter().map(|text| {
                     let fired = props.fired.iter().find(|fired| fired.rule == text.name);
@@ -77,12 +77,12 @@ pub fn Rules(props: &RulesProps) -> Html {
 }
 
 /// Renders a notice that the rule that just fired belongs to the other form, with a button to switch.
-fn other_form(props: &RulesProps, fired: &Fired) -> Html {
+fn other_form_notice(props: &RulesProps, fired: &RuleFiring) -> Html {
     let (form, words) = match props.form {
-        RulesAs::Corrected => (RulesAs::Printed, "the rules as printed"),
-        RulesAs::Printed | RulesAs::Rust => (RulesAs::Corrected, "the corrected rules"),
+        RulesForm::Corrected => (RulesForm::Printed, "the rules as printed"),
+        RulesForm::Printed | RulesForm::Rust => (RulesForm::Corrected, "the corrected rules"),
     };
-    let show = props.dispatch.reform(move |_: MouseEvent| Msg::Show(Show::Rules(form)));
+    let show = props.dispatch.reform(move |_: MouseEvent| Msg::Show(PanelMsg::Rules(form)));
     html! {
         <p class="notice small">
             <strong>{ fired.rule.trim_start_matches("printed_").replace('_', " ") }</strong>
@@ -97,10 +97,10 @@ fn is_printed(rule: &RuleText) -> bool {
     rule.name.starts_with("printed_")
 }
 
-fn choice(props: &RulesProps, book: &Rulebook) -> Html {
-    let option = |form: RulesAs, words: &'static str| {
+fn form_selector(props: &RulesProps, book: &Rulebook) -> Html {
+    let option = |form: RulesForm, words: &'static str| {
         let chosen = (props.form == form).to_string();
-        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Show(Show::Rules(form)));
+        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Show(PanelMsg::Rules(form)));
         html! {
             <button type="button" class="button small" aria-pressed={chosen} {onclick}>{ words }</button>
         }
@@ -108,16 +108,16 @@ fn choice(props: &RulesProps, book: &Rulebook) -> Html {
     let both = book.rules.iter().any(is_printed);
     html! {
         <div class="row choose" role="group" aria-label="Rules in which form">
-            if both { { option(RulesAs::Printed, "As printed") } }
-            { option(RulesAs::Corrected, if both { "Corrected" } else { "Pseudo-code" }) }
-            { option(RulesAs::Rust, "Rust source") }
+            if both { { option(RulesForm::Printed, "As printed") } }
+            { option(RulesForm::Corrected, if both { "Corrected" } else { "Pseudo-code" }) }
+            { option(RulesForm::Rust, "Rust source") }
         </div>
     }
 }
 
 /// Renders a rule's pseudocode, or the Rust handler in which it fires.
 fn code(props: &RulesProps, text: &RuleText, now: bool) -> Html {
-    if props.form != RulesAs::Rust {
+    if props.form != RulesForm::Rust {
         return html! { <pre class="code" tabindex="0">{ text.code.join("\n") }</pre> };
     }
     let Some(source) = props.sources.iter().find(|source| source.rule == text.name) else {
@@ -136,8 +136,8 @@ fn code(props: &RulesProps, text: &RuleText, now: bool) -> Html {
     }
 }
 
-fn rule(props: &RulesProps, text: &RuleText, fired: Option<&Fired>, first: bool) -> Html {
-    let now = fired.is_some_and(|fired| fired.now);
+fn rule(props: &RulesProps, text: &RuleText, fired: Option<&RuleFiring>, first: bool) -> Html {
+    let now = fired.is_some_and(|fired| fired.is_current);
     html! {
         <li key={text.name.clone()} class={classes!("rule", now.then_some("now"))}
             aria-current={now.then_some("step")} data-here={fired.filter(|_| first).map(|fired| fired.step.to_string())}>
@@ -147,7 +147,7 @@ fn rule(props: &RulesProps, text: &RuleText, fired: Option<&Fired>, first: bool)
                 <cite class="small soft">{ &text.cite }</cite>
             </p>
             { code(props, text, now) }
-            { fired.map(|fired| because(props, fired)) }
+            { fired.map(|fired| firing_details(props, fired)) }
             <details class="rule-why" open={now}>
                 <summary>{ "Why this rule exists" }</summary>
                 <p>{ prose(&text.why) }</p>
@@ -156,22 +156,22 @@ fn rule(props: &RulesProps, text: &RuleText, fired: Option<&Fired>, first: bool)
     }
 }
 
-fn because(props: &RulesProps, fired: &Fired) -> Html {
+fn firing_details(props: &RulesProps, fired: &RuleFiring) -> Html {
     let who = fired.node.map_or("the world".to_string(), |node| node.to_string());
-    let ago = brief(props.clock.since(fired.time));
-    let when = match fired.now {
+    let ago = format_span(props.clock.since(fired.time));
+    let when = match fired.is_current {
         true => format!("fired just now by {who}"),
         false => format!("last fired {ago} ago by {who}"),
     };
     let step = fired.step;
-    let seek = props.dispatch.reform(move |_: MouseEvent| Msg::Play(Play::ToStep(step + 1)));
+    let seek = props.dispatch.reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::ToStep(step + 1)));
     let why = props
         .dispatch
-        .reform(move |_: MouseEvent| Msg::Show(Show::Why(Some(WhySubject::Step(step)))));
+        .reform(move |_: MouseEvent| Msg::Show(PanelMsg::Why(Some(WhySubject::Step(step)))));
     html! {
         <p class="because">
             <button type="button" class="chip" data-step={step.to_string()} onclick={seek} aria-label={format!("{when}: go there")}>{ when }</button>
-            if !fired.because.is_empty() { <span>{ "because " }{ &fired.because }</span> }
+            if !fired.reason.is_empty() { <span>{ "because " }{ &fired.reason }</span> }
             <button type="button" class="button small quiet" onclick={why} aria-label={format!("Why did {} fire?", fired.rule.replace('_', " "))}>{ "Why?" }</button>
         </p>
     }

@@ -6,9 +6,9 @@ use faultline_kit::Lab;
 use faultline_play::words::format_clock;
 use faultline_play::{Chip, labels};
 
-use crate::parts::Icon;
 use crate::shared::Shared;
-use crate::state::{ChipMsg, Dialog, Edit, Msg, Say, Show};
+use crate::state::{ChipMsg, Dialog, Edit, Msg, NotifyMsg, PanelMsg};
+use crate::widgets::Icon;
 
 /// Properties of [`Script`].
 #[derive(Clone, PartialEq, Properties)]
@@ -23,10 +23,12 @@ pub struct ScriptProps {
 #[component]
 pub fn Script(props: &ScriptProps) -> Html {
     let text = props.script.to_string();
-    let copy =
-        props.dispatch.reform(move |_: MouseEvent| Msg::Say(Say::Copy(text.clone(), "script")));
+    let copy = props
+        .dispatch
+        .reform(move |_: MouseEvent| Msg::Say(NotifyMsg::Copy(text.clone(), "script")));
     // The share dialog builds the link, which keeps the compression code out of the panels' chunk.
-    let share = props.dispatch.reform(|_: MouseEvent| Msg::Show(Show::Open(Some(Dialog::Share))));
+    let share =
+        props.dispatch.reform(|_: MouseEvent| Msg::Show(PanelMsg::Open(Some(Dialog::Share))));
     let rows = (props.script.lines().count() + 1).clamp(6, 24).to_string();
     html! {
         <>

@@ -7,7 +7,7 @@ use faultline_play::words::format_clock;
 use faultline_sim::StepIndex;
 
 use crate::shared::Shared;
-use crate::state::{Msg, Show};
+use crate::state::{Msg, PanelMsg};
 
 /// Properties of [`Why`].
 #[derive(Clone, PartialEq, Properties)]
@@ -26,7 +26,7 @@ pub fn Why(props: &WhyProps) -> Html {
         return html! { <p class="soft">{ "Nothing has happened yet." }</p> };
     };
     let here = props.position.checked_sub(1);
-    let last = props.dispatch.reform(|_: MouseEvent| Msg::Show(Show::Why(None)));
+    let last = props.dispatch.reform(|_: MouseEvent| Msg::Show(PanelMsg::Why(None)));
     html! {
         <>
             <p class="why-first" data-step={first.step.to_string()}><strong>{ format_clock(first.time) }</strong>{ " " }{ &first.sentence }</p>
@@ -43,7 +43,8 @@ pub fn Why(props: &WhyProps) -> Html {
 
 fn cause(props: &WhyProps, first: StepIndex, link: &WhyLink) -> Html {
     let step = link.step;
-    let go = props.dispatch.reform(move |_: MouseEvent| Msg::Show(Show::Along(first, step)));
+    let go =
+        props.dispatch.reform(move |_: MouseEvent| Msg::Show(PanelMsg::SeekInChain(first, step)));
     html! {
         <li data-step={step.to_string()}>
             <span class="small soft number">{ "because at " }{ format_clock(link.time) }</span>

@@ -4,7 +4,7 @@ use yew::prelude::{Html, classes, html};
 
 use faultline_draw::{
     BarFill, CHART_SAMPLE, CHART_WIDTH, Chart, ChartLabel, Limit, Polyline, VerticalLine, chart,
-    chart_name,
+    describe_panel,
 };
 use faultline_sim::Panel;
 
@@ -15,7 +15,7 @@ pub fn picture(panel: &Panel) -> Html {
     match panel {
         Panel::Pools { pools, .. } => mechanisms::pools(panel, pools),
         Panel::Switch { lever, since, note, recent, .. } => {
-            mechanisms::switch(panel, *lever, *since, note, recent)
+            mechanisms::circuit_breaker(panel, *lever, *since, note, recent)
         }
         Panel::Page { blocks, .. } => mechanisms::page(panel, blocks),
         Panel::Queue { .. }
@@ -33,7 +33,7 @@ fn chart_picture(panel: &Panel) -> Html {
     let Some(chart) = chart(panel) else { return html! {} };
     let view = format!("0 0 {} {}", px(CHART_WIDTH), px(chart.height));
     let picture = html! {
-        <svg class="chart" viewBox={view} role="img" aria-label={chart_name(panel)}>
+        <svg class="chart" viewBox={view} role="img" aria-label={describe_panel(panel)}>
             { axes(&chart) }
             <>{ for chart.bars.iter().map(|bar| {
                 let class = match bar.ink {
@@ -72,18 +72,18 @@ fn axes(chart: &Chart) -> Html {
             <>{ for chart.across.iter().map(|tick| html! {
                 <text class={if tick.at > CHART_WIDTH - 34.0 { "end" } else { "" }} x={px(tick.at.min(CHART_WIDTH - 4.0))} y={px(foot)}>{ &tick.text }</text>
             }) }</>
-            <>{ for chart.words.iter().map(words) }</>
+            <>{ for chart.words.iter().map(label) }</>
         </g>
     }
 }
 
-fn words(words: &ChartLabel) -> Html {
+fn label(words: &ChartLabel) -> Html {
     let class = if words.before { "words end" } else { "words" };
     html! { <text {class} x={px(words.at.0)} y={px(words.at.1)}>{ &words.text }</text> }
 }
 
 /// Renders a line. Its index selects the line style.
-fn curve(place: usize, aside: bool, line: &Polyline) -> Html {
+fn curve(index: usize, aside: bool, line: &Polyline) -> Html {
     let class = [
         "curve first",
         "curve second",
@@ -93,13 +93,13 @@ fn curve(place: usize, aside: bool, line: &Polyline) -> Html {
         "curve second thin",
         "curve third thin",
         "curve fourth thin",
-    ][place % 8];
+    ][index % 8];
     let through: String = line.pieces.iter().map(|piece| path(piece)).collect();
-    html! { <g class={classes!(class, aside.then_some("aside"))}><path d={through} />{ named(&line.name, line.name_at) }</g> }
+    html! { <g class={classes!(class, aside.then_some("aside"))}><path d={through} />{ legend_entry(&line.name, line.name_at) }</g> }
 }
 
 /// Renders a legend entry: a sample of the line, then its name.
-fn named(name: &str, (x, y): (f64, f64)) -> Html {
+fn legend_entry(name: &str, (x, y): (f64, f64)) -> Html {
     if name.is_empty() {
         return html! {};
     }
@@ -113,12 +113,12 @@ fn named(name: &str, (x, y): (f64, f64)) -> Html {
 
 fn limit(limit: &Limit) -> Html {
     let level = format!("M38 {}H{}", px(limit.at), px(CHART_WIDTH - 8.0));
-    html! { <g class="limit"><path d={level} />{ named(&limit.name, limit.name_at) }</g> }
+    html! { <g class="limit"><path d={level} />{ legend_entry(&limit.name, limit.name_at) }</g> }
 }
 
 /// Renders a vertical marker from its label down to the axis.
 fn vertical_marker(chart: &Chart, mark: &VerticalLine) -> Html {
     let from = mark.name.at.1 - 8.0;
     let down = format!("M{} {}V{}", px(mark.at), px(from), px(chart.foot));
-    html! { <g class="limit"><path d={down} />{ words(&mark.name) }</g> }
+    html! { <g class="limit"><path d={down} />{ label(&mark.name) }</g> }
 }

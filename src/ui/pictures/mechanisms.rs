@@ -2,24 +2,24 @@
 
 use yew::prelude::{Html, classes, html};
 
-use faultline_draw::{Tank, chart_name, passages};
+use faultline_draw::{Tank, count_call_results, describe_panel};
 use faultline_play::words::format_clock;
-use faultline_sim::panel::{Block, Form, Lever, Passage, Pool};
+use faultline_sim::panel::{Block, BreakerState, Form, Passage, Pool};
 use faultline_sim::{Panel, Time};
 
 use crate::number::px;
 
 /// Wraps a schematic as a single image for screen readers, whose accessible name describes all of it.
 fn figure(class: &'static str, panel: &Panel, inner: Html) -> Html {
-    html! { <div class={classes!("figure", class)} role="img" aria-label={chart_name(panel)}>{ inner }</div> }
+    html! { <div class={classes!("figure", class)} role="img" aria-label={describe_panel(panel)}>{ inner }</div> }
 }
 
 /// Renders pools side by side. Each slot is a dot, and waiting requests are shown above the pool.
 pub fn pools(panel: &Panel, pools: &[Pool]) -> Html {
-    figure("tanks", panel, html! { <>{ for pools.iter().map(tank) }</> })
+    figure("tanks", panel, html! { <>{ for pools.iter().map(pool_view) }</> })
 }
 
-fn tank(pool: &Pool) -> Html {
+fn pool_view(pool: &Pool) -> Html {
     let picture = Tank::new(pool);
     let full = pool.busy() >= pool.places;
     let short = pool.demand.is_some_and(|demand| demand.tenths() > pool.places * 10);
@@ -51,13 +51,19 @@ fn dot(class: Option<&'static str>) -> Html {
 }
 
 /// Renders a circuit breaker as a switch between the callers and the service, with the outcomes of recent calls.
-pub fn switch(panel: &Panel, lever: Lever, since: Time, note: &str, recent: &[Passage]) -> Html {
+pub fn circuit_breaker(
+    panel: &Panel,
+    lever: BreakerState,
+    since: Time,
+    note: &str,
+    recent: &[Passage],
+) -> Html {
     let (class, end) = match lever {
-        Lever::Closed => ("closed", (212.0, 50.0)),
-        Lever::HalfOpen => ("half-open", (207.0, 27.0)),
-        Lever::Open => ("open", (180.0, 2.0)),
+        BreakerState::Closed => ("closed", (212.0, 50.0)),
+        BreakerState::HalfOpen => ("half-open", (207.0, 27.0)),
+        BreakerState::Open => ("open", (180.0, 2.0)),
     };
-    let [succeeded, failed, refused] = passages(recent);
+    let [succeeded, failed, refused] = count_call_results(recent);
     let picture = html! {
         <>
             <svg class={classes!("switch", class)} viewBox="0 0 340 70">
@@ -67,11 +73,11 @@ pub fn switch(panel: &Panel, lever: Lever, since: Time, note: &str, recent: &[Pa
                 <text x="14" y="68">{ "callers" }</text><text class="end" x="326" y="68">{ "service" }</text>
                 <text class="state" x="14" y="26">{ lever.word() }</text>
             </svg>
-            <p class="calls">{ for recent.iter().map(|passage| html! { <i class={passage_class(*passage)} /> }) }</p>
+            <p class="calls">{ for recent.iter().map(|passage| html! { <i class={call_outcome_class(*passage)} /> }) }</p>
             <p class="calls small">
-                <i class={passage_class(Passage::Succeeded)} />{ format!("{succeeded} succeeded") }
-                <i class={passage_class(Passage::Failed)} />{ format!("{failed} failed") }
-                <i class={passage_class(Passage::Refused)} />{ format!("{refused} rejected") }
+                <i class={call_outcome_class(Passage::Succeeded)} />{ format!("{succeeded} succeeded") }
+                <i class={call_outcome_class(Passage::Failed)} />{ format!("{failed} failed") }
+                <i class={call_outcome_class(Passage::Refused)} />{ format!("{refused} rejected") }
             </p>
         </>
     };
@@ -83,7 +89,7 @@ pub fn switch(panel: &Panel, lever: Lever, since: Time, note: &str, recent: &[Pa
     }
 }
 
-fn passage_class(passage: Passage) -> &'static str {
+fn call_outcome_class(passage: Passage) -> &'static str {
     match passage {
         Passage::Succeeded => "call well",
         Passage::Failed => "call failed",

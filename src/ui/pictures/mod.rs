@@ -5,5 +5,5 @@ mod mechanisms;
 mod panels;
 mod stage;
 
-pub use panels::{all as node_panels, table};
-pub use stage::PartsStage;
+pub use panels::{panel_list as node_panels, table};
+pub use stage::CustomStage;

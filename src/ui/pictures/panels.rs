@@ -5,12 +5,12 @@ use yew::prelude::{Html, Properties, classes, component, html};
 use faultline_sim::Panel;
 use faultline_sim::panel::{LogEntry, PanelTable};
 
-use crate::folded::Folded;
+use crate::collapsible::Collapsible;
 
 use super::charts::picture;
 
 /// Renders a list of panels.
-pub fn all(panels: &[Panel]) -> Html {
+pub fn panel_list(panels: &[Panel]) -> Html {
     html! { <>{ for panels.iter().map(panel) }</> }
 }
 
@@ -21,8 +21,8 @@ fn panel(panel: &Panel) -> Html {
     html! {
         <section class="facts">
             <h2>{ panel.title() }</h2>
-            { drawn(panel) }
-            <Folded summary="As a table" subject={panel.title()}><AsTable panel={panel.clone()} /></Folded>
+            { panel_body(panel) }
+            <Collapsible summary="As a table" subject={panel.title()}><AsTable panel={panel.clone()} /></Collapsible>
         </section>
     }
 }
@@ -39,7 +39,7 @@ fn AsTable(props: &AsTableProps) -> Html {
     table(&props.panel)
 }
 
-fn drawn(panel: &Panel) -> Html {
+fn panel_body(panel: &Panel) -> Html {
     match panel {
         Panel::Log { first, entries, committed, applied, .. } => html! {
             <>

@@ -13,11 +13,11 @@ use faultline_sim::Scene;
 use crate::browser;
 use crate::number::decimal;
 use crate::shared::Shared;
-use crate::state::{Choose, Edit, Msg, Selection, named};
+use crate::state::{Edit, Msg, Selection, SelectionMsg, with_run_name};
 
-/// Properties of [`PartsStage`].
+/// Properties of [`CustomStage`].
 #[derive(PartialEq, Properties)]
-pub struct PartsStageProps {
+pub struct CustomStageProps {
     /// The run's name in a comparison, as in [`RingStage`](crate::stage::RingStage).
     pub who: AttrValue,
     pub scene: Shared<Scene>,
@@ -31,7 +31,7 @@ pub struct PartsStageProps {
 
 /// A lab-specific stage.
 #[component]
-pub fn PartsStage(props: &PartsStageProps) -> Html {
+pub fn CustomStage(props: &CustomStageProps) -> Html {
     let Picture { width, height, marks, touches, zoom, needed_height, .. } = &*props.picture;
     let unit = browser::drawing_unit();
     let scale = unit * zoom;
@@ -47,31 +47,31 @@ pub fn PartsStage(props: &PartsStageProps) -> Html {
     let dispatch = props.dispatch.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         if !browser::is_on_button(&event) {
-            dispatch.emit(Msg::Choose(Choose::Pick(Selection::Nothing)));
+            dispatch.emit(Msg::Choose(SelectionMsg::Pick(Selection::Nothing)));
         }
     });
     html! {
         <div class="stage parts-stage" data-stage="" ref={props.place.clone()} role="group"
-            aria-label={named(&props.who, "Stage")} ~style={high} {onclick}>
+            aria-label={with_run_name(&props.who, "Stage")} ~style={high} {onclick}>
             <div class="parts-sheet" ~style={sheet}>
             <svg class="parts-picture" width={size.0.clone()} height={size.1.clone()}
                 viewBox={format!("0 0 {} {}", size.0, size.1)} aria-hidden="true">
 
-                <>{ for marks.iter().map(|mark| html! { <Shape key={name(mark)} mark={mark.clone()} /> }) }</>
+                <>{ for marks.iter().map(|mark| html! { <Shape key={mark_key(mark)} mark={mark.clone()} /> }) }</>
             </svg>
             <div class="controls">
                     for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.spotlight.covers(*key)) {
                         <i class="spotlight" ~style={place(&area.inset(-6.0))} />
                     }
                 <>{ for touches.iter().enumerate().map(|(number, target)| props.target_button(number, target)) }</>
-                <>{ for touches.iter().filter_map(|target| props.request(target)) }</>
+                <>{ for touches.iter().filter_map(|target| props.request_marker(target)) }</>
             </div>
             </div>
         </div>
     }
 }
 
-impl PartsStageProps {
+impl CustomStageProps {
     fn target_button(&self, number: usize, target: &Target) -> Html {
         let Target { area, touch, words, key, .. } = target;
         let place = place(area);
@@ -97,12 +97,12 @@ impl PartsStageProps {
         });
         html! {
             <button type="button" class="part-spot" key={format!("{}-{}", key.0, key.1)} ~style={place} {onclick} data-node={node} data-hit={hit}
-                aria-label={named(&self.who, name.as_ref().unwrap_or(words))} aria-pressed={selected.to_string()} title={words.clone()}></button>
+                aria-label={with_run_name(&self.who, name.as_ref().unwrap_or(words))} aria-pressed={selected.to_string()} title={words.clone()}></button>
         }
     }
 
     /// Renders a focusable ring around the selected request, if this target contains it.
-    fn request(&self, target: &Target) -> Option<Html> {
+    fn request_marker(&self, target: &Target) -> Option<Html> {
         let Selection::Request(request) = self.selection else { return None };
         let (within, _) =
             target.within.iter().find(|(_, touch)| *touch == ClickAction::Request(request))?;
@@ -116,7 +116,7 @@ impl PartsStageProps {
         let name = format!("Request {} at {}", request.number, request.node);
         Some(html! {
             <button type="button" class="part-spot part-request" ~style={place(&area)} data-request=""
-                aria-label={named(&self.who, &name)} aria-pressed="true"></button>
+                aria-label={with_run_name(&self.who, &name)} aria-pressed="true"></button>
         })
     }
 
@@ -145,15 +145,19 @@ fn place(area: &Rect) -> String {
 fn click_message(touch: &ClickAction) -> Msg {
     match touch {
         ClickAction::Do(input) => Msg::Edit(Edit::Act(vec![input.clone()])),
-        ClickAction::Node(node) => Msg::Choose(Choose::Pick(Selection::Node(*node))),
-        ClickAction::Link(from, to) => Msg::Choose(Choose::Pick(Selection::Link(*from, *to))),
-        ClickAction::Message(message) => Msg::Choose(Choose::Pick(Selection::Message(*message))),
-        ClickAction::Request(request) => Msg::Choose(Choose::Pick(Selection::Request(*request))),
+        ClickAction::Node(node) => Msg::Choose(SelectionMsg::Pick(Selection::Node(*node))),
+        ClickAction::Link(from, to) => Msg::Choose(SelectionMsg::Pick(Selection::Link(*from, *to))),
+        ClickAction::Message(message) => {
+            Msg::Choose(SelectionMsg::Pick(Selection::Message(*message)))
+        }
+        ClickAction::Request(request) => {
+            Msg::Choose(SelectionMsg::Pick(Selection::Request(*request)))
+        }
     }
 }
 
 /// Returns a mark's unique key, which is stable across renders.
-fn name(mark: &Mark) -> String {
+fn mark_key(mark: &Mark) -> String {
     let (key, number) = mark.key;
     format!("{}-{}-{number}", key.0, key.1)
 }

@@ -8,7 +8,7 @@ use crate::bar::{Bar, Subject};
 use crate::route::compare_hash;
 
 use super::Player;
-use super::versus::ComparisonState;
+use super::comparison::ComparisonState;
 
 impl Player {
     pub fn bar(&self, ctx: &Context<Player>, subject: Subject) -> Html {
@@ -31,8 +31,8 @@ impl Player {
             None => Subject::Lab {
                 setup: self.session(0).setup().clone(),
                 scenario: self.scenario,
-                runs: self.views[0].reading.runs.clone(),
-                searches: self.host.is_none(),
+                runs: self.views[0].panel_data.runs.clone(),
+                offers_search: self.host.is_none(),
             },
         }
     }

@@ -7,22 +7,22 @@ use faultline_kit::Setup;
 use faultline_play::script::Action;
 use faultline_sim::{Span, Time};
 
-use crate::chunk::later;
+use crate::chunk::lazy_view;
 use crate::design::{DESIGN, Editor};
 use crate::state::{Dialog, Selection};
 
 use super::Player;
 
 /// After an edit, the run is replayed for at most this long beyond its last action, so that editing stays quick.
-const REPLAYED_MAX: Span = Span::from_secs(20);
+const REPLAY_SPAN_MAX: Span = Span::from_secs(20);
 
-/// The state of designing.
+/// The player's state for editing a design.
 #[derive(Default)]
 pub struct DesignState {
     /// The design before the latest edit, and the control that made the edit.
     previous: Option<(Setup, String)>,
-    /// The number of times that a search was asked for.
-    searches: u32,
+    /// Number of searches requested so far.
+    search_requests: u32,
 }
 
 impl Player {
@@ -35,14 +35,16 @@ impl Player {
     fn editor(&self) -> Option<Editor> {
         let is_task = self.host.as_ref().is_some_and(|host| host.0.is_assignment());
         let may_edit = is_task || self.host.as_ref().is_none_or(|host| host.0.offers_setup());
-        (self.has_designer() && self.can_edit_past() && may_edit && self.printed.is_none()).then(
-            || Editor {
-                setup: self.session(0).setup().clone(),
-                selection: self.choice.selection,
-                is_task,
-                dispatch: self.dispatch(0),
-            },
-        )
+        (self.has_designer()
+            && self.can_edit_past()
+            && may_edit
+            && self.saved_screen_layout.is_none())
+        .then(|| Editor {
+            setup: self.session(0).setup().clone(),
+            selection: self.selection_state.selection,
+            is_task,
+            dispatch: self.dispatch(0),
+        })
     }
 
     /// Returns the panel with the forms and the text.
@@ -54,8 +56,9 @@ impl Player {
             .as_ref()
             .map(|(setup, _)| setup.clone())
             .filter(|setup| *setup != editor.setup);
-        let panel =
-            later(vec![&DESIGN], move || (DESIGN.get().panel)(editor.clone(), previous.clone()));
+        let panel = lazy_view(vec![&DESIGN], move || {
+            (DESIGN.get().panel)(editor.clone(), previous.clone())
+        });
         Some(
             html! { <aside class="side design" id="region-side" tabindex="-1" aria-label="Design">{ panel }</aside> },
         )
@@ -63,9 +66,12 @@ impl Player {
 
     /// Returns the card with the search and the goal.
     pub fn design_findings(&self) -> Option<Html> {
-        let (editor, scene, searches) =
-            (self.editor()?, self.views[0].reading.scene.clone(), self.design_state.searches);
-        Some(later(vec![&DESIGN], move || {
+        let (editor, scene, searches) = (
+            self.editor()?,
+            self.views[0].panel_data.scene.clone(),
+            self.design_state.search_requests,
+        );
+        Some(lazy_view(vec![&DESIGN], move || {
             (DESIGN.get().findings)(editor.clone(), scene.clone(), searches)
         }))
     }
@@ -73,42 +79,43 @@ impl Player {
     /// Returns the dock's buttons for the design.
     pub fn design_tools(&self) -> Option<Html> {
         let editor = self.editor()?;
-        Some(later(vec![&DESIGN], move || (DESIGN.get().tools)(editor.clone())))
+        Some(lazy_view(vec![&DESIGN], move || (DESIGN.get().tools)(editor.clone())))
     }
 
-    /// Handles a request for a dialog whose place the design's views take. Returns whether it is one.
+    /// Starts the design's own search instead of opening the "Break it for me" dialog. Returns whether `dialog` was
+    /// redirected.
     pub fn redirect_dialog(&mut self, dialog: Dialog) -> bool {
         let is_redirected = dialog == Dialog::Break && self.editor().is_some();
         if is_redirected {
-            self.design_state.searches += 1;
+            self.design_state.search_requests += 1;
         }
         is_redirected
     }
 
-    /// Runs an edited design with the same actions, and returns to the same moment. Undo leads back.
+    /// Runs an edited design with the same actions, and seeks to the same time. Undo restores the previous design.
     pub fn run_design(&mut self, text: &str, selection: Selection, source: String) {
         let mut script = self.session(0).story();
         let before = script.setup.clone();
         if let Err(why) = script.setup.set_program(text) {
-            return self.notifier.refuse(&why);
+            return self.notifier.show_error(&why);
         }
-        self.choice.selection = selection;
+        self.selection_state.selection = selection;
         if script.setup == before
             || self.host.as_ref().is_some_and(|host| host.0.handles_program(text))
         {
             return;
         }
-        // Several moves of one slider are one change.
+        // Consecutive moves of one slider count as one change.
         if self.design_state.previous.as_ref().is_none_or(|(_, last)| *last != source) {
             self.design_state.previous = Some((before, source));
         }
         script.lines.retain(|line| !matches!(line.act, Action::Expect(_)));
         let last_action = self.session(0).inputs().last().map_or(Time::ZERO, |action| action.time);
-        let replayed = if script.lines.is_empty() { Span::from_secs(6) } else { REPLAYED_MAX };
+        let replayed = if script.lines.is_empty() { Span::from_secs(6) } else { REPLAY_SPAN_MAX };
         let time = self.runs.clock().min(last_action + replayed);
         if self.open_script(&script, "with an edited design".into()) {
             self.runs.session(0).seek_time(time);
-            self.notifier.say("The edited design runs.");
+            self.notifier.announce("The edited design runs.");
         }
     }
 }

@@ -8,18 +8,18 @@ use faultline_play::Chip;
 use faultline_play::link::{Link, Look};
 use faultline_play::script::read_with;
 
-use crate::chunk::{drawn, later};
+use crate::chunk::{lazy_render, lazy_view};
 use crate::fault_search::FAULT_SEARCH;
 use crate::number::decimal;
-use crate::parts::{
-    ChipForm, CommandDialog, CompareDialog, FaultList, Help, MoreActions, SetupDialog, TableDialog,
-    terms,
-};
 use crate::seeds::SEEDS;
 use crate::settings::Theme;
-use crate::share::{SHARE, Share};
+use crate::share::{SHARE, ShareData};
 use crate::stage::Legend;
 use crate::state::{Dialog, SPEEDS, Tab};
+use crate::widgets::{
+    ChipForm, CommandDialog, CompareDialog, FaultList, Help, MoreActions, SetupDialog, TableDialog,
+    stage_definitions,
+};
 
 use super::Player;
 use super::tabs::Tabs;
@@ -27,8 +27,8 @@ use super::tabs::Tabs;
 impl Player {
     pub fn dialog(&self, ctx: &Context<Player>) -> Html {
         let Some(dialog) = self.panels.dialog else { return html! {} };
-        let body = self.inside(|inside| (inside.dialog)(self, ctx, dialog));
-        crate::parts::dialog(
+        let body = self.with_lazy_views(|inside| (inside.dialog)(self, ctx, dialog));
+        crate::widgets::dialog(
             self.dialog_title(dialog),
             &self.dispatch(0),
             html! { <>{ body }{ self.toasts() }</> },
@@ -43,7 +43,7 @@ impl Player {
             Dialog::Setup => "Settings",
             Dialog::Table => "Everything as tables",
             Dialog::Panels if self.panels.tab == Tab::Why => "Why did this happen?",
-            Dialog::Panels => self.panels.tab.word(),
+            Dialog::Panels => self.panels.tab.label(),
             Dialog::Ask(_) if alone => "Send a request",
             Dialog::Ask(_) => "Send a request, in all runs",
             Dialog::Compare => "Compare with",
@@ -58,12 +58,12 @@ impl Player {
         }
     }
 
-    fn chip_at(&self, place: Option<usize>) -> Option<&Chip> {
-        self.views[self.choice.side].reading.chips.get(place?)
+    fn chip_at(&self, index: Option<usize>) -> Option<&Chip> {
+        self.views[self.selection_state.side].panel_data.chips.get(index?)
     }
 
     pub fn dialog_body(&self, ctx: &Context<Player>, dialog: Dialog) -> Html {
-        let side = self.choice.side;
+        let side = self.selection_state.side;
         let (dispatch, session) = (self.dispatch(side), self.session(side));
         let (scene, lab, setup) =
             (self.views[side].scene.clone(), session.lab(), session.setup().clone());
@@ -73,11 +73,11 @@ impl Player {
                 let (settings, set_settings) = (props.settings.clone(), props.set_settings.clone());
                 html! { <Help {settings} {set_settings} several={!self.runs.is_alone()} /> }
             }
-            Dialog::Share => drawn(&SHARE, |share| share.draw, self.shared(ctx, side)),
+            Dialog::Share => lazy_render(&SHARE, |share| share.draw, self.share_data(ctx, side)),
             Dialog::Setup => html! { <SetupDialog {setup} {dispatch} /> },
-            Dialog::Table => self.for_each_run(Player::tables_of),
+            Dialog::Table => self.for_each_run(Player::run_tables),
             Dialog::Panels => html! { <>
-                <Tabs tabs={self.tabs_of_runs()} chosen={self.panels.tab} {dispatch} />
+                <Tabs tabs={self.comparison_tabs()} chosen={self.panels.tab} {dispatch} />
                 <div role="tabpanel" id="panel" aria-labelledby={format!("tab-{}", self.panels.tab.id())}>
                     { self.for_each_run(Player::panel) }
                 </div>
@@ -86,7 +86,7 @@ impl Player {
             Dialog::Compare => html! { <CompareDialog {setup} {dispatch} /> },
             Dialog::Seeds => {
                 let story = session.story().to_string();
-                later(vec![&SEEDS], move || {
+                lazy_view(vec![&SEEDS], move || {
                     (SEEDS.get().view)(story.clone(), lab, dispatch.clone())
                 })
             }
@@ -94,7 +94,7 @@ impl Player {
                 let (setup, run) = (session.setup_now(), session.run_id().name());
                 let draw =
                     move || (FAULT_SEARCH.get().view)(setup.clone(), run.clone(), dispatch.clone());
-                later(vec![&FAULT_SEARCH], draw)
+                lazy_view(vec![&FAULT_SEARCH], draw)
             }
             Dialog::Legend => html! {
                 <>
@@ -103,12 +103,12 @@ impl Player {
                         <Legend signs={legend(&scene)} />
                     }
                     <h3>{ "From fault to recovery" }</h3>
-                    { terms() }
+                    { stage_definitions() }
                 </>
             },
             Dialog::Faults => html! { <FaultList {scene} {dispatch} /> },
             Dialog::More => {
-                html! { <MoreActions {scene} selection={self.choice.selection} {lab} {dispatch} /> }
+                html! { <MoreActions {scene} selection={self.selection_state.selection} {lab} {dispatch} /> }
             }
             Dialog::Chip(place) => {
                 let nodes: Vec<_> = scene.nodes.iter().map(|node| node.id.to_string()).collect();
@@ -119,7 +119,7 @@ impl Player {
     }
 
     /// Returns the tabs available in a comparison. The diagram tab is omitted, since each run's diagram is on the page.
-    fn tabs_of_runs(&self) -> Vec<Tab> {
+    fn comparison_tabs(&self) -> Vec<Tab> {
         Tab::ALL.into_iter().filter(|tab| *tab != Tab::Diagram && self.has_tab(*tab)).collect()
     }
 
@@ -140,9 +140,9 @@ impl Player {
         }
     }
 
-    fn tables_of(&self, side: usize) -> Html {
+    fn run_tables(&self, side: usize) -> Html {
         let view = &self.views[side];
-        let (scene, log) = (view.scene.clone(), view.reading.timeline.clone());
+        let (scene, log) = (view.scene.clone(), view.panel_data.recent_events.clone());
         let tables = html! { <TableDialog {scene} {log} dispatch={self.dispatch(side)} /> };
         let (width, height) = view.diagram_size;
         let size = format!("width:{}px;height:{}px", decimal(width, 0), decimal(height, 0));
@@ -153,7 +153,7 @@ impl Player {
     }
 
     /// Collects the share dialog's data for a run.
-    fn shared(&self, ctx: &Context<Player>, side: usize) -> Share {
+    fn share_data(&self, ctx: &Context<Player>, side: usize) -> ShareData {
         let session = self.session(side);
         let lab = session.lab();
         let scenario = self.scenario.and_then(|id| lab.scenario(id));
@@ -169,8 +169,8 @@ impl Player {
         };
         let theme = ctx.props().settings.theme;
         let window = self.playback.window;
-        Share {
-            whole: Link::of_script(&session.shared(), None),
+        ShareData {
+            full_link: Link::of_script(&session.shared(), None),
             look: Look {
                 theme: (theme != Theme::Auto).then(|| theme.id().to_string()),
                 speed: (!self.follows_rhythm()).then(|| SPEEDS[self.playback.speed]),
@@ -178,7 +178,7 @@ impl Player {
             },
             position: session.position(),
             window: (window, window + self.playback.span()),
-            begun,
+            initial_link: begun,
             title: match scenario {
                 Some(scenario) => format!("{}: {}", lab.title, scenario.title),
                 None => lab.title.to_string(),

@@ -6,15 +6,15 @@ use faultline_play::{REPLAY_MAX, Session};
 use crate::state::{HostMessage, LessonCommand};
 
 use super::panels::Panels;
-use super::{Draw, Player, View};
+use super::{Player, Redraw, View};
 
 impl Player {
     /// Handles a command from the lesson. A command that changes the lesson's run first returns to that run.
-    pub fn handle_lesson(&mut self, command: LessonCommand) -> Draw {
-        let Some(host) = self.host.clone() else { return Draw::Nothing };
+    pub fn handle_lesson(&mut self, command: LessonCommand) -> Redraw {
+        let Some(host) = self.host.clone() else { return Redraw::Nothing };
         match command {
             // The host is notified after every message.
-            LessonCommand::Poll => return Draw::Nothing,
+            LessonCommand::Poll => return Redraw::Nothing,
             LessonCommand::Refresh => self.playback.pause(),
             LessonCommand::Load(session) => {
                 self.load(*session);
@@ -28,7 +28,7 @@ impl Player {
             LessonCommand::SkipToAnswer => drop(self.paused_lab().follow_script(REPLAY_MAX)),
         }
         self.after_edit();
-        Draw::All
+        Redraw::All
     }
 
     /// Closes any comparison, pauses, and returns the lab's session.
@@ -42,12 +42,12 @@ impl Player {
     fn load(&mut self, session: Session) {
         *self.paused_lab() = session;
         let session = self.runs.session(0);
-        self.playback.begin = (session.position(), session.clock());
+        self.playback.initial_position = (session.position(), session.clock());
         self.views = vec![View::new(session)];
-        self.panels.rules_as = Panels::new(session).rules_as;
+        self.panels.rules_form = Panels::new(session).rules_form;
         self.reset_interaction();
         self.notifier.toast = None;
-        self.announce_moment();
+        self.announce_current_events();
     }
 
     /// Returns the elements that a lesson highlights, offers and hides.
@@ -59,16 +59,16 @@ impl Player {
     pub fn connect_host(&mut self) {
         self.is_host_connected = true;
         let Some(host) = self.host.clone() else { return };
-        self.runs.forbid(&host.0.forbids());
+        self.runs.forbid(&host.0.action_filter());
         host.0.on_start(self.dispatch(0), self.runs.session(0));
         // The host may have seeked, as its URL requested. "Reset" should return there.
-        self.playback.begin = (self.session(0).position(), self.runs.clock());
+        self.playback.initial_position = (self.session(0).position(), self.runs.clock());
     }
 
     /// Handles a host message. While a comparison is open over the lab, requests about the session are answered by the
     /// lab, whose position is then restored. Messages for the player apply to the visible runs.
-    pub fn handle_host_message(&mut self, message: &HostMessage) -> Draw {
-        let Some(host) = self.host.clone() else { return Draw::Nothing };
+    pub fn handle_host_message(&mut self, message: &HostMessage) -> Redraw {
+        let Some(host) = self.host.clone() else { return Redraw::Nothing };
         let asked = match &mut self.suspended_lab {
             Some(lab) => {
                 let session = lab.runs.session(0);
@@ -82,14 +82,14 @@ impl Player {
         for msg in asked {
             self.handle(0, msg);
         }
-        Draw::All
+        Redraw::All
     }
 
     /// Lets the host read the lab's run after a message.
     pub fn notify_host(&mut self) {
         let playing = self.playback.is_playing();
         if let (Some(host), Some(session)) = (&self.host, self.runs.alone()) {
-            host.0.after(session, playing);
+            host.0.on_update(session, playing);
         }
     }
 }

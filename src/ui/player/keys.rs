@@ -7,14 +7,14 @@ use faultline_play::WhySubject;
 use faultline_play::compare::Move;
 use faultline_sim::Input;
 
-use crate::keys::{self, Command, FocusRegion, Press};
+use crate::keys::{self, Command, FocusRegion, KeyPress};
 use crate::state::{ChipMsg, ComparisonMsg, Dialog, GroupEdit, Selection, Tab};
 use crate::{browser, keyboard_nav};
 
 use super::Player;
 
 /// The regions that F6 cycles through, in order: for a lab, and for a comparison.
-const REGIONS: [&str; 6] = [
+const LAB_REGIONS: [&str; 6] = [
     "#region-stage",
     "#region-side",
     "#region-diagram",
@@ -22,7 +22,7 @@ const REGIONS: [&str; 6] = [
     "#region-transport",
     "#region-script",
 ];
-const REGIONS_OF_RUNS: [&str; 8] = [
+const COMPARISON_REGIONS: [&str; 8] = [
     "#region-head",
     "[data-side=\"0\"]",
     "[data-side=\"1\"]",
@@ -34,25 +34,25 @@ const REGIONS_OF_RUNS: [&str; 8] = [
 ];
 
 /// Selector of the elements that handle PageUp and PageDown themselves while focused.
-const SCROLLABLE: &str = "[type=range], select, textarea, .panel, .scroll, .code";
+const SCROLLABLE_SELECTOR: &str = "[type=range], select, textarea, .panel, .scroll, .code";
 
 /// Returns the command for a key event, given the current focus.
 pub fn command(event: &KeyboardEvent, letters: bool) -> Option<Command> {
     if event.is_composing() || event.meta_key() {
         return None;
     }
-    let press = Press {
+    let press = KeyPress {
         key: &event.key(),
         code: &event.code(),
         shift: event.shift_key(),
         control: event.ctrl_key(),
         alt: event.alt_key(),
-        place: place(),
-        typing: browser::is_typing(),
-        letters,
+        region: focus_region(),
+        is_typing: browser::is_typing(),
+        character_keys_enabled: letters,
     };
     let native = matches!(press.key, " " | "Enter") || press.key.starts_with("Arrow");
-    let scrolls = press.key.starts_with("Page") && browser::focus_is_in(SCROLLABLE);
+    let scrolls = press.key.starts_with("Page") && browser::focus_is_in(SCROLLABLE_SELECTOR);
     // Enter activates an unselected stage element. On a selected one, it moves to the actions.
     let presses_part =
         press.key == "Enter" && browser::focus_is_in(".part-spot[aria-pressed=false]");
@@ -64,7 +64,7 @@ pub fn command(event: &KeyboardEvent, letters: bool) -> Option<Command> {
     (!browser::dialog_is_open() && !browser::focus_is_in(".menu")).then_some(command)
 }
 
-fn place() -> FocusRegion {
+fn focus_region() -> FocusRegion {
     // F6 focuses a region itself, or one run of a comparison. If the focused element was removed, as a button may be
     // after a click, keys go to the stage.
     if browser::focus_is_in("[data-stage], #region-stage:focus, [data-side]:focus")
@@ -81,17 +81,17 @@ fn place() -> FocusRegion {
 }
 
 impl Player {
-    pub fn press(&mut self, command: Command) {
+    pub fn handle_key(&mut self, command: Command) {
         let side = self.current_side();
         match command {
             Command::PlayPause => self.toggle_play(),
-            Command::Reset => drop(self.handle_play(side, crate::state::Play::Reset)),
+            Command::Reset => drop(self.handle_play(side, crate::state::PlaybackMsg::Reset)),
             Command::Undo => drop(self.handle_edit(side, crate::state::Edit::Undo)),
             Command::Redo => drop(self.handle_edit(side, crate::state::Edit::Redo)),
             Command::Help => self.open_dialog(Dialog::Help),
             Command::Leave => self.handle_escape(),
-            Command::NextRegion => keyboard_nav::region(self.regions(), 1),
-            Command::PreviousRegion => keyboard_nav::region(self.regions(), -1),
+            Command::NextRegion => keyboard_nav::focus_next_region(self.regions(), 1),
+            Command::PreviousRegion => keyboard_nav::focus_next_region(self.regions(), -1),
             Command::Step => self.go(Move::Step),
             Command::Back => self.go(Move::Back),
             Command::NextMessage => self.go(Move::NextMessage),
@@ -106,44 +106,46 @@ impl Player {
             Command::DropMessage => {
                 self.act_on_selection(|_, selection| keyboard_nav::drop_message(selection));
             }
-            Command::FlipGroup => match keyboard_nav::node_of(self.choice.selection) {
+            Command::FlipGroup => match keyboard_nav::selected_node(self.selection_state.selection)
+            {
                 Some(node) => self.edit_groups(side, GroupEdit::Flip(node)),
-                None => self.notifier.refuse(keyboard_nav::NO_NODE_FOR_GROUP),
+                None => self.notifier.show_error(keyboard_nav::NO_NODE_FOR_GROUP_ERROR),
             },
             Command::ApplyPartition => self.edit_groups(side, GroupEdit::Apply),
             Command::HealAll => self.act(side, &[Input::HealAll]),
-            Command::Ask => self.ask(side),
+            Command::Ask => self.open_command_dialog(side),
             Command::Inspector => self.show_and_focus(Tab::Inspector),
-            Command::Why => self.ask_why_here(side),
+            Command::Why => self.explain_selection(side),
             Command::WhereAmI => self.announce_selection(side),
             Command::Table => self.open_dialog(Dialog::Table),
             Command::Node(place) => {
                 let node = keyboard_nav::node_at(&self.views[side].scene, place);
-                node.into_iter().for_each(|node| self.focus_on(side, node));
+                node.into_iter().for_each(|node| self.select_and_focus(side, node));
             }
             Command::Compare => {
-                self.handle_versus(ComparisonMsg::Runs);
+                self.handle_comparison(ComparisonMsg::Runs);
             }
             Command::CycleLinks => {
-                let (selection, around) = (self.choice.selection, self.choice.around);
+                let (selection, around) =
+                    (self.selection_state.selection, self.selection_state.last_selected_node);
                 let next = keyboard_nav::next_link(&self.views[side].ring, selection, around);
-                self.focus_or_report(side, next, keyboard_nav::NO_LINK);
+                self.focus_or_report(side, next, keyboard_nav::NO_LINK_ERROR);
             }
             Command::CycleMessages => {
-                let selection = self.choice.selection_in(side);
+                let selection = self.selection_state.selection_in(side);
                 let next = keyboard_nav::next_message(&self.views[side].scene, selection);
-                self.focus_or_report(side, next, keyboard_nav::NO_MESSAGE);
+                self.focus_or_report(side, next, keyboard_nav::NO_MESSAGE_ERROR);
             }
             Command::Move(x, y) => {
-                let selection = self.choice.selection_in(side);
+                let selection = self.selection_state.selection_in(side);
                 let ring = &self.views[side].ring;
-                let next = keyboard_nav::nearest(ring, selection, (x.into(), y.into()));
-                next.into_iter().for_each(|node| self.focus_on(side, node));
+                let next = keyboard_nav::nearest_node(ring, selection, (x.into(), y.into()));
+                next.into_iter().for_each(|node| self.select_and_focus(side, node));
             }
             Command::Acts => {
-                browser::focus(keyboard_nav::FIRST_ACTION);
+                browser::focus(keyboard_nav::FIRST_ACTION_SELECTOR);
             }
-            Command::Toward(toward) => self.toward(side, toward),
+            Command::Toward(toward) => self.move_cursor(side, toward),
             Command::Choose => self.select_at_cursor(side),
             Command::NextChip(by) => self.next_chip(by),
             Command::MoveChip(by) => self.edit_chips(side, ChipMsg::Move(self.editing.chip, by)),
@@ -154,39 +156,39 @@ impl Player {
     }
 
     fn regions(&self) -> &'static [&'static str] {
-        if self.runs.is_alone() { &REGIONS } else { &REGIONS_OF_RUNS }
+        if self.runs.is_alone() { &LAB_REGIONS } else { &COMPARISON_REGIONS }
     }
 
     /// Returns the index of the run that has the focus, or else of the run with the latest selection.
     fn current_side(&self) -> usize {
         let here = browser::focused().and_then(|focused| focused.closest("[data-side]").ok()?);
         let side = here.and_then(|side| side.get_attribute("data-side")?.parse().ok());
-        side.filter(|side| *side < self.views.len()).unwrap_or(self.choice.side)
+        side.filter(|side| *side < self.views.len()).unwrap_or(self.selection_state.side)
     }
 
     /// Selects and focuses `to`. If it is `None`, shows the message `nothing`.
     fn focus_or_report(&mut self, side: usize, to: Option<Selection>, nothing: &str) {
         match to {
-            Some(to) => self.focus_on(side, to),
-            None => self.notifier.refuse(nothing),
+            Some(to) => self.select_and_focus(side, to),
+            None => self.notifier.show_error(nothing),
         }
     }
 
     /// Shows the causal chain of the selected message or request, or else of the last event.
-    fn ask_why_here(&mut self, side: usize) {
-        let about = match self.choice.selection_in(side) {
+    fn explain_selection(&mut self, side: usize) {
+        let about = match self.selection_state.selection_in(side) {
             Selection::Message(id) => Some(WhySubject::Message(id)),
             Selection::Request(request) => Some(WhySubject::Arrival(request.node, request.came)),
             Selection::Nothing | Selection::Node(_) | Selection::Link(..) => None,
         };
-        self.ask_why(side, about);
+        self.show_causal_chain(side, about);
         self.show_and_focus(Tab::Why);
     }
 
     fn show_and_focus(&mut self, tab: Tab) {
         self.show_tab(tab);
         if self.runs.is_alone() {
-            self.focus_next = Some(format!("#tab-{}", tab.id()));
+            self.pending_focus = Some(format!("#tab-{}", tab.id()));
         }
     }
 
@@ -200,20 +202,20 @@ impl Player {
             return;
         }
         if browser::focus_is_in("[data-dock]")
-            && let Some(spot) = self.spot()
+            && let Some(spot) = self.selected_button_selector()
         {
             browser::focus(&spot);
             return;
         }
         if browser::focus_is_in("[data-stage], [data-plot], [data-chip]") {
-            self.select(self.choice.side, Selection::Nothing);
+            self.select(self.selection_state.side, Selection::Nothing);
             browser::focus("#region-transport");
             return;
         }
         if browser::focus_is_in("#region-side") && self.host.is_none() {
-            self.open_side(false);
+            self.set_side_open(false);
             browser::focus(".look-inside");
         }
-        self.handle_versus(ComparisonMsg::Close);
+        self.handle_comparison(ComparisonMsg::Close);
     }
 }

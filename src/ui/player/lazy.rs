@@ -4,11 +4,11 @@ use yew::prelude::{Callback, Context, Html, Properties, component, html, use_eff
 
 use faultline_play::Session;
 
-use crate::chunk::{AnyChunk, chunk, later};
-use crate::state::{Dialog, Msg, Screen};
+use crate::chunk::{AnyChunk, chunk, lazy_view};
+use crate::state::{BrowserEvent, Dialog, Msg};
 
 use super::Player;
-use super::reading::{PanelData, PanelNeeds};
+use super::panel_data::{PanelData, PanelNeeds};
 
 #[derive(Clone, Copy)]
 pub struct LazyViews {
@@ -20,7 +20,7 @@ pub struct LazyViews {
 
 chunk! {
     pub INSIDE: LazyViews = LazyViews {
-        read: PanelData::read_open,
+        read: PanelData::update_open_panels,
         panel: Player::panel,
         dialog: Player::dialog_body,
         diagram: Player::diagram_region,
@@ -29,12 +29,12 @@ chunk! {
 
 impl Player {
     /// Calls `draw` with the lazily loaded views, or shows a loading indicator until they are available.
-    pub fn inside(&self, draw: impl FnOnce(LazyViews) -> Html) -> Html {
+    pub fn with_lazy_views(&self, draw: impl FnOnce(LazyViews) -> Html) -> Html {
         if INSIDE.is_loaded() {
             return draw(INSIDE.get());
         }
         let dispatch = self.dispatch(0);
-        later(vec![&INSIDE], move || html! { <ChunkLoaded dispatch={dispatch.clone()} /> })
+        lazy_view(vec![&INSIDE], move || html! { <ChunkLoaded dispatch={dispatch.clone()} /> })
     }
 }
 
@@ -46,6 +46,8 @@ struct ChunkLoadedProps {
 /// Makes the player render again once the chunk has loaded.
 #[component]
 fn ChunkLoaded(props: &ChunkLoadedProps) -> Html {
-    use_effect_with(props.dispatch.clone(), |dispatch| dispatch.emit(Msg::Screen(Screen::Fetched)));
+    use_effect_with(props.dispatch.clone(), |dispatch| {
+        dispatch.emit(Msg::Screen(BrowserEvent::Fetched))
+    });
     html! {}
 }

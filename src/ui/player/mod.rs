@@ -8,46 +8,47 @@
 //!
 //! | file | state | message | concern |
 //! |---|---|---|---|
-//! | `playback.rs` | `Playback` | `Play` | playing, stepping and seeking |
-//! | `selection.rs` | `SelectionState` | `Choose` | selection and hover |
+//! | `playback.rs` | `Playback` | `PlaybackMsg` | playing, stepping and seeking |
+//! | `selection.rs` | `SelectionState` | `SelectionMsg` | selection and hover |
 //! | `editing.rs` | `EditState` | `Edit` | actions, undo, markers |
-//! | `panels.rs` | `Panels` | `Show` | panels and dialogs |
-//! | `versus.rs` | `ComparisonState` | `Versus` | opening and closing comparisons |
-//! | `voice.rs` | `Notifier` | `Say` | screen reader announcements and toasts |
-//! | `screen.rs` | `Page` | `Screen` | browser events |
+//! | `panels.rs` | `Panels` | `PanelMsg` | panels and dialogs |
+//! | `comparison.rs` | `ComparisonState` | `ComparisonMsg` | opening and closing comparisons |
+//! | `notifier.rs` | `Notifier` | `NotifyMsg` | screen reader announcements and toasts |
+//! | `screen.rs` | `WindowState` | `BrowserEvent` | browser events |
 //! | `hosting.rs` | | `LessonCommand`, `HostMessage` | lessons and embedding pages |
 //!
-//! `view.rs` and `reading.rs` derive the view data from a session, `drawing.rs` decides when to render, and
-//! `address.rs` updates the URL. The other files render: `page.rs` a lab, `runs.rs` a comparison, `paper.rs` the print
-//! layout, and `bar.rs`, `side.rs`, `timeline.rs`, `dialogs.rs` and `tables.rs` their sections. `editor.rs` and
-//! `design.rs` place the editors, and `new_run.rs` opens a script as another run.
+//! `view.rs` and `panel_data.rs` derive the view data from a session, `render.rs` decides when to render, and
+//! `url_sync.rs` updates the URL. The other files render: `page.rs` a lab, `comparison_page.rs` a comparison,
+//! `print.rs` the print
+//! layout, and `bar.rs`, `side.rs`, `timeline.rs`, `dialogs.rs` and `tables.rs` their sections. `design.rs`
+//! places the design editor, and `new_run.rs` opens a script as another run.
 
-mod address;
 mod bar;
+mod comparison;
+mod comparison_page;
 mod design;
 mod dialogs;
-mod drawing;
 mod editing;
 mod hosting;
 mod keys;
 mod lazy;
 mod new_run;
+mod notifier;
 mod open;
 mod page;
+mod panel_data;
 mod panels;
-mod paper;
 mod playback;
-mod reading;
-mod runs;
+mod print;
+mod render;
 mod screen;
 mod selection;
 mod side;
 mod tables;
 mod tabs;
 mod timeline;
-mod versus;
+mod url_sync;
 mod view;
-mod voice;
 
 use yew::prelude::*;
 
@@ -58,23 +59,23 @@ use faultline_sim::StepIndex;
 use super::host::HostRef;
 use super::settings::Settings;
 use super::share::SHARE;
-use super::state::{Choose, Edit, Msg};
+use super::state::{Edit, Msg, SelectionMsg};
 use super::timeline::Clock;
 use super::{browser, crash_report, keyboard_nav};
 
-use address::Address;
-use drawing::{Draw, RenderThrottle};
+use comparison::{ComparisonState, SuspendedLab};
 use editing::EditState;
+use notifier::Notifier;
 use panels::Panels;
 use playback::Playback;
-use screen::Page;
+use render::{Redraw, RenderThrottle};
+use screen::WindowState;
 use selection::SelectionState;
-use versus::{ComparisonState, SuspendedLab};
-pub use view::{Moment, View};
-use voice::Notifier;
+use url_sync::UrlState;
+pub use view::{View, ViewOptions};
 
 #[cfg(feature = "prerender")]
-pub use open::settle;
+pub use open::run_until_healthy;
 pub use open::{COMPARE, OpenRequest, PlayerUrl, lab};
 
 pub struct Player {
@@ -82,7 +83,7 @@ pub struct Player {
     /// View data for each run, in the order of `runs`.
     views: Vec<View>,
     playback: Playback,
-    choice: SelectionState,
+    selection_state: SelectionState,
     editing: EditState,
     design_state: design::DesignState,
     panels: Panels,
@@ -91,10 +92,10 @@ pub struct Player {
     /// The suspended lab, if the comparison was opened from one.
     suspended_lab: Option<SuspendedLab>,
     notifier: Notifier,
-    screen: Page,
-    address: Address,
+    screen: WindowState,
+    url_state: UrlState,
     /// The screen layout to restore, while the page is laid out for printing.
-    printed: Option<paper::Screen>,
+    saved_screen_layout: Option<print::MediaLayout>,
     /// The time and position shown by the timeline.
     clock: Clock,
     throttle: RenderThrottle,
@@ -108,11 +109,11 @@ pub struct Player {
     /// The scenario's captions, which are the comments in its script.
     captions: Vec<(usize, String)>,
     /// Position at which to panic deliberately, for testing the crash screen.
-    fail: Option<StepIndex>,
+    panic_at: Option<StepIndex>,
     /// Selector of the element to focus after the next render.
-    focus_next: Option<String>,
+    pending_focus: Option<String>,
     /// Whether the last action came from the dock, in which case its button may have been removed.
-    from_dock: bool,
+    acted_from_dock: bool,
     /// One callback for each of the four possible runs, which tags messages with the run's index.
     dispatch: [Callback<Msg>; 4],
 }
@@ -136,16 +137,18 @@ impl Component for Player {
     }
 
     fn update(&mut self, _ctx: &Context<Player>, (side, msg): (usize, Msg)) -> bool {
-        let acts =
-            matches!(msg, Msg::Edit(Edit::Act(_) | Edit::Groups(_)) | Msg::Choose(Choose::Pick(_)));
-        self.from_dock |= acts && keyboard_nav::is_in_dock();
+        let acts = matches!(
+            msg,
+            Msg::Edit(Edit::Act(_) | Edit::Groups(_)) | Msg::Choose(SelectionMsg::Pick(_))
+        );
+        self.acted_from_dock |= acts && keyboard_nav::is_dock_focused();
         if keyboard_nav::deselects_in_dock(&msg) {
-            self.focus_next = Some(keyboard_nav::FIRST_ACTION.to_string());
+            self.pending_focus = Some(keyboard_nav::FIRST_ACTION_SELECTOR.to_string());
         }
         let draw = self.handle(side, msg);
         self.draw(draw);
         self.notify_host();
-        draw != Draw::Nothing
+        draw != Redraw::Nothing
     }
 
     fn changed(&mut self, ctx: &Context<Player>, _old: &PlayerProps) -> bool {
@@ -155,8 +158,8 @@ impl Component for Player {
         }
         self.protocol_names = ctx.props().settings.protocol_names;
         self.notifier.level = ctx.props().settings.announce;
-        self.address.choose(ctx.props().settings.theme);
-        self.screen.choose(&ctx.props().settings, self.dispatch(0));
+        self.url_state.on_theme_change(ctx.props().settings.theme);
+        self.screen.apply_settings(&ctx.props().settings, self.dispatch(0));
         true
     }
 
@@ -181,28 +184,28 @@ impl Component for Player {
 
 impl Player {
     /// Handles a message and returns how much to render.
-    fn handle(&mut self, side: usize, msg: Msg) -> Draw {
+    fn handle(&mut self, side: usize, msg: Msg) -> Redraw {
         // Ignore late messages from the runs of a closed comparison.
         if side >= self.views.len() {
-            return Draw::Nothing;
+            return Redraw::Nothing;
         }
         match msg {
             Msg::Play(msg) => self.handle_play(side, msg),
             Msg::Choose(msg) => self.handle_choose(side, msg),
             Msg::Edit(msg) => self.handle_edit(side, msg),
             Msg::Show(msg) => self.handle_show(side, msg),
-            Msg::Versus(msg) => self.handle_versus(msg),
-            Msg::Say(msg) => self.handle_say(msg),
+            Msg::Versus(msg) => self.handle_comparison(msg),
+            Msg::Say(msg) => self.handle_notify(msg),
             Msg::Screen(msg) => self.handle_screen(side, msg),
             Msg::Key(command) => {
-                self.press(command);
-                Draw::All
+                self.handle_key(command);
+                Redraw::All
             }
             Msg::FromHost(message) => self.handle_host_message(&message),
             Msg::Lesson(command) => self.handle_lesson(command),
             Msg::Export(request) => {
                 (SHARE.get().export)(self.runs.session(side), request);
-                Draw::Nothing
+                Redraw::Nothing
             }
         }
     }
@@ -221,7 +224,7 @@ impl Player {
         self.editing = EditState::new();
         // Each change in a design's form starts a new run, and the form must stay open.
         if !self.has_designer() {
-            self.choice = SelectionState::default();
+            self.selection_state = SelectionState::default();
         }
     }
 
@@ -230,10 +233,10 @@ impl Player {
     /// Attaches the painter to the newly rendered elements, opens any dialog, and restores the focus.
     fn after_rendering(&mut self) {
         self.restore_focus();
-        if std::mem::take(&mut self.from_dock) {
-            keyboard_nav::regain_focus(self.choice.selection);
+        if std::mem::take(&mut self.acted_from_dock) {
+            keyboard_nav::restore_focus(self.selection_state.selection);
         }
-        if let Some(next) = self.focus_next.take() {
+        if let Some(next) = self.pending_focus.take() {
             browser::focus(&next);
         }
         if self.panels.dialog.is_some()
@@ -248,6 +251,6 @@ impl Player {
             view.attach_clocks();
         }
         self.paint();
-        self.screen.follow(self.panels.tab, self.choice.lit.is_some());
+        self.screen.scroll_to_current(self.panels.tab, self.selection_state.hovered_step.is_some());
     }
 }

@@ -22,7 +22,7 @@ impl Player {
         match start {
             Start::PausedAt(position) => {
                 session.seek_far(position);
-                self.announce_moment();
+                self.announce_current_events();
             }
             Start::PlayingFrom(time) => {
                 session.seek_time(time);
@@ -35,12 +35,12 @@ impl Player {
     /// does not start.
     pub fn open_script(&mut self, script: &Script, name: String) -> bool {
         if let Err(why) = self.runs.session(0).open_run(script, name) {
-            self.notifier.refuse(&why.message);
+            self.notifier.show_error(&why.message);
             return false;
         }
         // The new run is not the scenario or the link that the page was opened with.
-        (self.scenario, self.address.opened, self.playback.rhythm) = (None, None, None);
-        (self.playback.begin, self.playback.played_from) = ((0, Time::ZERO), vec![0]);
+        (self.scenario, self.url_state.initial_hash, self.playback.rhythm) = (None, None, None);
+        (self.playback.initial_position, self.playback.played_from) = ((0, Time::ZERO), vec![0]);
         self.captions.clear();
         self.notifier.toast = None;
         self.after_edit();

@@ -16,60 +16,60 @@ use crate::browser;
 use crate::chunk::chunk;
 use crate::host::HostRef;
 use crate::program;
-use crate::route::{Query, Request};
+use crate::route::{LabRequest, Query};
 use crate::settings::{Settings, Theme};
-use crate::state::{ComparisonMsg, Msg, POSITION_AHEAD, Tab, Toast};
+use crate::state::{ComparisonMsg, Msg, POSITION_AHEAD_MESSAGE, Tab, Toast};
 use crate::timeline::Clock;
 
-use super::address::Address;
-use super::drawing::{Draw, RenderThrottle};
+use super::comparison::{self, ComparisonState};
 use super::editing::EditState;
+use super::notifier::Notifier;
 use super::panels::Panels;
-use super::playback::{DIGEST_MISMATCH, Playback};
-use super::screen::Page;
+use super::playback::{DIGEST_MISMATCH_MESSAGE, Playback};
+use super::render::{Redraw, RenderThrottle};
+use super::screen::WindowState;
 use super::selection::SelectionState;
-use super::versus::{self, ComparisonState};
+use super::url_sync::UrlState;
 use super::view::View;
-use super::voice::Notifier;
 use super::{Player, PlayerProps};
 
 chunk! {
     /// The chunk with the code that only comparisons need.
     pub COMPARE: CompareChunk = CompareChunk {
-        open: runs,
-        player: open_runs,
-        page: Player::runs_page,
-        take: Player::compare,
-        read: ComparisonState::read,
-        place: Player::comparison_route,
+        open: comparison,
+        player: open_comparison,
+        page: Player::comparison_page,
+        handle: Player::apply_comparison_msg,
+        update_results: ComparisonState::update_results,
+        route: Player::comparison_route,
     }, in compare
 }
 
 /// Renders a comparison, given its URL, the settings, their setter and the host. Fails with a message for the user.
-type OpenRuns =
+type OpenComparisonFn =
     fn(PlayerUrl, Settings, Callback<Settings>, Option<HostRef>) -> Result<Html, String>;
 
 /// Entry points of the comparison chunk.
 #[derive(Clone, Copy)]
 pub struct CompareChunk {
     /// Opens a comparison, or returns why it cannot start.
-    pub open: OpenRuns,
+    pub open: OpenComparisonFn,
     /// Creates the player for a comparison.
     pub player: fn(&Context<Player>, &compare::Request) -> Player,
     /// Renders the comparison page.
     pub page: fn(&Player, &Context<Player>) -> Html,
     /// Handles a message about a comparison.
-    pub take: fn(&mut Player, ComparisonMsg),
+    pub handle: fn(&mut Player, ComparisonMsg),
     /// Updates the comparison's metrics and differences from its runs.
-    pub read: fn(&mut ComparisonState, &Comparison),
+    pub update_results: fn(&mut ComparisonState, &Comparison),
     /// Returns the route that reproduces the comparison.
-    pub place: fn(&Player) -> String,
+    pub route: fn(&Player) -> String,
 }
 
 /// A player's parsed URL, with its labs loaded.
 pub struct PlayerUrl {
     /// Id of the lab or pair, such as `raft` or `bully-raft`.
-    pub what: String,
+    pub id: String,
     pub query: Vec<(String, String)>,
     /// The labs that the URL names.
     pub labs: Vec<&'static Lab>,
@@ -80,8 +80,8 @@ pub struct PlayerUrl {
 /// The lab or comparison that a player opens.
 #[derive(Clone, PartialEq)]
 pub enum OpenRequest {
-    Lab(Box<Request>),
-    Runs(Box<compare::Request>),
+    Lab(Box<LabRequest>),
+    Comparison(Box<compare::Request>),
 }
 
 /// Renders the player. A different `key` creates a new player and discards the old state.
@@ -103,9 +103,9 @@ pub fn lab(
 ) -> Html {
     let lab = at.labs[0];
     let query = at.query;
-    let mut request = Request::read(lab, &query);
+    let mut request = LabRequest::read(lab, &query);
     request.notices.extend(at.notices);
-    let (settings, request) = with_query(settings, request, &query);
+    let (settings, request) = apply_display_options(settings, request, &query);
     let mut key = lab.id.to_string();
     let run = query.iter().filter(|(name, _)| name != "theme");
     for part in run.flat_map(|(name, value)| [name, value]) {
@@ -115,28 +115,32 @@ pub fn lab(
     player(key, OpenRequest::Lab(Box::new(request)), settings, set_settings, host)
 }
 
-fn runs(
+fn comparison(
     at: PlayerUrl,
     settings: Settings,
     set_settings: Callback<Settings>,
     host: Option<HostRef>,
 ) -> Result<Html, String> {
-    let mut request = compare::Request::read(&at.what, &at.query, &at.labs)?;
+    let mut request = compare::Request::read(&at.id, &at.query, &at.labs)?;
     // Check that the runs start, so that an error page replaces the player if they do not.
     Comparison::new(request.kind, &request.parts)?;
     request.notices.extend(at.notices.into_iter().chain(other_version(&at.query)));
     let key = format!("{:?}", request.address);
-    Ok(player(key, OpenRequest::Runs(Box::new(request)), settings, set_settings, host))
+    Ok(player(key, OpenRequest::Comparison(Box::new(request)), settings, set_settings, host))
 }
 
 /// Applies the URL's theme, for this visit only, and adds notices for an unknown theme or panel.
-fn with_query(mut settings: Settings, mut request: Request, query: &Query) -> (Settings, Request) {
+fn apply_display_options(
+    mut settings: Settings,
+    mut request: LabRequest,
+    query: &Query,
+) -> (Settings, LabRequest) {
     let asked = query.iter().find(|(name, _)| name == "theme");
     if let Some((_, id)) = asked {
-        match Theme::read(id) {
+        match Theme::from_id(id) {
             Some(theme) => {
                 settings.theme = theme;
-                settings.show();
+                settings.apply();
                 request.look.theme = Some(theme.id().to_string());
             }
             None => {
@@ -161,9 +165,9 @@ impl Player {
     pub fn open(ctx: &Context<Player>) -> Player {
         let mut player = match &ctx.props().asked {
             OpenRequest::Lab(request) => open_lab(ctx, request),
-            OpenRequest::Runs(request) => (COMPARE.get().player)(ctx, request),
+            OpenRequest::Comparison(request) => (COMPARE.get().player)(ctx, request),
         };
-        player.draw(Draw::All);
+        player.draw(Redraw::All);
         if let OpenRequest::Lab(request) = &ctx.props().asked {
             player.announce_suggestion();
             // Autoplay only if the link names no position and there is no notice to read first.
@@ -194,32 +198,32 @@ impl Player {
                 None => "Press Play. Then kill a node and see what happens.".to_string(),
             },
         };
-        self.notifier.say(&invitation);
+        self.notifier.announce(&invitation);
     }
 }
 
-fn open_lab(ctx: &Context<Player>, request: &Request) -> Player {
+fn open_lab(ctx: &Context<Player>, request: &LabRequest) -> Player {
     let python = request.setup.written_program().filter(|_| request.setup.lab().id == program::LAB);
     if python.is_some_and(|text| !program::watchdog::admit(text)) {
         let setup = request.setup.corrected();
         return open_lab(
             ctx,
-            &Request { setup, scenario: None, script: None, at: None, ..request.clone() },
+            &LabRequest { setup, scenario: None, script: None, at: None, ..request.clone() },
         );
     }
     let is_mismatch = request.script.as_deref().is_some_and(has_digest_mismatch);
-    let session = start(request, is_mismatch);
+    let session = start_session(request, is_mismatch);
     let mut notices_shown = Vec::new();
     if !request.notices.is_empty() {
         notices_shown.push(summarize_notices(&request.notices));
     }
     match &request.version_warning {
-        _ if is_mismatch => notices_shown.push(DIGEST_MISMATCH.to_string()),
+        _ if is_mismatch => notices_shown.push(DIGEST_MISMATCH_MESSAGE.to_string()),
         Some(words) => notices_shown.push(words.clone()),
         None => {}
     }
     if request.at > Some(session.position()) {
-        notices_shown.push(POSITION_AHEAD.to_string());
+        notices_shown.push(POSITION_AHEAD_MESSAGE.to_string());
     }
     let latency = typical_delay(session.scene().default_link.latency);
     let rhythm = request.scenario.and_then(|_| session.rhythm());
@@ -227,33 +231,33 @@ fn open_lab(ctx: &Context<Player>, request: &Request) -> Player {
     let tempo = rhythm.as_ref().map_or(tempo, |rhythm| tempo.min(rhythm.mean()));
     let begin = (session.position(), session.clock());
     let mut playback = Playback::new(request.look.speed.unwrap_or(tempo), begin);
-    (playback.rhythm, playback.is_steady) = (rhythm, request.look.speed.is_some());
+    (playback.rhythm, playback.has_fixed_speed) = (rhythm, request.look.speed.is_some());
     playback.has_warned_of_mismatch = is_mismatch;
-    let mut player = new(ctx, Comparison::of_one(session), playback, notices_shown);
+    let mut player = new_player(ctx, Comparison::of_one(session), playback, notices_shown);
     player.scenario = request.scenario;
     let scenario = request.scenario.and_then(|id| player.session(0).lab().scenario(id));
     player.captions = scenario.map_or_else(Vec::new, |scenario| comments(scenario.script));
-    player.fail = request.fail;
-    player.address.opened = request.notices.is_empty().then(browser::hash);
-    player.address.look = request.look.clone();
+    player.panic_at = request.panic_at;
+    player.url_state.initial_hash = request.notices.is_empty().then(browser::hash);
+    player.url_state.look = request.look.clone();
     player.restore_side(request.look.view.as_deref());
     player
 }
 
-fn open_runs(ctx: &Context<Player>, request: &compare::Request) -> Player {
+fn open_comparison(ctx: &Context<Player>, request: &compare::Request) -> Player {
     let runs = Comparison::new(request.kind, &request.parts);
     let runs = runs.unwrap_or_else(|why| panic!("these runs were checked before: {why}"));
-    let mut player = new(ctx, runs, versus::playback(), request.notices.clone());
+    let mut player = new_player(ctx, runs, comparison::playback(), request.notices.clone());
     player.comparison_state = Some(ComparisonState::new(request.clone()));
     if let Some(host) = &player.host {
-        player.runs.forbid(&host.0.forbids());
+        player.runs.forbid(&host.0.action_filter());
     }
-    player.slice();
+    player.run_slice();
     player
 }
 
 /// Creates a paused player. `notices_shown` holds the notices for its initial toast.
-fn new(
+fn new_player(
     ctx: &Context<Player>,
     runs: Comparison,
     playback: Playback,
@@ -264,23 +268,23 @@ fn new(
     let dispatch = [0, 1, 2, 3].map(|side| link.callback(move |msg: Msg| (side, msg)));
     let mut notifier = Notifier::new(settings.announce);
     if !notices_shown.is_empty() {
-        notifier.toast = Some(Toast { text: notices_shown.join(" "), refusal: true, run: None });
+        notifier.toast = Some(Toast { text: notices_shown.join(" "), is_error: true, run: None });
     }
     let session = runs.sides()[0].session();
-    let address = Address::new(runs.sides());
+    let address = UrlState::new(runs.sides());
     Player {
         views: runs.sides().iter().map(|side| View::new(side.session())).collect(),
         panels: Panels::new(session),
         runs,
         playback,
-        choice: SelectionState::default(),
+        selection_state: SelectionState::default(),
         editing: EditState::new(),
         comparison_state: None,
         suspended_lab: None,
         notifier,
-        screen: Page::new(settings, &dispatch[0]),
-        address,
-        printed: None,
+        screen: WindowState::new(settings, &dispatch[0]),
+        url_state: address,
+        saved_screen_layout: None,
         clock: Clock::default(),
         throttle: RenderThrottle::default(),
         host: host.clone(),
@@ -288,10 +292,10 @@ fn new(
         protocol_names: settings.protocol_names,
         scenario: None,
         captions: Vec::new(),
-        fail: None,
+        panic_at: None,
         design_state: Default::default(),
-        focus_next: None,
-        from_dock: false,
+        pending_focus: None,
+        acted_from_dock: false,
         dispatch,
     }
 }
@@ -311,7 +315,7 @@ fn summarize_notices(notices: &[String]) -> String {
 
 /// Creates the requested session and seeks to its initial position. If the link's digest no longer matches
 /// (`is_mismatch`), drops the digest, so that new links describe the current run.
-fn start(request: &Request, is_mismatch: bool) -> Session {
+fn start_session(request: &LabRequest, is_mismatch: bool) -> Session {
     let session = match request.script.as_deref() {
         Some(script) if is_mismatch => {
             let today = Script { digest: None, ..script.clone() };
@@ -324,27 +328,27 @@ fn start(request: &Request, is_mismatch: bool) -> Session {
     match request.at {
         Some(at) => session.seek_far(at),
         None if request.script.is_some() => drop(session.seek_time(Time::ZERO)),
-        None => settle(&mut session),
+        None => run_until_healthy(&mut session),
     }
     session
 }
 
 /// Maximum number of steps replayed to check a link's digest on opening. A longer run is checked when playback reaches
 /// its end.
-const RECORD_MAX: u64 = 20_000;
+const DIGEST_CHECK_STEPS_MAX: u64 = 20_000;
 
 /// Returns whether replaying a script gives a different digest than it recorded. `false` if it has no digest.
 fn has_digest_mismatch(script: &Script) -> bool {
     let again = script.digest.as_ref().and_then(|_| Session::play_script(script).ok());
     again.is_some_and(|mut again| {
-        again.follow_script(RECORD_MAX);
-        again.is_another_run()
+        again.follow_script(DIGEST_CHECK_STEPS_MAX);
+        again.has_digest_mismatch()
     })
 }
 
 /// Advances until the system works and every server's beliefs are correct, so that the first view has something to
 /// break. A system that works from the start is advanced by one second.
-pub fn settle(session: &mut Session) {
+pub fn run_until_healthy(session: &mut Session) {
     session.seek_time(Time::ZERO);
     let goal = session.lab().recovers_to;
     let works = |session: &Session| {

@@ -12,11 +12,11 @@ use faultline_sim::{Input, Scene, Span};
 
 use crate::diagram::DiagramView;
 use crate::dock::{Dock, DockSettings};
-use crate::parts::{Toasts, prose};
-use crate::pictures::PartsStage;
+use crate::pictures::CustomStage;
 use crate::shared::Shared;
 use crate::stage::RingStage;
-use crate::state::{Layout, Msg, SPEEDS, Selection, Show};
+use crate::state::{Layout, Msg, PanelMsg, SPEEDS, Selection};
+use crate::widgets::{Toasts, prose};
 use crate::{browser, highlight, program};
 
 use super::Player;
@@ -24,7 +24,7 @@ use super::Player;
 impl Player {
     pub fn lab_page(&self, ctx: &Context<Player>) -> Html {
         let (onpointerover, onfocusin) = highlight::listeners(&self.dispatch(0));
-        let is_printed = self.printed.is_some();
+        let is_printed = self.saved_screen_layout.is_some();
         html! {
             <div key="lab" class="lab" data-side="0" {onpointerover} {onfocusin} data-layout={self.screen.layout.id()}
                 data-playing={self.playback.is_playing().to_string()}>
@@ -35,9 +35,9 @@ impl Player {
                     { self.print_header() }
                     { self.stage_region() }
                     if is_printed {
-                        { self.inside(|inside| (inside.diagram)(self)) }
+                        { self.with_lazy_views(|inside| (inside.diagram)(self)) }
                     } else if self.is_side_visible() {
-                        { self.side() }
+                        { self.side_panel() }
                     } else if let Some(panel) = self.design_panel() {
                         { panel }
                     }
@@ -68,7 +68,7 @@ impl Player {
     fn stage_region(&self) -> Html {
         html! {
             <section class="stage-region" id="region-stage" tabindex="-1" aria-label="Stage and actions" aria-describedby="stage-about">
-                <StageDescription lab={self.session(0).lab()} scene={self.views[0].reading.scene.clone()} />
+                <StageDescription lab={self.session(0).lab()} scene={self.views[0].panel_data.scene.clone()} />
                 { self.headline() }
                 { self.subtitle() }
                 { self.stage(0) }
@@ -82,15 +82,15 @@ impl Player {
         let view = &self.views[0];
         html! {
             <section class="diagram-region" id="region-diagram" tabindex="-1" aria-label="Messages to scale">
-                { self.diagram(0, view.measured.1, view.places.1.clone()) }
+                { self.diagram(0, view.measured.1, view.node_refs.1.clone()) }
             </section>
         }
     }
 
     /// Renders the headline, and the button that switches between the lab-specific stage and the nodes.
     fn headline(&self) -> Html {
-        let (view, nodes) = (&self.views[0], self.panels.nodes);
-        let show = self.dispatch(0).reform(move |_: MouseEvent| Msg::Show(Show::Nodes(!nodes)));
+        let (view, nodes) = (&self.views[0], self.panels.shows_ring);
+        let show = self.dispatch(0).reform(move |_: MouseEvent| Msg::Show(PanelMsg::Nodes(!nodes)));
         let (text, mut phrase) = (&view.headline.text, key_phrase(&view.headline.text));
         phrase.end += usize::from(text[phrase.end..].starts_with(['.', ',', ':']));
         let tone = match view.headline.weight {
@@ -135,7 +135,7 @@ impl Player {
 
     /// Renders the latest announcement as a live region for screen readers.
     pub fn caption(&self) -> Html {
-        let (number, said) = &self.notifier.said;
+        let (number, said) = &self.notifier.last_announcement;
         let live = if self.notifier.level == Level::Off { "off" } else { "polite" };
         html! {
             <p class="caption" role="status" aria-live={live}><span key={*number}>{ prose(said) }</span></p>
@@ -146,10 +146,11 @@ impl Player {
     /// partitions and, unless the picture is a design, for links and comparisons.
     pub fn shows_nodes(&self, side: usize) -> bool {
         self.views[side].picture.is_none()
-            || self.panels.nodes
+            || self.panels.shows_ring
             || self.editing.groups.is_some()
             || !self.has_designer()
-                && (!self.runs.is_alone() || matches!(self.choice.selection, Selection::Link(..)))
+                && (!self.runs.is_alone()
+                    || matches!(self.selection_state.selection, Selection::Link(..)))
     }
 
     pub fn stage(&self, side: usize) -> Html {
@@ -157,26 +158,26 @@ impl Player {
         let spotlight = self.guidance().unwrap_or_default().spotlight;
         if let Some(picture) = view.picture.as_ref().filter(|_| !self.shows_nodes(side)) {
             return html! {
-                <PartsStage
+                <CustomStage
                     who={self.runs.sides()[side].name.clone()}
                     scene={view.scene.clone()}
                     picture={picture.clone()}
                     {spotlight}
-                    selection={self.choice.selection_in(side)}
-                    place={view.places.0.clone()}
+                    selection={self.selection_state.selection_in(side)}
+                    place={view.node_refs.0.clone()}
                     dispatch={self.dispatch(side)}
                 />
             };
         }
-        let lit = self.choice.hovered_step_in(side);
+        let lit = self.selection_state.hovered_step_in(side);
         html! {
             <RingStage
                 who={self.runs.sides()[side].name.clone()}
                 scene={view.scene.clone()}
                 recent={view.recent.clone()}
-                streams={view.streams.clone()}
+                streams={view.flows.clone()}
                 ring={view.ring.clone()}
-                selection={self.choice.selection_in(side)}
+                selection={self.selection_state.selection_in(side)}
                 groups={self.editing.groups.clone()}
                 lit={view.highlighted_node(self.session(side), lit)}
                 pointed={lit.is_some()}
@@ -184,7 +185,7 @@ impl Player {
                 {spotlight}
                 is_demo={false}
                 measured={view.measured.0}
-                place={view.places.0.clone()}
+                place={view.node_refs.0.clone()}
                 dispatch={self.dispatch(side)}
             />
         }
@@ -192,7 +193,7 @@ impl Player {
 
     /// Renders the dock. In a comparison, it refers to the run with the latest selection.
     pub fn dock(&self) -> Html {
-        let side = self.choice.side;
+        let side = self.selection_state.side;
         let (view, session) = (&self.views[side], self.session(side));
         let mut acts = suggested_actions(session.lab(), &view.scene);
         if let Some(node) =
@@ -239,7 +240,7 @@ impl Player {
         html! {
             <Dock
                 scene={view.scene.clone()}
-                selection={self.choice.selection}
+                selection={self.selection_state.selection}
                 groups={self.editing.groups.clone()}
                 commands={!session.lab().commands.is_empty()}
                 tools={self.design_tools()}
@@ -271,7 +272,7 @@ impl Player {
         let run = &self.runs.sides()[side];
         let differs = run.differs().map(|difference| difference.step);
         let drag = self.editing.drag.filter(|_| side == 0).map(|(place, time)| {
-            let chip = view.reading.chips.get(place);
+            let chip = view.panel_data.chips.get(place);
             let words = chip.map_or("", |chip| chip.words.as_str());
             (format!("{words} @ {}", format_clock(time)), time)
         });
@@ -285,10 +286,10 @@ impl Player {
                 size={view.diagram_size}
                 {measured}
                 zoom={self.playback.zoom}
-                selection={self.choice.selection_in(side)}
-                lit={self.choice.hovered_step_in(side).or(differs)}
-                chain={view.reading.why.clone()}
-                cursor={self.choice.cursor_in(side)}
+                selection={self.selection_state.selection_in(side)}
+                lit={self.selection_state.hovered_step_in(side).or(differs)}
+                chain={view.panel_data.causal_chain.clone()}
+                cursor={self.selection_state.cursor_in(side)}
                 {drag}
                 {about}
                 {place}

@@ -14,9 +14,9 @@ use crate::browser;
 use crate::chunk::LOAD_ERROR;
 use crate::keyboard_nav::selection_selector;
 use crate::shared::Shared;
-use crate::state::{Dialog, Msg, Play, RulesAs, Say, Selection, Show, Tab};
+use crate::state::{Dialog, Msg, NotifyMsg, PanelMsg, PlaybackMsg, RulesForm, Selection, Tab};
 
-use super::{Draw, Player};
+use super::{Player, Redraw};
 
 /// Storage keys for whether "Look inside" is open, and for its tab.
 const SIDE_OPEN_KEY: &str = "inside";
@@ -28,25 +28,25 @@ pub struct Panels {
     pub side_open: bool,
     pub dialog: Option<Dialog>,
     /// Whether to show the ring of nodes even though the lab has its own stage.
-    pub nodes: bool,
+    pub shows_ring: bool,
     /// Whether the message diagram is drawn to scale rather than as a sequence.
     pub is_to_scale: bool,
-    pub folds: bool,
+    pub folds_routine_rounds: bool,
     pub unfolded: Option<StepIndex>,
     /// Whether playback resumes when the dialog closes.
-    resumes: bool,
+    resume_on_close: bool,
     /// The element that had the focus before the dialog opened.
     opener: Option<Element>,
     /// Whether a dialog has closed and the focus still has to be restored.
-    closed: bool,
+    needs_focus_restore: bool,
     /// Whether the tables dialog was opened only for printing.
     pub printing: bool,
     pub filter: LogFilter,
     /// Timer that continues the log search once the results so far have been rendered.
     pub log_search: Option<Timeout>,
     /// The step that the "Why?" panel explains. Cleared by the next action.
-    pub why_of: Option<StepIndex>,
-    pub rules_as: RulesAs,
+    pub explained_step: Option<StepIndex>,
+    pub rules_form: RulesForm,
     /// The rules' Rust source; empty until it has been requested and downloaded.
     pub sources: Shared<Vec<Source>>,
 }
@@ -57,20 +57,20 @@ impl Panels {
             tab: Tab::Diagram,
             side_open: false,
             dialog: None,
-            nodes: false,
+            shows_ring: false,
             is_to_scale: false,
-            folds: true,
+            folds_routine_rounds: true,
             unfolded: None,
-            resumes: false,
+            resume_on_close: false,
             opener: None,
-            closed: false,
+            needs_focus_restore: false,
             printing: false,
             filter: LogFilter::default(),
             log_search: None,
-            why_of: None,
-            rules_as: match session.setup().variant().kind {
-                VariantKind::AsPrinted => RulesAs::Printed,
-                VariantKind::Corrected | VariantKind::Mutation => RulesAs::Corrected,
+            explained_step: None,
+            rules_form: match session.setup().variant().kind {
+                VariantKind::AsPrinted => RulesForm::Printed,
+                VariantKind::Corrected | VariantKind::Mutation => RulesForm::Corrected,
             },
             sources: Shared::new(Vec::new()),
         }
@@ -78,40 +78,42 @@ impl Panels {
 }
 
 impl Player {
-    pub fn handle_show(&mut self, side: usize, msg: Show) -> Draw {
+    pub fn handle_show(&mut self, side: usize, msg: PanelMsg) -> Redraw {
         match msg {
-            Show::Tab(tab) => self.show_tab(tab),
-            Show::ToggleSide => self.open_side(!self.panels.side_open),
-            Show::Why(about) => self.ask_why(side, about),
-            Show::Along(first, step) => {
-                self.panels.why_of = Some(first);
+            PanelMsg::Tab(tab) => self.show_tab(tab),
+            PanelMsg::ToggleSide => self.set_side_open(!self.panels.side_open),
+            PanelMsg::Why(about) => self.show_causal_chain(side, about),
+            PanelMsg::SeekInChain(first, step) => {
+                self.panels.explained_step = Some(first);
                 self.go_to_step(side, step + 1);
             }
-            Show::Open(Some(dialog)) => {
+            PanelMsg::Open(Some(dialog)) => {
                 // Share the run whose panel sent the message.
                 if dialog == Dialog::Share {
-                    self.choice.side = side;
+                    self.selection_state.side = side;
                 }
                 self.open_dialog(dialog);
             }
-            Show::Open(None) => {
-                let resumes = self.panels.resumes && self.panels.dialog.is_some();
+            PanelMsg::Open(None) => {
+                let resumes = self.panels.resume_on_close && self.panels.dialog.is_some();
                 self.close_dialog();
                 if resumes {
-                    self.handle_play(side, Play::Run(true));
+                    self.handle_play(side, PlaybackMsg::Run(true));
                 }
             }
-            Show::Nodes(nodes) => self.panels.nodes = nodes,
-            Show::Fold(folds) => (self.panels.folds, self.panels.unfolded) = (folds, None),
-            Show::Unfold(step) => self.panels.unfolded = Some(step),
-            Show::ToScale(is_to_scale) => self.panels.is_to_scale = is_to_scale,
-            Show::Zoom(by) => self.playback.zoom_by(by),
-            Show::Log(filter) => self.panels.filter = filter,
-            Show::ContinueSearch => self.panels.log_search = None,
-            Show::Rules(form) => self.show_rules(side, form),
-            Show::Sources(text) => self.panels.sources = Shared::new(sources::parse(&text)),
+            PanelMsg::Nodes(nodes) => self.panels.shows_ring = nodes,
+            PanelMsg::Fold(folds) => {
+                (self.panels.folds_routine_rounds, self.panels.unfolded) = (folds, None)
+            }
+            PanelMsg::Unfold(step) => self.panels.unfolded = Some(step),
+            PanelMsg::ToScale(is_to_scale) => self.panels.is_to_scale = is_to_scale,
+            PanelMsg::Zoom(by) => self.playback.zoom_by(by),
+            PanelMsg::Log(filter) => self.panels.filter = filter,
+            PanelMsg::ContinueSearch => self.panels.log_search = None,
+            PanelMsg::Rules(form) => self.show_rules(side, form),
+            PanelMsg::Sources(text) => self.panels.sources = Shared::new(sources::parse(&text)),
         }
-        Draw::All
+        Redraw::All
     }
 
     /// Returns whether a tab is available. A frame may disable some.
@@ -122,33 +124,33 @@ impl Player {
     /// Shows a panel next to the stage or, in a comparison, in a dialog with one panel per run.
     pub fn show_tab(&mut self, tab: Tab) {
         if !self.has_tab(tab) {
-            return self.notifier.refuse("this frame does not have that panel");
+            return self.notifier.show_error("this frame does not have that panel");
         }
         self.panels.tab = tab;
         match self.runs.is_alone() {
-            true => self.open_side(true),
+            true => self.set_side_open(true),
             false => self.open_dialog(Dialog::Panels),
         }
     }
 
     /// Opens or closes "Look inside". A standalone lab stores this state and the current tab.
-    pub fn open_side(&mut self, is_open: bool) {
+    pub fn set_side_open(&mut self, is_open: bool) {
         self.panels.side_open = is_open;
         if self.host.is_none() && self.comparison_state.is_none() {
-            browser::keep(SIDE_OPEN_KEY, if is_open { "open" } else { "closed" });
-            browser::keep(SIDE_TAB_KEY, self.panels.tab.id());
+            browser::storage_set(SIDE_OPEN_KEY, if is_open { "open" } else { "closed" });
+            browser::storage_set(SIDE_TAB_KEY, self.panels.tab.id());
         }
     }
 
     /// Restores "Look inside" from the link, the host or the last visit. `view` is the tab that the link requests.
     pub fn restore_side(&mut self, view: Option<&str>) {
-        let kept = |name| browser::kept(name).filter(|_| self.host.is_none());
+        let kept = |name| browser::storage_get(name).filter(|_| self.host.is_none());
         let tab = |id: &str| Tab::ALL.into_iter().find(|tab| tab.id() == id && self.has_tab(*tab));
         let asked = view.and_then(tab);
         // No frame option selects the "Why?" tab, so it is never the default.
         let first = Tab::ALL.into_iter().find(|tab| *tab != Tab::Why && self.has_tab(*tab));
         let is_open = match &self.host {
-            Some(host) => host.0.opens_inside(),
+            Some(host) => host.0.opens_side_panel(),
             None => kept(SIDE_OPEN_KEY).is_some_and(|it| it == "open"),
         };
         self.panels.tab =
@@ -162,35 +164,35 @@ impl Player {
     }
 
     /// Shows the causal chain of `about`, or of the current event if it is `None`.
-    pub fn ask_why(&mut self, side: usize, about: Option<WhySubject>) {
-        self.panels.why_of = match about {
+    pub fn show_causal_chain(&mut self, side: usize, about: Option<WhySubject>) {
+        self.panels.explained_step = match about {
             Some(about) => match self.runs.session(side).origin_of(about) {
                 Some(step) => Some(step),
                 None => {
                     return self
                         .notifier
-                        .refuse("the cause lies too far back in the run to be shown");
+                        .show_error("the cause lies too far back in the run to be shown");
                 }
             },
             None => None,
         };
-        self.choice.side = side;
-        self.views.iter_mut().for_each(|view| view.reading.forget_why());
+        self.selection_state.side = side;
+        self.views.iter_mut().for_each(|view| view.panel_data.clear_causal_chain());
         self.show_tab(Tab::Why);
     }
 
     /// Switches the form of the rules. Downloads their Rust source on first use.
-    fn show_rules(&mut self, side: usize, form: RulesAs) {
-        self.panels.rules_as = form;
-        if form == RulesAs::Rust && self.panels.sources.is_empty() {
+    fn show_rules(&mut self, side: usize, form: RulesForm) {
+        self.panels.rules_form = form;
+        if form == RulesForm::Rust && self.panels.sources.is_empty() {
             let dispatch = self.dispatch(side);
             let file = browser::build_file_url(&format!("{}.rs.txt", self.session(side).lab().id));
             browser::fetch_text(&file, move |text| match text {
-                Some(text) => dispatch.emit(Msg::Show(Show::Sources(text))),
+                Some(text) => dispatch.emit(Msg::Show(PanelMsg::Sources(text))),
                 None => {
                     // Switch back, so that pressing the button again retries the download.
-                    dispatch.emit(Msg::Show(Show::Rules(RulesAs::Corrected)));
-                    dispatch.emit(Msg::Say(Say::ShowError(LOAD_ERROR.to_string())));
+                    dispatch.emit(Msg::Show(PanelMsg::Rules(RulesForm::Corrected)));
+                    dispatch.emit(Msg::Say(NotifyMsg::ShowError(LOAD_ERROR.to_string())));
                 }
             });
         }
@@ -205,7 +207,7 @@ impl Player {
         let was_playing = self.playback.is_playing();
         self.playback.pause();
         if self.panels.dialog.replace(dialog).is_none() {
-            self.panels.resumes = was_playing;
+            self.panels.resume_on_close = was_playing;
             self.panels.opener = browser::focused();
         }
     }
@@ -214,19 +216,19 @@ impl Player {
     pub fn close_dialog(&mut self) {
         match self.panels.dialog.take() {
             Some(Dialog::Chip(_)) => self.focus_chip(),
-            Some(_) => self.panels.closed = true,
+            Some(_) => self.panels.needs_focus_restore = true,
             None => {}
         }
     }
 
     /// Restores the focus once a closed dialog has been removed from the DOM.
     pub fn restore_focus(&mut self) {
-        if !std::mem::take(&mut self.panels.closed) {
+        if !std::mem::take(&mut self.panels.needs_focus_restore) {
             return;
         }
         let opener = self.panels.opener.take();
         let back = opener.is_some_and(|opener| browser::try_focus(&opener));
-        if !back && let Some(spot) = self.spot() {
+        if !back && let Some(spot) = self.selected_button_selector() {
             browser::focus(&spot);
         }
     }
@@ -234,21 +236,24 @@ impl Player {
     // ---- selectors and focus ----
 
     /// Restricts a CSS selector to the view of one run.
-    pub fn in_side(&self, side: usize, selector: &str) -> String {
+    pub fn scoped_selector(&self, side: usize, selector: &str) -> String {
         format!("[data-side=\"{side}\"] {selector}")
     }
 
     /// Returns the CSS selector of the selection's button, within its run.
-    pub fn spot(&self) -> Option<String> {
-        Some(self.in_side(self.choice.side, &selection_selector(self.choice.selection)?))
+    pub fn selected_button_selector(&self) -> Option<String> {
+        Some(self.scoped_selector(
+            self.selection_state.side,
+            &selection_selector(self.selection_state.selection)?,
+        ))
     }
 
     /// Selects an item in one of the runs and focuses it.
-    pub fn focus_on(&mut self, side: usize, to: Selection) {
+    pub fn select_and_focus(&mut self, side: usize, to: Selection) {
         self.select(side, to);
         // A request gets its own button only after it is selected, so focus it after the next render.
-        if let Some(spot) = self.spot().filter(|spot| !browser::focus(spot)) {
-            self.focus_next = Some(spot);
+        if let Some(spot) = self.selected_button_selector().filter(|spot| !browser::focus(spot)) {
+            self.pending_focus = Some(spot);
         }
     }
 }

@@ -10,10 +10,10 @@ use faultline_play::{Halt, Rhythm};
 use faultline_sim::{Condition, Span, StepIndex, Time};
 
 use crate::diagram::zoom_span;
-use crate::keyboard_nav::node_of;
-use crate::state::{Msg, Play, SPEEDS, Stride, ZOOMS};
+use crate::keyboard_nav::selected_node;
+use crate::state::{Msg, PlaybackMsg, SPEEDS, Stride, ZOOMS};
 
-use super::{Draw, Player};
+use super::{Player, Redraw};
 
 /// Maximum elapsed time per frame in milliseconds, so that a tab does not jump ahead after being in the background.
 const FRAME_MAX_MS: f64 = 100.0;
@@ -31,7 +31,7 @@ const NO_CHANGE_YET_MESSAGE: &str =
     "Nothing changed for 10 s. The scenario continues later: press Play, or step again.";
 const HIDDEN_PAGE_MESSAGE: &str = "Paused because the page was hidden.";
 /// Message for a link whose actions no longer reproduce the recorded run.
-pub const DIGEST_MISMATCH: &str = "This link was made by another version of Faultline: the same actions now give \
+pub const DIGEST_MISMATCH_MESSAGE: &str = "This link was made by another version of Faultline: the same actions now give \
     a different run.";
 
 /// Playback state: speed, zoom and the visible time window.
@@ -47,18 +47,18 @@ pub struct Playback {
     /// The scenario's own variable playback speed, if it has one.
     pub rhythm: Option<Rhythm>,
     /// Whether the user has chosen a constant speed instead.
-    pub is_steady: bool,
+    pub has_fixed_speed: bool,
     /// The effective speed in the current frame, as an index into [`SPEEDS`].
-    pub now: usize,
+    pub effective_speed: usize,
     /// The diagram's zoom level, as an index into [`ZOOMS`].
     pub zoom: usize,
     pub stride: Stride,
     /// Whether the timeline shows only the time around the playhead.
-    pub is_around: bool,
+    pub zooms_to_playhead: bool,
     /// Start of the diagram's time window.
     pub window: Time,
     /// The initial position and time, to which "Reset" returns. A lab uses the position, a comparison the time.
-    pub begin: (StepIndex, Time),
+    pub initial_position: (StepIndex, Time),
     /// Whether the user has been warned that the link no longer reproduces its recorded run.
     pub has_warned_of_mismatch: bool,
 }
@@ -73,13 +73,13 @@ impl Playback {
             played_from: Vec::new(),
             speed,
             rhythm: None,
-            is_steady: false,
-            now: speed,
+            has_fixed_speed: false,
+            effective_speed: speed,
             zoom: zoom_for(speed),
             stride: Stride::Event,
-            is_around: false,
+            zooms_to_playhead: false,
             window: Time::ZERO,
-            begin,
+            initial_position: begin,
             has_warned_of_mismatch: false,
         }
     }
@@ -92,34 +92,35 @@ impl Playback {
         self.frame = None;
     }
 
-    /// Returns the simulated time to advance in the frame with timestamp `now` (milliseconds). `story` is the run's
-    /// clock if the scenario's rhythm applies.
-    fn elapsed(&mut self, now: f64, story: Option<Time>) -> Span {
+    /// Returns the simulated time to advance in the frame with timestamp `now` (milliseconds). `scenario_clock` is the
+    /// run's clock if the scenario's rhythm applies.
+    fn elapsed(&mut self, now: f64, scenario_clock: Option<Time>) -> Span {
         let elapsed = (now - self.last_frame_at.unwrap_or(now)).clamp(0.0, FRAME_MAX_MS);
         self.last_frame_at = Some(now);
         let on_screen = Span((elapsed * 1_000.0) as u64);
-        let rhythm = self.rhythm.as_ref().zip(story);
+        let rhythm = self.rhythm.as_ref().zip(scenario_clock);
         let passes = rhythm.and_then(|(rhythm, clock)| rhythm.passes(clock, on_screen));
         match passes {
             Some(span) if on_screen > Span::ZERO => {
-                self.now = nearest(&SPEEDS, Span(span.us() * 1_000_000 / on_screen.us()));
+                self.effective_speed =
+                    nearest(&SPEEDS, Span(span.us() * 1_000_000 / on_screen.us()));
                 span
             }
             Some(_) => Span::ZERO,
             None => {
-                self.now = self.speed;
+                self.effective_speed = self.speed;
                 Span((SPEEDS[self.speed].us() as f64 * elapsed / 1_000.0) as u64)
             }
         }
     }
 
     /// Sets the zoom level, and resets the window so that it shows as much of the past as possible.
-    fn show_width(&mut self, zoom: usize) {
+    fn set_zoom(&mut self, zoom: usize) {
         (self.zoom, self.window) = (zoom.min(ZOOMS.len() - 1), Time::ZERO);
     }
 
     pub fn zoom_by(&mut self, by: i32) {
-        self.show_width(self.zoom.saturating_add_signed(by as isize));
+        self.set_zoom(self.zoom.saturating_add_signed(by as isize));
     }
 
     /// Returns the time span that the diagram shows.
@@ -129,23 +130,23 @@ impl Playback {
 }
 
 impl Player {
-    pub fn handle_play(&mut self, side: usize, msg: Play) -> Draw {
+    pub fn handle_play(&mut self, side: usize, msg: PlaybackMsg) -> Redraw {
         match msg {
-            Play::Frame(now) => return self.play_frame(now),
-            Play::Run(on) if on == self.playback.is_playing() => return Draw::Nothing,
-            Play::Toggle | Play::Run(_) => self.toggle_play(),
-            Play::Go(to) => self.go(to),
-            Play::Reset => self.reset(),
-            Play::ToStep(position) => self.go_to_step(side, position),
-            Play::ToTime(time) if self.editing.is_dragging() => self.editing.drag_to(time),
-            Play::ToTime(time) => self.go_to(time),
-            Play::Seek(time) => self.move_by(|player| player.runs.go_towards(time)),
-            Play::Stride(stride) => self.playback.stride = stride,
-            Play::Around(is_around) => self.playback.is_around = is_around,
-            Play::Speed(speed) => self.set_speed(speed),
-            Play::Rhythm => self.playback.is_steady = false,
+            PlaybackMsg::Frame(now) => return self.play_frame(now),
+            PlaybackMsg::Run(on) if on == self.playback.is_playing() => return Redraw::Nothing,
+            PlaybackMsg::Toggle | PlaybackMsg::Run(_) => self.toggle_play(),
+            PlaybackMsg::Go(to) => self.go(to),
+            PlaybackMsg::Reset => self.reset(),
+            PlaybackMsg::ToStep(position) => self.go_to_step(side, position),
+            PlaybackMsg::ToTime(time) if self.editing.is_dragging() => self.editing.drag_to(time),
+            PlaybackMsg::ToTime(time) => self.go_to(time),
+            PlaybackMsg::Seek(time) => self.seek_with(|player| player.runs.go_towards(time)),
+            PlaybackMsg::Stride(stride) => self.playback.stride = stride,
+            PlaybackMsg::ZoomToPlayhead(is_around) => self.playback.zooms_to_playhead = is_around,
+            PlaybackMsg::Speed(speed) => self.set_speed(speed),
+            PlaybackMsg::Rhythm => self.playback.has_fixed_speed = false,
         }
-        Draw::All
+        Redraw::All
     }
 
     pub fn toggle_play(&mut self) {
@@ -154,26 +155,26 @@ impl Player {
         }
         if self.playback.is_playing() {
             self.playback.pause();
-            return self.notifier.say("Paused.");
+            return self.notifier.announce("Paused.");
         }
         self.playback.last_frame_at = None;
         self.playback.played_from = self.positions();
-        self.choice.lit = None;
+        self.selection_state.hovered_step = None;
         self.request_frame();
-        self.notifier.say("Playing.");
+        self.notifier.announce("Playing.");
     }
 
     fn request_frame(&mut self) {
         let dispatch = self.dispatch(0);
         self.playback.frame = Some(gloo_render::request_animation_frame(move |now| {
-            dispatch.emit(Msg::Play(Play::Frame(now)));
+            dispatch.emit(Msg::Play(PlaybackMsg::Frame(now)));
         }));
     }
 
     /// Advances the runs by one animation frame.
-    fn play_frame(&mut self, now: f64) -> Draw {
+    fn play_frame(&mut self, now: f64) -> Redraw {
         if !self.playback.is_playing() {
-            return Draw::Nothing;
+            return Redraw::Nothing;
         }
         let before = self.positions();
         let story = self.follows_rhythm().then(|| self.runs.clock());
@@ -194,19 +195,19 @@ impl Player {
             Halt::Quiet | Halt::Stop | Halt::Full => {
                 self.playback.pause();
                 self.report_halt(halt);
-                Draw::All
+                Redraw::All
             }
         }
     }
 
     /// Steps forwards or backwards. Stepping by message considers only the selected node's messages.
     pub fn go(&mut self, to: Move) {
-        let node = node_of(self.choice.selection);
-        self.move_by(|player| player.runs.go(to, node));
+        let node = selected_node(self.selection_state.selection);
+        self.seek_with(|player| player.runs.go(to, node));
     }
 
     pub fn go_to(&mut self, time: Time) {
-        self.move_by(|player| player.runs.go_to(time));
+        self.seek_with(|player| player.runs.go_to(time));
     }
 
     pub fn go_to_step(&mut self, side: usize, position: StepIndex) {
@@ -214,29 +215,29 @@ impl Player {
         if !self.runs.is_alone() {
             self.close_dialog();
         }
-        self.move_by(|player| player.runs.go_to_step(side, position));
+        self.seek_with(|player| player.runs.go_to_step(side, position));
     }
 
     /// Pauses, moves the runs with `go`, and announces the new position.
-    pub fn move_by(&mut self, go: impl FnOnce(&mut Player) -> Halt) {
+    pub fn seek_with(&mut self, go: impl FnOnce(&mut Player) -> Halt) {
         self.playback.pause();
-        self.choice.lit = None;
+        self.selection_state.hovered_step = None;
         let halt = go(self);
         self.report_halt(halt);
-        self.announce_moment();
+        self.announce_current_events();
     }
 
     fn reset(&mut self) {
         self.playback.pause();
-        let kept = self.runs.begin_again(self.playback.begin);
+        let kept = self.runs.begin_again(self.playback.initial_position);
         self.after_edit();
         let mut text = format!("Reset. {}.", format_clock(self.runs.clock()));
         self.notifier.toast = None;
         if let Some(run) = kept {
             text.push_str(&format!(" Your actions are saved as {}.", run.name()));
-            self.notifier.note(text.clone(), Some(run));
+            self.notifier.show_toast(text.clone(), Some(run));
         }
-        self.notifier.say(&text);
+        self.notifier.announce(&text);
     }
 
     fn report_halt(&mut self, halt: Halt) {
@@ -254,40 +255,40 @@ impl Player {
             Halt::Quiet => QUIET_MESSAGE,
             Halt::Full => "This run has reached the maximum length. Start a new one.",
         };
-        self.notifier.note(text.to_string(), None);
+        self.notifier.show_toast(text.to_string(), None);
     }
 
     /// Warns, once, if the run has ended with a different digest than its link recorded.
     fn warn_of_digest_mismatch(&mut self) {
-        let other = self.runs.sides()[0].session().is_another_run();
+        let other = self.runs.sides()[0].session().has_digest_mismatch();
         if other && !std::mem::replace(&mut self.playback.has_warned_of_mismatch, true) {
-            self.notifier.note(DIGEST_MISMATCH.to_string(), None);
+            self.notifier.show_toast(DIGEST_MISMATCH_MESSAGE.to_string(), None);
         }
     }
 
     /// Returns whether the scenario's rhythm applies: until the user's first action or speed change.
     pub fn follows_rhythm(&self) -> bool {
-        let Playback { rhythm, is_steady, .. } = &self.playback;
+        let Playback { rhythm, has_fixed_speed: is_steady, .. } = &self.playback;
         rhythm.is_some() && !is_steady && self.session(0).is_untouched()
     }
 
     /// Sets a constant speed, and zooms the diagram to match.
     pub fn set_speed(&mut self, speed: usize) {
         self.playback.speed = speed.min(SPEEDS.len() - 1);
-        self.playback.is_steady = true;
-        self.playback.show_width(zoom_for(self.playback.speed));
+        self.playback.has_fixed_speed = true;
+        self.playback.set_zoom(zoom_for(self.playback.speed));
         let span = SPEEDS[self.playback.speed];
-        self.notifier.say(&format!("1 second on screen is {span} of simulated time."));
+        self.notifier.announce(&format!("1 second on screen is {span} of simulated time."));
     }
 
     /// Pauses playback because the page is hidden.
-    pub fn hide(&mut self) -> Draw {
+    pub fn pause_for_hidden_page(&mut self) -> Redraw {
         if !self.playback.is_playing() {
-            return Draw::Nothing;
+            return Redraw::Nothing;
         }
         self.playback.pause();
-        self.notifier.tell(HIDDEN_PAGE_MESSAGE.to_string());
-        Draw::All
+        self.notifier.notify(HIDDEN_PAGE_MESSAGE.to_string());
+        Redraw::All
     }
 
     /// Returns the position of each run.
@@ -300,7 +301,7 @@ impl Player {
         let (mut last, mut count) = (None, 0);
         for (side, steps) in passed.into_iter().enumerate() {
             let marks = self.runs.sides()[side].session().marks();
-            if let Some((step, own)) = self.notifier.level.told(marks, steps) {
+            if let Some((step, own)) = self.notifier.level.last_announced(marks, steps) {
                 count += own;
                 last = last.max(marks.get(step).map(|mark| (mark.time, side, step)));
             }
@@ -312,7 +313,7 @@ impl Player {
             let name = &self.runs.sides()[side].name;
             Some(if name.is_empty() { sentence } else { format!("{name}: {sentence}") })
         });
-        self.notifier.happened(text, count);
+        self.notifier.announce_events(text, count);
     }
 
     /// Returns whether every node is down, so that nothing can happen.

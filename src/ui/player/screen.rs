@@ -11,59 +11,59 @@ use yew::prelude::Callback;
 use crate::chunk::{AUTOFOCUS, AnyChunk};
 use crate::settings::Settings;
 use crate::share::SHARE;
-use crate::state::{Layout, Msg, Say, Screen, Tab};
+use crate::state::{BrowserEvent, Layout, Msg, NotifyMsg, Tab};
 use crate::{browser, import};
 
 use super::lazy::INSIDE;
-use super::{Draw, Player, keys};
+use super::{Player, Redraw, keys};
 
 /// Delay before prefetching other chunks, in milliseconds, so that the lab downloads first. A single-file build needs
 /// no delay.
-const AHEAD_MS: u32 = if cfg!(feature = "split") { 3_000 } else { 0 };
+const PREFETCH_DELAY_MS: u32 = if cfg!(feature = "split") { 3_000 } else { 0 };
 
 /// The player's window state and event listeners.
-pub struct Page {
+pub struct WindowState {
     pub layout: Layout,
     /// Whether single-character shortcuts are enabled.
-    letters: Rc<Cell<bool>>,
+    character_keys_enabled: Rc<Cell<bool>>,
     /// Timer for work deferred until after the next render.
     deferred_timer: Option<Timeout>,
     /// The panel's last scroll target, and whether hovering caused that scroll.
-    scrolled: (Option<(Tab, String)>, bool),
+    last_scroll: (Option<(Tab, String)>, bool),
     _listeners: Vec<EventListener>,
 }
 
-impl Page {
-    pub fn new(settings: &Settings, dispatch: &Callback<Msg>) -> Page {
-        let letters = Rc::new(Cell::new(settings.letters));
+impl WindowState {
+    pub fn new(settings: &Settings, dispatch: &Callback<Msg>) -> WindowState {
+        let letters = Rc::new(Cell::new(settings.character_keys_enabled));
         prefetch();
-        Page {
-            layout: Layout::fitting(browser::viewport_rem().0),
+        WindowState {
+            layout: Layout::for_width(browser::viewport_rem().0),
             _listeners: listeners(dispatch, &letters),
-            letters,
+            character_keys_enabled: letters,
             deferred_timer: None,
-            scrolled: (None, false),
+            last_scroll: (None, false),
         }
     }
 
     /// Applies changed settings.
-    pub fn choose(&mut self, settings: &Settings, dispatch: Callback<Msg>) {
-        self.letters.set(settings.letters);
+    pub fn apply_settings(&mut self, settings: &Settings, dispatch: Callback<Msg>) {
+        self.character_keys_enabled.set(settings.character_keys_enabled);
         // A theme may change the font size, which takes effect only after this render.
-        let resized = move || dispatch.emit(Msg::Screen(Screen::Resized));
+        let resized = move || dispatch.emit(Msg::Screen(BrowserEvent::Resized));
         self.deferred_timer = Some(Timeout::new(0, resized));
     }
 
     /// Scrolls the panel to its current item. Does not scroll while the pointer is over the panel, or when a hover
     /// ends.
-    pub fn follow(&mut self, tab: Tab, lit: bool) {
+    pub fn scroll_to_current(&mut self, tab: Tab, lit: bool) {
         let here = browser::find("#panel [data-here]");
         let scrolled = here.as_ref().and_then(|here| Some((tab, here.get_attribute("data-here")?)));
-        if scrolled == self.scrolled.0 {
+        if scrolled == self.last_scroll.0 {
             return;
         }
-        let back = self.scrolled.1 && !lit;
-        self.scrolled = (scrolled, lit);
+        let back = self.last_scroll.1 && !lit;
+        self.last_scroll = (scrolled, lit);
         if let Some(here) = here.filter(|_| !back && browser::find("#panel:hover").is_none()) {
             browser::scroll_within(&here);
         }
@@ -71,30 +71,32 @@ impl Page {
 }
 
 impl Player {
-    pub fn handle_screen(&mut self, side: usize, msg: Screen) -> Draw {
+    pub fn handle_screen(&mut self, side: usize, msg: BrowserEvent) -> Redraw {
         if self.defer_resize_while_printing(&msg) {
-            return Draw::Nothing;
+            return Redraw::Nothing;
         }
         let changed = match msg {
-            Screen::Stage(width, height) => self.views[side].resize_stage((width, height)),
-            Screen::Diagram(width, height) => self.views[side].resize_diagram((width, height)),
-            Screen::Resized => {
-                self.screen.layout = Layout::fitting(browser::viewport_rem().0);
+            BrowserEvent::Stage(width, height) => self.views[side].resize_stage((width, height)),
+            BrowserEvent::Diagram(width, height) => {
+                self.views[side].resize_diagram((width, height))
+            }
+            BrowserEvent::Resized => {
+                self.screen.layout = Layout::for_width(browser::viewport_rem().0);
                 true
             }
-            Screen::Fetched => {
-                self.focus_next = self.panels.dialog.map(|_| AUTOFOCUS.to_string());
+            BrowserEvent::Fetched => {
+                self.pending_focus = self.panels.dialog.map(|_| AUTOFOCUS.to_string());
                 true
             }
-            Screen::Hidden(true) => return self.hide(),
-            Screen::Hidden(false) => false,
-            Screen::Print(begins) => return self.print(begins),
-            Screen::Address => {
+            BrowserEvent::Hidden(true) => return self.pause_for_hidden_page(),
+            BrowserEvent::Hidden(false) => false,
+            BrowserEvent::Print(begins) => return self.set_printing(begins),
+            BrowserEvent::UpdateUrl => {
                 self.write_url();
                 false
             }
         };
-        if changed { Draw::All } else { Draw::Nothing }
+        if changed { Redraw::All } else { Redraw::Nothing }
     }
 }
 
@@ -106,7 +108,7 @@ fn prefetch() {
             SHARE.fetch().await;
         });
     };
-    Timeout::new(AHEAD_MS, fetch).forget();
+    Timeout::new(PREFETCH_DELAY_MS, fetch).forget();
 }
 
 fn listeners(dispatch: &Callback<Msg>, letters: &Rc<Cell<bool>>) -> Vec<EventListener> {
@@ -114,8 +116,8 @@ fn listeners(dispatch: &Callback<Msg>, letters: &Rc<Cell<bool>>) -> Vec<EventLis
     let printed = dispatch.clone();
     let letters = letters.clone();
     let listeners = [
-        browser::on_visibility(move |is| hidden.emit(Msg::Screen(Screen::Hidden(is)))),
-        browser::on_resize(move || resized.emit(Msg::Screen(Screen::Resized))),
+        browser::on_visibility(move |is| hidden.emit(Msg::Screen(BrowserEvent::Hidden(is)))),
+        browser::on_resize(move || resized.emit(Msg::Screen(BrowserEvent::Resized))),
         browser::on_key(move |event| {
             if let Some(command) = keys::command(&event, letters.get()) {
                 event.prevent_default();
@@ -123,8 +125,9 @@ fn listeners(dispatch: &Callback<Msg>, letters: &Rc<Cell<bool>>) -> Vec<EventLis
             }
         }),
     ];
-    let print = browser::on_print(move |begins| printed.emit(Msg::Screen(Screen::Print(begins))));
-    let report_error = dispatch.reform(|why| Msg::Say(Say::ShowError(why)));
+    let print =
+        browser::on_print(move |begins| printed.emit(Msg::Screen(BrowserEvent::Print(begins))));
+    let report_error = dispatch.reform(|why| Msg::Say(NotifyMsg::ShowError(why)));
     let imported = import::listen(&browser::document(), report_error);
     listeners.into_iter().chain(print).chain(imported).collect()
 }

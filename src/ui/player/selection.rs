@@ -6,10 +6,13 @@ use faultline_play::words::{SceneExt, summary};
 use faultline_sim::{Cause, MsgId, NodeId, StepIndex, Time};
 
 use crate::diagram::is_vertical;
-use crate::keyboard_nav::{self, FIRST_ACTION, Offer, is_at_server, is_in_flight, node_of, offer};
-use crate::state::{Choose, Selection, Tab};
+use crate::keyboard_nav::{
+    self, ActionTarget, FIRST_ACTION_SELECTOR, action_target, is_at_server, is_in_flight,
+    selected_node,
+};
+use crate::state::{Selection, SelectionMsg, Tab};
 
-use super::{Draw, Player};
+use super::{Player, Redraw};
 
 #[derive(Default)]
 pub struct SelectionState {
@@ -18,9 +21,9 @@ pub struct SelectionState {
     /// Index of the run with the latest selection.
     pub side: usize,
     /// The most recently selected node. The L key cycles through its links.
-    pub around: Option<NodeId>,
+    pub last_selected_node: Option<NodeId>,
     /// The step under the pointer, in the run `hovered_run`.
-    pub lit: Option<StepIndex>,
+    pub hovered_step: Option<StepIndex>,
     pub hovered_run: usize,
     /// Index of the run whose diagram has the keyboard cursor, and the cursor.
     pub cursor: Option<(usize, Cursor)>,
@@ -41,7 +44,7 @@ impl SelectionState {
 
     /// Returns the hovered step, if it is in this run.
     pub fn hovered_step_in(&self, side: usize) -> Option<StepIndex> {
-        self.lit.filter(|_| self.hovered_run == side)
+        self.hovered_step.filter(|_| self.hovered_run == side)
     }
 
     /// Returns the diagram's keyboard cursor, if it is in this run.
@@ -51,54 +54,55 @@ impl SelectionState {
 }
 
 impl Player {
-    pub fn handle_choose(&mut self, side: usize, msg: Choose) -> Draw {
+    pub fn handle_choose(&mut self, side: usize, msg: SelectionMsg) -> Redraw {
         match msg {
-            Choose::Pick(selection) => {
-                if (self.choice.selection, self.choice.side) == (selection, side) {
-                    return Draw::Nothing;
+            SelectionMsg::Pick(selection) => {
+                if (self.selection_state.selection, self.selection_state.side) == (selection, side)
+                {
+                    return Redraw::Nothing;
                 }
                 self.select(side, selection);
             }
-            Choose::Message(message) => self.select_message(side, message),
-            Choose::Light(step) => return self.set_hovered_step(side, step),
-            Choose::LightMessage(id) => {
+            SelectionMsg::Message(message) => self.select_message(side, message),
+            SelectionMsg::HoverStep(step) => return self.set_hovered_step(side, step),
+            SelectionMsg::HoverMessage(id) => {
                 let slants = &self.views[side].diagram.slants;
                 let sent = slants.iter().find(|slant| slant.id == id);
                 let sent = sent.and_then(|slant| slant.sent_in);
                 return self.set_hovered_step(side, sent);
             }
-            Choose::Fault(fault) => self.choice.fault = fault,
+            SelectionMsg::Fault(fault) => self.selection_state.fault = fault,
         }
-        Draw::All
+        Redraw::All
     }
 
     pub fn select(&mut self, side: usize, selection: Selection) {
-        if (self.choice.selection, self.choice.side) == (selection, side) {
+        if (self.selection_state.selection, self.selection_state.side) == (selection, side) {
             return;
         }
-        self.choice.selection = selection;
-        self.choice.side = side;
-        let node = node_of(selection);
-        self.choice.around = node.or(self.choice.around);
+        self.selection_state.selection = selection;
+        self.selection_state.side = side;
+        let node = selected_node(selection);
+        self.selection_state.last_selected_node = node.or(self.selection_state.last_selected_node);
         let passing = matches!(self.panels.tab, Tab::Why | Tab::Script);
         if node.is_some() && passing && self.has_tab(Tab::Inspector) {
             self.panels.tab = Tab::Inspector;
         }
         // The causal chain belongs to the previous selection.
         if self.panels.tab != Tab::Why {
-            self.panels.why_of = None;
-            self.views.iter_mut().for_each(|view| view.reading.forget_why());
+            self.panels.explained_step = None;
+            self.views.iter_mut().for_each(|view| view.panel_data.clear_causal_chain());
         }
     }
 
     /// Sets the hovered step. Ignored during playback, when all views show the current event.
-    fn set_hovered_step(&mut self, side: usize, step: Option<StepIndex>) -> Draw {
-        let same = self.choice.hovered_step_in(side) == step;
+    fn set_hovered_step(&mut self, side: usize, step: Option<StepIndex>) -> Redraw {
+        let same = self.selection_state.hovered_step_in(side) == step;
         if same || self.playback.is_playing() {
-            return Draw::Nothing;
+            return Redraw::Nothing;
         }
-        (self.choice.lit, self.choice.hovered_run) = (step, side);
-        Draw::All
+        (self.selection_state.hovered_step, self.selection_state.hovered_run) = (step, side);
+        Redraw::All
     }
 
     /// Selects a message from the diagram. If it is not in flight, first seeks to the middle of its flight.
@@ -114,9 +118,9 @@ impl Player {
         }
         if flies(self) {
             self.select(side, Selection::Message(id));
-            self.focus_next = Some(FIRST_ACTION.to_string());
+            self.pending_focus = Some(FIRST_ACTION_SELECTOR.to_string());
         } else {
-            self.notifier.refuse(&format!("message {} is never in flight in this run", id.0));
+            self.notifier.show_error(&format!("message {} is never in flight in this run", id.0));
         }
     }
 
@@ -140,57 +144,59 @@ impl Player {
         let scene = &self.views[side].scene;
         let name = &self.runs.sides()[side].name;
         let run = if name.is_empty() { String::new() } else { format!("{name}. ") };
-        let selected = keyboard_nav::words(scene, self.choice.selection_in(side));
-        self.notifier.report(format!("{run}{selected}{}", summary(scene)));
+        let selected =
+            keyboard_nav::describe_selection(scene, self.selection_state.selection_in(side));
+        self.notifier.announce_in_full(format!("{run}{selected}{}", summary(scene)));
     }
 
     // ---- keyboard navigation in the diagram ----
 
     /// Moves the diagram's cursor and seeks to its event.
-    pub fn toward(&mut self, side: usize, toward: Direction) {
+    pub fn move_cursor(&mut self, side: usize, toward: Direction) {
         let down = is_vertical(self.views[side].diagram_size);
         let toward = if down { toward.turned() } else { toward };
         let nodes = self.nodes(side);
-        let Some(cursor) = self.cursor_here(side, &nodes) else { return };
+        let Some(cursor) = self.current_cursor(side, &nodes) else { return };
         let mut next = cursor.toward(self.session(side).marks(), &nodes, toward);
         if next == cursor && toward == Direction::After {
             // The cursor is at the node's last known event, so simulate until its next one.
-            self.move_by(|player| player.runs.go_to_event_of(side, cursor.node));
+            self.seek_with(|player| player.runs.go_to_event_of(side, cursor.node));
             next =
                 Cursor::at(self.session(side).marks(), cursor.node, self.session(side).position());
-            self.choice.cursor = Some((side, next));
+            self.selection_state.cursor = Some((side, next));
             return;
         }
-        self.choice.cursor = Some((side, next));
+        self.selection_state.cursor = Some((side, next));
         self.select(side, Selection::Node(next.node));
         match next.step {
             Some(step) => self.go_to_step(side, step + 1),
-            None => self.notifier.say(&format!("Nothing has happened at {}.", next.node)),
+            None => self.notifier.announce(&format!("Nothing has happened at {}.", next.node)),
         }
     }
 
     /// Opens the actions for the event at the cursor: for its user action, its message or its node.
     pub fn select_at_cursor(&mut self, side: usize) {
         let nodes = self.nodes(side);
-        let Some(cursor) = self.cursor_here(side, &nodes) else { return };
-        self.choice.cursor = Some((side, cursor));
+        let Some(cursor) = self.current_cursor(side, &nodes) else { return };
+        self.selection_state.cursor = Some((side, cursor));
         let step = cursor.step.and_then(|step| self.runs.session(side).step_at(step));
         let Some(step) = step else { return };
-        match offer(&step, &self.views[side].scene) {
-            Offer::Act => self.open_chip_of(side, step.index),
-            Offer::Message(message) => self.select_message(side, message),
-            Offer::Node => {
+        match action_target(&step, &self.views[side].scene) {
+            ActionTarget::Action => self.open_chip_of(side, step.index),
+            ActionTarget::Message(message) => self.select_message(side, message),
+            ActionTarget::Node => {
                 self.select(side, Selection::Node(cursor.node));
-                self.focus_next = Some(FIRST_ACTION.to_string());
+                self.pending_focus = Some(FIRST_ACTION_SELECTOR.to_string());
             }
         }
     }
 
     /// Returns the diagram's cursor: the previous one, unless the run has moved since.
-    fn cursor_here(&self, side: usize, nodes: &[NodeId]) -> Option<Cursor> {
+    fn current_cursor(&self, side: usize, nodes: &[NodeId]) -> Option<Cursor> {
         let session = self.session(side);
-        let last = self.choice.cursor_in(side).filter(|cursor| nodes.contains(&cursor.node));
-        let node = last.map(|cursor| cursor.node).or(node_of(self.choice.selection));
+        let last =
+            self.selection_state.cursor_in(side).filter(|cursor| nodes.contains(&cursor.node));
+        let node = last.map(|cursor| cursor.node).or(selected_node(self.selection_state.selection));
         let node = node.filter(|node| nodes.contains(node)).or(nodes.first().copied())?;
         let position = session.position();
         let there = last.filter(|cursor| match self.runs.is_alone() {
@@ -210,7 +216,7 @@ impl Player {
 
     /// Returns the diagram's accessible name, which includes the cursor's node.
     pub fn cursor_description(&self, side: usize) -> String {
-        let cursor = self.choice.cursor_in(side);
+        let cursor = self.selection_state.cursor_in(side);
         match cursor.and_then(|cursor| self.views[side].scene.node(cursor.node)) {
             Some(node) => format!(
                 "Events of {}. Arrows go from event to event and from node to node.",
@@ -222,23 +228,24 @@ impl Player {
 
     /// Clears the selection if the selected message, request or node no longer exists.
     pub fn clear_stale_selection(&mut self) {
-        let side = self.choice.side;
+        let side = self.selection_state.side;
         let scene = &self.views[side].scene;
-        match self.choice.selection {
+        match self.selection_state.selection {
             Selection::Message(id) if !is_in_flight(scene, id) => {
-                self.choice.selection = Selection::Nothing;
-                if keyboard_nav::is_on_message() {
-                    self.focus_next = Some(self.in_side(side, keyboard_nav::TAB_STOP));
+                self.selection_state.selection = Selection::Nothing;
+                if keyboard_nav::is_message_focused() {
+                    self.pending_focus =
+                        Some(self.scoped_selector(side, keyboard_nav::TAB_STOP_SELECTOR));
                 }
             }
             Selection::Node(id) if scene.node(id).is_none() => {
                 // A part stays selected when its number of replicas changes.
                 let replica = scene.nodes.iter().find(|node| node.id.group() == id.group());
-                self.choice.selection =
+                self.selection_state.selection =
                     replica.map_or(Selection::Nothing, |node| Selection::Node(node.id));
             }
             Selection::Request(request) if !is_at_server(scene, request) => {
-                self.choice.selection = Selection::Nothing;
+                self.selection_state.selection = Selection::Nothing;
             }
             _ => {}
         }

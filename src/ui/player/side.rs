@@ -5,15 +5,17 @@ use yew::prelude::{Html, html};
 use faultline_kit::VariantKind;
 
 use crate::diagram::SequenceView;
-use crate::panels::{Charts, LastRule, Log, Overview, Rules, Script, Selected, SelectedProps, Why};
-use crate::parts::menu::{segmented_control, switch};
-use crate::state::{Msg, Show, Tab};
+use crate::panels::{
+    Charts, LastRule, Log, Overview, Rules, Script, SelectionDetails, SelectionDetailsProps, Why,
+};
+use crate::state::{Msg, PanelMsg, Tab};
+use crate::widgets::menu::{segmented_control, switch};
 
 use super::Player;
 use super::tabs::Tabs;
 
 impl Player {
-    pub fn side(&self) -> Html {
+    pub fn side_panel(&self) -> Html {
         let tab = self.panels.tab;
         let tabs: Vec<_> = Tab::ALL.into_iter().filter(|tab| self.has_tab(*tab)).collect();
         html! {
@@ -22,22 +24,22 @@ impl Player {
                 // The key recreates the element for each tab, which resets its scroll position.
                 <div key={tab.id()} class="panel" role="tabpanel" id="panel" tabindex="0" data-tab={tab.id()}
                     aria-labelledby={format!("tab-{}", tab.id())}>
-                    { self.inside(|inside| (inside.panel)(self, 0)) }
+                    { self.with_lazy_views(|inside| (inside.panel)(self, 0)) }
                 </div>
             </aside>
         }
     }
 
-    fn messages(&self) -> Html {
+    fn messages_panel(&self) -> Html {
         let (view, show) = (&self.views[0], self.dispatch(0).reform(Msg::Show));
-        let (reading, dispatch) = (&view.reading, self.dispatch(0));
+        let (reading, dispatch) = (&view.panel_data, self.dispatch(0));
         html! {
             <>
                 <div class="panel-tools">
                     if !self.panels.is_to_scale {
-                        { switch("Fold heartbeats", self.panels.folds, &show.reform(Show::Fold)) }
+                        { switch("Fold heartbeats", self.panels.folds_routine_rounds, &show.reform(PanelMsg::Fold)) }
                     }
-                    { segmented_control("Diagram", [(false, "In order"), (true, "To scale")], &self.panels.is_to_scale, &show.reform(Show::ToScale)) }
+                    { segmented_control("Diagram", [(false, "In order"), (true, "To scale")], &self.panels.is_to_scale, &show.reform(PanelMsg::ToScale)) }
                 </div>
                 if self.panels.is_to_scale {
                     { self.diagram_region() }
@@ -60,12 +62,12 @@ impl Player {
     pub fn panel(&self, side: usize) -> Html {
         let (dispatch, session) = (self.dispatch(side), self.session(side));
         let (reading, selection, lab) =
-            (&self.views[side].reading, self.choice.selection_in(side), session.lab());
+            (&self.views[side].panel_data, self.selection_state.selection_in(side), session.lab());
         let scene = reading.scene.clone();
         match self.panels.tab {
-            Tab::Diagram => self.messages(),
-            Tab::Inspector if SelectedProps::has(&scene, selection) => {
-                html! { <Selected {scene} {selection} {lab} {dispatch} /> }
+            Tab::Diagram => self.messages_panel(),
+            Tab::Inspector if SelectionDetailsProps::has_details(&scene, selection) => {
+                html! { <SelectionDetails {scene} {selection} {lab} {dispatch} /> }
             }
             Tab::Inspector => html! {
                 <Overview
@@ -82,7 +84,7 @@ impl Player {
                     fired={reading.fired.clone()}
                     clock={scene.time}
                     event={reading.event.clone()}
-                    form={self.panels.rules_as}
+                    form={self.panels.rules_form}
                     printed={session.setup().variant().kind == VariantKind::AsPrinted}
                     sources={self.panels.sources.clone()}
                     {dispatch}
@@ -94,16 +96,16 @@ impl Player {
                     filter={self.panels.filter.clone()}
                     searching={reading.is_searching}
                     nodes={scene.nodes.iter().map(|node| node.id).collect::<Vec<_>>()}
-                    lit={self.choice.hovered_step_in(side)}
+                    lit={self.selection_state.hovered_step_in(side)}
                     event={reading.event.clone()}
                     {dispatch}
                 />
             },
             Tab::Why => html! {
                 <Why
-                    chain={reading.why.clone()}
+                    chain={reading.causal_chain.clone()}
                     position={session.position()}
-                    chosen={self.panels.why_of.is_some()}
+                    chosen={self.panels.explained_step.is_some()}
                     {dispatch}
                 />
             },

@@ -7,11 +7,11 @@ use faultline_play::compare::{AspectRow, Figure, Kind, Measured, MeasuredRun};
 use faultline_play::words::format_clock;
 
 use crate::browser;
-use crate::parts::prose;
-use crate::state::{ComparisonMsg, Msg, Play};
+use crate::state::{ComparisonMsg, Msg, PlaybackMsg};
+use crate::widgets::prose;
 
 use super::Player;
-use super::versus::ComparisonState;
+use super::comparison::ComparisonState;
 
 /// Maximum number of actions shown per run.
 const CHIPS_MAX: usize = 40;
@@ -21,10 +21,10 @@ impl Player {
         let until = format!("Up to {}", self.runs.clock());
         html! {
             <div class="compare-tables" id="region-tables" tabindex="-1">
-                { self.metrics_table("Metrics", &until, &comparison_state.figures) }
+                { self.metrics_table("Metrics", &until, &comparison_state.metrics) }
                 { self.metrics_table("Verdicts", "At this moment", &comparison_state.verdicts) }
                 { self.scripts() }
-                { self.measured(comparison_state) }
+                { self.measured_table(comparison_state) }
             </div>
         }
     }
@@ -38,7 +38,7 @@ impl Player {
                         <th scope="col">{ "" }<span class="unseen">{ "Name" }</span></th>
                         <>{ for self.runs.sides().iter().map(|side| html! { <th scope="col">{ &side.name }</th> }) }</>
                     </tr></thead>
-                    <tbody>{ for figures.iter().map(figure) }</tbody>
+                    <tbody>{ for figures.iter().map(metric_row) }</tbody>
                 </table></div>
             </section>
         }
@@ -50,7 +50,7 @@ impl Player {
         html! {
             <section class="stack compare-table" aria-label="Script">
                 <h2>{ "Script" }<span class="soft small">{ " The actions in each run, with their times" }</span></h2>
-                <>{ for sides.map(|(side, view)| (side, &view.reading.chips)).map(|(side, chips)| html! { <>
+                <>{ for sides.map(|(side, view)| (side, &view.panel_data.chips)).map(|(side, chips)| html! { <>
                     <h3>{ &side.name }</h3>
                     <ul class="row">
                         <>{ for chips.iter().take(CHIPS_MAX).map(|chip| self.chip(chip)) }</>
@@ -64,7 +64,8 @@ impl Player {
     /// Renders an action as a button that seeks to it.
     fn chip(&self, chip: &Chip) -> Html {
         let time = chip.time;
-        let onclick = self.dispatch(0).reform(move |_: MouseEvent| Msg::Play(Play::ToTime(time)));
+        let onclick =
+            self.dispatch(0).reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::ToTime(time)));
         let class = classes!(
             "act-chip",
             chip.ahead.then_some("ahead"),
@@ -83,7 +84,7 @@ impl Player {
 
     // ---- the measured table ----
 
-    fn measured(&self, comparison_state: &ComparisonState) -> Html {
+    fn measured_table(&self, comparison_state: &ComparisonState) -> Html {
         let Kind::Labs(pair) = self.runs.kind else { return html! {} };
         let onclick = self.dispatch(0).reform(|_: MouseEvent| Msg::Versus(ComparisonMsg::Measure));
         let progress = comparison_state.sweep.as_ref().map(|sweep| sweep.progress());
@@ -106,7 +107,7 @@ impl Player {
     }
 }
 
-fn figure(figure: &Figure) -> Html {
+fn metric_row(figure: &Figure) -> Html {
     html! {
         <tr class={classes!("figure", figure.differs.then_some("differs"))} title={figure.means.clone()}>
             <th scope="row">
@@ -148,7 +149,7 @@ fn aspect(row: &AspectRow) -> Html {
             if row.measured.is_empty() {
                 <tr><td colspan="3" class="soft small">{ "Quoted from the course: this is a judgement, not a measurement." }</td></tr>
             }
-            <>{ for row.measured.iter().map(measured) }</>
+            <>{ for row.measured.iter().map(measurement_row) }</>
             if !row.contradiction.is_empty() {
                 <tr><td colspan="3"><p class="notice">{ &row.contradiction }</p></td></tr>
             }
@@ -156,14 +157,14 @@ fn aspect(row: &AspectRow) -> Html {
     }
 }
 
-fn measured(measured: &Measured) -> Html {
+fn measurement_row(measured: &Measured) -> Html {
     html! {
         <tr class="measure">
             <th scope="row" class="small">{ prose(&measured.what) }</th>
             <>{ for measured.figures.iter().zip(&measured.runs).map(|(figure, runs)| html! {
                 <td>
                     <strong class="number">{ figure }</strong>
-                    { behind(runs) }
+                    { source_run_links(runs) }
                 </td>
             }) }</>
         </tr>
@@ -171,7 +172,7 @@ fn measured(measured: &Measured) -> Html {
 }
 
 /// Renders links to the runs from which a number was measured.
-fn behind(runs: &[MeasuredRun]) -> Html {
+fn source_run_links(runs: &[MeasuredRun]) -> Html {
     if runs.is_empty() {
         return html! {};
     }
@@ -182,7 +183,7 @@ fn behind(runs: &[MeasuredRun]) -> Html {
             <ol class="runs-behind">
                 { for runs.iter().enumerate().map(|(place, run)| {
                     let lab = run.script.split(' ').nth(1).unwrap_or_default();
-                    let hash = format!("#/lab/{lab}?script={}", browser::encode(&run.script));
+                    let hash = format!("#/lab/{lab}?script={}", browser::percent_encode(&run.script));
                     let name = format!("Run {}: {}", place + 1, run.gave);
                     html! { <li><a href={hash} title={run.script.clone()}>{ name }</a></li> }
                 }) }

@@ -3,8 +3,8 @@
 use yew::prelude::{Callback, Html, KeyboardEvent, MouseEvent, Properties, component, html};
 
 use crate::browser;
-use crate::parts::emit_some;
-use crate::state::{Msg, Show, Tab};
+use crate::state::{Msg, PanelMsg, Tab};
+use crate::widgets::emit_some;
 
 /// Properties of [`Tabs`].
 #[derive(PartialEq, Properties)]
@@ -24,7 +24,7 @@ pub fn Tabs(props: &TabsProps) -> Html {
 impl TabsProps {
     fn tab(&self, index: usize, tab: Tab) -> Html {
         let (is_chosen, count) = (self.chosen == tab, self.tabs.len());
-        let onclick = self.dispatch.reform(move |_: MouseEvent| Msg::Show(Show::Tab(tab)));
+        let onclick = self.dispatch.reform(move |_: MouseEvent| Msg::Show(PanelMsg::Tab(tab)));
         let (before, after) =
             (self.tabs[(index + count - 1) % count], self.tabs[(index + 1) % count]);
         let onkeydown = emit_some(&self.dispatch, move |event: KeyboardEvent| {
@@ -35,12 +35,12 @@ impl TabsProps {
             };
             event.prevent_default();
             browser::focus(&format!("#tab-{}", next.id()));
-            Some(Msg::Show(Show::Tab(next)))
+            Some(Msg::Show(PanelMsg::Tab(next)))
         });
         html! {
             <button type="button" role="tab" id={format!("tab-{}", tab.id())} class="tab" aria-controls="panel"
                 aria-selected={is_chosen.to_string()} tabindex={if is_chosen { "0" } else { "-1" }} {onclick} {onkeydown}>
-                { tab.word() }
+                { tab.label() }
             </button>
         }
     }

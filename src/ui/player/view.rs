@@ -13,14 +13,14 @@ use faultline_play::headline::{headline, leader};
 use faultline_sim::{Cause, NodeId, Scene, Span, Step, StepIndex, Time};
 
 use crate::browser::{self, SizeWatch};
-use crate::diagram::sweep;
+use crate::diagram::frame_updater;
 use crate::shared::Shared;
 use crate::stage::Painter;
-use crate::state::{Msg, SPEEDS, Screen};
+use crate::state::{BrowserEvent, Msg, SPEEDS};
 
-use super::reading::PanelData;
+use super::panel_data::PanelData;
 
-/// The stage shows aggregated flows instead of messages from 120 recent events on, until there are fewer than 60.
+/// The stage switches from messages to aggregated flows at 120 recent events, and back below 60.
 const FLOW_VIEW_ENTER: u64 = 120;
 const FLOW_VIEW_LEAVE: u64 = 60;
 /// Maximum number of events from which flows are computed.
@@ -28,9 +28,9 @@ const FLOW_STEPS_MAX: u64 = 2_000;
 /// Maximum number of events that leave a trace on the stage.
 const TRACES_MAX: u64 = 40;
 /// How long an event's trace stays visible during playback, in wall-clock milliseconds.
-const AFTERGLOW_MS: u64 = 450;
+const TRACE_DURATION_MS: u64 = 450;
 /// Minimum time that a headline stays during playback, in milliseconds, so that it can be read.
-const SENTENCE_MS: f64 = 1_500.0;
+const HEADLINE_MIN_MS: f64 = 1_500.0;
 
 /// In a paused comparison, the stage shows all events within this span before the current time.
 const RECENT_EVENTS_WINDOW: Span = Span::from_ms(1);
@@ -47,13 +47,13 @@ pub struct View {
     /// The steps whose traces are still visible.
     pub recent: Shared<Vec<Rc<Step>>>,
     /// Aggregated traffic per link, if it is shown instead of individual messages.
-    pub streams: Option<Shared<Vec<Flow>>>,
+    pub flows: Option<Shared<Vec<Flow>>>,
     pub diagram: Shared<Diagram>,
     reader: DiagramReader,
     /// View data for the panels and bars.
-    pub reading: PanelData,
+    pub panel_data: PanelData,
     /// The elements of the stage and the diagram.
-    pub places: (NodeRef, NodeRef),
+    pub node_refs: (NodeRef, NodeRef),
     pub stage_size: (f64, f64),
     pub diagram_size: (f64, f64),
     /// Whether the stage and the diagram have been measured. Each stays empty until then.
@@ -64,13 +64,13 @@ pub struct View {
 }
 
 /// The playback state and display options from which a view is built.
-pub struct Moment {
+pub struct ViewOptions {
     /// The speed, as an index into [`SPEEDS`], and the position at which playback started. `None` while paused.
     pub playing: Option<(usize, StepIndex)>,
     /// The step under the pointer.
-    pub lit: Option<StepIndex>,
+    pub hovered_step: Option<StepIndex>,
     /// Whether this is the only run, and not part of a comparison.
-    pub alone: bool,
+    pub is_only_run: bool,
     /// Whether the stage shows the ring of nodes, which needs the recent steps, rather than the lab-specific stage.
     pub shows_nodes: bool,
     /// Whether a lesson's question is open, so that the headline and the stage must not reveal its answer.
@@ -80,7 +80,7 @@ pub struct Moment {
     /// Whether messages are labelled with their protocol names.
     pub protocol_names: bool,
     /// Times to mark in the diagram, each with a label.
-    pub moments: Vec<(Time, String)>,
+    pub time_markers: Vec<(Time, String)>,
 }
 
 impl View {
@@ -91,15 +91,15 @@ impl View {
         let unit = browser::drawing_unit();
         View {
             ring: Shared::new(Ring::new(&scene.nodes, stage_size.0, stage_size.1, unit)),
-            reading: PanelData::new(&scene),
+            panel_data: PanelData::new(&scene),
             picture: None,
             headline: Shared::new(headline(session.lab(), &scene)),
             scene,
             recent: Shared::new(Vec::new()),
-            streams: None,
+            flows: None,
             diagram: Shared::new(empty),
             reader: DiagramReader::default(),
-            places: Default::default(),
+            node_refs: Default::default(),
             stage_size,
             diagram_size: (720.0, 240.0),
             measured: (false, false),
@@ -110,38 +110,38 @@ impl View {
     }
 
     /// Rebuilds the stage and the diagram. Unchanged values keep their `Shared` pointer, so they do not re-render.
-    pub fn read(&mut self, session: &mut Session, moment: Moment) {
+    pub fn update(&mut self, session: &mut Session, options: ViewOptions) {
         let mut scene = session.scene();
-        if moment.is_concealed {
+        if options.is_concealed {
             scene.stage.conceal();
         }
         self.scene.update(scene);
-        self.read_ring(moment.protocol_names);
-        match moment.is_concealed {
+        self.update_ring(options.protocol_names);
+        match options.is_concealed {
             true => self.headline.update(Headline::new(
                 Priority::Calm,
                 "The run is paused, so make your prediction.",
                 "",
             )),
-            false => self.read_headline(session, moment.playing.is_some()),
+            false => self.update_headline(session, options.playing.is_some()),
         }
-        self.read_picture(moment.playing.is_some());
-        let recent = self.read_recent(session, &moment);
+        self.update_picture(options.playing.is_some());
+        let recent = self.recent_steps(session, &options);
         self.recent.update(recent);
-        let Some((from, span)) = moment.window else { return };
+        let Some((from, span)) = options.window else { return };
         let mut diagram = self.reader.read(session, &self.scene, from, from + span);
-        diagram.moments = moment.moments;
+        diagram.moments = options.time_markers;
         self.diagram.update(diagram);
     }
 
-    fn read_headline(&mut self, session: &Session, is_playing: bool) {
+    fn update_headline(&mut self, session: &Session, is_playing: bool) {
         let (next_headline, now) = (headline(session.lab(), &self.scene), browser::now_ms());
         // A headline in which only numbers have changed does not count as new.
         let words = |next_headline: &Headline| {
             next_headline.text.replace(|letter: char| letter.is_ascii_digit(), "")
         };
         if words(&next_headline) != words(&self.headline) {
-            if is_playing && now - self.headline_at < SENTENCE_MS {
+            if is_playing && now - self.headline_at < HEADLINE_MIN_MS {
                 return;
             }
             self.headline_at = if is_playing { now } else { f64::NEG_INFINITY };
@@ -154,9 +154,10 @@ impl View {
         self.headline_at = f64::NEG_INFINITY;
     }
 
-    fn read_ring(&mut self, protocol_names: bool) {
+    fn update_ring(&mut self, protocol_names: bool) {
         let (width, height) = self.stage_size;
-        let renewed = self.ring.renewed_for(&self.scene, width, height, browser::drawing_unit());
+        let renewed =
+            self.ring.relayout_for_scene(&self.scene, width, height, browser::drawing_unit());
         if renewed.is_some() || self.ring.protocol_names != protocol_names {
             let mut ring = renewed.unwrap_or_else(|| (*self.ring).clone());
             ring.protocol_names = protocol_names;
@@ -164,8 +165,8 @@ impl View {
         }
     }
 
-    fn read_picture(&mut self, playing: bool) {
-        let Some(lay_out) = crate::labs::lay_out().filter(|_| !self.scene.stage.parts.is_empty())
+    fn update_picture(&mut self, playing: bool) {
+        let Some(lay_out) = crate::labs::layout_fn().filter(|_| !self.scene.stage.parts.is_empty())
         else {
             self.picture = None;
             return;
@@ -183,23 +184,23 @@ impl View {
     }
 
     /// Returns the steps whose traces are visible on the stage.
-    fn read_recent(&mut self, session: &mut Session, moment: &Moment) -> Vec<Rc<Step>> {
-        if let Some((speed, played_from)) = moment.playing {
-            if !moment.shows_nodes {
-                self.streams = None;
+    fn recent_steps(&mut self, session: &mut Session, options: &ViewOptions) -> Vec<Rc<Step>> {
+        if let Some((speed, played_from)) = options.playing {
+            if !options.shows_nodes {
+                self.flows = None;
                 return Vec::new();
             }
-            let mut steps = playback_traces(session, speed, &mut self.streams);
+            let mut steps = playback_traces(session, speed, &mut self.flows);
             // Of the events before playback started, keep only the last, whose trace was already visible.
             steps.retain(|step| step.index + 1 >= played_from);
             return steps;
         }
-        self.streams = None;
-        if let Some(lit) = moment.lit {
+        self.flows = None;
+        if let Some(lit) = options.hovered_step {
             return session.steps(lit..lit + 1);
         }
         let (position, clock) = (session.position(), session.clock());
-        let since = match moment.alone {
+        let since = match options.is_only_run {
             true => position.saturating_sub(1),
             false => session.marks().between(clock - RECENT_EVENTS_WINDOW, clock).start,
         };
@@ -223,8 +224,9 @@ impl View {
 
     /// Attaches the painter and the size observers to the newly rendered elements.
     pub fn attach(&mut self, zoom: usize, dispatch: Callback<Msg>) {
-        let elements = [&self.places.0, &self.places.1].map(|place| place.cast::<Element>());
-        let messages: [fn(f64, f64) -> Screen; 2] = [Screen::Stage, Screen::Diagram];
+        let elements = [&self.node_refs.0, &self.node_refs.1].map(|place| place.cast::<Element>());
+        let messages: [fn(f64, f64) -> BrowserEvent; 2] =
+            [BrowserEvent::Stage, BrowserEvent::Diagram];
         for ((watch, element), msg) in self.watches.iter_mut().zip(&elements).zip(messages) {
             if watch.as_ref().map(|(watched, _)| watched) == element.as_ref() {
                 continue;
@@ -244,8 +246,8 @@ impl View {
             self.painter.attach_nodes(&stage, &self.scene);
             self.painter.attach_messages(&stage, &self.scene, &self.ring);
         }
-        self.painter.attach_sweep(
-            surface.map(|it| sweep(&it, self.diagram.clone(), self.diagram_size, zoom)),
+        self.painter.attach_diagram(
+            surface.map(|it| frame_updater(&it, self.diagram.clone(), self.diagram_size, zoom)),
         );
     }
 
@@ -286,7 +288,7 @@ fn playback_traces(
     flows: &mut Option<Shared<Vec<Flow>>>,
 ) -> Vec<Rc<Step>> {
     let (position, now) = (session.position(), session.clock());
-    let glow = Span(SPEEDS[speed].us() * AFTERGLOW_MS / 1_000);
+    let glow = Span(SPEEDS[speed].us() * TRACE_DURATION_MS / 1_000);
     let since = session.marks().between(now - glow, now).start.min(position);
     let least = if flows.is_some() { FLOW_VIEW_LEAVE } else { FLOW_VIEW_ENTER };
     if position - since < least {
@@ -303,13 +305,13 @@ fn playback_traces(
     };
     let mut steps = session.steps(counted);
     let streams = streams(&steps, since, now);
-    steps.retain(|step| step.index + TRACES_MAX >= position && !is_in(&streams, step));
+    steps.retain(|step| step.index + TRACES_MAX >= position && !is_part_of_flow(&streams, step));
     *flows = Some(Shared::new(streams));
     steps
 }
 
 /// Returns whether the message delivered or lost in a step is already shown as part of a flow.
-fn is_in(streams: &[Flow], step: &Step) -> bool {
+fn is_part_of_flow(streams: &[Flow], step: &Step) -> bool {
     let (Cause::Deliver(message) | Cause::Undelivered { message, .. }) = &step.cause else {
         return false;
     };

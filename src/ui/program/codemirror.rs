@@ -12,17 +12,17 @@ use faultline_play::program::{Mark, marks_as_json};
 use crate::browser;
 
 /// The script's file, and the global variable that it defines.
-const FILE: &str = "editor.js";
-const GLOBAL: &str = "faultlineEditor";
+const SCRIPT_FILE: &str = "editor.js";
+const GLOBAL_NAME: &str = "faultlineEditor";
 
 /// CodeMirror, while it is attached to an element.
 pub struct CodeMirror {
-    changed: Closure<dyn Fn(String)>,
+    on_change: Closure<dyn Fn(String)>,
     _run: Closure<dyn Fn()>,
 }
 
 fn editor() -> Option<JsValue> {
-    Reflect::get(&browser::window(), &GLOBAL.into()).ok().filter(JsValue::is_object)
+    Reflect::get(&browser::window(), &GLOBAL_NAME.into()).ok().filter(JsValue::is_object)
 }
 
 fn call(method: &str, arguments: &[JsValue]) -> Option<JsValue> {
@@ -43,11 +43,11 @@ pub async fn load() -> bool {
 
 async fn add_script() -> Result<JsValue, JsValue> {
     let (script, url) =
-        (browser::document().create_element("script")?, browser::build_file_url(FILE));
-    // The single file has no folder beside it. It answers `fetch` itself, and has no policy against inline scripts.
-    if url == FILE {
+        (browser::document().create_element("script")?, browser::build_file_url(SCRIPT_FILE));
+    // The single-file build has no separate files. It serves `fetch` requests itself, and allows inline scripts.
+    if url == SCRIPT_FILE {
         let response: Response =
-            JsFuture::from(browser::window().fetch_with_str(FILE)).await?.unchecked_into();
+            JsFuture::from(browser::window().fetch_with_str(SCRIPT_FILE)).await?.unchecked_into();
         script.set_text_content(JsFuture::from(response.text()?).await?.as_string().as_deref());
         return browser::body().append_child(&script).map(JsValue::from);
     }
@@ -74,7 +74,7 @@ impl CodeMirror {
             "attach",
             &[parent.into(), text.into(), changed.as_ref().clone(), run.as_ref().clone()],
         );
-        CodeMirror { changed, _run: run }
+        CodeMirror { on_change: changed, _run: run }
     }
 
     /// Replaces the text, in a step that can be undone.
@@ -97,13 +97,13 @@ impl CodeMirror {
     }
 
     /// Saves the focus and the scroll position for the next [`attach`](CodeMirror::attach).
-    pub fn remember(&self) {
+    pub fn save_view_state(&self) {
         call("remember", &[]);
     }
 }
 
 impl Drop for CodeMirror {
     fn drop(&mut self) {
-        call("detach", &[self.changed.as_ref().clone()]);
+        call("detach", &[self.on_change.as_ref().clone()]);
     }
 }

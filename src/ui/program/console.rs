@@ -7,7 +7,7 @@ use faultline_sim::SharedVec;
 use faultline_sim::program::OutputLine;
 
 /// Number of lines that are drawn at first. Each request for more multiplies it by ten.
-const PAGE: usize = 100;
+const INITIAL_LINE_LIMIT: usize = 100;
 
 #[derive(Clone, Properties)]
 pub struct ConsoleProps {
@@ -34,7 +34,7 @@ impl Component for Console {
     type Properties = ConsoleProps;
 
     fn create(_: &Context<Console>) -> Console {
-        Console { limit: PAGE }
+        Console { limit: INITIAL_LINE_LIMIT }
     }
 
     fn update(&mut self, _: &Context<Console>, (): ()) -> bool {

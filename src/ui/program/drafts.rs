@@ -7,55 +7,58 @@ use faultline_sim::trace::Digest;
 
 use crate::browser;
 
-/// Returns the draft of the program that runs.
-pub fn of(setup: &Setup) -> Option<String> {
-    browser::kept(&key(setup)).or_else(|| Some(legacy(setup).next()?.1))
+/// Returns the stored draft of the running program.
+pub fn load(setup: &Setup) -> Option<String> {
+    browser::storage_get(&key(setup)).or_else(|| Some(legacy_drafts(setup).next()?.1))
 }
 
-/// Keeps a text as the draft of the program that runs, unless it is that program.
-pub fn keep(setup: &Setup, text: &str) {
-    if is_same(text, &setup.program().unwrap_or_default()) {
-        forget(setup);
+/// Stores `text` as the draft of the running program, or removes the draft if `text` equals that program.
+pub fn save(setup: &Setup, text: &str) {
+    if is_same_text(text, &setup.program().unwrap_or_default()) {
+        remove(setup);
     } else {
-        browser::keep(&key(setup), text);
+        browser::storage_set(&key(setup), text);
     }
 }
 
 /// Removes the draft of an earlier setup if it has become the program of the current one.
-pub fn forget_if_running(earlier: &Setup, current: &Setup) {
-    if of(earlier).is_some_and(|draft| is_same(&draft, &current.program().unwrap_or_default())) {
-        forget(earlier);
+pub fn remove_if_running(earlier: &Setup, current: &Setup) {
+    if load(earlier)
+        .is_some_and(|draft| is_same_text(&draft, &current.program().unwrap_or_default()))
+    {
+        remove(earlier);
     }
 }
 
 /// Returns whether two texts differ only in white space at the ends of lines and of the text.
-pub fn is_same(one: &str, other: &str) -> bool {
+pub fn is_same_text(one: &str, other: &str) -> bool {
     one.trim_end().lines().map(str::trim_end).eq(other.trim_end().lines().map(str::trim_end))
 }
 
-fn forget(setup: &Setup) {
-    browser::forget(&key(setup));
-    legacy(setup).for_each(|(key, _)| browser::forget(&key));
+fn remove(setup: &Setup) {
+    browser::storage_remove(&key(setup));
+    legacy_drafts(setup).for_each(|(key, _)| browser::storage_remove(&key));
 }
 
 fn key(setup: &Setup) -> String {
-    format!("draft {} {}", setup.lab().id, running(setup))
+    format!("draft {} {}", setup.lab().id, running_checksum(setup))
 }
 
-/// Returns the drafts that earlier versions kept, with their keys, the newer form first. The key named the lab's own text or the
-/// variant, and the first line of the value named the program that ran.
-fn legacy(setup: &Setup) -> impl Iterator<Item = (String, String)> {
+/// Returns drafts stored by earlier versions, with their keys, the newer format first. In those formats, the key has
+/// the checksum of the lab's initial program or the variant's name, and the value's first line has the checksum of the
+/// running program.
+fn legacy_drafts(setup: &Setup) -> impl Iterator<Item = (String, String)> {
     let given = setup.lab().program.map(|text| checksum(&text(setup))).unwrap_or_default();
     [given, setup.variant().name.to_string()].into_iter().filter_map(|name| {
         let key = format!("program {} {name}", setup.lab().id);
-        let kept = browser::kept(&key)?;
+        let kept = browser::storage_get(&key)?;
         let (program, draft) = kept.split_once('\n')?;
-        (program == running(setup)).then(|| (key, draft.to_string()))
+        (program == running_checksum(setup)).then(|| (key, draft.to_string()))
     })
 }
 
-/// Returns the checksum of the program that runs.
-fn running(setup: &Setup) -> String {
+/// Returns the checksum of the running program.
+fn running_checksum(setup: &Setup) -> String {
     checksum(&setup.program().unwrap_or_default())
 }
 

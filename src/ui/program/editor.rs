@@ -1,4 +1,4 @@
-//! The editor's component: it keeps the text safe, runs it, and marks where the nodes are.
+//! The editor component: saves drafts, runs the program, and marks errors and the lines at which nodes are waiting.
 
 use std::cell::RefCell;
 use std::sync::Arc;
@@ -18,13 +18,13 @@ use faultline_sim::program::ProgramState;
 use super::codemirror::{self, CodeMirror};
 use super::console::{Console, ConsoleProps};
 use super::{drafts, pages, watchdog};
-use crate::parts::Icon;
-use crate::state::{Edit, Msg, Say};
+use crate::state::{Edit, Msg, NotifyMsg};
+use crate::widgets::Icon;
 use crate::{browser, files};
 
 thread_local! {
-    /// The setup whose draft was last sent to run. Running may replace the editor, so it is not kept there.
-    static SUBMITTED: RefCell<Option<Setup>> = const { RefCell::new(None) };
+    /// The setup whose draft was last submitted to run. It is stored outside the editor, which running may recreate.
+    static SUBMITTED_SETUP: RefCell<Option<Setup>> = const { RefCell::new(None) };
 }
 
 pub fn view(setup: &Setup, state: &ProgramState, dispatch: &Callback<Msg>) -> Html {
@@ -58,10 +58,10 @@ struct Editor {
     is_offline: bool,
     /// Whether the text has crashed the page before, and so is not running.
     has_crashed: bool,
-    /// The errors that the running program has from the start. They are shown before the run gets there.
+    /// Errors that the program raises at startup. They are shown before the run reaches them.
     start_errors: Vec<Mark>,
     /// The marks that CodeMirror shows.
-    shown: Option<Vec<Mark>>,
+    shown_marks: Option<Vec<Mark>>,
     _listeners: [EventListener; 3],
 }
 
@@ -70,7 +70,7 @@ enum EditorMsg {
     Loaded(bool),
     Typed(String),
     Run,
-    /// Replaces the text by the program that runs.
+    /// Replaces the text with the running program.
     Revert,
     Show(Tab),
     Indent(bool),
@@ -93,13 +93,13 @@ impl Component for Editor {
             is_offline: false,
             has_crashed: false,
             start_errors: Vec::new(),
-            shown: None,
+            shown_marks: None,
             _listeners: listeners(ctx),
         };
-        editor.follow(&ctx.props().setup);
+        editor.load_program(&ctx.props().setup);
         if let Some(text) = watchdog::take_crashed() {
             (editor.text, editor.has_crashed) = (text, true);
-            drafts::keep(&ctx.props().setup, &editor.text);
+            drafts::save(&ctx.props().setup, &editor.text);
         }
         if !codemirror::is_loaded() {
             ctx.link().send_message(EditorMsg::Load);
@@ -109,7 +109,7 @@ impl Component for Editor {
 
     fn changed(&mut self, ctx: &Context<Editor>, old: &EditorProps) -> bool {
         if ctx.props().setup.program() != old.setup.program() {
-            self.follow(&ctx.props().setup);
+            self.load_program(&ctx.props().setup);
         }
         true
     }
@@ -122,15 +122,15 @@ impl Component for Editor {
             }
             EditorMsg::Loaded(is_loaded) => self.is_offline = !is_loaded,
             EditorMsg::Typed(text) => {
-                drafts::keep(setup, &text);
+                drafts::save(setup, &text);
                 self.text = text;
             }
             EditorMsg::Run => {
-                // The draft is forgotten only once the program runs, and so is stored in another way.
-                SUBMITTED.set(Some(setup.clone()));
-                watchdog::watch(Some(&self.text));
-                self.codemirror.iter().for_each(CodeMirror::remember);
-                (self.tab, self.has_crashed, self.shown) = (Tab::Code, false, None);
+                // Keep the draft until the program is running, when the run's setup holds its text.
+                SUBMITTED_SETUP.set(Some(setup.clone()));
+                watchdog::set_running(Some(&self.text));
+                self.codemirror.iter().for_each(CodeMirror::save_view_state);
+                (self.tab, self.has_crashed, self.shown_marks) = (Tab::Code, false, None);
                 dispatch.emit(Msg::Edit(Edit::Program(self.text.clone())));
             }
             EditorMsg::Revert => {
@@ -141,17 +141,18 @@ impl Component for Editor {
                 self.codemirror.iter().for_each(|it| it.indent(is_deeper))
             }
             EditorMsg::Open(file) => {
-                ctx.link()
-                    .send_future(async move { EditorMsg::Opened(files::program_of(&file).await) });
+                ctx.link().send_future(async move {
+                    EditorMsg::Opened(files::read_program(&file).await)
+                });
             }
             EditorMsg::Opened(Ok(text)) => {
                 self.replace(setup, text);
                 ctx.link().send_message(EditorMsg::Run);
             }
-            EditorMsg::Opened(Err(why)) => dispatch.emit(Msg::Say(Say::ShowError(why))),
+            EditorMsg::Opened(Err(why)) => dispatch.emit(Msg::Say(NotifyMsg::ShowError(why))),
             EditorMsg::Download => files::save_text(&file_name(setup), "text/x-python", &self.text),
             EditorMsg::Hidden(is_hidden) => {
-                watchdog::watch(setup.written_program().filter(|_| !is_hidden))
+                watchdog::set_running(setup.written_program().filter(|_| !is_hidden))
             }
         }
         true
@@ -166,23 +167,27 @@ impl Component for Editor {
             self.codemirror = Some(CodeMirror::attach(&parent, &self.text, typed, run));
         }
         let (marks, is_running) = (self.marks(ctx), self.is_running(&ctx.props().setup));
-        // The marks of the old text move with the edits. Only errors stay, because they are being fixed.
+        // While the text differs from the running program, existing marks move with the edits. Keep them only if there
+        // are errors, which the learner is fixing.
         let is_editing_errors =
             |shown: &Vec<Mark>| !is_running && shown.iter().any(|it| it.kind != MarkKind::Waiting);
         let marks = if is_running { marks.to_vec() } else { Vec::new() };
         if let Some(codemirror) = &self.codemirror
-            && !self.shown.as_ref().is_some_and(|shown| *shown == marks || is_editing_errors(shown))
+            && !self
+                .shown_marks
+                .as_ref()
+                .is_some_and(|shown| *shown == marks || is_editing_errors(shown))
         {
             codemirror.set_marks(&marks);
             let error = |marks: &[Mark]| {
                 marks.first().filter(|it| it.kind == MarkKind::Error).map(|it| it.line)
             };
-            if let Some(line) =
-                error(&marks).filter(|line| self.shown.as_deref().and_then(error) != Some(*line))
+            if let Some(line) = error(&marks)
+                .filter(|line| self.shown_marks.as_deref().and_then(error) != Some(*line))
             {
                 codemirror.reveal(line);
             }
-            self.shown = Some(marks);
+            self.shown_marks = Some(marks);
         }
     }
 
@@ -197,7 +202,8 @@ impl Component for Editor {
         html! { <>
             { self.bar(ctx) }
             <p id="editor-keys" class="unseen">{ "Control+Enter runs the program. Tab indents; press Escape and then Tab to leave." }</p>
-            // CodeMirror shows problems in place. This is for screen readers, and for those without a line.
+            // CodeMirror shows problems inline. This text is for screen readers, and for problems that have no line
+            // number.
             <p role="status" class={if problem.is_some_and(|it| it.line == 0) { "editor-notice" } else { "unseen" }}>
                 { for problem.map(|it| match it.line { 0 => it.message.clone(), line => format!("Line {line}: {}", it.message) }) }
             </p>
@@ -228,28 +234,28 @@ impl Component for Editor {
 }
 
 impl Editor {
-    /// Shows the draft of a newly running program, or else that program.
-    fn follow(&mut self, setup: &Setup) {
-        if let Some(submitted) = SUBMITTED.take() {
-            drafts::forget_if_running(&submitted, setup);
+    /// Shows the draft of a newly started program, or the program itself if there is no draft.
+    fn load_program(&mut self, setup: &Setup) {
+        if let Some(submitted) = SUBMITTED_SETUP.take() {
+            drafts::remove_if_running(&submitted, setup);
         }
-        watchdog::watch(setup.written_program());
+        watchdog::set_running(setup.written_program());
         self.start_errors =
             setup.written_program().map(|_| marks_at_start(setup)).unwrap_or_default();
         self.text =
-            drafts::of(setup).unwrap_or_else(|| setup.program().unwrap_or_default().to_string());
+            drafts::load(setup).unwrap_or_else(|| setup.program().unwrap_or_default().to_string());
         self.codemirror.iter().for_each(|codemirror| codemirror.set_text(&self.text));
-        self.shown = None;
+        self.shown_marks = None;
     }
 
     fn replace(&mut self, setup: &Setup, text: String) {
-        drafts::keep(setup, &text);
+        drafts::save(setup, &text);
         self.codemirror.iter().for_each(|codemirror| codemirror.set_text(&text));
-        (self.text, self.has_crashed, self.shown) = (text, false, None);
+        (self.text, self.has_crashed, self.shown_marks) = (text, false, None);
     }
 
     fn is_running(&self, setup: &Setup) -> bool {
-        drafts::is_same(&self.text, &setup.program().unwrap_or_default())
+        drafts::is_same_text(&self.text, &setup.program().unwrap_or_default())
     }
 
     fn marks<'a>(&'a self, ctx: &'a Context<Editor>) -> &'a [Mark] {
@@ -260,7 +266,7 @@ impl Editor {
 
     /// Returns the visible tabs. "Your changes" appears with the first edit, and stays while it is open.
     fn tabs(&self, setup: &Setup) -> Vec<Tab> {
-        match self.tab != Tab::Changes && drafts::is_same(&self.text, &initial_text(setup)) {
+        match self.tab != Tab::Changes && drafts::is_same_text(&self.text, &initial_text(setup)) {
             true => vec![Tab::Code, Tab::Reference],
             false => vec![Tab::Code, Tab::Changes, Tab::Reference],
         }
@@ -327,7 +333,7 @@ fn file_name(setup: &Setup) -> String {
 fn listeners(ctx: &Context<Editor>) -> [EventListener; 3] {
     let (dropped, hidden) =
         (ctx.link().callback(EditorMsg::Open), ctx.link().callback(EditorMsg::Hidden));
-    // In the capture phase, so that neither CodeMirror nor the player takes the file.
+    // Listen in the capture phase, so that neither CodeMirror nor the player handles the file.
     let first = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     let drop = EventListener::new_with_options(&browser::window(), "drop", first, move |event| {
         let file = event.dyn_ref::<DragEvent>().and_then(|it| it.data_transfer()?.files()?.get(0));
@@ -337,7 +343,7 @@ fn listeners(ctx: &Context<Editor>) -> [EventListener; 3] {
             dropped.emit(file);
         }
     });
-    // After a crash, the editor is no longer in the document, and the watch has to stay.
+    // After a crash, the editor is no longer in the document, and the watchdog's record must remain.
     let hidden = move |is_hidden| {
         if browser::find(".workbench").is_some() {
             hidden.emit(is_hidden);

@@ -19,37 +19,38 @@ thread_local! {
 
 /// Returns whether a program may start. If not, the editor shows it as a draft.
 pub fn admit(text: &str) -> bool {
-    // A frame may have no editor that would end the watch.
+    // An embedded page may have no editor to clear the record.
     if is_framed() {
         return true;
     }
     let has_crashed = !RECORDED_BY_THIS_PAGE.get()
-        && browser::kept(RUNNING_KEY).is_some_and(|running| running.trim_end() == text.trim_end());
+        && browser::storage_get(RUNNING_KEY)
+            .is_some_and(|running| running.trim_end() == text.trim_end());
     if has_crashed {
-        browser::keep(CRASHED_KEY, text);
+        browser::storage_set(CRASHED_KEY, text);
     } else {
-        watch(Some(text));
+        set_running(Some(text));
     }
     !has_crashed
 }
 
 /// Records the program that runs now, or that none does.
-pub(super) fn watch(text: Option<&str>) {
+pub(super) fn set_running(text: Option<&str>) {
     RECORDED_BY_THIS_PAGE.set(true);
     match text.filter(|_| !is_framed()) {
-        Some(text) => browser::keep(RUNNING_KEY, text),
-        None => browser::forget(RUNNING_KEY),
+        Some(text) => browser::storage_set(RUNNING_KEY, text),
+        None => browser::storage_remove(RUNNING_KEY),
     }
 }
 
-/// Returns the program that was not admitted, once.
+/// Returns the program that was blocked because it crashed the page, and removes it from storage.
 pub(super) fn take_crashed() -> Option<String> {
-    browser::kept(CRASHED_KEY).inspect(|_| browser::forget(CRASHED_KEY))
+    browser::storage_get(CRASHED_KEY).inspect(|_| browser::storage_remove(CRASHED_KEY))
 }
 
-/// Ends the watch on a program, unless another one has started since.
+/// Clears the record of a running program, unless another program has started since.
 pub(super) fn release(text: Option<&str>) {
-    if browser::kept(RUNNING_KEY).as_deref() == text {
-        browser::forget(RUNNING_KEY);
+    if browser::storage_get(RUNNING_KEY).as_deref() == text {
+        browser::storage_remove(RUNNING_KEY);
     }
 }

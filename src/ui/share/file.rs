@@ -16,28 +16,29 @@ use faultline_play::link::{Link, place};
 use faultline_play::script::read_with;
 
 use crate::chunk::{AnyChunk, LOAD_ERROR};
-use crate::files::{blob, is_program, program_of, save, text_of};
-use crate::host::go;
+use crate::files::{blob, is_program, read_program, read_text, save};
+use crate::host::navigate;
 use crate::route::custom_lesson_hash;
-use crate::state::{Export, ExportFile, Msg, Say};
+use crate::state::{Export, ExportFile, Msg, NotifyMsg};
 use crate::{browser, labs, program};
 
-use super::{Imported, Share, png, slides};
+use super::{Imported, ShareData, png, slides};
 
 /// Number of steps read from the run at a time.
-const SLICE: u64 = 2_000;
+const BATCH_STEPS: u64 = 2_000;
 
 /// File name of the single-file build, which the host serves next to the page.
 const SINGLE_FILE: &str = "faultline.html";
 
 /// An export format: its label, file extension, MIME type and generator.
-type Kind = (&'static str, &'static str, &'static str, fn(&mut Session, &ExportFile) -> String);
+type ExportFormat =
+    (&'static str, &'static str, &'static str, fn(&mut Session, &ExportFile) -> String);
 
 /// MIME type of rasterized images. `SCALE` is their pixels per SVG unit, enough to look sharp on a projector.
 const PNG: &str = "image/png";
 const SCALE: f64 = 2.0;
 
-static KINDS: &[Kind] = &[
+static EXPORT_FORMATS: &[ExportFormat] = &[
     ("Script", "txt", "text/plain", |session, _| session.shared().to_string()),
     ("Log as text", "log.txt", "text/plain", |session, _| log(session, Format::Text)),
     // The byte order mark tells spreadsheets that the file is UTF-8.
@@ -56,21 +57,21 @@ static KINDS: &[Kind] = &[
     }),
 ];
 
-pub fn files(share: &Share) -> Html {
+pub fn files(share: &ShareData) -> Html {
     html! {
         <>
             <ul class="share-files">
-                { for (0..KINDS.len()).map(|format| file(share, format)) }
+                { for (0..EXPORT_FORMATS.len()).map(|format| file(share, format)) }
             </ul>
             { slides::slides(share) }
             { import_field(share) }
-            { whole(share) }
+            { single_file_button(share) }
         </>
     }
 }
 
-fn file(share: &Share, format: usize) -> Html {
-    let (what, extension, ..) = KINDS[format];
+fn file(share: &ShareData, format: usize) -> Html {
+    let (what, extension, ..) = EXPORT_FORMATS[format];
     let file = ExportFile { format, title: share.title.clone(), window: share.window };
     let onclick =
         share.dispatch.reform(move |_: MouseEvent| Msg::Export(Export::File(file.clone())));
@@ -81,11 +82,11 @@ fn file(share: &Share, format: usize) -> Html {
 
 /// Generates a file from a run and saves it.
 pub fn save_run(session: &mut Session, file: &ExportFile) {
-    let (_, extension, mime, make) = KINDS[file.format];
+    let (_, extension, mime, make) = EXPORT_FORMATS[file.format];
     let (name, text) = (format!("{}.{extension}", session.lab().id), make(session, file));
     match mime {
         PNG => spawn_local(async move {
-            png::draw(&text, SCALE).await.iter().for_each(|blob| save(&name, blob));
+            png::rasterize(&text, SCALE).await.iter().for_each(|blob| save(&name, blob));
         }),
         _ => blob(mime, &JsValue::from_str(&text)).iter().for_each(|blob| save(&name, blob)),
     }
@@ -97,7 +98,7 @@ fn log(session: &mut Session, format: Format) -> String {
     let end = session.end().0;
     let mut from = 0;
     while from < end {
-        let to = (from + SLICE).min(end);
+        let to = (from + BATCH_STEPS).min(end);
         for step in session.steps(from..to) {
             text.push_str(&exporter.step(&step));
         }
@@ -116,14 +117,14 @@ fn picture(session: &mut Session, file: &ExportFile, blank: bool) -> String {
 // ---- import ----
 
 /// Renders the file input for importing a run.
-fn import_field(share: &Share) -> Html {
-    let report_error = share.dispatch.reform(|why| Msg::Say(Say::ShowError(why)));
+fn import_field(share: &ShareData) -> Html {
+    let report_error = share.dispatch.reform(|why| Msg::Say(NotifyMsg::ShowError(why)));
     let onchange = Callback::from(move |event: Event| {
         let input =
             event.target().and_then(|target| target.dyn_into::<web_sys::HtmlInputElement>().ok());
         let Some(input) = input else { return };
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            take(Imported::File(file), report_error.clone());
+            open_imported(Imported::File(file), report_error.clone());
         }
         // Reset the input, so that the same file can be chosen again after it is fixed.
         input.set_value("");
@@ -137,10 +138,10 @@ fn import_field(share: &Share) -> Html {
 }
 
 /// Opens an imported run in place of the current one.
-pub fn take(imported: Imported, report_error: Callback<String>) {
+pub fn open_imported(imported: Imported, report_error: Callback<String>) {
     spawn_local(async move {
         match route_of(imported).await {
-            Ok(place) => go(&place),
+            Ok(place) => navigate(&place),
             Err(why) => report_error.emit(why),
         }
     });
@@ -151,27 +152,27 @@ async fn route_of(imported: Imported) -> Result<String, String> {
     let text = match imported {
         Imported::Text(text) => text,
         Imported::File(file) if is_program(&file) => {
-            let text = browser::encode(&program_of(&file).await?);
+            let text = browser::percent_encode(&read_program(&file).await?);
             return Ok(format!("/lab/{}?class=custom&program={text}", program::LAB));
         }
         Imported::File(file) if file.size() > FILE_MAX as f64 => {
             return Err("the file is too large: at most 256 MiB".into());
         }
-        Imported::File(file) => text_of(&file).await?,
+        Imported::File(file) => read_text(&file).await?,
     };
     // A link to a run is accepted as well as a script.
     let is_run = |place: &String| place.starts_with("/lab/") || place.starts_with("/compare/");
-    if let (true, Some(place)) = (is_address(&text), place(&text).filter(is_run)) {
+    if let (true, Some(place)) = (is_url(&text), place(&text).filter(is_run)) {
         return Ok(place);
     }
     if is_lesson(&text) {
         return Ok(custom_lesson_hash(&text));
     }
     let Import { lab, script } = check_playable(import(&text)?).await?;
-    Ok(format!("/lab/{lab}?script={}", browser::encode(&script)))
+    Ok(format!("/lab/{lab}?script={}", browser::percent_encode(&script)))
 }
 
-fn is_address(text: &str) -> bool {
+fn is_url(text: &str) -> bool {
     let text = text.trim();
     text.contains("://") && !text.contains(char::is_whitespace)
 }
@@ -189,10 +190,10 @@ async fn check_playable(imported: Import) -> Result<Import, String> {
 
 // ---- single-file build and packages ----
 
-fn whole(share: &Share) -> Html {
+fn single_file_button(share: &ShareData) -> Html {
     let dispatch = share.dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        fetch_single_file(dispatch.reform(|why| Msg::Say(Say::ShowError(why))), |page| {
+        fetch_single_file(dispatch.reform(|why| Msg::Say(NotifyMsg::ShowError(why))), |page| {
             blob("text/html", page).iter().for_each(|page| save(SINGLE_FILE, page));
         });
     });
@@ -231,15 +232,18 @@ impl Exercise {
 }
 
 /// Renders the button that saves an exercise as a course package.
-pub fn package(share: &Share, exercise: Exercise) -> Html {
+pub fn package(share: &ShareData, exercise: Exercise) -> Html {
     let dispatch = share.dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let exercise = exercise.clone();
-        fetch_single_file(dispatch.reform(|why| Msg::Say(Say::ShowError(why))), move |page| {
-            let (name, zip) = exercise.zip(&Uint8Array::new(page).to_vec());
-            let zip = Uint8Array::from(zip.as_slice());
-            blob("application/zip", &zip).iter().for_each(|zip| save(&name, zip));
-        });
+        fetch_single_file(
+            dispatch.reform(|why| Msg::Say(NotifyMsg::ShowError(why))),
+            move |page| {
+                let (name, zip) = exercise.zip(&Uint8Array::new(page).to_vec());
+                let zip = Uint8Array::from(zip.as_slice());
+                blob("application/zip", &zip).iter().for_each(|zip| save(&name, zip));
+            },
+        );
     });
     html! {
         <button type="button" class="button" {onclick}>{ "Save for a course" }<span class="soft number">{ " SCORM 1.2, xAPI, cmi5 .zip" }</span></button>
@@ -258,7 +262,7 @@ pub fn save_lessons(lessons: Lessons, report_error: Callback<String>) {
 fn fetch_single_file(report_error: Callback<String>, done: impl FnOnce(&JsValue) + 'static) {
     let promise = browser::window().fetch_with_str(SINGLE_FILE);
     spawn_local(async move {
-        match bytes_of(promise).await {
+        match response_bytes(promise).await {
             Some(bytes) => done(&bytes),
             None => report_error.emit(format!(
                 "{SINGLE_FILE} could not be fetched. If it is missing next to the page, \
@@ -268,7 +272,7 @@ fn fetch_single_file(report_error: Callback<String>, done: impl FnOnce(&JsValue)
     });
 }
 
-async fn bytes_of(answer: js_sys::Promise) -> Option<JsValue> {
+async fn response_bytes(answer: js_sys::Promise) -> Option<JsValue> {
     let answer = JsFuture::from(answer).await.ok()?;
     let answer = answer.dyn_into::<web_sys::Response>().ok().filter(web_sys::Response::ok)?;
     JsFuture::from(answer.array_buffer().ok()?).await.ok()

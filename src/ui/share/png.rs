@@ -14,8 +14,8 @@ use web_sys::{
 use crate::browser;
 
 /// Renders an SVG as a PNG with `scale` pixels per unit. Returns `None` if the browser has no canvas.
-pub async fn draw(svg: &str, scale: f64) -> Option<Blob> {
-    let canvas = drawn(svg, scale).ok()?;
+pub async fn rasterize(svg: &str, scale: f64) -> Option<Blob> {
+    let canvas = render_to_canvas(svg, scale).ok()?;
     let blob = Promise::new(&mut |done, failed| {
         // Fails only if the canvas is tainted by cross-origin content.
         if canvas.to_blob(&done).is_err() {
@@ -25,12 +25,12 @@ pub async fn draw(svg: &str, scale: f64) -> Option<Blob> {
     JsFuture::from(blob).await.ok()?.dyn_into().ok()
 }
 
-fn drawn(svg: &str, scale: f64) -> Result<HtmlCanvasElement, JsValue> {
+fn render_to_canvas(svg: &str, scale: f64) -> Result<HtmlCanvasElement, JsValue> {
     let document = DomParser::new()?.parse_from_string(svg, SupportedType::ImageSvgXml)?;
     let root = document.document_element().ok_or(JsValue::NULL)?;
     let canvas: HtmlCanvasElement = browser::document().create_element("canvas")?.unchecked_into();
-    canvas.set_width((number(&root, "width", 0.0) * scale).round() as u32);
-    canvas.set_height((number(&root, "height", 0.0) * scale).round() as u32);
+    canvas.set_width((number_attribute(&root, "width", 0.0) * scale).round() as u32);
+    canvas.set_height((number_attribute(&root, "height", 0.0) * scale).round() as u32);
     let context = canvas.get_context("2d")?.ok_or(JsValue::NULL)?;
     let context: CanvasRenderingContext2d = context.unchecked_into();
     context.scale(scale, scale)?;
@@ -38,7 +38,7 @@ fn drawn(svg: &str, scale: f64) -> Result<HtmlCanvasElement, JsValue> {
     for place in 0..shapes.length() {
         if let Some(shape) = shapes.item(place) {
             context.save();
-            let drawn = put(&context, &shape.unchecked_into());
+            let drawn = draw_shape(&context, &shape.unchecked_into());
             context.restore();
             drawn?;
         }
@@ -47,15 +47,15 @@ fn drawn(svg: &str, scale: f64) -> Result<HtmlCanvasElement, JsValue> {
 }
 
 /// Draws one shape.
-fn put(context: &CanvasRenderingContext2d, shape: &Element) -> Result<(), JsValue> {
-    place(context, shape)?;
-    let fill = given(shape, "fill").unwrap_or_default();
+fn draw_shape(context: &CanvasRenderingContext2d, shape: &Element) -> Result<(), JsValue> {
+    apply_transforms(context, shape)?;
+    let fill = inherited_attribute(shape, "fill").unwrap_or_default();
     context.set_fill_style_str(&fill);
     let stroke = shape.get_attribute("stroke");
     context.set_stroke_style_str(stroke.as_deref().unwrap_or_default());
-    context.set_line_width(number(shape, "stroke-width", 1.0));
+    context.set_line_width(number_attribute(shape, "stroke-width", 1.0));
     context.set_line_dash(&dashes(shape))?;
-    let at = |name: &str| number(shape, name, 0.0);
+    let at = |name: &str| number_attribute(shape, name, 0.0);
     let path = match shape.tag_name().as_str() {
         "rect" => {
             let path = Path2d::new()?;
@@ -67,11 +67,11 @@ fn put(context: &CanvasRenderingContext2d, shape: &Element) -> Result<(), JsValu
             path.arc(at("cx"), at("cy"), at("r"), 0.0, std::f64::consts::TAU)?;
             path
         }
-        "text" => return words(context, shape, stroke.is_some()),
+        "text" => return draw_text(context, shape, stroke.is_some()),
         _ => Path2d::new_with_path_string(&shape.get_attribute("d").unwrap_or_default())?,
     };
     if fill != "none" {
-        context.set_global_alpha(number(shape, "fill-opacity", 1.0));
+        context.set_global_alpha(number_attribute(shape, "fill-opacity", 1.0));
         context.fill_with_path_2d(&path);
         context.set_global_alpha(1.0);
     }
@@ -82,7 +82,7 @@ fn put(context: &CanvasRenderingContext2d, shape: &Element) -> Result<(), JsValu
 }
 
 /// Applies the `translate(x y)` and `scale(s)` transforms of a shape's ancestors.
-fn place(context: &CanvasRenderingContext2d, shape: &Element) -> Result<(), JsValue> {
+fn apply_transforms(context: &CanvasRenderingContext2d, shape: &Element) -> Result<(), JsValue> {
     let around = std::iter::successors(shape.parent_element(), |group| group.parent_element());
     let transforms: Vec<String> =
         around.filter_map(|group| group.get_attribute("transform")).collect();
@@ -99,12 +99,14 @@ fn place(context: &CanvasRenderingContext2d, shape: &Element) -> Result<(), JsVa
 }
 
 /// Draws text. The outline comes first, to separate the text from the lines behind it.
-fn words(
+fn draw_text(
     context: &CanvasRenderingContext2d,
     shape: &Element,
     outlined: bool,
 ) -> Result<(), JsValue> {
-    let given = |name: &str, usual: &str| given(shape, name).unwrap_or_else(|| usual.to_string());
+    let given = |name: &str, usual: &str| {
+        inherited_attribute(shape, name).unwrap_or_else(|| usual.to_string())
+    };
     let (weight, size) = (given("font-weight", "400"), given("font-size", "16"));
     context.set_font(&format!("{weight} {size}px {}", given("font-family", "sans-serif")));
     context.set_text_align(match shape.get_attribute("text-anchor").as_deref() {
@@ -113,7 +115,7 @@ fn words(
         Some(_) | None => "left",
     });
     let words = shape.text_content().unwrap_or_default();
-    let (x, y) = (number(shape, "x", 0.0), number(shape, "y", 0.0));
+    let (x, y) = (number_attribute(shape, "x", 0.0), number_attribute(shape, "y", 0.0));
     if outlined {
         context.set_line_join("round");
         context.stroke_text(&words, x, y)?;
@@ -122,13 +124,13 @@ fn words(
 }
 
 /// Returns an attribute of a shape, or of the nearest ancestor that has it.
-fn given(shape: &Element, name: &str) -> Option<String> {
+fn inherited_attribute(shape: &Element, name: &str) -> Option<String> {
     shape.closest(&format!("[{name}]")).ok()??.get_attribute(name)
 }
 
-fn number(element: &Element, name: &str, usual: f64) -> f64 {
+fn number_attribute(element: &Element, name: &str, default: f64) -> f64 {
     let number = element.get_attribute(name).map(|text| Number::parse_float(&text));
-    number.filter(|number| number.is_finite()).unwrap_or(usual)
+    number.filter(|number| number.is_finite()).unwrap_or(default)
 }
 
 fn dashes(shape: &Element) -> Array {

@@ -13,20 +13,20 @@ use faultline_play::export::zip;
 
 use crate::browser;
 use crate::files::{blob, save};
-use crate::state::{Export, Msg, Say, SlideSeries};
+use crate::state::{Export, Msg, NotifyMsg, SlideSeries};
 
-use super::{Share, png};
+use super::{ShareData, png};
 
 /// Pixels per SVG unit. This gives 1920 by 1080, the resolution of most projectors.
 const SCALE: f64 = 1.2;
 
-pub fn slides(share: &Share) -> Html {
+pub fn slides(share: &ShareData) -> Html {
     html! { <Slides share={share.clone()} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct SlidesProps {
-    share: Share,
+    share: ShareData,
 }
 
 /// The options for which times to capture. `None` means the current time only.
@@ -45,7 +45,7 @@ struct Slides {
     format: usize,
     /// The slides of a series, and their number before the limit was applied.
     series: Option<(Rc<Vec<Slide>>, usize)>,
-    drawing: bool,
+    is_rendering: bool,
 }
 
 enum SlidesMsg {
@@ -71,7 +71,7 @@ impl Component for Slides {
                 self.choice = choice;
                 self.series = None;
                 if let (Some(moments), _) = CHOICES[choice] {
-                    take(ctx, choice, moments);
+                    request_series(ctx, choice, moments);
                 }
             }
             SlidesMsg::Format(format) => self.format = format,
@@ -83,7 +83,7 @@ impl Component for Slides {
             }
             SlidesMsg::Save => self.save(ctx),
             SlidesMsg::Saved(is_saved) => {
-                self.drawing = false;
+                self.is_rendering = false;
                 if !is_saved {
                     report_error(ctx, "this browser cannot draw PNG pictures: choose SVG".into());
                 }
@@ -94,12 +94,12 @@ impl Component for Slides {
 
     fn view(&self, ctx: &Context<Slides>) -> Html {
         let chosen =
-            |event: Event| -> usize { browser::value_of(&event).parse().unwrap_or_default() };
+            |event: Event| -> usize { browser::target_value(&event).parse().unwrap_or_default() };
         let choose = ctx.link().callback(move |event| SlidesMsg::Choose(chosen(event)));
         let format = ctx.link().callback(move |event| SlidesMsg::Format(chosen(event)));
         let onclick = ctx.link().callback(|_: MouseEvent| SlidesMsg::Save);
-        let waits = self.drawing || CHOICES[self.choice].0.is_some() && self.series.is_none();
-        let word = if self.drawing { "Drawing…" } else { "Save pictures" };
+        let waits = self.is_rendering || CHOICES[self.choice].0.is_some() && self.series.is_none();
+        let word = if self.is_rendering { "Drawing…" } else { "Save pictures" };
         html! {
             <fieldset class="stack">
                 <legend>{ "Pictures of the stage for slides" }</legend>
@@ -117,7 +117,7 @@ impl Component for Slides {
                 </div>
                 <div class="row">
                     <button type="button" class="button" disabled={waits} {onclick}>{ word }</button>
-                    <p class="soft small" role="status">{ self.amount() }</p>
+                    <p class="soft small" role="status">{ self.summary() }</p>
                 </div>
             </fieldset>
         }
@@ -129,18 +129,18 @@ fn option(place: usize, words: &str, chosen: usize) -> Html {
 }
 
 fn report_error(ctx: &Context<Slides>, why: String) {
-    ctx.props().share.dispatch.emit(Msg::Say(Say::ShowError(why)));
+    ctx.props().share.dispatch.emit(Msg::Say(NotifyMsg::ShowError(why)));
 }
 
 /// Replays the whole run separately, including future actions, and captures its slides.
-fn take(ctx: &Context<Slides>, choice: usize, moments: Moments) {
+fn request_series(ctx: &Context<Slides>, choice: usize, moments: Moments) {
     let reply = ctx.link().callback(move |taken| SlidesMsg::Taken(choice, taken));
     ctx.props().share.dispatch.emit(Msg::Export(Export::Slides(moments, reply)));
 }
 
 impl Slides {
     /// Describes what will be saved.
-    fn amount(&self) -> String {
+    fn summary(&self) -> String {
         match &self.series {
             Some((_, all)) if *all > PICTURES_MAX => {
                 format!("The first {PICTURES_MAX} of {all} pictures, numbered in one .zip.")
@@ -151,9 +151,9 @@ impl Slides {
     }
 
     fn save(&mut self, ctx: &Context<Slides>) {
-        self.drawing = true;
+        self.is_rendering = true;
         let done = ctx.link().callback(SlidesMsg::Saved);
-        let (format, name) = (FORMATS[self.format], ctx.props().share.whole.setup.lab().id);
+        let (format, name) = (FORMATS[self.format], ctx.props().share.full_link.setup.lab().id);
         match &self.series {
             Some((slides, _)) => save_all(name, slides, format, done),
             None => {
@@ -179,7 +179,7 @@ fn save_all(name: &'static str, slides: &[Slide], format: &'static str, done: Ca
 
 async fn file(picture: &Picture, format: &str) -> Option<Blob> {
     match format {
-        "png" => png::draw(&picture.svg, SCALE).await,
+        "png" => png::rasterize(&picture.svg, SCALE).await,
         _ => blob("image/svg+xml", &JsValue::from_str(&picture.svg)),
     }
 }

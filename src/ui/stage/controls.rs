@@ -16,26 +16,26 @@ use faultline_sim::{Condition, Input, NodeId, Scene};
 use crate::keys::Command;
 use crate::number::decimal;
 use crate::shared::Shared;
-use crate::state::{Choose, Edit, GroupEdit, Msg, Selection};
+use crate::state::{Edit, GroupEdit, Msg, Selection, SelectionMsg};
 
-use super::named;
 use super::nodes::NodeViewData;
+use super::with_run_name;
 
 /// The context that all buttons of one stage share.
 #[derive(Clone, PartialEq)]
-pub struct Owner {
+pub struct ButtonContext {
     /// As in [`RingStage`](super::RingStage).
-    pub who: AttrValue,
+    pub run_name: AttrValue,
     pub selection: Selection,
     pub dispatch: Callback<Msg>,
 }
 
-impl Owner {
-    fn spot(&self, target: Selection, at: Option<Point>, name: &str) -> StageButtonProps {
+impl ButtonContext {
+    fn button_props(&self, target: Selection, at: Option<Point>, name: &str) -> StageButtonProps {
         StageButtonProps {
             at,
             size: None,
-            name: named(&self.who, name),
+            name: with_run_name(&self.run_name, name),
             title: None,
             selected: self.selection == target,
             target,
@@ -49,7 +49,7 @@ impl Owner {
 /// Properties of [`LinkButtons`].
 #[derive(PartialEq, Properties)]
 pub struct LinkButtonsProps {
-    pub owner: Owner,
+    pub owner: ButtonContext,
     pub scene: Shared<Scene>,
     pub ring: Shared<Ring>,
 }
@@ -59,7 +59,7 @@ pub struct LinkButtonsProps {
 pub fn LinkButtons(props: &LinkButtonsProps) -> Html {
     let spot = |tie: &RingLink| {
         let name = link_name(&props.scene, tie.a, tie.b);
-        let spot = props.owner.spot(Selection::Link(tie.a, tie.b), Some(tie.handle), &name);
+        let spot = props.owner.button_props(Selection::Link(tie.a, tie.b), Some(tie.handle), &name);
         html! { <StageButton key={format!("{}-{}", tie.a, tie.b)} ..spot /> }
     };
     html! { <>{ for props.ring.ties.iter().map(spot) }</> }
@@ -68,7 +68,7 @@ pub fn LinkButtons(props: &LinkButtonsProps) -> Html {
 /// Properties of [`MessageButtons`].
 #[derive(PartialEq, Properties)]
 pub struct MessageButtonsProps {
-    pub owner: Owner,
+    pub owner: ButtonContext,
     pub scene: Shared<Scene>,
     pub traffic: Rc<Traffic>,
 }
@@ -84,7 +84,8 @@ pub fn MessageButtons(props: &MessageButtonsProps) -> Html {
     singles.sort_by_key(|flight| flight.message.id);
     let spot = |flight: &Flight| {
         let message = &flight.message;
-        let own = props.owner.spot(Selection::Message(message.id), None, &flight_name(flight));
+        let own =
+            props.owner.button_props(Selection::Message(message.id), None, &flight_name(flight));
         html! { <StageButton key={message.id.to_string()} title={message.text.to_string()} ..own /> }
     };
     html! { <>{ for singles.into_iter().map(spot) }</> }
@@ -93,7 +94,7 @@ pub fn MessageButtons(props: &MessageButtonsProps) -> Html {
 /// Properties of [`NodeButtons`].
 #[derive(PartialEq, Properties)]
 pub struct NodeButtonsProps {
-    pub owner: Owner,
+    pub owner: ButtonContext,
     pub faces: Vec<NodeViewData>,
     /// As in [`RingStage`](super::RingStage).
     pub is_demo: bool,
@@ -112,7 +113,7 @@ pub fn NodeButtons(props: &NodeButtonsProps) -> Html {
     let room = nearest.fold(TOUCH_TARGET_MIN, f64::min);
     let nodes = faces.iter().enumerate().map(|(place, face)| {
         if *is_demo {
-            return switch(owner, face);
+            return kill_or_restart_button(owner, face);
         }
         // The node's name already mentions existing cuts, so add only the draft group.
         let name = match face.group.filter(|_| *grouping) {
@@ -120,7 +121,7 @@ pub fn NodeButtons(props: &NodeButtonsProps) -> Html {
             Some(group) => format!("{}, group {group}", face.name),
             None => face.name.clone(),
         };
-        let own = owner.spot(Selection::Node(face.id), Some(face.at), &name);
+        let own = owner.button_props(Selection::Node(face.id), Some(face.at), &name);
         // The only tab stop is the selection, or else the first node.
         let stop = own.stop || owner.selection == Selection::Nothing && place == 0;
         let regroups = grouping.then_some(face.id);
@@ -131,7 +132,7 @@ pub fn NodeButtons(props: &NodeButtonsProps) -> Html {
 }
 
 /// Returns a button over a node that kills it, or restarts it if it is down.
-fn switch(owner: &Owner, face: &NodeViewData) -> Html {
+fn kill_or_restart_button(owner: &ButtonContext, face: &NodeViewData) -> Html {
     let (verb, input) = match face.condition {
         Condition::Down => ("Restart", Input::Restart(face.id)),
         Condition::Up | Condition::Paused => ("Kill", Input::Crash(face.id)),
@@ -140,7 +141,7 @@ fn switch(owner: &Owner, face: &NodeViewData) -> Html {
         owner.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Act(vec![input.clone()])));
     let style = format!(
         "{};--size:{}px",
-        place(face.at),
+        position_style(face.at),
         decimal((face.radius * 2.0 + 8.0).max(TOUCH_TARGET_MIN), 0)
     );
     html! {
@@ -181,7 +182,8 @@ fn StageButton(props: &StageButtonProps) -> Html {
         Selection::Nothing | Selection::Request(_) => return html! {},
     };
     let target = props.target;
-    let onfocus = props.dispatch.reform(move |_: FocusEvent| Msg::Choose(Choose::Pick(target)));
+    let onfocus =
+        props.dispatch.reform(move |_: FocusEvent| Msg::Choose(SelectionMsg::Pick(target)));
     html! {
         <button type="button" class={classes!("spot", kind)} ~style={props.style()}
             data-node={node} data-link={link} data-hit={hit}
@@ -193,7 +195,7 @@ fn StageButton(props: &StageButtonProps) -> Html {
 
 impl StageButtonProps {
     fn style(&self) -> String {
-        let at = self.at.map(place).unwrap_or_default();
+        let at = self.at.map(position_style).unwrap_or_default();
         match self.size {
             Some(size) => format!("{at};--size:{}px", decimal(size, 0)),
             None => at,
@@ -206,11 +208,11 @@ impl StageButtonProps {
             Some(node) => Msg::Edit(Edit::Groups(GroupEdit::Flip(node))),
             // A keyboard click has `detail` 0. Enter on an already selected item moves to its actions.
             None if already && event.detail() == 0 => Msg::Key(Command::Acts),
-            None => Msg::Choose(Choose::Pick(target)),
+            None => Msg::Choose(SelectionMsg::Pick(target)),
         })
     }
 }
 
-fn place(point: Point) -> String {
+fn position_style(point: Point) -> String {
     format!("transform:translate({}px,{}px)", decimal(point.x, 1), decimal(point.y, 1))
 }

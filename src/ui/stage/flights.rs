@@ -5,16 +5,16 @@ use std::rc::Rc;
 use yew::prelude::{Html, Properties, classes, component, html};
 
 use faultline_draw::{
-    Amount, Flow, LABEL_SIZE, Label, Pill, Point, Ring, Single, Traffic, label_at, label_rect,
-    loss_at, loss_position, stage_label, way,
+    Amount, Flow, LABEL_SIZE, Label, Pill, Point, Ring, SingleMessage, Traffic, label_at,
+    label_rect, loss_at, loss_position, message_path, stage_label,
 };
 use faultline_sim::trace::Cause;
 use faultline_sim::view::Envelope;
 use faultline_sim::{MsgId, Step, Topic};
 
 use crate::number::px;
-use crate::parts::Icon;
 use crate::shared::Shared;
+use crate::widgets::Icon;
 
 use super::nodes::mark;
 
@@ -35,7 +35,7 @@ pub fn flows(flows: &[Flow], ring: &Ring) -> Html {
 /// Renders one flow as a stroke whose width grows with the number of messages.
 fn flow(flow: &Flow, ring: &Ring) -> Html {
     let Flow { from, to, amount, .. } = *flow;
-    let (a, b) = way(ring, from, to);
+    let (a, b) = message_path(ring, from, to);
     let (Amount::Now(count) | Amount::Rate { arrived: count, .. }) = amount;
     let width = ring.unit * (3.0 + f64::from(count.max(1).ilog2() * 2)).min(16.0);
     html! {
@@ -46,12 +46,12 @@ fn flow(flow: &Flow, ring: &Ring) -> Html {
     }
 }
 
-fn number(pill: &Pill, unit: f64) -> Html {
+fn flow_label(pill: &Pill, unit: f64) -> Html {
     let half = pill.half * unit;
     let high = 19.0 * unit;
     let class = if pill.losing { "flow-number losing" } else { "flow-number" };
     html! {
-        <g {class} transform={place(pill.at)}>
+        <g {class} transform={translation(pill.at)}>
             <rect class="pill" x={px(-half)} y={px(-high / 2.0)} width={px(half * 2.0)} height={px(high)} rx={px(high / 2.0)} />
             <text class="pill-words" y={px(4.0 * unit)}>{ &pill.words }</text>
         </g>
@@ -59,8 +59,8 @@ fn number(pill: &Pill, unit: f64) -> Html {
 }
 
 /// Renders a trail for each message in flight, which the painter extends from the sender to the message.
-pub fn trails(singles: &[Single]) -> Html {
-    let trail = |single: &Single| {
+pub fn trails(singles: &[SingleMessage]) -> Html {
+    let trail = |single: &SingleMessage| {
         let (start, class) = (single.way.0, classes!("trail", topic_class(single.topic)));
         let (x, y) = (px(start.x), px(start.y));
         html! { <line key={single.id.0} {class} data-trail={single.id.0.to_string()} x1={x} y1={y} x2={x} y2={y} /> }
@@ -80,7 +80,7 @@ pub struct FlightsProps {
 #[component]
 pub fn Flights(props: &FlightsProps) -> Html {
     let (singles, unit) = (&props.traffic.singles, props.ring.unit);
-    let picture = |single: &Single| {
+    let picture = |single: &SingleMessage| {
         html! {
             <FlightPicture
                 key={single.id.to_string()}
@@ -92,7 +92,7 @@ pub fn Flights(props: &FlightsProps) -> Html {
     };
     html! {
         <g class="flights">
-            <g>{ for props.traffic.pills.iter().map(|pill| number(pill, unit)) }</g>
+            <g>{ for props.traffic.pills.iter().map(|pill| flow_label(pill, unit)) }</g>
             <g>{ for singles.iter().map(picture) }</g>
         </g>
     }
@@ -101,7 +101,7 @@ pub fn Flights(props: &FlightsProps) -> Html {
 /// Properties of [`FlightPicture`].
 #[derive(PartialEq, Properties)]
 struct FlightPictureProps {
-    single: Single,
+    single: SingleMessage,
     unit: f64,
     is_selected: bool,
 }
@@ -109,7 +109,8 @@ struct FlightPictureProps {
 /// One message in flight.
 #[component]
 fn FlightPicture(props: &FlightPictureProps) -> Html {
-    let (Single { id, tag, topic, is_reply, way, fate, label }, u) = (&props.single, props.unit);
+    let (SingleMessage { id, tag, topic, is_reply, way, fate, label }, u) =
+        (&props.single, props.unit);
     let room = label_rect(Point { x: 0.0, y: 0.0 }, tag, u);
     // Put the arrow at the label's leading end.
     let side = if way.1.x < way.0.x { -1.0 } else { 1.0 };
@@ -178,12 +179,13 @@ impl TracesProps {
         let (Cause::Deliver(message) | Cause::Undelivered { message, .. }) = &step.cause else {
             return None;
         };
-        let ((from, to), label) = (way(ring, message.from, message.to), stage_label(message, ring));
+        let ((from, to), label) =
+            (message_path(ring, message.from, message.to), stage_label(message, ring));
         // Omit labels during playback, where they would only flicker.
         let words = |at: Point, text: String| {
             let label = label_at(ring, at, text, &self.traffic.taken)
                 .filter(|_| !self.moving && self.recent.len() == 1);
-            html! { <g transform={place(at)}>{ note(label.as_ref()) }</g> }
+            html! { <g transform={translation(at)}>{ note(label.as_ref()) }</g> }
         };
         let Cause::Undelivered { why, .. } = step.cause else {
             let is_shown = !self.moving || label.topic != Topic::Routine;
@@ -200,13 +202,13 @@ impl TracesProps {
     }
 
     fn arrow(&self, class: &'static str, message: &Envelope) -> Html {
-        let way = way(&self.ring, message.from, message.to);
+        let way = message_path(&self.ring, message.from, message.to);
         let class = classes!("trail", class, topic_class(stage_label(message, &self.ring).topic));
         let d = format!("M{} 0H0M-6 -5L0 0L-6 5", px(-way.0.distance(way.1)));
-        html! { <path {class} {d} transform={format!("{} rotate({})", place(way.1), px(angle(way)))} /> }
+        html! { <path {class} {d} transform={format!("{} rotate({})", translation(way.1), px(angle(way)))} /> }
     }
 }
 
-fn place(at: Point) -> String {
+fn translation(at: Point) -> String {
     format!("translate({} {})", px(at.x), px(at.y))
 }

@@ -5,7 +5,7 @@ use yew::prelude::{Html, Properties, component, html};
 use faultline_draw::Sign;
 use faultline_sim::Look;
 
-use crate::parts::Icon;
+use crate::widgets::Icon;
 
 /// Properties of [`Legend`].
 #[derive(PartialEq, Properties)]
@@ -25,24 +25,24 @@ pub fn Legend(props: &LegendProps) -> Html {
 
 fn mark(sign: &Sign) -> Html {
     let icon = match sign {
-        Sign::Look(Look::Candidate | Look::Follower) => return drawn("M12 3a9 9 0 1 0 .01 0"),
+        Sign::Look(Look::Candidate | Look::Follower) => return path_icon("M12 3a9 9 0 1 0 .01 0"),
         Sign::Look(look) => Icon::of_look(*look),
         Sign::Crashed => {
-            return drawn("M14 3a9 9 0 0 0-5 18l4-7-4-4zM18 5a9 9 0 0 1-5 16l4-7-4-4z");
+            return path_icon("M14 3a9 9 0 0 0-5 18l4-7-4-4zM18 5a9 9 0 0 1-5 16l4-7-4-4z");
         }
         Sign::Paused => Icon::Pause,
         Sign::Suspected => Icon::Eye,
         Sign::Fault => Icon::Bolt,
         Sign::Slow => Icon::Snail,
         Sign::Clock => Icon::Clock,
-        Sign::Timer => return drawn("M12 3A9 9 0 1 1 3 12"),
-        Sign::Cut => return drawn("M14 2l-5 7 6 6-5 7"),
-        Sign::Message => return drawn("M12 8A4 4 0 1 0 12 16A4 4 0 1 0 12 8"),
+        Sign::Timer => return path_icon("M12 3A9 9 0 1 1 3 12"),
+        Sign::Cut => return path_icon("M14 2l-5 7 6 6-5 7"),
+        Sign::Message => return path_icon("M12 8A4 4 0 1 0 12 16A4 4 0 1 0 12 8"),
         Sign::Belief { .. } | Sign::Log | Sign::Level | Sign::Text(_) => return html! {},
     };
     icon.html()
 }
 
-fn drawn(d: &'static str) -> Html {
+fn path_icon(d: &'static str) -> Html {
     html! { <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path {d} /></svg> }
 }

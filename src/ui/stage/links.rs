@@ -8,9 +8,9 @@ use faultline_play::words::SceneExt;
 use faultline_sim::view::{SceneLink, SceneNode};
 use faultline_sim::{Condition, NodeId, Scene};
 
-use crate::parts::Icon;
 use crate::shared::Shared;
-use crate::state::{Choose, Groups, Msg, Selection};
+use crate::state::{Groups, Msg, Selection, SelectionMsg};
+use crate::widgets::Icon;
 
 /// Properties of [`Links`].
 #[derive(PartialEq, Properties)]
@@ -138,7 +138,7 @@ fn LinkPicture(props: &LinkPictureProps) -> Html {
             if handle.is_some() { { hit_area(props) } }
             if *selected && let Some(at) = handle {
                 <circle class="handle" cx={px(at.x)} cy={px(at.y)} r="13" />
-                { Icon::Link.at(at.x, at.y, 15.0) }
+                { Icon::Link.svg_at(at.x, at.y, 15.0) }
             }
         </g>
     }
@@ -150,7 +150,7 @@ fn hit_area(props: &LinkPictureProps) -> Html {
     let onclick = props.dispatch.reform(move |event: MouseEvent| {
         // Otherwise the stage would treat this as a background click and clear the selection.
         event.stop_propagation();
-        Msg::Choose(Choose::Pick(link))
+        Msg::Choose(SelectionMsg::Pick(link))
     });
     html! { <line class="reach" x1={px(a.x)} y1={px(a.y)} x2={px(b.x)} y2={px(b.y)} {onclick} /> }
 }

@@ -9,7 +9,7 @@ use crate::number::px;
 /// Sizes in pixels at the default text size: the heading's height, a row's height, and the width of the name column.
 const HEADING_HEIGHT: f64 = 54.0;
 const ROW_HEIGHT: f64 = 38.0;
-const NAMES: f64 = 32.0;
+const NAME_COLUMN_WIDTH: f64 = 32.0;
 
 /// Properties of [`Logs`].
 #[derive(PartialEq, Properties)]
@@ -25,9 +25,9 @@ pub fn Logs(props: &LogsProps) -> Html {
     let (width, height) = (props.area.width() / props.unit, props.area.height() / props.unit);
     let pitch = ROW_HEIGHT.min((height - HEADING_HEIGHT) / props.rows.len().max(1) as f64);
     let top = (height - HEADING_HEIGHT - pitch * props.rows.len() as f64) / 2.0;
-    let wide = (width - NAMES) / LOG_COLUMNS as f64;
+    let wide = (width - NAME_COLUMN_WIDTH) / LOG_COLUMNS as f64;
     let cell = |cell: &LogCell| {
-        let left = NAMES + wide * cell.column as f64;
+        let left = NAME_COLUMN_WIDTH + wide * cell.column as f64;
         html! {
             <g class={classes!("entry-cell", cell.is_committed.then_some("committed"))}>
                 <rect x={px(left)} width={px(wide - 4.0)} height={px(pitch - 8.0)} rx="8" />

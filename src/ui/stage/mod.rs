@@ -25,15 +25,15 @@ use faultline_sim::{Condition, Look, NodeId, Scene, Step};
 
 use super::number::{decimal, px};
 use super::shared::Shared;
-use super::state::{Choose, Groups, Msg, Selection, named};
+use super::state::{Groups, Msg, Selection, SelectionMsg, with_run_name};
 
-use controls::{LinkButtons, MessageButtons, NodeButtons, Owner};
+use controls::{ButtonContext, LinkButtons, MessageButtons, NodeButtons};
 pub use flights::topic_class;
 use flights::{Flights, Traces, flows, trails};
 pub use legend::Legend;
 use links::Links;
 use nodes::{NodePicture, NodeViewData};
-pub use painter::{Painter, Sweep};
+pub use painter::{DiagramUpdater, Painter};
 
 /// Properties of [`RingStage`].
 #[derive(PartialEq, Properties)]
@@ -70,12 +70,12 @@ pub struct RingStageProps {
 pub fn RingStage(props: &RingStageProps) -> Html {
     let RingStageProps { scene, recent, streams, ring, selection, groups, dispatch, .. } = props;
     if !props.measured {
-        let name = named(&props.who, "Stage");
+        let name = with_run_name(&props.who, "Stage");
         return html! {
             <div class="stage" data-stage="" ref={props.place.clone()} role="group" aria-label={name}></div>
         };
     }
-    let faces = faces(props);
+    let faces = node_views(props);
     let (width, height) = (px(ring.width), px(ring.height));
     let view = format!("0 0 {width} {height}");
     let node = |face: &NodeViewData| html! { <NodePicture key={face.id.to_string()} face={face.clone()} /> };
@@ -98,17 +98,21 @@ pub fn RingStage(props: &RingStageProps) -> Html {
     // In this layout a link can cross a third node, so draw messages behind the nodes.
     let behind = ring.detail == Detail::Dots;
     let (behind, before) = if behind { (Some(flights), None) } else { (None, Some(flights)) };
-    let owner = Owner { who: props.who.clone(), selection: *selection, dispatch: dispatch.clone() };
+    let owner = ButtonContext {
+        run_name: props.who.clone(),
+        selection: *selection,
+        dispatch: dispatch.clone(),
+    };
     // A click on the background clears the selection. Keyboard users have a button in the dock.
     let player = dispatch.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         if !browser::is_on_button(&event) {
-            player.emit(Msg::Choose(Choose::Pick(Selection::Nothing)));
+            player.emit(Msg::Choose(SelectionMsg::Pick(Selection::Nothing)));
         }
     });
     html! {
         <div class="stage" data-stage="" ref={props.place.clone()} role="group"
-            aria-label={named(&props.who, "Stage")} {onclick}>
+            aria-label={with_run_name(&props.who, "Stage")} {onclick}>
             <svg class="stage-picture" {width} {height} viewBox={view} aria-hidden="true"
                 ~style={format!("--u:{}px", decimal(ring.unit, 2))}>
                 <Links
@@ -156,7 +160,7 @@ fn all_down_notice(props: &RingStageProps) -> Html {
     }
 }
 
-fn faces(props: &RingStageProps) -> Vec<NodeViewData> {
+fn node_views(props: &RingStageProps) -> Vec<NodeViewData> {
     let RingStageProps { scene, ring, .. } = props;
     // Regions normally show the sides of a partition. If they do not fit, use letters.
     let apart = if ring.regions.is_empty() { partition_groups(scene) } else { Vec::new() };
@@ -177,16 +181,16 @@ fn faces(props: &RingStageProps) -> Vec<NodeViewData> {
             look: node.view.look,
             condition: node.condition,
             standing: node.standing,
-            half: card.half,
+            voter_set: card.half,
             lines: caption(scene, ring, node, seat),
             label: trouble.and_then(|words| label_of_node(ring, seat, words, &mut taken)),
-            progress: own.and_then(|it| it.progress),
+            votes: own.and_then(|it| it.progress),
             marks: nodes::marks(scene, node),
             has_timer: !node.timers.is_empty()
                 && node.condition == Condition::Up
                 && node.view.look != Look::Client,
             is_selected: props.selection == Selection::Node(node.id),
-            is_lit: props.lit == Some(node.id) && props.pointed
+            is_highlighted: props.lit == Some(node.id) && props.pointed
                 || props.spotlight.nodes.contains(&node.id),
             group: match &props.groups {
                 Some(groups) => groups.letter(node.id),

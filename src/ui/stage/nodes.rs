@@ -9,7 +9,7 @@ use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, NodeId, Scene, Span, Standing};
 
 use crate::number::px;
-use crate::parts::{CRACKED_DISC, Icon};
+use crate::widgets::{CRACKED_DISC, Icon};
 
 /// The two halves of a cracked square, in the scale of [`CRACKED_DISC`].
 const CRACKED_SQUARE: [&str; 2] = [
@@ -31,17 +31,17 @@ pub struct NodeViewData {
     pub condition: Condition,
     pub standing: Option<Standing>,
     /// The set of voters that the node belongs to, while there are two sets.
-    pub half: Option<&'static str>,
+    pub voter_set: Option<&'static str>,
     pub lines: Vec<CaptionLine>,
     /// A label for an abnormal state, in the layout without captions.
     pub label: Option<Label>,
     /// Number of votes received, and number needed.
-    pub progress: Option<(u32, u32)>,
+    pub votes: Option<(u32, u32)>,
     /// The status icons on the node's rim, each with its CSS class.
     pub marks: Vec<(&'static str, Icon)>,
     pub has_timer: bool,
     pub is_selected: bool,
-    pub is_lit: bool,
+    pub is_highlighted: bool,
     /// The letter of the node's partition group, if shown.
     pub group: Option<char>,
     /// The node's accessible name.
@@ -90,16 +90,16 @@ pub fn NodePicture(props: &NodePictureProps) -> Html {
         look,
         face.condition.word(),
         is_voteless.then_some("voteless"),
-        face.is_lit.then_some("lit")
+        face.is_highlighted.then_some("lit")
     );
     let ring = r + (5.0 * u).min(r * 0.2);
     html! {
         <g {class} data-id={face.id.to_string()} transform={format!("translate({} {})", px(face.at.x), px(face.at.y))}>
-            if face.is_selected || face.is_lit {
+            if face.is_selected || face.is_highlighted {
                 { outline(face, "glow", ring + 7.0 * u) }
             }
             if face.condition == Condition::Down {
-                { cracked(face) }
+                { cracked_shape(face) }
             } else {
                 if face.look == Look::Leader {
                     <circle class="halo" r={px(ring + 3.0 * u)} />
@@ -110,7 +110,7 @@ pub fn NodePicture(props: &NodePictureProps) -> Html {
                     <circle class="arc" r={px(ring)} pathLength="1" transform="rotate(-90)" data-arc={face.id.to_string()} />
                 }
             }
-            { inside(face) }
+            { node_content(face) }
             <>{ for face.lines.iter().map(|line| caption_line(face, line)) }</>
             if let Some(Label { below, text }) = &face.label {
                 <text class="note" y={px(*below)}>{ text }</text>
@@ -132,7 +132,7 @@ fn outline(face: &NodeViewData, class: &'static str, r: f64) -> Html {
     html! { <rect {class} x={px(-r)} y={px(-r)} width={px(2.0 * r)} height={px(2.0 * r)} rx={px(corner)} /> }
 }
 
-fn cracked(face: &NodeViewData) -> Html {
+fn cracked_shape(face: &NodeViewData) -> Html {
     let [left, right] = if face.is_peer() { CRACKED_DISC } else { CRACKED_SQUARE };
     html! {
         <g class="body cracked" transform={format!("scale({:.3})", face.radius / 11.4)}>
@@ -141,19 +141,19 @@ fn cracked(face: &NodeViewData) -> Html {
     }
 }
 
-fn inside(face: &NodeViewData) -> Html {
+fn node_content(face: &NodeViewData) -> Html {
     let (r, u) = (face.radius, face.unit);
     let name = |y: f64| {
         let size = (r * 0.52).max(12.0 * u).min(r * 1.1);
         html! { <text class="node-id" y={px(y + size * 0.36)} font-size={px(size)}>{ face.id.to_string() }</text> }
     };
     let has_caption = !face.lines.is_empty();
-    match (face.condition, face.look, face.progress) {
+    match (face.condition, face.look, face.votes) {
         (Condition::Down, ..) if has_caption => html! {},
         (Condition::Down, ..) => name(0.0),
-        (_, Look::Client, _) if has_caption => Icon::Person.at(0.0, 0.0, r * 1.05),
+        (_, Look::Client, _) if has_caption => Icon::Person.svg_at(0.0, 0.0, r * 1.05),
         (_, Look::Leader, _) if r >= LARGE_RADIUS * u => {
-            html! { <>{ Icon::Crown.at(0.0, -r * 0.34, r * 0.56) }{ name(r * 0.28) }</> }
+            html! { <>{ Icon::Crown.svg_at(0.0, -r * 0.34, r * 0.56) }{ name(r * 0.28) }</> }
         }
         (_, Look::Leader, _) => {
             html! { <>{ name(0.0) }{ mark("is-work", Icon::Crown, (0.0, -r - u), 7.0 * u) }</> }
@@ -198,7 +198,7 @@ fn status_icons(face: &NodeViewData) -> Html {
     html! {
         <>
             <>{ for face.marks.iter().zip(corners).map(|(&(class, icon), at)| mark(class, icon, at, size)) }</>
-            { face.half.map(|half| plate(classes!("plate"), (0.0, face.radius - 4.0 * u), 19.0, half.into())) }
+            { face.voter_set.map(|half| plate(classes!("plate"), (0.0, face.radius - 4.0 * u), 19.0, half.into())) }
             { face.group.map(|letter| {
                 plate(classes!("plate", "group", format!("group-{letter}")), (-corner, corner), 10.0, letter.into())
             }) }
@@ -210,7 +210,7 @@ fn status_icons(face: &NodeViewData) -> Html {
 pub fn mark(class: &'static str, icon: Icon, (x, y): (f64, f64), radius: f64) -> Html {
     html! {
         <g class={classes!("node-mark", class)} transform={format!("translate({} {})", px(x), px(y))}>
-            <circle r={px(radius)} />{ icon.at(0.0, 0.0, radius * 1.25) }
+            <circle r={px(radius)} />{ icon.svg_at(0.0, 0.0, radius * 1.25) }
         </g>
     }
 }

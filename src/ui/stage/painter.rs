@@ -15,76 +15,86 @@ use crate::browser;
 use crate::number::decimal;
 
 /// Interval between updates of the clock text during playback, in milliseconds.
-const CLOCK_MS: f64 = 90.0;
+const CLOCK_INTERVAL_MS: f64 = 90.0;
 
 /// Handles to the animated elements of the stage and the diagram, refreshed after each render.
 #[derive(Default)]
 pub struct Painter {
     flights: RefCell<Vec<AnimatedMessage>>,
-    arcs: RefCell<Vec<Arc>>,
+    arcs: RefCell<Vec<TimerArc>>,
     clocks: RefCell<Vec<Element>>,
     /// The style of the playhead, and the scale that it moves along.
     playhead: RefCell<Option<(CssStyleDeclaration, TimeScale)>>,
     /// When the clock text last changed, in milliseconds on the page's clock.
     clocks_set_at: Cell<f64>,
     /// Whether messages stay still during playback, for reduced motion.
-    still: Cell<bool>,
-    sweep: RefCell<Option<Sweep>>,
+    reduces_motion: Cell<bool>,
+    diagram_updater: RefCell<Option<DiagramUpdater>>,
 }
 
 /// Updates the diagram for a given time.
-pub type Sweep = Box<dyn Fn(Time)>;
+pub type DiagramUpdater = Box<dyn Fn(Time)>;
 
 /// A message and the elements that show it.
 struct AnimatedMessage {
     picture: Element,
-    /// The trail behind the message. `hit` is the style of the button over it.
+    /// The trail behind the message. `button_style` is the style of the button over the message.
     trail: Option<Element>,
-    hit: Option<CssStyleDeclaration>,
+    button_style: Option<CssStyleDeclaration>,
     path: FlightPath,
 }
 
 /// The arc of a node's next timer.
-struct Arc {
+struct TimerArc {
     element: Element,
     set_at: Time,
     due: Time,
     /// The percentage of the arc currently drawn.
-    shown: Cell<Option<u32>>,
+    drawn_percent: Cell<Option<u32>>,
 }
 
 impl Painter {
     /// Collects the message elements that the stage has just rendered.
     pub fn attach_messages(&self, root: &Element, scene: &Scene, ring: &Ring) {
         let find = |selector: String| root.query_selector(&selector).ok().flatten();
-        let shown = browser::all(root, "[data-mover]").into_iter().filter_map(|picture| {
+        let shown = browser::find_all(root, "[data-mover]").into_iter().filter_map(|picture| {
             let id = MsgId(picture.get_attribute("data-mover")?.parse().ok()?);
             let flight = scene.messages.iter().find(|flight| flight.message.id == id)?;
             let hit = find(format!("[data-hit='{id}']"))
                 .and_then(|hit| Some(hit.dyn_ref::<HtmlElement>()?.style()));
             let trail = find(format!("[data-trail='{}']", id.0));
-            Some(AnimatedMessage { picture, trail, hit, path: FlightPath::new(flight, ring) })
+            Some(AnimatedMessage {
+                picture,
+                trail,
+                button_style: hit,
+                path: FlightPath::new(flight, ring),
+            })
         });
         *self.flights.borrow_mut() = shown.collect();
-        self.still.set(browser::prefers_reduced_motion());
+        self.reduces_motion.set(browser::prefers_reduced_motion());
     }
 
     /// Collects the timer arcs that the stage has just rendered.
     pub fn attach_nodes(&self, root: &Element, scene: &Scene) {
         // The elements are in the same order as the scene's nodes, so one pass suffices.
         let mut nodes = scene.nodes.iter();
-        let shown = browser::all(root, "[data-arc]").into_iter().filter_map(|element| {
+        let shown = browser::find_all(root, "[data-arc]").into_iter().filter_map(|element| {
             let id = element.get_attribute("data-arc")?;
             let node = nodes.find(|node| node.id.to_string() == id)?;
             let timer = node.timers.iter().min_by_key(|timer| timer.due)?;
-            Some(Arc { element, set_at: timer.set_at, due: timer.due, shown: Cell::new(None) })
+            Some(TimerArc {
+                element,
+                set_at: timer.set_at,
+                due: timer.due,
+                drawn_percent: Cell::new(None),
+            })
         });
         *self.arcs.borrow_mut() = shown.collect();
     }
 
     /// Collects the clock and playhead elements.
     pub fn attach_clocks(&self) {
-        *self.clocks.borrow_mut() = browser::all(&browser::body(), "[data-clock]");
+        *self.clocks.borrow_mut() = browser::find_all(&browser::body(), "[data-clock]");
         *self.playhead.borrow_mut() = browser::find("[data-playhead]").and_then(|element| {
             let ends = element.get_attribute("data-playhead")?;
             let (from, to) = ends.split_once(' ')?;
@@ -94,14 +104,14 @@ impl Painter {
     }
 
     /// Sets the diagram's per-frame update.
-    pub fn attach_sweep(&self, sweep: Option<Sweep>) {
-        *self.sweep.borrow_mut() = sweep;
+    pub fn attach_diagram(&self, sweep: Option<DiagramUpdater>) {
+        *self.diagram_updater.borrow_mut() = sweep;
     }
 
     /// Updates all animated elements for the time `now`. With reduced motion, messages show their true positions only
     /// while paused. During playback, the clock text is throttled, because changing text forces a layout.
     pub fn paint(&self, now: Time, running: bool) {
-        let still = running && self.still.get();
+        let still = running && self.reduces_motion.get();
         for mover in self.flights.borrow().iter() {
             mover.paint(now, still);
         }
@@ -109,16 +119,16 @@ impl Painter {
             arc.paint(now);
         }
         if let Some((style, scale)) = &*self.playhead.borrow() {
-            let _ = style.set_property("--at", &decimal(scale.share(now).clamp(0.0, 1.0), 4));
+            let _ = style.set_property("--at", &decimal(scale.fraction(now).clamp(0.0, 1.0), 4));
         }
         let wall = browser::now_ms();
-        if !running || wall - self.clocks_set_at.get() >= CLOCK_MS {
+        if !running || wall - self.clocks_set_at.get() >= CLOCK_INTERVAL_MS {
             self.clocks_set_at.set(wall);
             for clock in self.clocks.borrow().iter() {
                 clock.set_text_content(Some(&format_clock(now)));
             }
         }
-        if let Some(sweep) = self.sweep.borrow().as_ref() {
+        if let Some(sweep) = self.diagram_updater.borrow().as_ref() {
             sweep(now);
         }
     }
@@ -133,17 +143,17 @@ impl AnimatedMessage {
         if let Some(trail) = &self.trail {
             let _ = (trail.set_attribute("x2", &x), trail.set_attribute("y2", &y));
         }
-        if let Some(hit) = &self.hit {
+        if let Some(hit) = &self.button_style {
             let _ = hit.set_property("transform", &format!("translate({x}px,{y}px)"));
         }
     }
 }
 
-impl Arc {
+impl TimerArc {
     fn paint(&self, now: Time) {
         let whole = self.due.since(self.set_at).us().max(1) as f64;
         let left = (self.due.since(now).us() as f64 / whole * 100.0).min(100.0).round() as u32;
-        if self.shown.replace(Some(left)) != Some(left) {
+        if self.drawn_percent.replace(Some(left)) != Some(left) {
             let dashes = format!("{} 2", decimal(f64::from(left) / 100.0, 2));
             let _ = self.element.set_attribute("stroke-dasharray", &dashes);
         }

@@ -8,7 +8,7 @@ use faultline_sim::{Input, NodeId};
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Groups {
     /// Each node's group. A node marked [`Groups::BRIDGE`] is in no group and keeps its links.
-    of: BTreeMap<NodeId, u8>,
+    group_by_node: BTreeMap<NodeId, u8>,
     /// Whether only messages to the first group are cut.
     pub one_way: bool,
 }
@@ -23,13 +23,13 @@ impl Groups {
         let mut groups = Groups::default();
         // Insert one at a time: `collect` would add a sorting routine to the binary.
         for (node, group) in members {
-            groups.of.insert(node, group);
+            groups.group_by_node.insert(node, group);
         }
         groups
     }
 
     pub fn letter(&self, node: NodeId) -> Option<char> {
-        self.of.get(&node).map(|&group| match group {
+        self.group_by_node.get(&node).map(|&group| match group {
             Groups::BRIDGE => '–',
             group => char::from(b'A' + group),
         })
@@ -37,12 +37,13 @@ impl Groups {
 
     /// Returns whether two nodes are in different groups.
     pub fn are_apart(&self, a: NodeId, b: NodeId) -> bool {
-        let group = |node: NodeId| self.of.get(&node).filter(|&&group| group != Groups::BRIDGE);
+        let group =
+            |node: NodeId| self.group_by_node.get(&node).filter(|&&group| group != Groups::BRIDGE);
         group(a).zip(group(b)).is_some_and(|(a, b)| a != b)
     }
 
     /// Describes a node's group: `group A`, or `no group: reaches both sides`.
-    pub fn words(&self, node: NodeId) -> Option<String> {
+    pub fn describe(&self, node: NodeId) -> Option<String> {
         self.letter(node).map(|letter| match letter {
             '–' => "no group: reaches both sides".to_string(),
             letter => format!("group {letter}"),
@@ -50,15 +51,15 @@ impl Groups {
     }
 
     /// Moves a node to the next group. A node that is not in the draft yet, such as a client, joins the first.
-    pub fn flip(&mut self, node: NodeId) {
-        let next = self.of.get(&node).map_or(0, |group| (group + 1) % (Groups::MAX + 1));
-        self.of.insert(node, next);
+    pub fn move_to_next_group(&mut self, node: NodeId) {
+        let next = self.group_by_node.get(&node).map_or(0, |group| (group + 1) % (Groups::MAX + 1));
+        self.group_by_node.insert(node, next);
     }
 
     /// Returns the inputs that apply the partition; empty if all nodes are in one group.
     pub fn inputs(&self) -> Vec<Input> {
         let mut groups: Vec<Vec<NodeId>> = vec![Vec::new(); usize::from(Groups::MAX)];
-        for (&node, &group) in &self.of {
+        for (&node, &group) in &self.group_by_node {
             if let Some(members) = groups.get_mut(usize::from(group)) {
                 members.push(node);
             }

@@ -10,32 +10,32 @@ pub struct LogRow {
     pub time: Time,
     pub node: Option<NodeId>,
     pub text: String,
-    pub turning: bool,
+    pub is_turning_point: bool,
     /// Whether the event is after the current position.
-    pub ahead: bool,
+    pub is_future: bool,
 }
 
 /// Number of recent events shown in the tables dialog.
-const LAST_MAX: StepIndex = 40;
+const RECENT_ROWS_MAX: StepIndex = 40;
 
 impl LogRow {
     /// Returns the row for a step of the run.
-    pub fn of(session: &mut Session, step: StepIndex) -> Option<LogRow> {
+    pub fn for_step(session: &mut Session, step: StepIndex) -> Option<LogRow> {
         let full = session.step_at(step)?;
         Some(LogRow {
             step,
             time: full.time,
             node: full.node,
             text: session.sentence(&full),
-            turning: full.is_turning_point(),
-            ahead: step >= session.position(),
+            is_turning_point: full.is_turning_point(),
+            is_future: step >= session.position(),
         })
     }
 
     /// Returns the rows for the most recent events.
-    pub fn last_of(session: &mut Session) -> Vec<LogRow> {
+    pub fn recent(session: &mut Session) -> Vec<LogRow> {
         let position = session.position();
-        let steps = position.saturating_sub(LAST_MAX)..position;
-        steps.filter_map(|step| LogRow::of(session, step)).collect()
+        let steps = position.saturating_sub(RECENT_ROWS_MAX)..position;
+        steps.filter_map(|step| LogRow::for_step(session, step)).collect()
     }
 }

@@ -10,18 +10,18 @@ use faultline_sim::{Input, MsgId, NodeId, StepIndex, Time};
 
 use crate::keys::Command;
 
-use super::{Dialog, GroupEdit, RulesAs, Selection, Stride, Tab};
+use super::{Dialog, GroupEdit, RulesForm, Selection, Stride, Tab};
 
 /// A message to the player, from a view or a key. Step indices and message ids refer to the run that the sending view
 /// shows.
 pub enum Msg {
-    Play(Play),
-    Choose(Choose),
+    Play(PlaybackMsg),
+    Choose(SelectionMsg),
     Edit(Edit),
-    Show(Show),
+    Show(PanelMsg),
     Versus(ComparisonMsg),
-    Say(Say),
-    Screen(Screen),
+    Say(NotifyMsg),
+    Screen(BrowserEvent),
     Key(Command),
     /// A message from the embedding page.
     FromHost(HostMessage),
@@ -30,7 +30,7 @@ pub enum Msg {
 }
 
 /// Playback commands, which apply to all runs.
-pub enum Play {
+pub enum PlaybackMsg {
     Toggle,
     /// Plays (`true`) or pauses. Does nothing if the player is already in that state.
     Run(bool),
@@ -47,7 +47,7 @@ pub enum Play {
     Seek(Time),
     Stride(Stride),
     /// Makes the timeline show the time around the playhead (`true`), or the whole run.
-    Around(bool),
+    ZoomToPlayhead(bool),
     /// Sets the speed, as an index into [`SPEEDS`](super::SPEEDS).
     Speed(usize),
     /// Returns to the scenario's own speed.
@@ -55,15 +55,15 @@ pub enum Play {
 }
 
 /// Changes to the selection and the hover state.
-pub enum Choose {
+pub enum SelectionMsg {
     /// Selects something on the stage.
     Pick(Selection),
     /// Selects a message in the diagram, seeking to a time at which it is in flight.
     Message(MsgId),
     /// Highlights a hovered step in all views, or clears the highlight.
-    Light(Option<StepIndex>),
+    HoverStep(Option<StepIndex>),
     /// Highlights the step that sent a hovered message.
-    LightMessage(MsgId),
+    HoverMessage(MsgId),
     /// Shows the fault with this index in the timeline's chain.
     Fault(Option<usize>),
 }
@@ -162,14 +162,14 @@ pub struct ExportFile {
 }
 
 /// Changes to the panels and dialogs.
-pub enum Show {
+pub enum PanelMsg {
     Tab(Tab),
     /// Opens or closes "Look inside".
     ToggleSide,
     /// Shows the causal chain of a subject, or of the current event if it is `None`.
     Why(Option<WhySubject>),
     /// Seeks to the second step while keeping the causal chain of the first on screen.
-    Along(StepIndex, StepIndex),
+    SeekInChain(StepIndex, StepIndex),
     /// Opens a dialog, or closes the open one.
     Open(Option<Dialog>),
     /// Shows the ring of nodes (`true`) or the lab-specific stage.
@@ -185,7 +185,7 @@ pub enum Show {
     Log(LogFilter),
     /// Continues searching for events that match the log's filter.
     ContinueSearch,
-    Rules(RulesAs),
+    Rules(RulesForm),
     /// The rules' Rust source has been downloaded.
     Sources(String),
 }
@@ -208,9 +208,9 @@ pub enum ComparisonMsg {
 }
 
 /// Toasts, announcements and the clipboard.
-pub enum Say {
+pub enum NotifyMsg {
     /// Shows and announces a confirmation.
-    Tell(String),
+    Confirm(String),
     /// Shows and announces an error.
     ShowError(String),
     Dismiss,
@@ -221,7 +221,7 @@ pub enum Say {
 }
 
 /// Events from the browser.
-pub enum Screen {
+pub enum BrowserEvent {
     /// Width and height of the stage in pixels.
     Stage(f64, f64),
     Diagram(f64, f64),
@@ -233,7 +233,7 @@ pub enum Screen {
     /// Printing is about to start (`true`), or has finished.
     Print(bool),
     /// The timer for updating the URL has fired.
-    Address,
+    UpdateUrl,
 }
 
 /// Operations on the timeline's markers, which are identified by index.

@@ -11,13 +11,13 @@ use faultline_sim::{MsgId, NodeId, Span};
 pub use groups::{GroupEdit, Groups, Preset};
 pub use log_row::LogRow;
 pub use messages::{
-    ChipMsg, Choose, ComparisonMsg, Edit, Export, ExportFile, HostMessage, LessonCommand, Msg,
-    NewRun, Play, Say, Screen, Show, SlideSeries, Start,
+    BrowserEvent, ChipMsg, ComparisonMsg, Edit, Export, ExportFile, HostMessage, LessonCommand,
+    Msg, NewRun, NotifyMsg, PanelMsg, PlaybackMsg, SelectionMsg, SlideSeries, Start,
 };
 
 /// The form in which the rules are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RulesAs {
+pub enum RulesForm {
     /// The rules as printed in the course text, in pseudocode.
     Printed,
     /// The corrected rules, in pseudocode.
@@ -56,7 +56,7 @@ impl Tab {
     pub const ALL: [Tab; 7] =
         [Tab::Diagram, Tab::Inspector, Tab::Rules, Tab::Log, Tab::Why, Tab::Charts, Tab::Script];
 
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Tab::Diagram => "Messages",
             Tab::Inspector => "State",
@@ -87,7 +87,7 @@ impl Tab {
 pub struct Toast {
     pub text: String,
     /// Whether the toast reports an error.
-    pub refusal: bool,
+    pub is_error: bool,
     /// The run that the toast offers to return to.
     pub run: Option<RunId>,
 }
@@ -130,7 +130,7 @@ pub enum Layout {
 
 impl Layout {
     /// Returns the layout for a width in `rem`.
-    pub fn fitting(width: f64) -> Layout {
+    pub fn for_width(width: f64) -> Layout {
         match width {
             ..45.0 => Layout::Phone,
             ..75.0 => Layout::Medium,
@@ -188,14 +188,14 @@ pub const ZOOMS: [Span; 10] = [
 ];
 
 /// Message for a link whose position is beyond what a lab simulates on opening.
-pub const POSITION_AHEAD: &str = "The link points to a later moment: press Play.";
+pub const POSITION_AHEAD_MESSAGE: &str = "The link points to a later moment: press Play.";
 
 /// Prefixes an accessible name with the run's name in a comparison: `Run B, node 3, leader`.
-pub fn named(who: &str, name: &str) -> String {
-    if who.is_empty() {
+pub fn with_run_name(run_name: &str, name: &str) -> String {
+    if run_name.is_empty() {
         return name.to_string();
     }
     let mut letters = name.chars();
     let first = letters.next().map(|letter| letter.to_ascii_lowercase());
-    format!("{who}, {}{}", first.into_iter().collect::<String>(), letters.as_str())
+    format!("{run_name}, {}{}", first.into_iter().collect::<String>(), letters.as_str())
 }

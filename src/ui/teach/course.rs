@@ -8,10 +8,10 @@ use faultline_play::course::{
     Heading, TEXT, challenges_of, lessons_of, sections, term_lengths, weeks,
 };
 
-use crate::browser::value_of;
+use crate::browser::target_value;
 use crate::route::teach_hash;
 
-use super::{GUIDE, lesson_and_worksheet, navigation, task};
+use super::{GUIDE_PATH, lesson_and_worksheet, navigation, task_link};
 
 /// Default number of weeks in a term.
 const DEFAULT_TERM_WEEKS: usize = 12;
@@ -23,7 +23,7 @@ pub fn page((): ()) -> Html {
             <p class="lead">{ "Each lab has a lesson, two challenges, and notes: a demo of five minutes, what students get wrong, and what the model leaves out." }</p>
             { navigation(vec![
                 ("#/".into(), "All labs"),
-                (format!("#{}", teach_hash(GUIDE)), "How to write a lesson"),
+                (format!("#{}", teach_hash(GUIDE_PATH)), "How to write a lesson"),
                 ("#/worksheet".into(), "Check and print your lesson"),
                 ("#/grade".into(), "Give out tasks and grade them"),
                 ("#/about".into(), "About the models"),
@@ -58,19 +58,19 @@ fn section(labs: &'static [Listing]) -> Html {
     html! {
         <section class="section">
             <h3>{ labs[0].section }</h3>
-            <ul class="teach-labs">{ for labs.iter().map(|lab| html! { <li>{ of_lab(lab) }</li> }) }</ul>
+            <ul class="teach-labs">{ for labs.iter().map(|lab| html! { <li>{ lab_entry(lab) }</li> }) }</ul>
         </section>
     }
 }
 
-fn of_lab(lab: &'static Listing) -> Html {
+fn lab_entry(lab: &'static Listing) -> Html {
     html! {
         <>
             <h4><a href={format!("#{}", teach_hash(lab.id))}>{ lab.title }{ ": notes" }</a></h4>
             <p class="soft">{ lab.summary }</p>
             <ul class="plain">
                 <>{ for lessons_of(lab.id).map(|it| html! { <li>{ "Lesson: " }{ lesson_and_worksheet(it) }</li> }) }</>
-                <>{ for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ task(it) }</li> }) }</>
+                <>{ for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ task_link(it) }</li> }) }</>
             </ul>
         </>
     }
@@ -97,7 +97,7 @@ impl Component for TermPlan {
     fn view(&self, ctx: &Context<TermPlan>) -> Html {
         let onchange = ctx
             .link()
-            .callback(|event: Event| value_of(&event).parse().unwrap_or(DEFAULT_TERM_WEEKS));
+            .callback(|event: Event| target_value(&event).parse().unwrap_or(DEFAULT_TERM_WEEKS));
         html! {
             <section class="stack">
                 <h2>{ "The plan of a term" }</h2>
@@ -126,9 +126,9 @@ fn week((place, labs): (usize, &'static [Listing])) -> Html {
             <th scope="row">{ (place + 1).to_string() }</th>
             <td>{ sections.join(", ") }</td>
             <td><ul class="plain">{ for lessons.map(|(lab, it)| html! {
-                <li><a href={format!("#{}", teach_hash(lab.id))}>{ lab.title }</a>{ ": " }{ task(it) }</li>
+                <li><a href={format!("#{}", teach_hash(lab.id))}>{ lab.title }</a>{ ": " }{ task_link(it) }</li>
             }) }</ul></td>
-            <td><ul class="plain">{ for labs.iter().flat_map(|lab| challenges_of(lab.id)).map(|it| html! { <li>{ task(it) }</li> }) }</ul></td>
+            <td><ul class="plain">{ for labs.iter().flat_map(|lab| challenges_of(lab.id)).map(|it| html! { <li>{ task_link(it) }</li> }) }</ul></td>
         </tr>
     }
 }

@@ -23,7 +23,7 @@ pub fn page((): ()) -> Html {
                 ("#/teach".into(), "For teachers"),
                 ("#/worksheet".into(), "Check and print your lesson"),
             ]) }
-            { Html::from_html_unchecked(AttrValue::from(written(TEXT.get().unwrap_or(&"")))) }
+            { Html::from_html_unchecked(AttrValue::from(markdown_to_html(TEXT.get().unwrap_or(&"")))) }
             <h2>{ "Actions" }</h2>
             <p>{ "Each lab adds commands and faults of its own. Its notes page lists them, together with its conditions." }</p>
             <dl class="glossary">{ for ACTS.iter().map(|act| html! {
@@ -34,7 +34,7 @@ pub fn page((): ()) -> Html {
 }
 
 /// Converts the manual's page to HTML. Links become plain text, because their targets exist only in the repository.
-fn written(text: &str) -> String {
+fn markdown_to_html(text: &str) -> String {
     let events = Parser::new_ext(text, Options::ENABLE_TABLES).filter(|event| {
         !matches!(event, Event::Start(Tag::Link { .. }) | Event::End(TagEnd::Link))
     });

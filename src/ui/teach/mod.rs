@@ -19,7 +19,7 @@ use faultline_kit::Lab;
 use faultline_play::lesson::{self, Listed};
 
 use super::browser;
-use super::chunk::{chunk, drawn, later};
+use super::chunk::{chunk, lazy_render, lazy_view};
 use super::home::FRONT;
 use super::labs;
 use super::route::{known_labs, learn_hash, worksheet_hash};
@@ -28,39 +28,39 @@ pub use guide::register as register_guide;
 
 chunk! {
     /// The chunk with the teachers' pages and their texts.
-    TEACH: Teaching = Teaching { course: course::page, guide: guide::page, notes: notes::page }, in teach
+    TEACH: TeachChunk = TeachChunk { course: course::page, guide: guide::page, notes: notes::page }, in teach
 }
 
 chunk! {
     /// The chunk that generates worksheets.
-    WORKSHEETS: Worksheets = Worksheets { page: worksheet::page }, in sheets
+    WORKSHEETS: WorksheetChunk = WorksheetChunk { page: worksheet::page }, in sheets
 }
 
 #[derive(Clone, Copy)]
-struct Worksheets {
+struct WorksheetChunk {
     page: fn(Option<&'static Listed>) -> Html,
 }
 
 #[derive(Clone, Copy)]
-struct Teaching {
+struct TeachChunk {
     course: fn(()) -> Html,
     guide: fn(()) -> Html,
     notes: fn(&'static Lab) -> Html,
 }
 
 /// Path segment of the guide to writing lessons.
-const GUIDE: &str = "lessons";
+const GUIDE_PATH: &str = "lessons";
 
 /// Renders a teachers' page: a lab's notes, the guide, or the overview if `page` is `None`.
-pub fn place(page: Option<&str>) -> Html {
+pub fn page(page: Option<&str>) -> Html {
     match page {
-        None => drawn(&TEACH, |teach| teach.course, ()),
-        Some(GUIDE) => drawn(&TEACH, |teach| teach.guide, ()),
+        None => lazy_render(&TEACH, |teach| teach.course, ()),
+        Some(GUIDE_PATH) => lazy_render(&TEACH, |teach| teach.guide, ()),
         Some(id) => match labs::find(id) {
-            Some(lab) => later(vec![lab, &TEACH], move || (TEACH.get().notes)(lab.get())),
+            Some(lab) => lazy_view(vec![lab, &TEACH], move || (TEACH.get().notes)(lab.get())),
             None => {
                 let what = format!("There are no notes about “{id}”. There are: {}.", known_labs());
-                drawn(&FRONT, |front| front.not_found, what)
+                lazy_render(&FRONT, |front| front.not_found, what)
             }
         },
     }
@@ -69,21 +69,21 @@ pub fn place(page: Option<&str>) -> Html {
 /// Renders the worksheet of the lesson with this id, or the page for a user-written lesson if it is `None`.
 pub fn worksheet(id: Option<&str>) -> Html {
     let Some(id) = id else {
-        return drawn(&WORKSHEETS, |sheets| sheets.page, None);
+        return lazy_render(&WORKSHEETS, |sheets| sheets.page, None);
     };
     match lesson::listed(id).and_then(|listed| Some((listed, labs::find(listed.lab)?))) {
         Some((listed, lab)) => {
-            later(vec![lab, &WORKSHEETS], move || (WORKSHEETS.get().page)(Some(listed)))
+            lazy_view(vec![lab, &WORKSHEETS], move || (WORKSHEETS.get().page)(Some(listed)))
         }
         None => {
             let what = format!("There is no lesson called “{id}”. The front page lists them.");
-            drawn(&FRONT, |front| front.not_found, what)
+            lazy_render(&FRONT, |front| front.not_found, what)
         }
     }
 }
 
 /// Renders a link to a lesson or a challenge, with its duration.
-fn task(task: &Listed) -> Html {
+fn task_link(task: &Listed) -> Html {
     html! {
         <>
             <a href={format!("#{}", learn_hash(task.id))}>{ task.title }</a>
@@ -96,7 +96,7 @@ fn task(task: &Listed) -> Html {
 fn lesson_and_worksheet(lesson: &Listed) -> Html {
     html! {
         <>
-            { task(lesson) }
+            { task_link(lesson) }
             <a class="on-screen" href={format!("#{}", worksheet_hash(lesson.id))}>{ "Worksheet" }<span class="unseen">{ format!(": {}", lesson.title) }</span></a>
         </>
     }

@@ -7,7 +7,7 @@ use faultline_play::course::{Chapter, challenges_of, lessons_of, notes_of};
 
 use crate::route::{lab_hash, scenario_hash};
 
-use super::{lesson_and_worksheet, navigation, task};
+use super::{lesson_and_worksheet, navigation, task_link};
 
 pub fn page(lab: &'static Lab) -> Html {
     html! {
@@ -21,13 +21,13 @@ pub fn page(lab: &'static Lab) -> Html {
             ]) }
             <ul class="plain">
                 <>{ for lessons_of(lab.id).map(|it| html! { <li>{ "Lesson: " }{ lesson_and_worksheet(it) }</li> }) }</>
-                <>{ for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ task(it) }</li> }) }</>
+                <>{ for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ task_link(it) }</li> }) }</>
             </ul>
             <>{ for notes_of(lab.id).unwrap_or_default().iter().map(chapter) }</>
             <section class="on-screen">
                 <h2>{ "Prepared runs" }</h2>
-                <ul>{ for lab.scenarios.iter().map(|scenario| story(lab, scenario)) }</ul>
-                { words(lab) }
+                <ul>{ for lab.scenarios.iter().map(|scenario| scenario_item(lab, scenario)) }</ul>
+                { vocabulary(lab) }
             </section>
         </main>
     }
@@ -43,15 +43,15 @@ fn chapter(chapter: &Chapter) -> Html {
     }
 }
 
-fn story(lab: &'static Lab, scenario: &'static Scenario) -> Html {
+fn scenario_item(lab: &'static Lab, scenario: &'static Scenario) -> Html {
     html! {
         <li><a href={format!("#{}", scenario_hash(lab, scenario))}>{ scenario.title }</a>{ ". " }{ scenario.shows }</li>
     }
 }
 
 /// Renders the lab's vocabulary for scripts and lessons: conditions, selectors, commands, faults and settings.
-fn words(lab: &'static Lab) -> Html {
-    let nodes: Vec<&Definition> = lab.words_for_nodes().collect();
+fn vocabulary(lab: &'static Lab) -> Html {
+    let nodes: Vec<&Definition> = lab.all_selectors().collect();
     let list = |title: &'static str, claims: Vec<&'static Definition>| {
         html! {
             if !claims.is_empty() {

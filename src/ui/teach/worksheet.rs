@@ -27,7 +27,7 @@ struct Worksheet {
     /// The text of the lesson.
     text: String,
     /// The rendered worksheet, or all errors in the lesson.
-    made: Result<Html, Vec<String>>,
+    result: Result<Html, Vec<String>>,
 }
 
 enum WorksheetMsg {
@@ -43,9 +43,10 @@ impl Component for Worksheet {
 
     fn create(ctx: &Context<Worksheet>) -> Worksheet {
         let text = ctx.props().listed.and_then(|listed| text_of(listed.id));
-        let mut sheet = Worksheet { text: text.unwrap_or_default().into(), made: Err(Vec::new()) };
+        let mut sheet =
+            Worksheet { text: text.unwrap_or_default().into(), result: Err(Vec::new()) };
         if ctx.props().listed.is_some() {
-            sheet.made = sheet.build_worksheet(ctx.props(), Edition::Sheet);
+            sheet.result = sheet.build_worksheet(ctx.props(), Edition::Sheet);
         }
         sheet
     }
@@ -66,10 +67,10 @@ impl Component for Worksheet {
                             WorksheetMsg::Missing
                         }
                     }),
-                    None => self.made = self.build_worksheet(ctx.props(), copy),
+                    None => self.result = self.build_worksheet(ctx.props(), copy),
                 }
             }
-            WorksheetMsg::Missing => self.made = Err(vec![LOAD_ERROR.into()]),
+            WorksheetMsg::Missing => self.result = Err(vec![LOAD_ERROR.into()]),
         }
         true
     }
@@ -87,9 +88,9 @@ impl Component for Worksheet {
                         <button type="button" class="button" onclick={make(Edition::Sheet)}>{ "Worksheet" }</button>
                         <button type="button" class="button" onclick={make(Edition::Key)}>{ "Key with all answers" }</button>
                     </div>
-                    if let Err(errors) = &self.made { <div class="stack" role="status">{ for errors.iter().map(|why| html! { <p class="notice">{ why }</p> }) }</div> }
+                    if let Err(errors) = &self.result { <div class="stack" role="status">{ for errors.iter().map(|why| html! { <p class="notice">{ why }</p> }) }</div> }
                 </div>
-                if let Ok(sheet) = &self.made { { sheet.clone() } }
+                if let Ok(sheet) = &self.result { { sheet.clone() } }
             </main>
         }
     }
@@ -97,7 +98,7 @@ impl Component for Worksheet {
 
 impl Worksheet {
     fn field(&self, typed: Callback<String>) -> Html {
-        let oninput = typed.reform(|event: InputEvent| browser::value_of(&event));
+        let oninput = typed.reform(|event: InputEvent| browser::target_value(&event));
         html! {
             <label class="field"><span>{ "The text of your lesson" }</span>
                 <textarea rows="14" value={self.text.clone()} {oninput} />
@@ -106,7 +107,7 @@ impl Worksheet {
     }
 
     fn build_worksheet(&self, props: &WorksheetProps, copy: Edition) -> Result<Html, Vec<String>> {
-        let labs = labs::all();
+        let labs = labs::loaded_labs();
         if props.listed.is_none() {
             let errors = check(&self.text, &labs);
             if !errors.is_empty() {
@@ -116,9 +117,9 @@ impl Worksheet {
         let lesson = read(&self.text, &labs).map_err(|error| vec![error.to_string()])?;
         let place = match props.listed {
             Some(listed) => learn_hash(listed.id),
-            None => paper::link_of(&lesson).place(),
+            None => paper::link_of(&lesson).share_route(),
         };
-        let sheet = worksheet(&lesson, Some(&browser::address(&place)), copy)
+        let sheet = worksheet(&lesson, Some(&browser::absolute_url(&place)), copy)
             .map_err(|(line, why)| vec![format!("line {line}: {why}")])?;
         Ok(Html::from_html_unchecked(AttrValue::from(sheet)))
     }

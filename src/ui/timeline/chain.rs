@@ -9,8 +9,8 @@ use faultline_play::strip::{concern, stage_meaning};
 use faultline_sim::Scene;
 use faultline_sim::faults::FaultStage;
 
-use crate::parts::Icon;
-use crate::state::{Dialog, Msg, Play, Show, named};
+use crate::state::{Dialog, Msg, PanelMsg, PlaybackMsg, with_run_name};
+use crate::widgets::Icon;
 
 /// Properties of [`Chain`].
 #[derive(PartialEq, Properties)]
@@ -75,8 +75,9 @@ impl ChainProps {
         let Some((event, position)) = step.reached else {
             return html! { <li data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": not reached" }</span></span></li> };
         };
-        let onclick = self.dispatch.reform(move |_: MouseEvent| Msg::Play(Play::ToStep(position)));
-        let name = named(&self.who, &format!("{} {}. Go there", step.title, step.detail));
+        let onclick =
+            self.dispatch.reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::ToStep(position)));
+        let name = with_run_name(&self.who, &format!("{} {}. Go there", step.title, step.detail));
         html! {
             <li class="reached" data-stage-name={stage}>
                 <button type="button" {onclick} data-step={self.who.is_empty().then(|| event.to_string())}
@@ -90,18 +91,19 @@ impl ChainProps {
 #[component]
 pub fn Chain(props: &ChainProps) -> Html {
     let (number, count) = props.fault;
-    let open = props.dispatch.reform(|_: MouseEvent| Msg::Show(Show::Open(Some(Dialog::Faults))));
+    let open =
+        props.dispatch.reform(|_: MouseEvent| Msg::Show(PanelMsg::Open(Some(Dialog::Faults))));
     let which = format!("Fault {number} of {count}");
     html! {
         <div class="story">
             if !props.who.is_empty() {
                 <b class="who" title={props.who.clone()}>{ props.who.clone() }</b>
             }
-            <ol class="chain" aria-label={named(&props.who, "From fault to recovery")}>
+            <ol class="chain" aria-label={with_run_name(&props.who, "From fault to recovery")}>
                 { for props.steps.iter().map(|step| props.step(step)) }
             </ol>
             if count > 1 {
-                <button type="button" class="button quiet small which" onclick={open} aria-label={named(&props.who, &which)}>
+                <button type="button" class="button quiet small which" onclick={open} aria-label={with_run_name(&props.who, &which)}>
                     { which }
                 </button>
             }

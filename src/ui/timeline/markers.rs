@@ -3,7 +3,7 @@
 use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, classes, html};
 
 use faultline_draw::stage::text_metrics;
-use faultline_draw::timeline::{TimeScale, clusters};
+use faultline_draw::timeline::{TimeScale, group_overlapping};
 use faultline_kit::Lab;
 use faultline_play::words::format_clock;
 use faultline_play::{Chip, labels};
@@ -11,10 +11,10 @@ use faultline_sim::Time;
 
 use crate::browser;
 use crate::number::px;
-use crate::parts::Icon;
-use crate::parts::emit_some;
 use crate::shared::Shared;
 use crate::state::{ChipMsg, Edit, Msg};
+use crate::widgets::Icon;
+use crate::widgets::emit_some;
 
 /// Width of an icon-only marker, and the width that a labelled one needs besides its text. In pixels at the default
 /// text size.
@@ -43,7 +43,7 @@ struct TrackAction<'a> {
     /// The action's index in `chips`; `None` for an upcoming action.
     chip: Option<usize>,
     time: Time,
-    words: &'a str,
+    text: &'a str,
 }
 
 /// Returns the accessible name of an action: "Kill n4 at 1.200 s".
@@ -70,19 +70,19 @@ impl Markers {
         let done = done.map(|(index, chip)| TrackAction {
             chip: Some(index),
             time: time_of(index, chip),
-            words: &chip.words,
+            text: &chip.words,
         });
         let upcoming = self.upcoming.iter().map(|(time, words)| TrackAction {
             chip: None,
             time: *time,
-            words,
+            text: words,
         });
         let mut all: Vec<TrackAction<'_>> = done.chain(upcoming).collect();
         // Always keep the chosen marker, clamped to the edge if necessary, so that the keyboard has a starting point.
         all.retain(|it| (scale.from..=scale.to).contains(&it.time) || it.chip == Some(self.chosen));
         all.sort_by_key(|it| it.time);
         let left = |it: &TrackAction<'_>| {
-            (scale.share(it.time) * width).min(width - ICON_WIDTH * unit).max(0.0)
+            (scale.fraction(it.time) * width).min(width - ICON_WIDTH * unit).max(0.0)
         };
         let places: Vec<f64> = all.iter().map(left).collect();
         let held = self.drag.map_or(self.chosen, |(index, _)| index);
@@ -90,7 +90,7 @@ impl Markers {
             let room = places.get(range.end).unwrap_or(&width) - places[range.start];
             let (group, x) = (&all[range.clone()], places[range.start]);
             let shown = group.iter().find(|it| it.chip == Some(held)).unwrap_or(&group[0]);
-            let label = labels::action(self.lab, shown.words);
+            let label = labels::action(self.lab, shown.text);
             let label =
                 if group.len() > 1 { format!("{label} +{}", group.len() - 1) } else { label };
             let fits = (text_metrics::width(&label, 12.0, true) + PADDING) * unit <= room;
@@ -99,12 +99,12 @@ impl Markers {
             let key =
                 shown.chip.map_or_else(|| format!("at {}", range.start), |index| index.to_string());
             let done: Vec<&str> =
-                group.iter().filter(|it| it.chip.is_some()).map(|it| it.words).collect();
+                group.iter().filter(|it| it.chip.is_some()).map(|it| it.text).collect();
             html! { <li {key} data-actions={done.join("\n")} ~style={format!("left:{}px", px(x))}>{ self.marker(shown, text, fits, scale, width) }</li> }
         };
         html! {
             <ul class="markers" id="region-script" tabindex="-1" aria-label="Actions in this run">
-                { for clusters(&places, ICON_WIDTH * unit).into_iter().map(marker) }
+                { for group_overlapping(&places, ICON_WIDTH * unit).into_iter().map(marker) }
             </ul>
         }
     }
@@ -118,13 +118,13 @@ impl Markers {
         width: f64,
     ) -> Html {
         let is_harmless =
-            HARMLESS_VERBS.contains(&placed.words.split(' ').next().unwrap_or_default());
+            HARMLESS_VERBS.contains(&placed.text.split(' ').next().unwrap_or_default());
         let icon = if is_harmless { Icon::Restart } else { Icon::Bolt };
         let class = classes!("marker", is_harmless.then_some("harmless"));
         let Some(index) = placed.chip else {
             let name = format!(
                 "{} at {}",
-                labels::action(self.lab, placed.words),
+                labels::action(self.lab, placed.text),
                 format_clock(placed.time)
             );
             return html! { <span class={classes!(class, "ahead")} role="img" aria-label={name.clone()} title={name}>{ icon.html() }{ text }</span> };

@@ -3,8 +3,8 @@
 
 mod chain;
 mod markers;
-mod pace;
 mod playhead;
+mod speed;
 mod track;
 
 use yew::prelude::{AttrValue, Callback, Html, MouseEvent, Properties, component, html};
@@ -12,12 +12,12 @@ use yew::prelude::{AttrValue, Callback, Html, MouseEvent, Properties, component,
 use faultline_play::compare::Move;
 use faultline_sim::{StepIndex, Time};
 
-use crate::parts::Icon;
-use crate::state::{Edit, Msg, Play, Stride};
+use crate::state::{Edit, Msg, PlaybackMsg, Stride};
+use crate::widgets::Icon;
 
 pub use chain::{Chain, ChainProps};
 pub use markers::Markers;
-pub use pace::Pace;
+pub use speed::SpeedMenu;
 pub use track::{Band, Track};
 
 /// The runs' current time and position, and which edits are available.
@@ -29,7 +29,7 @@ pub struct Clock {
     /// The position and the number of simulated steps, if there is only one run.
     pub events: Option<(StepIndex, StepIndex)>,
     /// Description of the last step.
-    pub last: AttrValue,
+    pub last_event: AttrValue,
     pub can_undo: bool,
     pub can_redo: bool,
     /// Whether the user has injected faults that can be cleared.
@@ -50,8 +50,8 @@ pub struct TransportProps {
 /// The "Play", "Back" and "Step" buttons.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
-    let toggle = props.dispatch.reform(|_: MouseEvent| Msg::Play(Play::Toggle));
-    let go = |to: Move| props.dispatch.reform(move |_: MouseEvent| Msg::Play(Play::Go(to)));
+    let toggle = props.dispatch.reform(|_: MouseEvent| Msg::Play(PlaybackMsg::Toggle));
+    let go = |to: Move| props.dispatch.reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::Go(to)));
     let (icon, word) = if props.is_playing { (Icon::Pause, "Pause") } else { (Icon::Play, "Play") };
     let (back, forward, unit) = match props.stride {
         Stride::Event => (Move::Back, Move::Step, "event"),
@@ -76,7 +76,7 @@ pub fn Transport(props: &TransportProps) -> Html {
 }
 
 /// Returns the Undo button.
-pub fn undo(can_undo: bool, dispatch: &Callback<Msg>) -> Html {
+pub fn undo_button(can_undo: bool, dispatch: &Callback<Msg>) -> Html {
     let onclick = dispatch.reform(|_: MouseEvent| Msg::Edit(Edit::Undo));
     html! {
         <button type="button" class="button quiet small undo" disabled={!can_undo} {onclick}>

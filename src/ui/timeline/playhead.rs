@@ -6,9 +6,9 @@ use faultline_play::script::values;
 use faultline_play::words::format_clock;
 
 use crate::browser;
-use crate::parts::menu::Item;
-use crate::parts::{Icon, Menu};
-use crate::state::{Dialog, Edit, Msg, Play, Say, Show};
+use crate::state::{Dialog, Edit, Msg, NotifyMsg, PanelMsg, PlaybackMsg};
+use crate::widgets::menu::Item;
+use crate::widgets::{Icon, Menu};
 
 use super::Clock;
 
@@ -16,11 +16,11 @@ pub fn playhead(clock: &Clock, dispatch: &Callback<Msg>) -> Html {
     let on = |is_possible: bool, msg: fn() -> Msg| {
         is_possible.then(|| dispatch.reform(move |_: MouseEvent| msg()))
     };
-    let onopen = dispatch.reform(|()| Msg::Play(Play::Run(false)));
+    let onopen = dispatch.reform(|()| Msg::Play(PlaybackMsg::Run(false)));
     let onsubmit = dispatch.reform(|event: SubmitEvent| {
         event.prevent_default();
-        destination(&browser::field(&event, "moment"))
-            .map_or_else(|why| Msg::Say(Say::ShowError(why)), Msg::Play)
+        parse_seek_target(&browser::field_value(&event, "moment"))
+            .map_or_else(|why| Msg::Say(NotifyMsg::ShowError(why)), Msg::Play)
     });
     let add = Item::new(Icon::Bolt, format!("Add an action at {}", format_clock(clock.time)));
     html! {
@@ -34,7 +34,7 @@ pub fn playhead(clock: &Clock, dispatch: &Callback<Msg>) -> Html {
             <div class="edits">
                 <hr />
                 if clock.events.is_some() {
-                    { add.button(on(true, || Msg::Show(Show::Open(Some(Dialog::Chip(None)))))) }
+                    { add.button(on(true, || Msg::Show(PanelMsg::Open(Some(Dialog::Chip(None)))))) }
                 }
                 { Item::new(Icon::Undo, "Undo the last action").button(on(clock.can_undo, || Msg::Edit(Edit::Undo))) }
                 { Item::new(Icon::Redo, "Redo").button(on(clock.can_redo, || Msg::Edit(Edit::Redo))) }
@@ -48,11 +48,11 @@ pub fn playhead(clock: &Clock, dispatch: &Callback<Msg>) -> Html {
 }
 
 /// Reads `1.5 s` as a time, and `event 40`, `#40` or `@40` as a position.
-fn destination(text: &str) -> Result<Play, String> {
+fn parse_seek_target(text: &str) -> Result<PlaybackMsg, String> {
     let text = text.trim().to_lowercase();
     match ["event", "#", "@"].into_iter().find_map(|prefix| text.strip_prefix(prefix)) {
-        Some(number) => values::whole(number.trim()).map(Play::ToStep),
-        None => values::time(&text, "s").map(Play::Seek),
+        Some(number) => values::whole(number.trim()).map(PlaybackMsg::ToStep),
+        None => values::time(&text, "s").map(PlaybackMsg::Seek),
     }
 }
 
@@ -62,13 +62,13 @@ mod tests {
     use faultline_sim::Time;
 
     #[test]
-    fn a_destination_is_a_time_or_an_event() {
-        assert!(matches!(destination(" 1,5 s"), Ok(Play::Seek(Time(1_500_000)))));
+    fn seek_target_parses_as_a_time_or_an_event() {
+        assert!(matches!(parse_seek_target(" 1,5 s"), Ok(PlaybackMsg::Seek(Time(1_500_000)))));
         assert!(
             ["Event 40", "#40", "@ 40"]
                 .iter()
-                .all(|text| matches!(destination(text), Ok(Play::ToStep(40))))
+                .all(|text| matches!(parse_seek_target(text), Ok(PlaybackMsg::ToStep(40))))
         );
-        assert!(destination("soon").is_err());
+        assert!(parse_seek_target("soon").is_err());
     }
 }

@@ -13,18 +13,18 @@ use faultline_sim::{Scene, Time};
 
 use crate::browser::{self, SizeWatch};
 use crate::number::px;
-use crate::parts::emit_some;
 use crate::shared::Shared;
-use crate::state::{Msg, Play};
+use crate::state::{Msg, PlaybackMsg};
+use crate::widgets::emit_some;
 
 use super::playhead::playhead;
 use super::{Clock, Markers};
 
 /// Vertical sizes in pixels at the default text size: the first line's offset, the distance between two runs' lines,
 /// and the axis's height.
-const FIRST_LINE: f64 = 46.5;
+const FIRST_LINE_Y: f64 = 46.5;
 const LINE_PITCH: f64 = 34.0;
-const AXIS: f64 = 35.5;
+const AXIS_HEIGHT: f64 = 35.5;
 
 /// Maximum bar height above and below a line, in pixels.
 const BAR_HEIGHT_ABOVE: f64 = 18.0;
@@ -71,9 +71,9 @@ pub fn Track(props: &TrackProps) -> Html {
         move |event: &PointerEvent, scale: TimeScale| {
             let Some(track) = place.cast::<Element>() else { return };
             let _ = track.set_pointer_capture(event.pointer_id());
-            let (share, _) = browser::fraction_in(&track, event.client_x().into(), 0.0);
+            let (share, _) = browser::relative_position(&track, event.client_x().into(), 0.0);
             let time = scale.from.0 + (scale.to.since(scale.from).us() as f64 * share) as u64;
-            dispatch.emit(Msg::Play(Play::Seek(Time(time / 1_000 * 1_000))));
+            dispatch.emit(Msg::Play(PlaybackMsg::Seek(Time(time / 1_000 * 1_000))));
         }
     };
     let onpointerdown = {
@@ -100,7 +100,7 @@ pub fn Track(props: &TrackProps) -> Html {
     };
     let onpointerup = move |_: PointerEvent| *held.borrow_mut() = None;
     let (unit, scale) = (browser::text_unit(), props.scale);
-    let height = (FIRST_LINE + LINE_PITCH * (props.bands.len() - 1) as f64 + AXIS) * unit;
+    let height = (FIRST_LINE_Y + LINE_PITCH * (props.bands.len() - 1) as f64 + AXIS_HEIGHT) * unit;
     html! {
         <div class="band">
             <p class="band-names" aria-hidden="true">
@@ -123,10 +123,10 @@ pub fn Track(props: &TrackProps) -> Html {
 }
 
 fn picture(props: &TrackProps, width: f64, height: f64) -> Html {
-    let x = |time: Time| props.scale.share(time).clamp(0.0, 1.0) * width;
+    let x = |time: Time| props.scale.fraction(time).clamp(0.0, 1.0) * width;
     let now = x(props.clock.time);
     let band = |(index, band): (usize, &Band)| {
-        let y = FIRST_LINE + LINE_PITCH * index as f64;
+        let y = FIRST_LINE_Y + LINE_PITCH * index as f64;
         let bars = props.scale.bars(&band.scene.requests, width);
         html! {
             <g>
@@ -146,7 +146,7 @@ fn picture(props: &TrackProps, width: f64, height: f64) -> Html {
     let (mut pins, mut spans) = (String::new(), String::new());
     for fault in faults.filter(|fault| fault.introduced().time > Time::ZERO) {
         let (from, to) = (x(fault.introduced().time), fault.ended.map_or(now, x));
-        let _ = write!(pins, "M{} 12V{}", px(from), px(height - AXIS));
+        let _ = write!(pins, "M{} 12V{}", px(from), px(height - AXIS_HEIGHT));
         if fault.present || fault.ended.is_some() {
             let _ = write!(spans, "M{} 12H{}", px(from), px(to));
         }
@@ -190,20 +190,22 @@ fn path(bars: &[RequestBar], width: f64, y: f64, height: impl Fn(&RequestBar) ->
 
 /// Renders the slider for keyboards and screen readers. Its values are microseconds, and the arrow keys step by event.
 fn scrubber(props: &TrackProps) -> Html {
-    let Clock { time, until, events, last, .. } = &props.clock;
+    let Clock { time, until, events, last_event: last, .. } = &props.clock;
     let oninput = props.dispatch.reform(|event: InputEvent| {
-        Msg::Play(Play::Seek(Time(browser::value_of(&event).parse().unwrap_or_default())))
+        Msg::Play(PlaybackMsg::Seek(Time(
+            browser::target_value(&event).parse().unwrap_or_default(),
+        )))
     });
     let (here, until) = (events.map(|(position, _)| position), *until);
     let onkeydown = emit_some(&props.dispatch, move |event: KeyboardEvent| {
         let msg = match (event.key().as_str(), here) {
             // Alt with an arrow key is the browser's history navigation.
             _ if event.alt_key() => return None,
-            ("ArrowRight" | "ArrowUp", _) => Play::Go(Move::Step),
-            ("ArrowLeft" | "ArrowDown", _) => Play::Go(Move::Back),
-            ("PageUp", Some(here)) => Play::ToStep(here + 10),
-            ("PageDown", Some(here)) => Play::ToStep(here.saturating_sub(10)),
-            ("End", _) => Play::ToTime(until),
+            ("ArrowRight" | "ArrowUp", _) => PlaybackMsg::Go(Move::Step),
+            ("ArrowLeft" | "ArrowDown", _) => PlaybackMsg::Go(Move::Back),
+            ("PageUp", Some(here)) => PlaybackMsg::ToStep(here + 10),
+            ("PageDown", Some(here)) => PlaybackMsg::ToStep(here.saturating_sub(10)),
+            ("End", _) => PlaybackMsg::ToTime(until),
             _ => return None,
         };
         event.prevent_default();

@@ -38,7 +38,7 @@ const NOT_POISONED: &str = "nobody panics while it prints";
 
 /// Maximum number of attempts to start a driver or a browser. A port conflict or a slow machine can make an attempt
 /// fail.
-const ATTEMPTS: usize = 5;
+const MAX_START_ATTEMPTS: usize = 5;
 
 /// A running WebDriver server. It is stopped when dropped.
 pub struct Driver {
@@ -48,7 +48,7 @@ pub struct Driver {
     display: Option<Child>,
     port: u16,
     /// The browser's output since it was last read. It includes Firefox's console.
-    printed: Arc<Mutex<Vec<String>>>,
+    output_lines: Arc<Mutex<Vec<String>>>,
 }
 
 impl Driver {
@@ -58,14 +58,14 @@ impl Driver {
     /// one first, and is then started again.
     pub fn start(browser: Browser) -> Self {
         let mut printed = Vec::new();
-        for _ in 0..ATTEMPTS {
+        for _ in 0..MAX_START_ATTEMPTS {
             match Self::try_start(browser) {
                 Ok(driver) => return driver,
                 Err(last) => printed = last,
             }
         }
         panic!(
-            "the driver ended {ATTEMPTS} times before it listened. Its output:\n{}",
+            "the driver ended {MAX_START_ATTEMPTS} times before it listened. Its output:\n{}",
             printed.join("\n")
         )
     }
@@ -88,13 +88,18 @@ impl Driver {
         let (found, port) = mpsc::channel();
         let printed = Arc::new(Mutex::new(Vec::new()));
         let (out, err) = (process.stdout.take(), process.stderr.take());
-        listen(out.expect("its output is piped"), found.clone(), printed.clone());
-        listen(err.expect("its errors are piped"), found, printed.clone());
+        spawn_output_reader(out.expect("its output is piped"), found.clone(), printed.clone());
+        spawn_output_reader(err.expect("its errors are piped"), found, printed.clone());
         let port = port.recv();
-        let driver =
-            Self { browser, process, display: None, port: port.unwrap_or_default(), printed };
+        let driver = Self {
+            browser,
+            process,
+            display: None,
+            port: port.unwrap_or_default(),
+            output_lines: printed,
+        };
         if port.is_err() {
-            return Err(std::mem::take(&mut *driver.printed.lock().expect(NOT_POISONED)));
+            return Err(std::mem::take(&mut *driver.output_lines.lock().expect(NOT_POISONED)));
         }
         Ok(driver)
     }
@@ -132,7 +137,7 @@ impl Driver {
             process,
             display: Some(display),
             port,
-            printed: Arc::default(),
+            output_lines: Arc::default(),
         };
         while TcpStream::connect(("127.0.0.1", port)).is_err() {
             if let Ok(Some(status)) = driver.process.try_wait() {
@@ -145,16 +150,16 @@ impl Driver {
 
     /// Starts a browser with an empty profile. Retries on failure, because a driver gives up on a browser that takes a
     /// minute to start, as can happen on a slow disk.
-    pub async fn browser(&self, storage: Storage) -> Client {
+    pub async fn start_browser(&self, storage: Storage) -> Client {
         let wanted = match self.browser {
-            Browser::Chromium => chromium(storage),
-            Browser::Firefox => firefox(storage),
+            Browser::Chromium => chromium_capabilities(storage),
+            Browser::Firefox => firefox_capabilities(storage),
             Browser::WebKit => json!({}),
         };
         let wanted: Capabilities = wanted.as_object().expect("this is an object").clone();
         let address = format!("http://127.0.0.1:{}", self.port);
         let mut errors = Vec::new();
-        while errors.len() < ATTEMPTS {
+        while errors.len() < MAX_START_ATTEMPTS {
             let mut builder = ClientBuilder::new(HttpConnector::new());
             match builder.capabilities(wanted.clone()).connect(&address).await {
                 Ok(client) => return client,
@@ -166,8 +171,8 @@ impl Driver {
 
     /// Returns the errors on Firefox's console since the last call. Firefox's internal errors are excluded: they come
     /// from `chrome:` and `resource:` URLs, or from its remote settings loader.
-    pub fn printed_errors(&self) -> Vec<String> {
-        let printed = std::mem::take(&mut *self.printed.lock().expect(NOT_POISONED));
+    pub fn take_console_errors(&self) -> Vec<String> {
+        let printed = std::mem::take(&mut *self.output_lines.lock().expect(NOT_POISONED));
         let is_error = |line: &String| {
             let begins = ["console.error:", "JavaScript error:", "Content-Security-Policy:"];
             let own = ["chrome://", "resource://", "moz-extension:", "RSLoader:"];
@@ -180,7 +185,7 @@ impl Driver {
 
 /// Reads the output of the driver and its browser, to find the port and collect the console. The process would block if
 /// its output were not read.
-fn listen(
+fn spawn_output_reader(
     output: impl Read + Send + 'static,
     found: mpsc::Sender<u16>,
     printed: Arc<Mutex<Vec<String>>>,
@@ -205,7 +210,7 @@ fn is_headless() -> bool {
     std::env::var_os("FAULTLINE_HEADED").is_none()
 }
 
-fn chromium(storage: Storage) -> Value {
+fn chromium_capabilities(storage: Storage) -> Value {
     let mut arguments = vec![
         "--no-sandbox",
         "--disable-gpu",
@@ -240,7 +245,7 @@ fn chromium(storage: Storage) -> Value {
     })
 }
 
-fn firefox(storage: Storage) -> Value {
+fn firefox_capabilities(storage: Storage) -> Value {
     let arguments: &[&str] = if is_headless() { &["--headless"] } else { &[] };
     let mut preferences = json!({
         "devtools.console.stdout.content": true,

@@ -8,7 +8,7 @@ pub fn chord(chord: &str) -> KeyActions {
     // A lone "+" is the plus key. Otherwise it separates keys.
     let keys: Vec<char> = match chord {
         "+" => vec!['+'],
-        _ => chord.split('+').map(key).collect(),
+        _ => chord.split('+').map(key_code).collect(),
     };
     let down = keys.iter().map(|&value| KeyAction::Down { value });
     let up = keys.iter().rev().map(|&value| KeyAction::Up { value });
@@ -23,7 +23,7 @@ pub fn text(text: &str) -> KeyActions {
 }
 
 /// Returns the WebDriver code of a key, given its `KeyboardEvent.key` name.
-fn key(name: &str) -> char {
+fn key_code(name: &str) -> char {
     let key = match name {
         "Shift" => Key::Shift,
         "Control" => Key::Control,

@@ -71,7 +71,7 @@ impl Page {
         self.press("Escape");
     }
 
-    /// Opens a tab of Look inside.
+    /// Opens a tab of the "Look inside" panel.
     pub fn open_tab(&self, name: &str) {
         self.wait_until("the lab", "!!document.querySelector('.look-inside')");
         if self.eval("!document.querySelector('.side')") == true {
@@ -90,7 +90,7 @@ impl Page {
     pub fn open_share(&self) {
         self.control("Menu");
         self.choose(
-            if self.has("Share") { "Share" } else { "Menu" },
+            if self.has_control("Share") { "Share" } else { "Menu" },
             "Embed, QR code, present, file",
         );
     }
@@ -104,12 +104,12 @@ impl Page {
 
     /// Returns the actions on the timeline, in script syntax.
     pub fn actions(&self) -> Vec<String> {
-        serde_json::from_value(self.eval(ACTIONS)).expect("they are texts")
+        serde_json::from_value(self.eval(ACTIONS_JS)).expect("they are texts")
     }
 
     /// Waits until the timeline has an action whose script text starts with `words`.
     pub fn wait_for_action(&self, words: &str) {
-        self.wait_until(words, &format!("{ACTIONS}.some((it) => it.startsWith({words:?}))"));
+        self.wait_until(words, &format!("{ACTIONS_JS}.some((it) => it.startsWith({words:?}))"));
     }
 
     /// Returns the time of the first action, in milliseconds.
@@ -119,4 +119,4 @@ impl Page {
     }
 }
 
-const ACTIONS: &str = "[...document.querySelectorAll('[data-actions]')].flatMap((it) => it.dataset.actions.split('\\n')).filter(Boolean)";
+const ACTIONS_JS: &str = "[...document.querySelectorAll('[data-actions]')].flatMap((it) => it.dataset.actions.split('\\n')).filter(Boolean)";

@@ -26,18 +26,18 @@
 //! Because this library is for tests, it panics with a description on any failure.
 
 mod axe;
+mod controls;
 mod driver;
+pub mod frame_timing;
 mod keys;
 mod lab;
 pub mod loading;
-pub mod motion;
-mod names;
 mod page;
-mod running;
+mod pool;
 
+pub use controls::Control;
 pub use driver::{Browser, Storage};
 pub use faultline_server::POLICY;
-pub use names::Control;
 pub use page::Page;
 
 use faultline_server::{Server, Site};
@@ -46,7 +46,7 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 /// Returns the root of the repository.
-pub fn root() -> PathBuf {
+pub fn repo_root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("../..")
         .canonicalize()
@@ -57,18 +57,19 @@ pub fn root() -> PathBuf {
 pub fn dist() -> &'static Path {
     static DIST: OnceLock<PathBuf> = OnceLock::new();
     DIST.get_or_init(|| match std::env::var_os("FAULTLINE_DIST") {
-        Some(folder) => root().join(folder),
+        Some(folder) => repo_root().join(folder),
         None => {
             let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
-            let built = Command::new(cargo).args(["xtask", "build"]).current_dir(root()).status();
+            let built =
+                Command::new(cargo).args(["xtask", "build"]).current_dir(repo_root()).status();
             assert!(built.is_ok_and(|status| status.success()), "`cargo xtask build` failed");
-            root().join("dist")
+            repo_root().join("dist")
         }
     })
 }
 
 /// Returns the URL at which this process serves the page.
-pub fn address() -> String {
+pub fn base_url() -> String {
     static ADDRESS: OnceLock<String> = OnceLock::new();
     ADDRESS.get_or_init(|| serve(dist())).clone()
 }

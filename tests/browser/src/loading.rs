@@ -1,17 +1,17 @@
 //! Measures first visits over a slow connection.
 
-use crate::{Page, address};
+use crate::{Page, base_url};
 use serde_json::json;
 
 /// Bandwidth in bytes per second (1.6 Mbit/s), and latency in milliseconds.
-const BANDWIDTH: u32 = 200_000;
+const BANDWIDTH_BYTES_PER_SEC: u32 = 200_000;
 const LATENCY_MS: u32 = 150;
 
 /// Number of visits to each route.
-const VISITS: usize = 3;
+const VISITS_PER_ROUTE: usize = 3;
 
-/// For each figure: its name, the route, and a selector for the element that it waits for.
-const FIGURES: [(&str, &str, &str); 3] = [
+/// For each measurement: its name, the route, and a selector for the element that it waits for.
+const MILESTONES: [(&str, &str, &str); 3] = [
     ("front-page-readable", "", ".tile a"),
     ("lab-picture", "#/lab/raft", ".still-stage, [data-stage]"),
     ("lab-plays", "#/lab/raft", "[data-playing=true]"),
@@ -21,11 +21,11 @@ const FIGURES: [(&str, &str, &str); 3] = [
 /// picture, and until it plays.
 pub fn measure() -> Vec<(String, f64)> {
     let median = |(name, route, selector): (&str, &str, &str)| {
-        let mut times = [(); VISITS].map(|()| first_visit_ms(route, selector));
+        let mut times = [(); VISITS_PER_ROUTE].map(|()| first_visit_ms(route, selector));
         times.sort_by(f64::total_cmp);
-        (format!("page/throttled/{name}"), times[VISITS / 2] * 1e6)
+        (format!("page/throttled/{name}"), times[VISITS_PER_ROUTE / 2] * 1e6)
     };
-    FIGURES.map(median).to_vec()
+    MILESTONES.map(median).to_vec()
 }
 
 /// Opens a route with an empty cache, and returns the time of the first frame in which an element is visible.
@@ -40,10 +40,10 @@ fn first_visit_ms(route: &str, selector: &str) -> f64 {
     page.cdp("Network.enable", json!({}));
     page.cdp("Network.clearBrowserCache", json!({}));
     let connection = json!({
-        "offline": false, "latency": LATENCY_MS, "downloadThroughput": BANDWIDTH, "uploadThroughput": -1,
+        "offline": false, "latency": LATENCY_MS, "downloadThroughput": BANDWIDTH_BYTES_PER_SEC, "uploadThroughput": -1,
     });
     page.cdp("Network.emulateNetworkConditions", connection);
-    page.goto_url(&format!("{}{route}", address()));
+    page.goto_url(&format!("{}{route}", base_url()));
     page.wait_until(selector, "globalThis.shownAt");
     page.eval("shownAt").as_f64().expect("the page has a clock")
 }

@@ -1,7 +1,7 @@
 //! Browser tools for developers: `cargo xtask shot` takes screenshots, and `cargo xtask bench` runs the page's
 //! benchmarks.
 
-use browser::{Page, loading, motion};
+use browser::{Page, frame_timing, loading};
 use clap::{Parser, Subcommand};
 use serde_json::json;
 use std::path::PathBuf;
@@ -25,7 +25,7 @@ enum Task {
         /// The route, such as `#/lab/raft`; "" is the catalogue.
         route: String,
         /// Width and height of the viewport: 1280x800, 390x844.
-        #[arg(value_parser = size)]
+        #[arg(value_parser = parse_size)]
         size: (u32, u32),
         /// The PNG file to write.
         picture: PathBuf,
@@ -57,8 +57,8 @@ fn main() {
             page.set_theme(&theme);
             page.goto(&route);
             page.next_frame();
-            page.slow_down(f64::from(slower));
-            acts.iter().for_each(|act| play(&page, act));
+            page.throttle_cpu(f64::from(slower));
+            acts.iter().for_each(|act| perform_action(&page, act));
             page.next_frame();
             page.screenshot(&picture);
             println!("{}", picture.display());
@@ -74,7 +74,7 @@ fn main() {
         }
         Task::Bench => {
             let page = Page::open("#/bench");
-            page.set_patience(Duration::from_secs(600));
+            page.set_timeout(Duration::from_secs(600));
             page.wait_until(
                 "the page's benchmarks to end (the contract: #bench-result with data-done=\"true\")",
                 "document.getElementById('bench-result')?.dataset.done === 'true'",
@@ -85,9 +85,13 @@ fn main() {
             for (id, ns) in [1, 4]
                 .into_iter()
                 .flat_map(|slower| {
-                    [motion::measure(slower), motion::measure_fifty_members(slower)].concat()
+                    [
+                        frame_timing::measure_raft(slower),
+                        frame_timing::measure_fifty_members(slower),
+                    ]
+                    .concat()
                 })
-                .chain(motion::busy())
+                .chain(frame_timing::measure_heavy_traffic())
                 .chain(loading::measure())
             {
                 results.push(json!({ "id": id, "ns": ns }));
@@ -97,36 +101,36 @@ fn main() {
     }
 }
 
-fn play(page: &Page, act: &str) {
-    let (verb, what) = act.split_once(':').unwrap_or((act, ""));
+fn perform_action(page: &Page, action: &str) {
+    let (verb, argument) = action.split_once(':').unwrap_or((action, ""));
     match verb {
-        "click" => page.click(what),
-        "tap" => page.touch_tap(what),
-        "press" => page.press(what),
-        "keys" => page.keys(what),
+        "click" => page.click(argument),
+        "tap" => page.touch_tap(argument),
+        "press" => page.press(argument),
+        "keys" => page.type_text(argument),
         "set" => {
-            let (name, value) = what.split_once('=').expect("expected set:NAME=VALUE");
+            let (name, value) = argument.split_once('=').expect("expected set:NAME=VALUE");
             page.set_value(name, value);
         }
         "media" => {
-            let (feature, value) = what.split_once('=').expect("expected media:FEATURE=VALUE");
+            let (feature, value) = argument.split_once('=').expect("expected media:FEATURE=VALUE");
             page.set_media(feature, value);
         }
-        "wait" => page.wait_for_text(what),
+        "wait" => page.wait_for_text(argument),
         "for" => {
-            let milliseconds: f64 = what.parse().expect("expected for:MILLISECONDS");
+            let milliseconds: f64 = argument.parse().expect("expected for:MILLISECONDS");
             let start = page.eval("performance.now()").as_f64().expect("the page has a clock");
             page.wait_until(
                 "time to pass",
                 &format!("performance.now() > {}", start + milliseconds),
             );
         }
-        "eval" => println!("{}", page.eval(what)),
+        "eval" => println!("{}", page.eval(argument)),
         _ => panic!("there is no action \"{verb}\"; `cargo xtask shot --help` lists them"),
     }
 }
 
-fn size(text: &str) -> Result<(u32, u32), String> {
+fn parse_size(text: &str) -> Result<(u32, u32), String> {
     let parts = text
         .split_once('x')
         .and_then(|(width, height)| Some((width.parse().ok()?, height.parse().ok()?)));

@@ -1,9 +1,9 @@
 //! A browser page, with methods for user input and for inspecting the result.
 
+use crate::controls::{self, Control, Handle};
 use crate::driver::{Browser, Storage};
-use crate::names::{self, Control, Handle};
-use crate::running::{Command, Running};
-use crate::{address, keys, root};
+use crate::pool::{BrowserInstance, Command};
+use crate::{base_url, keys, repo_root};
 use fantoccini::Client;
 use fantoccini::actions::{InputSource, MOUSE_BUTTON_LEFT, PointerAction, TouchActions};
 use fantoccini::elements::{Element, ElementRef};
@@ -20,7 +20,8 @@ use std::time::{Duration, Instant};
 const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// An expression that is true when the page is not loading any code.
-const SETTLED: &str = "!document.querySelector('#loading, .later[role=status], [aria-busy=true]')";
+const IS_SETTLED_JS: &str =
+    "!document.querySelector('#loading, .later[role=status], [aria-busy=true]')";
 
 /// A page in a browser that the test has to itself.
 ///
@@ -29,7 +30,7 @@ const SETTLED: &str = "!document.querySelector('#loading, .later[role=status], [
 pub struct Page {
     /// The WebDriver client of `running`.
     client: Client,
-    running: Arc<Running>,
+    instance: Arc<BrowserInstance>,
     timeout: Cell<Duration>,
     console: RefCell<Vec<String>>,
     console_read: Cell<bool>,
@@ -54,10 +55,10 @@ impl Page {
 
     /// Like [`Page::blank`], with a choice of browser and storage policy.
     pub fn blank_in(browser: Browser, storage: Storage) -> Self {
-        let running = Running::take(browser, storage);
+        let running = BrowserInstance::acquire(browser, storage);
         Self {
             client: running.client.clone(),
-            running,
+            instance: running,
             timeout: Cell::new(TIMEOUT),
             console: RefCell::default(),
             console_read: Cell::new(false),
@@ -68,24 +69,24 @@ impl Page {
 
     /// Navigates to a route and waits until it has loaded.
     pub fn goto(&self, route: &str) {
-        self.goto_url(&format!("{}{route}", address()));
+        self.goto_url(&format!("{}{route}", base_url()));
         self.settle();
     }
 
     /// Navigates to any URL, without waiting for the application to load.
     pub fn goto_url(&self, url: &str) {
-        self.run(self.client.goto(url));
+        self.run_or_panic(self.client.goto(url));
     }
 
     /// Reloads the page.
     pub fn reload(&self) {
-        self.run(self.client.refresh());
+        self.run_or_panic(self.client.refresh());
         self.settle();
     }
 
     /// Presses the browser's back button.
     pub fn back(&self) {
-        self.run(self.client.back());
+        self.run_or_panic(self.client.back());
     }
 
     /// Returns the URL's fragment, such as `#/lab/raft`.
@@ -101,13 +102,13 @@ impl Page {
     /// `"Play"` is an exact name, `"Node 3…"` is a prefix, and `"tab:Events"` also requires a role. The click is a real
     /// one at the element's centre, so it fails if the element is covered.
     pub fn click(&self, name: &str) {
-        self.on(name, |element| self.ask(element.click()));
+        self.with_element(name, |element| self.block_on(element.click()));
         self.settle();
     }
 
     /// Taps the control with this name, using touch input.
     pub fn touch_tap(&self, name: &str) {
-        self.on(name, |element| {
+        self.with_element(name, |element| {
             let into_view = "arguments[0].scrollIntoView({ block: 'nearest' })";
             self.execute(into_view, vec![json!(element)])?;
             let touch = TouchActions::new("finger".into())
@@ -115,13 +116,13 @@ impl Page {
                 .then(PointerAction::Down { button: MOUSE_BUTTON_LEFT })
                 .then(PointerAction::Pause { duration: Duration::from_millis(30) })
                 .then(PointerAction::Up { button: MOUSE_BUTTON_LEFT });
-            self.ask(self.client.perform_actions(touch))
+            self.block_on(self.client.perform_actions(touch))
         });
         self.settle();
     }
 
     /// Returns the viewport coordinates of the centre of an element, given as a JavaScript expression.
-    pub fn middle(&self, element: &str) -> (f64, f64) {
+    pub fn centre_of(&self, element: &str) -> (f64, f64) {
         let at = self.eval(&format!(
             "(box => [box.x + box.width / 2, box.y + box.height / 2])(({element}).getBoundingClientRect())"
         ));
@@ -156,26 +157,26 @@ impl Page {
     /// Presses a key or chord on the focused element: `"k"`, `"Space"`, `"Shift+Tab"`. Keys have their
     /// `KeyboardEvent.key` names.
     pub fn press(&self, chord: &str) {
-        self.run(self.client.perform_actions(keys::chord(chord)));
+        self.run_or_panic(self.client.perform_actions(keys::chord(chord)));
         self.settle();
     }
 
     /// Types a text into the focused element.
-    pub fn keys(&self, text: &str) {
-        self.run(self.client.perform_actions(keys::text(text)));
+    pub fn type_text(&self, text: &str) {
+        self.run_or_panic(self.client.perform_actions(keys::text(text)));
         self.settle();
     }
 
     /// Presses Tab until the control of this name has the focus; fails after 200 presses.
     pub fn tab_to(&self, name: &str) {
-        let element = self.on(name, |element| Ok(json!(element)));
+        let element = self.with_element(name, |element| Ok(json!(element)));
         let script = "return document.activeElement === arguments[0]";
         for _ in 0..200 {
-            self.run(self.client.perform_actions(keys::chord("Tab")));
+            self.run_or_panic(self.client.perform_actions(keys::chord("Tab")));
             // A re-rendered control is a different element, so fall back to its name.
             let has_focus = match self.execute(script, vec![element.clone()]) {
                 Ok(answer) => answer == true,
-                Err(_) => self.focused().is_some_and(|control| names::matches(&control, name)),
+                Err(_) => self.focused().is_some_and(|control| controls::matches(&control, name)),
             };
             if has_focus {
                 return self.settle();
@@ -191,18 +192,18 @@ impl Page {
             Object.getOwnPropertyDescriptor(prototype, 'value').set.call(element, value);
             element.dispatchEvent(new Event('input', { bubbles: true }));
             element.dispatchEvent(new Event('change', { bubbles: true }));";
-        self.on(name, |element| self.execute(script, vec![json!(element), json!(value)]));
+        self.with_element(name, |element| self.execute(script, vec![json!(element), json!(value)]));
         self.settle();
     }
 
     /// Calls `act` on the control with this name. Retries if the element was re-rendered in the meantime.
-    fn on<T>(&self, name: &str, act: impl Fn(Element) -> Result<T, CmdError>) -> T {
+    fn with_element<T>(&self, name: &str, act: impl Fn(Element) -> Result<T, CmdError>) -> T {
         let deadline = Instant::now() + self.timeout.get();
         loop {
             let control = self.control(name);
             match self.element(&control).and_then(&act) {
                 Ok(done) => return done,
-                Err(error) if is_gone(&error) && Instant::now() < deadline => {}
+                Err(error) if is_stale_element(&error) && Instant::now() < deadline => {}
                 Err(error) => panic!("{control}: the browser refused: {error}"),
             }
         }
@@ -210,7 +211,7 @@ impl Page {
 }
 
 /// Returns whether a WebDriver or DevTools error means that the element has left the page.
-fn is_gone(error: &CmdError) -> bool {
+fn is_stale_element(error: &CmdError) -> bool {
     error.is_stale_element_reference()
         || error.is_no_such_element()
         || error.to_string().contains("No node with given id")
@@ -222,7 +223,7 @@ impl Page {
     pub fn controls(&self) -> Vec<Control> {
         match self.browser {
             Browser::Chromium => {
-                names::controls(&self.cdp("Accessibility.getFullAXTree", json!({})))
+                controls::parse_controls(&self.cdp("Accessibility.getFullAXTree", json!({})))
             }
             Browser::Firefox | Browser::WebKit => self.computed_controls(),
         }
@@ -232,8 +233,8 @@ impl Page {
     fn computed_controls(&self) -> Vec<Control> {
         let found = loop {
             // An element that is removed during the listing causes an error, so retry.
-            match self.execute(&format!("return ({});", names::OPERABLE), vec![]) {
-                Err(error) if is_gone(&error) => {}
+            match self.execute(&format!("return ({});", controls::OPERABLE_ELEMENTS_JS), vec![]) {
+                Err(error) if is_stale_element(&error) => {}
                 found => {
                     break found.unwrap_or_else(|error| panic!("the browser refused: {error}"));
                 }
@@ -245,7 +246,8 @@ impl Page {
             // Skip an element that has been removed since.
             let computed = |what: &str| {
                 let path = format!("element/{element}/computed{what}");
-                let asked = self.ask(self.client.issue_cmd(Command { path, body: None })).ok()?;
+                let asked =
+                    self.block_on(self.client.issue_cmd(Command { path, body: None })).ok()?;
                 Some(asked.as_str()?.to_owned())
             };
             Some(Control {
@@ -253,7 +255,7 @@ impl Page {
                 name: computed("label")?,
                 focused: entry["focused"] == true,
                 disabled: entry["disabled"] == true,
-                on: entry["on"].as_bool(),
+                checked: entry["on"].as_bool(),
                 handle: Handle::Reference(element),
             })
         };
@@ -265,7 +267,7 @@ impl Page {
         let deadline = Instant::now() + self.timeout.get();
         loop {
             let controls = self.controls();
-            let mut found = controls.iter().filter(|control| names::matches(control, name));
+            let mut found = controls.iter().filter(|control| controls::matches(control, name));
             match (found.next(), found.next()) {
                 (Some(control), None) => return control.clone(),
                 (Some(one), Some(other)) => {
@@ -281,8 +283,8 @@ impl Page {
     }
 
     /// Returns whether a control with this name exists now.
-    pub fn has(&self, name: &str) -> bool {
-        self.controls().iter().any(|control| names::matches(control, name))
+    pub fn has_control(&self, name: &str) -> bool {
+        self.controls().iter().any(|control| controls::matches(control, name))
     }
 
     /// Returns the control that has the keyboard focus.
@@ -311,7 +313,7 @@ impl Page {
 
     /// Saves a screenshot of the viewport.
     pub fn screenshot(&self, path: impl AsRef<Path>) {
-        let picture = self.run(self.client.screenshot());
+        let picture = self.run_or_panic(self.client.screenshot());
         fs::write(path.as_ref(), picture)
             .unwrap_or_else(|error| panic!("{}: {error}", path.as_ref().display()));
     }
@@ -321,7 +323,7 @@ impl Page {
 impl Page {
     /// Waits until a JavaScript expression is true. Polls every 20 ms rather than every frame, because a hidden page
     /// has no frames. `what` describes the condition in the failure message.
-    pub fn wait_until(&self, what: &str, expression: &str) {
+    pub fn wait_until(&self, description: &str, expression: &str) {
         let script = format!(
             "const [timeout, done] = arguments;
              const end = performance.now() + timeout;
@@ -334,12 +336,13 @@ impl Page {
              look();"
         );
         let timeout = self.timeout.get();
-        let result =
-            self.run(self.client.execute_async(&script, vec![json!(timeout.as_millis() as u64)]));
+        let result = self.run_or_panic(
+            self.client.execute_async(&script, vec![json!(timeout.as_millis() as u64)]),
+        );
         if result != json!(true) {
             let console = self.read_console().map(|()| self.console.borrow().join("\n  "));
             panic!(
-                "timed out after {timeout:?} waiting for {what}: `{expression}` is {result}\nconsole: {}\ntext: {}",
+                "timed out after {timeout:?} waiting for {description}: `{expression}` is {result}\nconsole: {}\ntext: {}",
                 console.unwrap_or_default(),
                 self.text()
             );
@@ -356,11 +359,11 @@ impl Page {
 
     /// Waits until the page has loaded the code that it needs. Every input method ends with this wait.
     pub(crate) fn settle(&self) {
-        self.wait_until("the program, or a part of it", SETTLED);
+        self.wait_until("the program, or a part of it", IS_SETTLED_JS);
     }
 
     /// Starts measuring the CPU time of the page's thread.
-    pub fn count_work(&self) {
+    pub fn enable_cpu_metrics(&self) {
         self.cdp("Performance.enable", json!({ "timeDomain": "threadTicks" }));
     }
 
@@ -373,17 +376,17 @@ impl Page {
     }
 
     /// Sets the timeout of this page's waits. The default is 20 s.
-    pub fn set_patience(&self, timeout: Duration) {
+    pub fn set_timeout(&self, timeout: Duration) {
         self.timeout.set(timeout);
         let timeouts = json!({ "script": timeout.as_millis() as u64 + 20_000 });
-        self.run(self.client.issue_cmd(Command::new("timeouts", timeouts)));
+        self.run_or_panic(self.client.issue_cmd(Command::new("timeouts", timeouts)));
     }
 
     /// Waits until the next frame has been painted.
     pub fn next_frame(&self) {
         let script =
             "const [done] = arguments; requestAnimationFrame(() => setTimeout(() => done()));";
-        self.run(self.client.execute_async(script, vec![]));
+        self.run_or_panic(self.client.execute_async(script, vec![]));
     }
 }
 
@@ -396,21 +399,21 @@ impl Page {
     }
 
     fn execute(&self, script: &str, arguments: Vec<Value>) -> Result<Value, CmdError> {
-        self.ask(self.client.execute(script, arguments))
+        self.block_on(self.client.execute(script, arguments))
     }
 
     /// Evaluates a JavaScript expression in the page's first frame, whatever its origin.
     pub fn eval_in_frame(&self, expression: &str) -> Value {
-        self.run(self.client.enter_frame(0));
+        self.run_or_panic(self.client.enter_frame(0));
         let value = self.eval(expression);
-        self.run(self.client.enter_parent_frame());
+        self.run_or_panic(self.client.enter_parent_frame());
         value
     }
 
     /// Runs a script, and returns the value that it passes to `done`.
     pub fn eval_async(&self, script: &str) -> Value {
         let script = format!("const [done] = arguments; {script}");
-        self.run(self.client.execute_async(&script, vec![]))
+        self.run_or_panic(self.client.execute_async(&script, vec![]))
     }
 
     /// Sets the viewport size in CSS pixels. A width below 600 emulates a phone, with touch input and a mobile
@@ -435,7 +438,7 @@ impl Page {
     }
 
     /// Slows the CPU down by this factor.
-    pub fn slow_down(&self, times: f64) {
+    pub fn throttle_cpu(&self, times: f64) {
         self.cdp("Emulation.setCPUThrottlingRate", json!({ "rate": times }));
     }
 
@@ -445,7 +448,7 @@ impl Page {
     }
 
     fn try_cdp(&self, command: &str, params: Value) -> Result<Value, CmdError> {
-        self.ask(self.running.cdp(command, params))
+        self.block_on(self.instance.cdp(command, params))
     }
 
     /// Returns the WebDriver element of a control. The accessibility tree identifies elements by node id, but WebDriver
@@ -455,7 +458,7 @@ impl Page {
             Element::from_element_id(self.client.clone(), ElementRef::from(reference))
         };
         let number = match &control.handle {
-            Handle::Number(number) => number,
+            Handle::BackendNodeId(number) => number,
             Handle::Reference(reference) => return Ok(element(reference.clone())),
         };
         let object = self.try_cdp("DOM.resolveNode", json!({ "backendNodeId": number }))?;
@@ -471,10 +474,10 @@ impl Page {
     /// Collects the console errors logged since the last read.
     fn read_console(&self) -> Result<(), CmdError> {
         if self.browser != Browser::Chromium {
-            self.console.borrow_mut().extend(self.running.driver.printed_errors());
+            self.console.borrow_mut().extend(self.instance.driver.take_console_errors());
             return Ok(());
         }
-        let entries = self.ask(self.running.log())?;
+        let entries = self.block_on(self.instance.take_console_log())?;
         let errors =
             entries.as_array().into_iter().flatten().filter(|entry| entry["level"] == "SEVERE");
         let messages = errors.map(|entry| entry["message"].as_str().unwrap_or_default().to_owned());
@@ -482,20 +485,20 @@ impl Page {
         Ok(())
     }
 
-    fn ask<T>(&self, command: impl Future<Output = T>) -> T {
-        self.running.runtime.block_on(command)
+    fn block_on<T>(&self, command: impl Future<Output = T>) -> T {
+        self.instance.runtime.block_on(command)
     }
 
-    fn run<T>(&self, command: impl Future<Output = Result<T, CmdError>>) -> T {
-        self.ask(command).unwrap_or_else(|error| panic!("the browser refused: {error}"))
+    fn run_or_panic<T>(&self, command: impl Future<Output = Result<T, CmdError>>) -> T {
+        self.block_on(command).unwrap_or_else(|error| panic!("the browser refused: {error}"))
     }
 
     /// Saves a screenshot and prints the console errors of a failed test.
     fn save_failure_artifacts(&self) {
-        let folder = root().join("target/browser");
+        let folder = repo_root().join("target/browser");
         let name = thread::current().name().unwrap_or("test").replace("::", "-");
         let file = folder.join(name).with_extension("png");
-        let picture = self.ask(self.client.screenshot());
+        let picture = self.block_on(self.client.screenshot());
         if let Ok(picture) = picture
             && fs::create_dir_all(&folder).and_then(|()| fs::write(&file, picture)).is_ok()
         {
@@ -513,7 +516,7 @@ impl Drop for Page {
             self.save_failure_artifacts();
         }
         let console = self.read_console();
-        self.running.leave(console.is_ok() && !thread::panicking());
+        self.instance.release(console.is_ok() && !thread::panicking());
         if !thread::panicking() {
             console.expect("the browser gives its console");
             let errors = self.console.borrow();

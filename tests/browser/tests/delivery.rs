@@ -11,13 +11,13 @@ use std::time::Duration;
 
 use browser::Page;
 
-/// A folder outside the repository, whose Cargo configuration would otherwise apply.
-static SCRATCH: LazyLock<PathBuf> =
+/// A scratch folder. It is outside the repository, so that the repository's Cargo configuration does not apply.
+static SCRATCH_DIR: LazyLock<PathBuf> =
     LazyLock::new(|| std::env::temp_dir().join("faultline-delivery"));
 
 fn empty_folder(name: &str) -> PathBuf {
-    let folder = SCRATCH.join(name);
-    faultline_build::page::remove(&folder).unwrap();
+    let folder = SCRATCH_DIR.join(name);
+    faultline_build::page::remove_folder(&folder).unwrap();
     fs::create_dir_all(&folder).unwrap();
     folder
 }
@@ -37,20 +37,20 @@ fn run(command: &mut Command) {
 
 fn fresh_clone(name: &str) -> PathBuf {
     let folder = empty_folder(name);
-    run(command(&folder, "git clone --quiet").arg(browser::root()).arg("."));
+    run(command(&folder, "git clone --quiet").arg(browser::repo_root()).arg("."));
     folder
 }
 
 /// A running `serve` command. It is stopped when dropped.
-struct Served {
+struct ServerProcess {
     process: Child,
     url: String,
 }
 
-impl Served {
-    fn start(command: &mut Command) -> Served {
+impl ServerProcess {
+    fn start(command: &mut Command) -> ServerProcess {
         let command = command.args(["--port", "0", "--no-open"]).stdout(Stdio::piped());
-        let mut served = Served { process: command.spawn().unwrap(), url: String::new() };
+        let mut served = ServerProcess { process: command.spawn().unwrap(), url: String::new() };
         let lines = BufReader::new(served.process.stdout.as_mut().unwrap()).lines();
         let url =
             |line: String| line.split(' ').find(|word| word.starts_with("http")).map(Into::into);
@@ -59,7 +59,7 @@ impl Served {
     }
 }
 
-impl Drop for Served {
+impl Drop for ServerProcess {
     fn drop(&mut self) {
         // It may have exited already.
         let _ = self.process.kill();
@@ -67,7 +67,7 @@ impl Drop for Served {
     }
 }
 
-fn assert_raft_replaces_its_leader(served: &Served) {
+fn assert_raft_replaces_its_leader(served: &ServerProcess) {
     let leader = |page: &Page| {
         let leader = page.controls().into_iter().find(|control| control.name.contains(", leader,"));
         leader.map(|control| control.name.split([' ', ',']).nth(1).unwrap().to_owned())
@@ -89,9 +89,9 @@ fn assert_installs(name: &str, arguments: &[&str], sources: &Path) {
     let root = empty_folder(name);
     let mut install = command(&root, "cargo install --root .");
     // The two installs share their third-party dependencies.
-    run(install.args(arguments).arg("--target-dir").arg(SCRATCH.join("target")));
+    run(install.args(arguments).arg("--target-dir").arg(SCRATCH_DIR.join("target")));
     fs::remove_dir_all(sources).unwrap();
-    assert_raft_replaces_its_leader(&Served::start(
+    assert_raft_replaces_its_leader(&ServerProcess::start(
         Command::new(root.join("bin/faultline")).arg("serve"),
     ));
 }
@@ -99,16 +99,19 @@ fn assert_installs(name: &str, arguments: &[&str], sources: &Path) {
 #[test]
 fn a_fresh_clone_serves_the_playground() {
     let clone = fresh_clone("serve");
-    assert_raft_replaces_its_leader(&Served::start(&mut command(&clone, "cargo xtask serve")));
+    assert_raft_replaces_its_leader(&ServerProcess::start(&mut command(
+        &clone,
+        "cargo xtask serve",
+    )));
     fs::remove_dir_all(clone).unwrap();
 }
 
 #[test]
 fn the_page_of_one_lab_reloads_after_an_edit_and_reports_a_failed_build() {
     let clone = fresh_clone("serve-lab");
-    let served = Served::start(&mut command(&clone, "cargo xtask serve request"));
+    let served = ServerProcess::start(&mut command(&clone, "cargo xtask serve request"));
     let page = Page::blank();
-    page.set_patience(Duration::from_secs(300));
+    page.set_timeout(Duration::from_secs(300));
     page.goto_url(&served.url);
     page.click("Step");
 
@@ -121,7 +124,7 @@ fn the_page_of_one_lab_reloads_after_an_edit_and_reports_a_failed_build() {
     page.click("Step");
 
     let compiled =
-        faultline_build::page::files(&clone.join("target/wasm32-unknown-unknown/serve/deps"));
+        faultline_build::page::file_names(&clone.join("target/wasm32-unknown-unknown/serve/deps"));
     let is_compiled = |name| compiled.iter().flatten().any(|file| file.starts_with(name));
     assert_eq!(
         ["libfaultline_request", "libfaultline_raft", "libmonty"].map(is_compiled),
@@ -145,11 +148,11 @@ fn cargo_install_from_git_includes_the_page() {
 
 #[test]
 fn the_archive_installs_with_the_page() {
-    run(&mut command(&browser::root(), "cargo xtask package"));
+    run(&mut command(&browser::repo_root(), "cargo xtask package"));
     let (folder, name) =
         (empty_folder("archive"), concat!("faultline-", env!("CARGO_PKG_VERSION")));
     run(command(&folder, "tar xf")
-        .arg(browser::root().join(format!("target/package/{name}.crate"))));
+        .arg(browser::repo_root().join(format!("target/package/{name}.crate"))));
     assert_installs(
         "from-archive",
         &["--locked", "--path", &folder.join(name).to_string_lossy()],

@@ -4,14 +4,14 @@
 use faultline::labs::RuleText;
 use faultline::sim::{Span, Time};
 
-use super::{firings, measured};
+use super::{firings, measure};
 
-const LABS: [(&str, &str, u64); 4] =
+const FLAW_COUNTS_BY_LAB: [(&str, &str, u64); 4] =
     [("heartbeat", "HB", 9), ("health", "HC", 9), ("phi", "PH", 7), ("supervisor", "SV", 7)];
 
 #[test]
 fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
-    for (lab, prefix, flaws) in LABS {
+    for (lab, prefix, flaws) in FLAW_COUNTS_BY_LAB {
         let lab = faultline::labs::find(lab).expect("it is in the catalogue");
         let rules = lab.rulebook().rules;
         let witnesses: Vec<(&str, &str)> = lab
@@ -37,7 +37,7 @@ fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
 }
 
 /// Returns the time and reason of each firing of a rule.
-fn fired(text: &str, rule: &str) -> Vec<(Time, String)> {
+fn rule_firings(text: &str, rule: &str) -> Vec<(Time, String)> {
     firings(&text.parse().expect("the script is right"), rule)
 }
 
@@ -47,24 +47,25 @@ fn seconds(span: Span) -> f64 {
 
 // ---- the heartbeat monitor: 5 s × 3, ticks at 5, 10, 15 … ----
 
-const MONITOR: &str = "lab heartbeat seed=1 variant=as-printed monitors=1 interval_ms=5000 threshold=3 \
+const HEARTBEAT_SETUP: &str = "lab heartbeat seed=1 variant=as-printed monitors=1 interval_ms=5000 threshold=3 \
                        latency_ms_min=0 latency_ms_max=0";
 
 #[test]
 fn hb_1_one_crash_is_recovered_nine_times_in_a_minute() {
     // The node's last heartbeat arrives just after the tick at 60 s.
-    let text = format!("{MONITOR} nodes=1\n60s command n1 beat\n+1us crash n1\n+60s stop\n");
-    assert_eq!(measured(&text, 1, ["recoveries", "false alarms"]), [9, 0]);
+    let text =
+        format!("{HEARTBEAT_SETUP} nodes=1\n60s command n1 beat\n+1us crash n1\n+60s stop\n");
+    assert_eq!(measure(&text, 1, ["recoveries", "false alarms"]), [9, 0]);
 }
 
 #[test]
 fn hb_2_a_fifteen_second_timeout_takes_fifteen_to_twenty() {
     for (after_the_tick, expected) in [("0ms", 20.0), ("2500ms", 17.5), ("4999ms", 15.001)] {
         let text = format!(
-            "{MONITOR} nodes=1\n60s expect nobody-suspected\n+{after_the_tick} command n1 beat\n\
+            "{HEARTBEAT_SETUP} nodes=1\n60s expect nobody-suspected\n+{after_the_tick} command n1 beat\n\
              +1us crash n1\n+30s stop\n"
         );
-        let [took, _] = measured(&text, 1, ["last detection", "recoveries"]);
+        let [took, _] = measure(&text, 1, ["last detection", "recoveries"]);
         let took = seconds(Span(took));
         assert!((took - expected).abs() < 0.000_1, "{after_the_tick}: {took} s, not {expected}");
     }
@@ -72,10 +73,11 @@ fn hb_2_a_fifteen_second_timeout_takes_fifteen_to_twenty() {
 
 #[test]
 fn hb_3_a_node_that_dies_at_99_s_is_declared_dead_at_340_s() {
-    let text =
-        format!("{MONITOR} nodes=3 recovery_ms=60000\n0s crash n1\n99s crash n3\n+1s stop\n");
+    let text = format!(
+        "{HEARTBEAT_SETUP} nodes=3 recovery_ms=60000\n0s crash n1\n99s crash n3\n+1s stop\n"
+    );
     let text = text.replace("+1s stop", "345s stop");
-    let [took, alarms] = measured(&text, 1, ["last detection", "false alarms"]);
+    let [took, alarms] = measure(&text, 1, ["last detection", "false alarms"]);
     assert_eq!((took / 1_000_000, alarms), (340 - 99, 0));
 }
 
@@ -83,90 +85,93 @@ fn hb_3_a_node_that_dies_at_99_s_is_declared_dead_at_340_s() {
 #[test]
 fn hb_4_a_clock_set_back_an_hour_delays_detection_by_an_hour() {
     let text = format!(
-        "{MONITOR} nodes=1\n60s command n1 beat\n+1us crash n1\n+1s fault m1 clock-back 3600s\n\
+        "{HEARTBEAT_SETUP} nodes=1\n60s command n1 beat\n+1us crash n1\n+1s fault m1 clock-back 3600s\n\
          +3700s stop\n"
     );
-    let [took, _] = measured(&text, 1, ["last detection", "recoveries"]);
+    let [took, _] = measure(&text, 1, ["last detection", "recoveries"]);
     assert!((seconds(Span(took)) - 3_620.0).abs() < 0.000_1, "{took} µs");
 }
 
 // ---- the health checker: a round every 30 s ----
 
-const CHECKER: &str = "lab health seed=1 variant=as-printed check_ms=30000 timeout_ms=5000 request_ms=60000 \
+const HEALTH_SETUP: &str = "lab health seed=1 variant=as-printed check_ms=30000 timeout_ms=5000 request_ms=60000 \
                        latency_ms_min=0 latency_ms_max=0";
 
 #[test]
 fn hc_4_with_the_database_down_each_service_still_costs_five_seconds() {
-    let text = format!("{CHECKER} servers=10\n1s fault d1 refuse\n+1ms crash x1\n150s stop\n");
-    let rounds = fired(&text, "printed_round");
+    let text = format!("{HEALTH_SETUP} servers=10\n1s fault d1 refuse\n+1ms crash x1\n150s stop\n");
+    let rounds = rule_firings(&text, "printed_round");
     let apart = rounds[2].0.since(rounds[1].0);
     assert!((seconds(apart) - (30.0 + 10.0 * 5.0)).abs() < 0.1, "{apart}");
 }
 
 #[test]
 fn hc_5_one_optional_service_down_and_none_of_ten_is_healthy() {
-    let text = format!("{CHECKER} servers=10\n1s crash x1\n100s stop\n");
-    let verdicts = fired(&text, "printed_verdict");
+    let text = format!("{HEALTH_SETUP} servers=10\n1s crash x1\n100s stop\n");
+    let verdicts = rule_firings(&text, "printed_verdict");
     let healthy = verdicts.iter().rev().take(10).filter(|(_, why)| why.ends_with("true"));
     assert_eq!((verdicts.len() >= 10, healthy.count()), (true, 0));
 }
 
 #[test]
 fn hc_7_one_outage_raises_120_alerts_an_hour() {
-    let text = format!("{CHECKER} servers=2\n1s command s1 load 95\n3601s stop\n");
-    assert_eq!(fired(&text, "printed_alert").len(), 120);
+    let text = format!("{HEALTH_SETUP} servers=2\n1s command s1 load 95\n3601s stop\n");
+    assert_eq!(rule_firings(&text, "printed_alert").len(), 120);
 }
 
 // ---- restarts: 3 in 300 s, with 5 s between stop and start ----
 
-const MANAGER: &str = "lab supervisor seed=1 variant=as-printed workers=1 restarts_max=3 window_ms=300000 \
+const SUPERVISOR_SETUP: &str = "lab supervisor seed=1 variant=as-printed workers=1 restarts_max=3 window_ms=300000 \
                        grace_ms=5000 beat_ms=1000 patience_ms=5000 request_ms=60000 latency_ms_min=0 \
                        latency_ms_max=0";
 
 #[test]
 fn sv_1_a_thousand_attempts_in_5000_s_and_none_is_recorded() {
-    let text = format!("{MANAGER}\n10s fault w1 bad-config\n+1ms fault w1 exit\n+5000100ms stop\n");
-    assert_eq!(fired(&text, "printed_start").len(), 1_000);
-    assert_eq!(fired(&text, "printed_return_true").len(), 0);
-    assert_eq!(fired(&text, "printed_too_many").len(), 0);
+    let text = format!(
+        "{SUPERVISOR_SETUP}\n10s fault w1 bad-config\n+1ms fault w1 exit\n+5000100ms stop\n"
+    );
+    assert_eq!(rule_firings(&text, "printed_start").len(), 1_000);
+    assert_eq!(rule_firings(&text, "printed_return_true").len(), 0);
+    assert_eq!(rule_firings(&text, "printed_too_many").len(), 0);
 }
 
 #[test]
 fn sv_2_the_process_is_gone_and_is_never_started() {
-    let text = format!("{MANAGER} stop_raises=on\n10s fault w1 exit\n+1000s stop\n");
-    assert_eq!(fired(&text, "printed_start").len(), 0);
+    let text = format!("{SUPERVISOR_SETUP} stop_raises=on\n10s fault w1 exit\n+1000s stop\n");
+    assert_eq!(rule_firings(&text, "printed_start").len(), 0);
 }
 
 #[test]
 fn sv_4_a_clock_set_back_two_hours_blocks_restarts_for_two_hours() {
     let text = format!(
-        "{MANAGER}\n10s fault w1 exit\n20s fault w1 exit\n30s fault w1 exit\n\
+        "{SUPERVISOR_SETUP}\n10s fault w1 exit\n20s fault w1 exit\n30s fault w1 exit\n\
          40s fault s1 clock-back 7200s\n1000s fault w1 exit\n8000s stop\n"
     );
-    let starts = fired(&text, "printed_start");
+    let starts = rule_firings(&text, "printed_start");
     // The first restart was at 10 s, so it leaves the window 300 s later, plus the two hours.
     let last = seconds(starts[3].0.since(Time::ZERO));
     assert!((last - (10.0 + 300.0 + 7_200.0 + 5.0)).abs() < 2.0, "{last} s");
 }
 
-/// Restarts at 0, 100 and 200 s, and a crash at 300 s: OTP terminates.
+/// After restarts at 0, 100 and 200 s and a crash at 300 s, an OTP supervisor terminates, but the course's code
+/// restarts the worker again.
 #[test]
 fn sv_5_the_fourth_restart_is_exactly_a_window_after_the_first() {
     let text = format!(
-        "{MANAGER}\n10s fault w1 exit\n110s fault w1 exit\n210s fault w1 exit\n\
+        "{SUPERVISOR_SETUP}\n10s fault w1 exit\n110s fault w1 exit\n210s fault w1 exit\n\
          310s fault w1 exit\n330s stop\n"
     );
-    assert_eq!(fired(&text, "printed_forget").len(), 1);
-    assert_eq!(fired(&text, "printed_start").len(), 4);
+    assert_eq!(rule_firings(&text, "printed_forget").len(), 1);
+    assert_eq!(rule_firings(&text, "printed_start").len(), 4);
 }
 
 #[test]
 fn sv_6_restarts_resume_after_300_s_without_escalation() {
     let text = format!(
-        "{MANAGER}\n10s fault w1 exit\n20s fault w1 exit\n30s fault w1 exit\n40s fault w1 exit\n\
+        "{SUPERVISOR_SETUP}\n10s fault w1 exit\n20s fault w1 exit\n30s fault w1 exit\n40s fault w1 exit\n\
          330s expect not operator-called\n+1ms stop\n"
     );
-    let starts = fired(&text, "printed_start");
+    let starts = rule_firings(&text, "printed_start");
     let last = seconds(starts[3].0.since(starts[0].0));
     assert_eq!(starts.len(), 4);
     assert!((last - 300.0).abs() < 2.0, "{last} s");

@@ -2,7 +2,7 @@
 
 use faultline::sim::NodeId;
 
-use super::{measured, reasons, run};
+use super::{firing_reasons, measure, run};
 
 /// HB-2, with the course's 5 s × 3: the loop counts ticks, so detection takes more than three intervals and up to four.
 #[test]
@@ -11,7 +11,7 @@ fn the_printed_monitor_detects_after_three_to_four_intervals() {
                  32.5s crash n1\n+25s stop\n";
     let mut took = Vec::new();
     for seed in 0..200 {
-        let [detection, recoveries] = measured(crash, seed, ["last detection", "recoveries"]);
+        let [detection, recoveries] = measure(crash, seed, ["last detection", "recoveries"]);
         // Counted from the crash, which is up to an interval after the last heartbeat.
         assert!(detection > 10_000_000 && detection <= 20_000_000, "seed {seed}: {detection} µs");
         assert!(recoveries >= 1);
@@ -30,7 +30,7 @@ fn detection_takes_three_to_four_intervals_from_the_last_heartbeat() {
                  latency_ms_min=0 latency_ms_max=0\n\
                  30s expect nobody-suspected\nwhen sent HEARTBEAT n1 m1: crash n1\n+30s stop\n";
     for seed in 0..200 {
-        let [detection, _] = measured(crash, seed, ["last detection", "recoveries"]);
+        let [detection, _] = measure(crash, seed, ["last detection", "recoveries"]);
         assert!(detection > 15_000_000 - 2, "seed {seed}: {detection} µs");
         assert!(detection <= 20_000_000, "seed {seed}: {detection} µs");
     }
@@ -42,7 +42,7 @@ fn the_corrected_monitor_detects_after_exactly_three_intervals() {
                  latency_ms_max=0\n\
                  30s expect nobody-suspected\nwhen sent HEARTBEAT n1 m1: crash n1\n+30s stop\n";
     for seed in 0..100 {
-        let [detection, _] = measured(crash, seed, ["last detection", "recoveries"]);
+        let [detection, _] = measure(crash, seed, ["last detection", "recoveries"]);
         // The latency of the last heartbeat is one microsecond at least.
         assert!(detection.abs_diff(15_000_000) <= 10, "seed {seed}: {detection} µs");
     }
@@ -57,7 +57,7 @@ fn false_alarms_at_20_percent_loss_match_the_closed_form() {
     let mut alarms = 0;
     let mut recoveries = 0;
     for seed in 0..120 {
-        let [own, all] = measured(text, seed, ["false alarms", "recoveries"]);
+        let [own, all] = measure(text, seed, ["false alarms", "recoveries"]);
         alarms += own;
         recoveries += all;
     }
@@ -81,9 +81,9 @@ fn shorter_intervals_raise_fewer_false_alarms_at_the_same_detection_time() {
         let quiet = format!("{lab} loss_percent=5\n3600s stop\n");
         let mut alarms = 0;
         for seed in 0..10 {
-            let [detection, _] = measured(&crash, seed, ["last detection", "recoveries"]);
+            let [detection, _] = measure(&crash, seed, ["last detection", "recoveries"]);
             assert!(detection <= 2_010_000, "{settings}, seed {seed}: {detection} µs");
-            alarms += measured(&quiet, seed, ["false alarms", "recoveries"])[0];
+            alarms += measure(&quiet, seed, ["false alarms", "recoveries"])[0];
         }
         alarms
     };
@@ -102,13 +102,13 @@ fn slow_heartbeats_are_not_reported_as_a_pause() {
         let text = format!(
             "lab heartbeat seed=1 monitors={monitors}\n1s link n1 m1 latency=1s\n+3s stop\n"
         );
-        reasons(&text, 1, "trust_again")
+        firing_reasons(&text, 1, "trust_again")
     };
     let phi = "lab phi seed=1 nodes=1\n2s link n1 m1 latency=1s\n+3s stop\n";
     for (told, expected) in [
         (slow(1), "was paused or its heartbeats were slow"),
         (slow(2), "n1 was heard by m2"),
-        (reasons(phi, 1, "trust_again"), "was paused or its heartbeats were slow"),
+        (firing_reasons(phi, 1, "trust_again"), "was paused or its heartbeats were slow"),
     ] {
         assert!(told.len() == 1 && told[0].contains(expected), "{told:?}");
     }
@@ -119,7 +119,7 @@ fn slow_heartbeats_are_not_reported_as_a_pause() {
 fn a_first_heartbeat_cannot_explain_a_silence() {
     let text = "lab heartbeat seed=1 monitors=1\n1s crash m1\n+1ms pause n1\n+1ms restart m1\n\
                 +1s resume n1\n+1s stop\n";
-    let told = reasons(text, 1, "trust_again");
+    let told = firing_reasons(text, 1, "trust_again");
     assert_eq!(told, ["n1 sends its first heartbeat, so its silence cannot be explained"]);
 }
 
@@ -130,7 +130,7 @@ fn a_first_heartbeat_cannot_explain_a_silence() {
 fn a_crash_is_not_reported_as_a_broken_link() {
     let text = "lab heartbeat seed=1\n1s crash n1\n+600ms expect taken-over n1\n+1ms stop\n";
     for seed in 0..20 {
-        let told = reasons(text, seed, "heard_elsewhere");
+        let told = firing_reasons(text, seed, "heard_elsewhere");
         assert!(told.is_empty(), "seed {seed}: {told:?}");
         assert_eq!(run(text, seed).problems, [], "seed {seed}");
     }
@@ -138,16 +138,16 @@ fn a_crash_is_not_reported_as_a_broken_link() {
 
 /// A heartbeat that arrives in the microsecond in which the timeout expires is on time.
 #[test]
-fn a_heartbeat_at_the_last_moment_is_in_time() {
+fn a_heartbeat_at_the_deadline_is_on_time() {
     let text = "lab heartbeat seed=1 threshold=1 latency_ms_min=0 latency_ms_max=0\n30s stop\n";
     for seed in 0..20 {
-        assert_eq!(measured(text, seed, ["false alarms"; 2])[0], 0, "seed {seed}");
+        assert_eq!(measure(text, seed, ["false alarms"; 2])[0], 0, "seed {seed}");
     }
 }
 
 /// A node counts its incarnations on disk. With an empty disk, it takes the number from its clock.
 #[test]
-fn a_node_that_lost_its_disk_is_heard_again() {
+fn a_node_that_lost_its_disk_is_trusted_again() {
     for lab in ["heartbeat", "phi", "detectors"] {
         let text = format!(
             "lab {lab} seed=1\n60s crash n1\n+1s wipe n1\n+0ms restart n1\n+2s expect all-judged-right\n+0ms stop\n"
@@ -162,10 +162,10 @@ fn an_unsuspected_crash_is_revealed_by_the_next_heartbeat() {
     let text = "lab heartbeat seed=1 monitors=1\n1s crash n1\n+50ms restart n1\n+1s expect nobody-suspected\n\
                 +1ms stop\n";
     assert_eq!(
-        reasons(text, 1, "notice_crash"),
+        firing_reasons(text, 1, "notice_crash"),
         ["n1 has a new incarnation, and it was never suspected"]
     );
-    assert_eq!(reasons(text, 1, "suspect").len(), 0);
+    assert_eq!(firing_reasons(text, 1, "suspect").len(), 0);
     let nodes = run(text, 1).scene().nodes;
     let m1 = nodes.iter().find(|node| node.id == NodeId::new('m', 1)).unwrap();
     assert!(m1.beliefs[0].note.contains("so it had crashed"), "{:?}", m1.beliefs[0]);

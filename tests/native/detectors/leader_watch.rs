@@ -6,8 +6,8 @@ use faultline::sim::faults::FaultStage;
 use super::run;
 
 /// Returns the time from the leader's crash until a node suspects it, in µs.
-fn until_detected(lab: &str, detector: &str, seed: u64) -> u64 {
-    // A client would suspect a silent leader, too.
+fn detection_time_us(lab: &str, detector: &str, seed: u64) -> u64 {
+    // Run Raft without clients, because a client would also suspect a silent leader.
     let calm = if lab == "raft" { "clients=0" } else { "" };
     let text = format!(
         "lab {lab} detector={detector} {calm}\n2s expect agreed\n+1ms crash leader\n+4s expect agreed\n+1ms stop\n"
@@ -65,7 +65,7 @@ fn bully_and_raft_detect_a_leader_crash_in_time_with_every_detector() {
         let (latency, near) = (of("latency_ms_max"), 1_000.0);
         for seed in 0..20 {
             for detector in ALL_DETECTORS {
-                let took = until_detected(name, detector, seed) as f64;
+                let took = detection_time_us(name, detector, seed) as f64;
                 let (shortest, longest) = tolerated_silence(detector, heartbeat, least);
                 let from = shortest - heartbeat - latency - near;
                 let to = longest + (most - least) + latency + near;
@@ -81,7 +81,7 @@ fn bully_and_raft_detect_a_leader_crash_in_time_with_every_detector() {
 fn raft_randomizes_its_wait_with_every_detector() {
     for detector in ALL_DETECTORS {
         let times: std::collections::BTreeSet<u64> =
-            (0..12).map(|seed| until_detected("raft", detector, seed)).collect();
+            (0..12).map(|seed| detection_time_us("raft", detector, seed)).collect();
         let (first, last) = (times.first().expect("twelve"), times.last().expect("twelve"));
         assert!(times.len() > 8 && last - first > 10_000, "{detector}: {times:?}");
     }

@@ -2,7 +2,7 @@
 //! over many seeds.
 
 mod as_printed;
-mod compared;
+mod comparison;
 mod heartbeat;
 mod leader_watch;
 mod phi;
@@ -37,14 +37,14 @@ fn firings(script: &Script, rule: &str) -> Vec<(Time, String)> {
 }
 
 /// Returns the reason of each firing of a rule with this seed.
-fn reasons(text: &str, seed: u64, rule: &str) -> Vec<String> {
+fn firing_reasons(text: &str, seed: u64, rule: &str) -> Vec<String> {
     let mut script: Script = text.parse().expect("the script is right");
     script.setup.seed = seed;
     firings(&script, rule).into_iter().map(|(_, because)| because).collect()
 }
 
 /// Like [`run`], but returns two of the lab's metrics.
-fn measured(text: &str, seed: u64, names: [&str; 2]) -> [u64; 2] {
+fn measure(text: &str, seed: u64, names: [&str; 2]) -> [u64; 2] {
     let metrics = run(text, seed).run.scene().metrics;
     let value = |name: &str| metrics.iter().find(|metric| metric.name == name).map(|it| it.value);
     names.map(|name| value(name).expect("the lab measures it"))

@@ -11,12 +11,12 @@ fn silences(mean: f64, deviation: f64) -> impl Iterator<Item = f64> {
     (0..).map(move |step| f64::from(step) * deviation / 10.0).take_while(move |x| *x <= end)
 }
 
-const CASES: [(f64, f64); 5] =
+const MEANS_AND_DEVIATIONS: [(f64, f64); 5] =
     [(1_000.0, 100.0), (1_000.0, 300.0), (100.0, 10.0), (100.0, 60.0), (5_000.0, 1_250.0)];
 
 #[test]
 fn the_logistic_shape_is_pekkos_formula_to_a_millionth() {
-    for (mean, deviation) in CASES {
+    for (mean, deviation) in MEANS_AND_DEVIATIONS {
         for silence in silences(mean, deviation) {
             // PhiAccrualFailureDetector.scala, `phi`.
             let y = (silence - mean) / deviation;
@@ -33,7 +33,7 @@ fn the_logistic_shape_is_pekkos_formula_to_a_millionth() {
 
 #[test]
 fn the_exponential_shape_is_cassandras_formula_to_a_millionth() {
-    for (mean, deviation) in CASES {
+    for (mean, deviation) in MEANS_AND_DEVIATIONS {
         for silence in silences(mean, deviation) {
             // FailureDetector.java: PHI_FACTOR = 1 / log(10), phi = t / mean.
             let formula = silence / mean / 10.0_f64.ln();
@@ -79,7 +79,7 @@ fn the_logistic_and_normal_shapes_agree_only_up_to_three_deviations() {
 
 #[test]
 fn phi_matches_the_table_in_the_documentation() {
-    // Silences at which phi is 1, 3 and 8, mean 1000 ms.
+    // The silences, in ms, at which phi reaches 1, 3 and 8 when the mean interval is 1000 ms.
     for (deviation, at) in
         [(100.0, [1_128.0, 1_309.0, 1_561.0]), (300.0, [1_384.0, 1_927.0, 2_684.0])]
     {
@@ -94,7 +94,7 @@ fn phi_matches_the_table_in_the_documentation() {
 
 // ---- Pekko: remote/src/test/scala/org/apache/pekko/remote/AccrualFailureDetectorSpec.scala ----
 
-fn pekko() -> Settings {
+fn pekko_settings() -> Settings {
     Settings {
         shape: Shape::Logistic,
         window: 1_000,
@@ -120,20 +120,20 @@ impl Detector {
         Detector { phi: Phi::default(), settings, threshold, now: Time::ZERO, intervals }
     }
 
-    fn look(&mut self) -> Time {
+    fn advance_clock(&mut self) -> Time {
         let next = self.intervals.next().expect("the test says how time goes on");
         self.now = self.now + Span::from_ms(next);
         self.now
     }
 
     fn heartbeat(&mut self) {
-        let now = self.look();
+        let now = self.advance_clock();
         let available = self.phi.phi(now, &self.settings) < self.threshold;
         self.phi.beat(now, !available, &self.settings);
     }
 
     fn phi(&mut self) -> f64 {
-        let now = self.look();
+        let now = self.advance_clock();
         self.phi.phi(now, &self.settings)
     }
 
@@ -190,13 +190,13 @@ fn pekko_return_realistic_phi_values() {
 
 #[test]
 fn pekko_return_phi_value_of_0_on_startup_when_no_heartbeats() {
-    let mut detector = Detector::new(pekko(), 8.0, vec![0, 1_000]);
+    let mut detector = Detector::new(pekko_settings(), 8.0, vec![0, 1_000]);
     assert_eq!((detector.phi(), detector.phi()), (0.0, 0.0));
 }
 
 #[test]
 fn pekko_return_phi_based_on_guess_when_only_one_heartbeat() {
-    let mut detector = Detector::new(pekko(), 8.0, vec![0, 1_000, 1_000, 1_000]);
+    let mut detector = Detector::new(pekko_settings(), 8.0, vec![0, 1_000, 1_000, 1_000]);
     detector.heartbeat();
     assert_close(detector.phi(), 0.3, 0.2);
     assert_close(detector.phi(), 4.5, 0.3);
@@ -205,7 +205,7 @@ fn pekko_return_phi_based_on_guess_when_only_one_heartbeat() {
 
 #[test]
 fn pekko_return_phi_value_using_first_interval_after_second_heartbeat() {
-    let mut detector = Detector::new(pekko(), 8.0, vec![0, 100, 100, 100]);
+    let mut detector = Detector::new(pekko_settings(), 8.0, vec![0, 100, 100, 100]);
     detector.heartbeat();
     assert!(detector.phi() > 0.0);
     detector.heartbeat();
@@ -214,7 +214,7 @@ fn pekko_return_phi_value_using_first_interval_after_second_heartbeat() {
 
 #[test]
 fn pekko_mark_node_as_monitored_after_a_series_of_successful_heartbeats() {
-    let mut detector = Detector::new(pekko(), 8.0, vec![0, 1_000, 100, 100]);
+    let mut detector = Detector::new(pekko_settings(), 8.0, vec![0, 1_000, 100, 100]);
     assert_eq!(detector.phi.last(), None, "not monitored");
     for _ in 0..3 {
         detector.heartbeat();
@@ -225,7 +225,7 @@ fn pekko_mark_node_as_monitored_after_a_series_of_successful_heartbeats() {
 
 #[test]
 fn pekko_mark_node_as_dead_if_heartbeats_are_missed() {
-    let mut detector = Detector::new(pekko(), 3.0, vec![0, 1_000, 100, 100, 7_000]);
+    let mut detector = Detector::new(pekko_settings(), 3.0, vec![0, 1_000, 100, 100, 7_000]);
     for _ in 0..3 {
         detector.heartbeat();
     }
@@ -238,7 +238,7 @@ fn pekko_mark_node_as_available_if_it_starts_heartbeat_again_after_being_marked_
     let mut intervals = vec![0];
     intervals.extend([1_000; 999]);
     intervals.extend([300_000, 100, 900, 100, 7_000, 100, 900, 100, 900]);
-    let settings = Settings { pause: Span::from_secs(3), ..pekko() };
+    let settings = Settings { pause: Span::from_secs(3), ..pekko_settings() };
     let mut detector = Detector::new(settings, 8.0, intervals);
     for _ in 0..1_000 {
         detector.heartbeat();
@@ -256,7 +256,7 @@ fn pekko_mark_node_as_available_if_it_starts_heartbeat_again_after_being_marked_
 
 #[test]
 fn pekko_accept_some_configured_missing_heartbeats() {
-    let settings = Settings { pause: Span::from_secs(3), ..pekko() };
+    let settings = Settings { pause: Span::from_secs(3), ..pekko_settings() };
     let mut detector =
         Detector::new(settings, 8.0, vec![0, 1_000, 1_000, 1_000, 4_000, 1_000, 1_000]);
     for _ in 0..4 {
@@ -269,7 +269,7 @@ fn pekko_accept_some_configured_missing_heartbeats() {
 
 #[test]
 fn pekko_fail_after_configured_acceptable_missing_heartbeats() {
-    let settings = Settings { pause: Span::from_secs(3), ..pekko() };
+    let settings = Settings { pause: Span::from_secs(3), ..pekko_settings() };
     let intervals = vec![0, 1_000, 1_000, 1_000, 1_000, 1_000, 500, 500, 5_000];
     let mut detector = Detector::new(settings, 8.0, intervals);
     for _ in 0..6 {
@@ -282,7 +282,7 @@ fn pekko_fail_after_configured_acceptable_missing_heartbeats() {
 
 #[test]
 fn pekko_use_max_sample_size_heartbeats() {
-    let settings = Settings { window: 3, ..pekko() };
+    let settings = Settings { window: 3, ..pekko_settings() };
     let intervals = vec![0, 100, 100, 100, 100, 600, 500, 500, 500, 500, 500];
     let mut detector = Detector::new(settings, 8.0, intervals);
     for _ in 0..4 {
@@ -298,7 +298,7 @@ fn pekko_use_max_sample_size_heartbeats() {
 #[test]
 fn pekko_calculate_correct_mean_and_variance() {
     let window = |window, samples: &[u64]| {
-        let settings = Settings { window, ..pekko() };
+        let settings = Settings { window, ..pekko_settings() };
         let mut phi = Phi::default();
         for sample in samples {
             phi.record(*sample, &settings);
@@ -322,7 +322,7 @@ fn pekko_calculate_correct_mean_and_variance() {
 
 #[test]
 fn cassandra_with_nano_time() {
-    let settings = Settings { shape: Shape::Exponential, window: 4, ..pekko() };
+    let settings = Settings { shape: Shape::Exponential, window: 4, ..pekko_settings() };
     let mut detector = Phi::default();
     for ms in [111, 222, 333, 444, 555] {
         detector.beat(Time(ms * 1_000), false, &settings);

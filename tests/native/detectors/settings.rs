@@ -1,13 +1,13 @@
 //! A setting that changes during a run also applies to nodes that are already silent.
 
-use super::{measured, run};
+use super::{measure, run};
 
 #[test]
 fn a_lower_threshold_applies_to_an_ongoing_silence() {
     let text = "lab heartbeat seed=1 interval_ms=100 threshold=20\n1s crash n1\n\
                 +600ms set threshold 4\n+5s stop\n";
     for seed in 0..20 {
-        let [took, _] = measured(text, seed, ["last detection", "recoveries"]);
+        let [took, _] = measure(text, seed, ["last detection", "recoveries"]);
         // The monitors re-evaluate when the other nodes' heartbeats arrive, every 100 ms.
         assert!((600_000..=710_000).contains(&took), "seed {seed}: {took} µs");
     }
@@ -19,7 +19,7 @@ fn a_shorter_suspicion_timeout_applies_to_ongoing_suspicions() {
     let text =
         "lab swim seed=1 suspicion_mult=20\n2100ms crash n5\n+3s set suspicion_mult 1\n+5s stop\n";
     for seed in 0..20 {
-        let [took, _] = measured(text, seed, ["until all know", "false alarms"]);
+        let [took, _] = measure(text, seed, ["until all know", "false alarms"]);
         assert!((3_000_000..4_000_000).contains(&took), "seed {seed}: {took} µs");
     }
 }
@@ -44,7 +44,7 @@ fn a_shorter_interval_does_not_suspect_nodes_still_using_the_old_one() {
     ] {
         for seed in 1..=20 {
             let text = format!("lab {lab} seed={seed}\n{slow}s set {quick}\n+10s stop\n");
-            let [alarms, _] = measured(&text, seed, ["false alarms"; 2]);
+            let [alarms, _] = measure(&text, seed, ["false alarms"; 2]);
             assert_eq!(alarms, 0, "{text}");
             assert_eq!(run(&text, seed).violations, [], "{text}");
         }
@@ -78,7 +78,7 @@ fn higher_loss_raises_false_alarms_until_it_is_reset() {
                 "lab {lab} seed=1 {extra}\n5s expect all-judged-right\n+1ms set loss_percent 60\n+10s {end}"
             )
         };
-        let [alarms, _] = measured(&until("stop\n"), 1, ["false alarms"; 2]);
+        let [alarms, _] = measure(&until("stop\n"), 1, ["false alarms"; 2]);
         assert!(alarms > 0, "{lab}");
         let mended = until("set loss_percent 0\n+10s expect all-judged-right\n+1ms stop\n");
         assert_eq!(run(&mended, 1).problems, [], "{lab}");
@@ -86,7 +86,7 @@ fn higher_loss_raises_false_alarms_until_it_is_reset() {
 }
 
 #[test]
-fn a_link_with_settings_of_its_own_keeps_them_when_the_network_changes() {
+fn per_link_settings_override_later_network_settings() {
     let text = "lab heartbeat seed=1 monitors=1 threshold=2\n1s link n1 m1 latency=2ms\n+1ms set loss_percent 90\n\
                 +5s expect suspected n2\n+1ms stop\n";
     assert_eq!(run(text, 1).problems, []);
@@ -97,5 +97,5 @@ fn a_link_with_settings_of_its_own_keeps_them_when_the_network_changes() {
 fn a_duplicated_alert_counts_once() {
     let text = "lab health seed=1\n1s link b1 o1 duplication=100%\n+1ms crash s1\n+5s stop\n";
     assert_eq!(run(text, 1).problems, []);
-    assert_eq!(measured(text, 1, ["alerts"; 2]), [2; 2]);
+    assert_eq!(measure(text, 1, ["alerts"; 2]), [2; 2]);
 }

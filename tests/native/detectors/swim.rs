@@ -1,10 +1,10 @@
 //! SWIM, tested against memberlist's test suite and measured against the paper over many seeds. Memberlist's tests of
-//! membership updates are in the lab's `news.rs`.
+//! membership updates are in the lab's `precedence.rs`.
 
 use faultline::labs::kit::detection::suspicion::{Suspicion, min_timeout, retransmissions};
 use faultline::sim::{NodeId, Span, Time};
 
-use super::{assert_close, measured, run};
+use super::{assert_close, measure, run};
 
 // ---- memberlist: suspicion_test.go, util_test.go ----
 
@@ -29,7 +29,7 @@ fn memberlist_remaining_suspicion_time() {
         (4, 5_000, -3_000),
         (5, 10_000, -8_000),
     ] {
-        let lasts = suspicion(count, 3).lasts(3, least, most);
+        let lasts = suspicion(count, 3).timeout(3, least, most);
         assert_eq!(lasts.0 as i64 / 1_000 - elapsed, remaining, "{count} confirmations");
     }
 }
@@ -51,7 +51,7 @@ fn memberlist_suspicion_timer() {
         for (from, news) in confirmations {
             assert_eq!(suspicion.confirm(NodeId::server(*from), 3), *news);
         }
-        let lasts = suspicion.lasts(3, least, most).0 / 1_000;
+        let lasts = suspicion.timeout(3, least, most).0 / 1_000;
         // memberlist allows 25 ms either way.
         assert!(lasts.abs_diff(expected) <= 25, "{lasts} ms is not {expected} ms");
     }
@@ -80,7 +80,12 @@ fn a_member_is_trusted_while_helpers_can_reach_it() {
                 +30s expect all-judged-right\n+1ms expect no-false-alarm\n+1ms stop\n";
     for seed in 0..20 {
         let outcome = run(text, seed);
-        assert!(outcome.is_well(), "seed {seed}: {:?} {:?}", outcome.problems, outcome.violations);
+        assert!(
+            outcome.is_success(),
+            "seed {seed}: {:?} {:?}",
+            outcome.problems,
+            outcome.violations
+        );
     }
 }
 
@@ -92,7 +97,7 @@ fn a_failed_member_is_suspected_after_e_over_e_minus_one_periods() {
     let text = "lab swim seed=1 members=20 probing=random helpers=0\n2100ms crash n20\n+4s stop\n";
     let mut periods = 0;
     for seed in 0..300 {
-        let [to, _] = measured(text, seed, ["to the first suspicion", "false alarms"]);
+        let [to, _] = measure(text, seed, ["to the first suspicion", "false alarms"]);
         assert!(to > 0, "seed {seed}: nobody suspects it");
         // Include the period in which the node is probed.
         periods += (to - 100_000) / 200_000;
@@ -109,7 +114,7 @@ fn a_failed_member_is_suspected_after_e_over_e_minus_one_periods() {
 fn the_load_of_a_member_does_not_grow_with_the_cluster_size() {
     let load = |members: u64, detector: &str| {
         let text = format!("lab swim seed=1 members={members} detector={detector}\n5s stop\n");
-        measured(&text, 1, ["messages per node and 100 periods", "false alarms"])[0]
+        measure(&text, 1, ["messages per node and 100 periods", "false alarms"])[0]
     };
     for members in [5, 20, 50] {
         let swim = load(members, "swim");
@@ -119,13 +124,13 @@ fn the_load_of_a_member_does_not_grow_with_the_cluster_size() {
     }
 }
 
-/// Twenty-five short periods, and then five long ones.
+/// The run has twenty-five periods of 200 ms, followed by five of one second.
 #[test]
 fn the_load_is_counted_per_actual_period() {
     for (detector, expected) in [("swim", 200), ("all-to-all", 700)] {
         let text =
             format!("lab swim seed=1 detector={detector}\n5s set period_ms 1000\n+5s stop\n");
-        let [load, _] = measured(&text, 1, ["messages per node and 100 periods", "false alarms"]);
+        let [load, _] = measure(&text, 1, ["messages per node and 100 periods", "false alarms"]);
         assert!(load.abs_diff(expected) <= expected / 10, "{detector}: {load}");
     }
 }
@@ -143,10 +148,10 @@ fn all_to_all_each_member_detects_after_its_own_timeout() {
     let latency = of("latency_ms_max") * 1_000;
     let text = "lab swim seed=1 members=10 detector=all-to-all\n2100ms crash n5\n+8s stop\n";
     for seed in 0..100 {
-        let [first, all] = measured(text, seed, ["to the first suspicion", "until all know"]);
+        let [first, all] = measure(text, seed, ["to the first suspicion", "until all know"]);
         let [from, to] = [patience - period.0 + latency, patience + 2 * latency + 1];
         assert!(from < first && first < all && all <= to, "seed {seed}: {first} and {all} µs");
-        let [alarms, _] = measured(text, seed, ["false alarms", "until all know"]);
+        let [alarms, _] = measure(text, seed, ["false alarms", "until all know"]);
         assert_eq!(alarms, 0, "seed {seed}");
     }
 }
@@ -158,7 +163,7 @@ fn all_to_all_false_alarms_match_the_closed_form() {
     let text =
         "lab swim seed=1 members=10 detector=all-to-all missed=2 loss_percent=20\n60s stop\n";
     let alarms: u64 =
-        (0..20).map(|seed| measured(text, seed, ["false alarms", "until all know"])[0]).sum();
+        (0..20).map(|seed| measure(text, seed, ["false alarms", "until all know"])[0]).sum();
     // 300 periods with 90 pairs each. A member must refute a declaration before it can be declared failed again.
     let expected = 20.0 * 300.0 * 90.0 * 0.2 * 0.2 * 0.8;
     assert_close(alarms as f64 / expected, 1.0, 0.1);
@@ -166,10 +171,10 @@ fn all_to_all_false_alarms_match_the_closed_form() {
 
 /// A heartbeat that is merely late does not count as missed.
 #[test]
-fn all_to_all_nobody_is_suspected_in_a_network_that_loses_nothing() {
+fn all_to_all_raises_no_false_alarm_without_loss() {
     for seed in 0..20 {
         let text = "lab swim seed=1 detector=all-to-all missed=2\n30s stop\n";
-        assert_eq!(measured(text, seed, ["false alarms"; 2])[0], 0, "seed {seed}");
+        assert_eq!(measure(text, seed, ["false alarms"; 2])[0], 0, "seed {seed}");
     }
 }
 
@@ -180,16 +185,21 @@ fn a_member_that_lost_its_disk_violates_no_incarnation_invariant() {
                 +1s restart n5\n+10s expect all-judged-right\n+0ms stop\n";
     for seed in 0..20 {
         let outcome = run(text, seed);
-        assert!(outcome.is_well(), "seed {seed}: {:?} {:?}", outcome.problems, outcome.violations);
+        assert!(
+            outcome.is_success(),
+            "seed {seed}: {:?} {:?}",
+            outcome.problems,
+            outcome.violations
+        );
     }
 }
 
-/// One crash among many members, and all know soon.
+/// One of fifty members crashes, and the other forty-nine must learn of it in time.
 #[test]
-fn the_news_of_a_failure_reaches_forty_nine_members_within_the_stated_time() {
+fn a_failure_is_gossiped_to_all_members_within_the_stated_time() {
     let text = "lab swim seed=1 members=50\n2100ms crash n20\n+30s stop\n";
     for seed in 0..5 {
-        let [first, all] = measured(text, seed, ["to the first suspicion", "until all know"]);
+        let [first, all] = measure(text, seed, ["to the first suspicion", "until all know"]);
         // Allow a few periods for the first suspicion, the longest time to refute it (4 × 1.698 × 3 periods), and a
         // few periods for the gossip.
         assert!(first > 0 && first < 2_000_000, "seed {seed}: {first} µs");

@@ -1,12 +1,12 @@
 //! Tests of `faultline-draw` that need real labs.
 
-mod agreement;
+mod consistency;
 mod cursor;
 mod density;
+mod flow_labels;
+mod lab_page;
 mod legend;
-mod look;
-mod notes;
-mod pills;
+mod link_labels;
 mod preview;
 mod reader;
 mod stage;

@@ -7,7 +7,7 @@ use faultline::play::Session;
 use faultline::sim::Time;
 use faultline::sim::{Input, Look, NodeId};
 
-fn busy() -> Session {
+fn busy_session() -> Session {
     let mut setup = Setup::new(&breaker::LAB, 1);
     setup.set_param("rate", 1_000).unwrap();
     let mut session = Session::new(setup).unwrap();
@@ -16,8 +16,8 @@ fn busy() -> Session {
 }
 
 #[test]
-fn a_window_with_too_many_messages_shows_how_many_and_each_turning_point() {
-    let mut session = busy();
+fn a_dense_window_shows_message_counts_and_turning_points() {
+    let mut session = busy_session();
     session.act(Input::Crash(NodeId::new('s', 1))).unwrap();
     let place = (session.position(), session.clock());
     let scene = session.scene();
@@ -39,7 +39,7 @@ fn a_window_with_too_many_messages_shows_how_many_and_each_turning_point() {
 }
 
 #[test]
-fn a_failure_by_load_alone_is_shaded_too() {
+fn a_failure_caused_by_overload_is_shaded() {
     // Four threads at 40 ms per request can serve only half of this load.
     let mut setup = Setup::new(&shed::LAB, 1);
     setup.set_param("rate", 200).unwrap();

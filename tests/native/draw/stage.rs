@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use faultline::draw::{Point, Rect};
 use faultline::play::{Script, Session};
 use faultline::sim::{Span, Time};
-use faultline_testkit::pictures::check;
+use faultline_testkit::pictures::picture_problems;
 
 use faultline::draw::stage::{Key, MarkShape, Picture, Sign, picture, svg};
 
 /// A scene, with a name for failure messages.
-struct Moment {
+struct NamedScene {
     name: String,
     scene: faultline::sim::Scene,
 }
@@ -63,7 +63,7 @@ const SETUPS: [&str; 44] = [
     "checkpoint system=bank branches=5",
 ];
 
-fn scenes(moments: &[u64]) -> Vec<Moment> {
+fn scenes(times_ms: &[u64]) -> Vec<NamedScene> {
     let mut scenes = Vec::new();
     for setup in SETUPS {
         let (lab, with) = setup.split_once(' ').expect("it has settings");
@@ -71,19 +71,19 @@ fn scenes(moments: &[u64]) -> Vec<Moment> {
             .parse()
             .unwrap_or_else(|error| panic!("{setup}: {error}"));
         let mut session = Session::play_script(&script).expect("the setup is right");
-        for &ms in moments {
+        for &ms in times_ms {
             session.seek_time(Time::ZERO + Span::from_ms(ms));
-            scenes.push(Moment { name: format!("{setup} at {ms} ms"), scene: session.scene() });
+            scenes.push(NamedScene { name: format!("{setup} at {ms} ms"), scene: session.scene() });
         }
     }
     scenes
 }
 
-/// Each lab's own tests do the same for its scenarios and for random attacks.
+/// Each lab's own tests run this readability check on its scenarios and on random attacks.
 #[test]
 fn the_smallest_and_largest_setups_have_readable_pictures() {
-    let problems = |Moment { name, scene }| {
-        check(&scene, false).into_iter().map(move |it| format!("{name}: {it}"))
+    let problems = |NamedScene { name, scene }| {
+        picture_problems(&scene, false).into_iter().map(move |it| format!("{name}: {it}"))
     };
     let problems: Vec<String> = scenes(&[0, 1_500, 5_600]).into_iter().flat_map(problems).collect();
     assert!(problems.is_empty(), "{}", problems.join("\n"));
@@ -102,7 +102,10 @@ fn crossed_texts(picture: &Picture) -> BTreeSet<&str> {
     let texts = picture.marks.iter().filter(|mark| mark.key.0.0 == "node").filter_map(|mark| {
         let MarkShape::Text { text, .. } = &mark.ink else { return None };
         let area = mark.area().inset(1.0);
-        points.iter().any(|point| area.meets(&Rect::around(*point, 0.5))).then_some(text.as_str())
+        points
+            .iter()
+            .any(|point| area.overlaps(&Rect::around(*point, 0.5)))
+            .then_some(text.as_str())
     });
     texts.collect()
 }
@@ -110,7 +113,7 @@ fn crossed_texts(picture: &Picture) -> BTreeSet<&str> {
 #[test]
 fn no_wire_runs_through_the_name_or_caption_of_a_node() {
     let mut problems = Vec::new();
-    for Moment { name, scene } in scenes(&[5_600]) {
+    for NamedScene { name, scene } in scenes(&[5_600]) {
         for (width, height) in [(358.0, 470.0), (1_376.0, 520.0)] {
             let picture = picture(&scene, width, height);
             let crossed = crossed_texts(&picture);
@@ -154,8 +157,8 @@ fn a_cut_off_node_is_marked() {
 }
 
 #[test]
-fn every_mark_has_a_key_of_its_own_and_keeps_it() {
-    for Moment { name, scene } in scenes(&[2_500]) {
+fn mark_keys_are_unique() {
+    for NamedScene { name, scene } in scenes(&[2_500]) {
         let picture = picture(&scene, 1_048.0, 420.0);
         let keys: BTreeSet<(Key, u16)> = picture.marks.iter().map(|mark| mark.key).collect();
         assert_eq!(keys.len(), picture.marks.len(), "{name}");
@@ -169,8 +172,8 @@ fn every_mark_has_a_key_of_its_own_and_keeps_it() {
 }
 
 #[test]
-fn every_stage_can_be_read_and_drawn() {
-    for Moment { name, scene } in scenes(&[2_500]) {
+fn every_stage_renders_as_svg_and_as_a_table() {
+    for NamedScene { name, scene } in scenes(&[2_500]) {
         let svg = svg::document(&picture(&scene, 960.0, 326.0), ("A & B", ""), &["Do it"]);
         roxmltree::Document::parse(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));
         if !scene.stage.parts.is_empty() {

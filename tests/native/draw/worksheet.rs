@@ -4,7 +4,7 @@ use faultline::draw::worksheet::*;
 use faultline::labs::ALL;
 use faultline::play::lesson::{read, text_of};
 
-fn both(text: &str) -> [String; 2] {
+fn worksheet_and_key(text: &str) -> [String; 2] {
     let lesson = read(text, ALL).expect("it is a lesson");
     [Edition::Sheet, Edition::Key]
         .map(|copy| worksheet(&lesson, None, copy).expect("it has answers"))
@@ -12,7 +12,7 @@ fn both(text: &str) -> [String; 2] {
 
 #[test]
 fn a_worksheet_hides_what_its_key_shows() {
-    let [sheet, key] = both(text_of("leader-in-the-minority").unwrap());
+    let [sheet, key] = worksheet_and_key(text_of("leader-in-the-minority").unwrap());
     // The partition happens at the time of the first question.
     let first = sheet.split("class=\"turn\"").next().unwrap();
     assert!(first.contains(">now</text>") && first.contains("command c1 put x 1"), "{first}");
@@ -30,7 +30,7 @@ fn lesson_text_is_escaped() {
     let text = "lesson A <b>bold</b> & new one\nlab raft seed=1 load=0\nstep One\n\
         when agreed: ask Is 1 < 2?\nif agreed: <script>yes</script>\nif not agreed: No\n\
         +1s answer {leader} & all\n";
-    for html in both(text) {
+    for html in worksheet_and_key(text) {
         assert!(html.contains("A &lt;b>bold&lt;/b> &amp; new one"), "{html}");
         assert!(html.contains("&lt;script>yes") && !html.contains("<script"), "{html}");
     }
@@ -40,7 +40,7 @@ fn lesson_text_is_escaped() {
 fn a_sheet_shows_the_stage_before_the_answer_and_its_key_after_it() {
     let text = "lesson T\nlab raid seed=1\nstep A\n1s ask Is it served?\n\
         if served: Yes\nif not served: No\n+0ms crash d1\n+1s answer It crashed.\n";
-    let [sheet, key] = both(text);
+    let [sheet, key] = worksheet_and_key(text);
     assert!(sheet.contains(">d1</text>") && !sheet.contains("is down"), "{sheet}");
     assert!(key.contains(">is down</text>"), "{key}");
 }

@@ -3,37 +3,38 @@
 use std::rc::Rc;
 
 use faultline::labs::ALL;
-use faultline::labs::kit::catalogue::{self, ListedOutage};
+use faultline::labs::kit::catalogue::{self, OutageEntry};
 use faultline::play::lesson::{Offers, Prompt, giveaway_warnings, read, text_of};
 use faultline::play::outage::{Shift, ShiftLink, check_seed};
 use faultline::play::script::{Action, Trigger};
 use faultline_testkit::effort;
 
-use super::{outage, played};
+use super::{parse_outage, play_shift};
 
-fn text(entry: &ListedOutage) -> &'static str {
+fn text(entry: &OutageEntry) -> &'static str {
     text_of(entry.listed.id).expect("the outage has a text")
 }
 
-/// Doing nothing fails, each tempting action fails, so do all in turn, the solutions succeed, and the better design
-/// has no outage. Two tests share the work, so that it runs on two cores.
-fn check_every_other(first: usize) {
+/// Checks every second outage, starting at index `first`: doing nothing fails, each tempting action fails alone and in
+/// sequence, the solutions succeed, and the better design has no outage. Two tests share the work, so that it runs on
+/// two cores.
+fn check_alternate_outages(first: usize) {
     for entry in catalogue::outages().into_iter().skip(first).step_by(2) {
         for seed in 1..=effort(1, 20) {
-            let errors = check_seed(&(*outage(text(entry))).clone().with_seed(seed));
+            let errors = check_seed(&(*parse_outage(text(entry))).clone().with_seed(seed));
             assert_eq!(errors, [], "{} with seed {seed}", entry.listed.id);
         }
     }
 }
 
 #[test]
-fn only_the_right_actions_end_the_odd_outages() {
-    check_every_other(0);
+fn only_the_solutions_end_odd_numbered_outages() {
+    check_alternate_outages(0);
 }
 
 #[test]
-fn only_the_right_actions_end_the_even_outages() {
-    check_every_other(1);
+fn only_the_solutions_end_even_numbered_outages() {
+    check_alternate_outages(1);
 }
 
 #[test]
@@ -44,11 +45,11 @@ fn each_of_the_eight_outage_cards_agrees_with_its_file_and_its_run() {
     let (mut cards, mut expected) = (Vec::new(), Vec::new());
     for entry in entries {
         let lesson = read(text(entry), ALL).unwrap();
-        let outage = outage(text(entry));
-        let failed = played(&outage, "").summary().failed;
+        let outage = parse_outage(text(entry));
+        let failed = play_shift(&outage, "").summary().failed_percent;
         let digit = |pair: &[u64]| char::from(b'0' + (((pair[0] + pair[1]) * 9 + 100) / 200) as u8);
         let failures: String = failed.chunks_exact(2).take(24).map(digit).collect();
-        let ListedOutage { listed, .. } = entry;
+        let OutageEntry { listed, .. } = entry;
         cards.push((listed.title.into(), listed.minutes, listed.lab, entry.failures.to_string()));
         expected.push((lesson.title, lesson.minutes, outage.setup.lab().id, failures));
     }
@@ -66,7 +67,9 @@ fn each_outage_cites_its_report_and_has_a_fair_question_and_progressive_hints() 
         let report = &outage.report;
         assert!(report.source.as_ref().is_some_and(|(_, url)| url.starts_with("https://")), "{id}");
         assert!(
-            !report.facts.is_empty() && !report.model.is_empty() && !report.labs.is_empty(),
+            !report.facts.is_empty()
+                && !report.model_differences.is_empty()
+                && !report.labs.is_empty(),
             "{id}"
         );
         assert!(outage.hints.len() >= 2 && outage.actions.len() >= 5, "{id}");
@@ -76,8 +79,8 @@ fn each_outage_cites_its_report_and_has_a_fair_question_and_progressive_hints() 
 #[test]
 fn until_the_fault_the_dashboard_and_the_link_equal_those_of_a_healthy_run() {
     for entry in catalogue::outages() {
-        let outage = outage(text(entry));
-        let fault = outage.hidden.iter().find(|line| matches!(line.act, Action::Input(_)));
+        let outage = parse_outage(text(entry));
+        let fault = outage.hidden_lines.iter().find(|line| matches!(line.act, Action::Input(_)));
         let Some(Trigger::At(time)) = fault.map(|line| &line.trigger) else { panic!("no fault") };
         let mut shifts =
             [outage.clone(), Rc::new(outage.without_fault())].map(|it| Shift::new(it).unwrap());
@@ -93,11 +96,11 @@ fn until_the_fault_the_dashboard_and_the_link_equal_those_of_a_healthy_run() {
 }
 
 #[test]
-fn no_dashboard_holds_a_script_line_the_answer_or_the_organization() {
+fn no_dashboard_reveals_a_script_line_the_answer_or_the_organization() {
     for entry in catalogue::outages() {
-        let (lesson, outage) = (read(text(entry), ALL).unwrap(), outage(text(entry)));
+        let (lesson, outage) = (read(text(entry), ALL).unwrap(), parse_outage(text(entry)));
         let every_action = (1..=outage.actions.len()).map(|number| format!("{number} >"));
-        let dashboard = played(&outage, &every_action.collect::<String>()).dashboard();
+        let dashboard = play_shift(&outage, &every_action.collect::<String>()).dashboard();
         let hints: Vec<&String> = outage.hints.iter().map(|hint| &hint.text).collect();
         let seen = format!(
             "{dashboard:?} {:?} {hints:?} {} {}",
@@ -105,7 +108,7 @@ fn no_dashboard_holds_a_script_line_the_answer_or_the_organization() {
         );
 
         let Prompt::Ask(question) = &lesson.cards[1].then else { panic!("no question") };
-        let inputs = outage.hidden.iter().filter(|line| matches!(line.act, Action::Input(_)));
+        let inputs = outage.hidden_lines.iter().filter(|line| matches!(line.act, Action::Input(_)));
         let (source, _) = outage.report.source.as_ref().unwrap();
         let organization = source.split([',', ':']).next().unwrap().to_string();
         let secrets = inputs.map(|line| line.act.to_string()).chain([organization]);

@@ -8,13 +8,14 @@ use faultline::play::outage::{pack_text, unpack_text};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 
-use super::{FIXING_ACTION, example, outage};
+use super::{FIXING_ACTION, example_text, parse_outage};
 
-/// Asserts that a changed example has an error with these words, on the line that begins with `line`.
+/// Replaces `old` with `new` in the example, and asserts an error that contains `words` on the line that begins with
+/// `line`.
 #[track_caller]
 fn assert_error(old: &str, new: &str, line: &str, words: &str) {
-    assert!(example().contains(old), "the example has no `{old}`");
-    let text = example().replacen(old, new, 1);
+    assert!(example_text().contains(old), "the example has no `{old}`");
+    let text = example_text().replacen(old, new, 1);
     let number = 1 + text.lines().position(|it| it.starts_with(line)).unwrap();
     let errors = check(&text, ALL);
     let is_it = |error: &faultline::play::ScriptError| {
@@ -25,12 +26,12 @@ fn assert_error(old: &str, new: &str, line: &str, words: &str) {
 
 #[test]
 fn the_example_in_the_manual_passes_its_check() {
-    assert!(is_lesson(example()));
-    assert_eq!(check(example(), ALL), []);
+    assert!(is_lesson(example_text()));
+    assert_eq!(check(example_text(), ALL), []);
 }
 
 #[test]
-fn a_mistake_is_reported_with_its_line_and_a_fix() {
+fn an_error_is_reported_with_its_line_and_a_fix() {
     assert_error("takes 6s", "tkaes 6s", "tkaes", "did you mean `takes`?");
     assert_error("takes 6s", "takes 500ms", "takes 500ms", "whole seconds");
     assert_error("do crash d1", "do crsh d1", "do crsh", "crash");
@@ -55,7 +56,7 @@ fn a_mistake_is_reported_with_its_line_and_a_fix() {
 }
 
 #[test]
-fn the_check_plays_the_outage() {
+fn the_check_finds_errors_by_simulating_the_outage() {
     assert_error("15s cut c1 d1", "15s say Nothing happens.", "15s", "does not fire");
     assert_error("rate=20 threads", "rate=40 threads", "15s", "even without the fault");
     assert_error(
@@ -95,23 +96,23 @@ fn a_file_from_a_word_processor_reads_the_same() {
         }
         _ => format!("{line}\r\n"),
     };
-    let typed = format!("\u{feff}{}", example().lines().map(line).collect::<String>());
+    let typed = format!("\u{feff}{}", example_text().lines().map(line).collect::<String>());
     assert!(is_lesson(&typed));
-    assert_eq!(outage(&typed), outage(example()));
+    assert_eq!(parse_outage(&typed), parse_outage(example_text()));
 }
 
 #[test]
-fn a_packed_outage_cannot_be_read_in_its_url_and_a_cut_one_is_refused() {
-    let packed = pack_text(example());
+fn a_packed_outage_is_obscured_and_a_truncated_one_is_rejected() {
+    let packed = pack_text(example_text());
     assert!(!packed.to_lowercase().contains("retries"));
-    assert_eq!(unpack_text(&packed).as_deref(), Some(example()));
+    assert_eq!(unpack_text(&packed).as_deref(), Some(example_text()));
     assert_eq!(unpack_text(&packed[..packed.len() / 2]), None);
 }
 
 #[test]
 fn the_command_line_prints_a_shift() {
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("example-outage.txt");
-    std::fs::write(&file, example()).unwrap();
+    std::fs::write(&file, example_text()).unwrap();
     let shift = |plan: &str| {
         let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
         let output = command.arg("shift").arg(&file).args(["--plan", plan]).output().unwrap();
@@ -133,7 +134,7 @@ proptest! {
     fn any_edit_gives_an_outage_or_an_error_within_the_file(
         edits in prop::collection::vec((any::<prop::sample::Index>(), any::<prop::sample::Index>(), 0..4_u8), 1..4),
     ) {
-        let mut lines: Vec<String> = example().lines().map(str::to_string).collect();
+        let mut lines: Vec<String> = example_text().lines().map(str::to_string).collect();
         for (one, other, kind) in edits {
             let (index, other_index) = (one.index(lines.len()), other.index(lines.len()));
             match kind {

@@ -1,4 +1,4 @@
-//! An outage is handed in and graded like any challenge.
+//! An outage exercise is submitted and graded like any challenge.
 
 use std::rc::Rc;
 
@@ -8,20 +8,20 @@ use faultline::play::lesson::submission::{
 };
 use faultline::play::lesson::{read, without_solutions};
 
-use super::{FIXING_ACTION, example, outage, played};
+use super::{FIXING_ACTION, example_text, parse_outage, play_shift};
 
 /// Returns the submission of a learner who opens `text`, follows a plan and names a cause.
 fn submission(text: &str, plan: &str, cause: usize, was_shown: bool) -> String {
     let key = Rc::new(Key::new(LessonRef::new(None, text), read(text, ALL).unwrap()));
-    let tried = TaskWork::of_shift(&played(&outage(text), plan), was_shown);
+    let tried = TaskWork::from_shift(&play_shift(&parse_outage(text), plan), was_shown);
     let work = Work::from([(0, CardWork::Tried(tried)), (1, CardWork::Answered(cause))]);
     let score = Replay::new(key.clone(), work.clone()).finish().unwrap();
     write("Ada", &key, &work, &score)
 }
 
-fn graded(submission: &str) -> Row {
+fn grade(submission: &str) -> Row {
     let mut grading = Grading::default();
-    grading.add("outage.txt", example());
+    grading.add("outage.txt", example_text());
     grading.add("ada.txt", submission);
     while grading.advance(ALL) {}
     grading.rows().remove(0)
@@ -33,8 +33,9 @@ fn points(row: &Row) -> (Option<(u64, u64)>, bool) {
 
 #[test]
 fn restoring_the_service_earns_two_points_and_the_cause_one() {
-    let points =
-        |plan, cause, was_shown| points(&graded(&submission(example(), plan, cause, was_shown)));
+    let points = |plan, cause, was_shown| {
+        points(&grade(&submission(example_text(), plan, cause, was_shown)))
+    };
     assert_eq!(points(FIXING_ACTION, 0, false), (Some((3, 3)), true));
     assert_eq!(points(FIXING_ACTION, 1, false), (Some((2, 3)), true));
     assert_eq!(points("Restart the database", 0, false), (Some((1, 3)), true));
@@ -43,18 +44,18 @@ fn restoring_the_service_earns_two_points_and_the_cause_one() {
 
 #[test]
 fn marks_come_from_the_replay() {
-    let honest = submission(example(), FIXING_ACTION, 0, false);
+    let honest = submission(example_text(), FIXING_ACTION, 0, false);
     assert!(honest.contains(&format!("s] {FIXING_ACTION}\n")), "{honest}");
-    let changed = graded(&honest.replace("[action 3 ", "[action 1 "));
+    let changed = grade(&honest.replace("[action 3 ", "[action 1 "));
     assert_eq!(points(&changed), (Some((1, 3)), false), "{}", changed.note);
 }
 
 #[test]
 fn homework_has_no_solution_and_is_graded_with_the_full_text() {
-    let homework = without_solutions(example());
-    assert_eq!(outage(&homework).solutions, []);
+    let homework = without_solutions(example_text());
+    assert_eq!(parse_outage(&homework).solutions, []);
     assert_eq!(
-        points(&graded(&submission(&homework, FIXING_ACTION, 0, false))),
+        points(&grade(&submission(&homework, FIXING_ACTION, 0, false))),
         (Some((3, 3)), true)
     );
 }

@@ -1,4 +1,4 @@
-//! On call: the outages that ship, the rules of a shift, the file format and grading.
+//! The on-call exercise: the built-in outages, the rules of a shift, the file format and grading.
 
 mod built_in;
 mod format;
@@ -15,17 +15,17 @@ use faultline::play::outage::{Outage, Plan, Shift};
 const FIXING_ACTION: &str = "Pause checkout, then resume it";
 
 /// Returns the example in the manual.
-fn example() -> &'static str {
+fn example_text() -> &'static str {
     let manual = include_str!("../../../docs/outages.md");
     manual.split("```text\n").nth(1).and_then(|rest| rest.split("```").next()).unwrap()
 }
 
-fn outage(text: &str) -> Rc<Outage> {
+fn parse_outage(text: &str) -> Rc<Outage> {
     Rc::new(*read(text, ALL).unwrap().outage.expect("the text is an outage"))
 }
 
 /// Plays a whole shift.
-fn played(outage: &Rc<Outage>, plan: &str) -> Shift {
+fn play_shift(outage: &Rc<Outage>, plan: &str) -> Shift {
     Shift::play(outage.clone(), &Plan::read(plan, &outage.actions).unwrap()).unwrap()
 }
 

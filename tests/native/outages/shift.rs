@@ -6,12 +6,13 @@ use faultline::play::{Limits, Script, run_script};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 
-use super::{FIXING_ACTION, example, outage, played, shift_at_alert};
+use super::{FIXING_ACTION, example_text, parse_outage, play_shift, shift_at_alert};
 
 #[test]
 fn the_alert_needs_failures_in_both_windows_and_the_seed_moves_it() {
     let alert = |seed: &str| {
-        let dashboard = shift_at_alert(&outage(&example().replace("seed=1", seed))).dashboard();
+        let dashboard =
+            shift_at_alert(&parse_outage(&example_text().replace("seed=1", seed))).dashboard();
         (dashboard.alert.unwrap().0, dashboard.failing_since.unwrap())
     };
     let ((at, since), (later, _)) = (alert("seed=1"), alert("seed=4"));
@@ -21,7 +22,7 @@ fn the_alert_needs_failures_in_both_windows_and_the_seed_moves_it() {
 
 #[test]
 fn an_action_takes_time_and_blocks_the_others() {
-    let outage = outage(example());
+    let outage = parse_outage(example_text());
     assert_eq!(Shift::new(outage.clone()).unwrap().order(0), Err(OrderError::OffDuty));
     let mut shift = shift_at_alert(&outage);
     assert_eq!(shift.order(3), Err(OrderError::Unknown));
@@ -36,19 +37,19 @@ fn an_action_takes_time_and_blocks_the_others() {
 
 #[test]
 fn doing_nothing_uses_up_the_budget_at_the_forecast_time() {
-    let outage = outage(example());
+    let outage = parse_outage(example_text());
     let mut shift = shift_at_alert(&outage);
     (0..5).for_each(|_| shift.advance());
     let forecast = shift.dashboard().budget.exhausted_at.unwrap();
-    let ended = played(&outage, "");
-    assert_eq!((ended.end(), ended.dashboard().budget.left), (Some(ShiftEnd::BudgetSpent), 0));
+    let ended = play_shift(&outage, "");
+    assert_eq!((ended.end(), ended.dashboard().budget.remaining), (Some(ShiftEnd::BudgetSpent), 0));
     assert!(ended.now().abs_diff(forecast) <= 1, "forecast {forecast}, gone at {}", ended.now());
 }
 
 #[test]
 fn rejected_users_count_as_failed() {
-    let shedding = outage(&example().replace("do +7s set rate 20\n", ""));
-    let shift = played(&shedding, FIXING_ACTION);
+    let shedding = parse_outage(&example_text().replace("do +7s set rate 20\n", ""));
+    let shift = play_shift(&shedding, FIXING_ACTION);
     assert_eq!(shift.end(), Some(ShiftEnd::BudgetSpent));
     let last = *shift.dashboard().traffic.last().unwrap();
     assert_eq!((last.served, last.failed), (1, 19));
@@ -56,8 +57,9 @@ fn rejected_users_count_as_failed() {
 
 #[test]
 fn a_node_that_is_down_leaves_a_gap_and_a_refused_effect_is_silent() {
-    let text = example().replace("do +500ms restart d1", "do +1s crash d1\ndo +1500ms restart d1");
-    let shift = played(&outage(&text), "Restart the database");
+    let text =
+        example_text().replace("do +500ms restart d1", "do +1s crash d1\ndo +1500ms restart d1");
+    let shift = play_shift(&parse_outage(&text), "Restart the database");
     let dashboard = shift.dashboard();
     let gaps = dashboard.charts[1].values.iter().filter(|value| value.is_none()).count();
     assert_eq!((gaps, dashboard.channel.len()), (3, 2));
@@ -66,8 +68,8 @@ fn a_node_that_is_down_leaves_a_gap_and_a_refused_effect_is_silent() {
 
 #[test]
 fn logs_follow_their_metric() {
-    let outage = outage(example());
-    let dashboard = played(&outage, "").dashboard();
+    let outage = parse_outage(example_text());
+    let dashboard = play_shift(&outage, "").dashboard();
     let first = &dashboard.logs[0];
     let waiting = dashboard.charts[1].values[first.at as usize - 1].unwrap();
     assert!(waiting > 20 && dashboard.logs[1].at == first.at + 6);
@@ -76,11 +78,15 @@ fn logs_follow_their_metric() {
 
 #[test]
 fn the_debrief_compares_three_runs_and_its_script_repeats_the_shift() {
-    let shift = played(&outage(example()), &format!("wait 3s > {FIXING_ACTION}"));
-    let Debrief { own, nothing, otherwise } = Debrief::new(&shift).unwrap();
-    assert_eq!(own.result(), format!("Restored in {} min", own.duration.unwrap()));
-    assert!(nothing.result().starts_with("Still down after") && own.spent < nothing.spent);
-    assert_eq!(otherwise.result(), "No outage");
+    let shift = play_shift(&parse_outage(example_text()), &format!("wait 3s > {FIXING_ACTION}"));
+    let Debrief { learner: own, without_action: nothing, counterfactual: otherwise } =
+        Debrief::new(&shift).unwrap();
+    assert_eq!(own.describe_result(), format!("Restored in {} min", own.duration.unwrap()));
+    assert!(
+        nothing.describe_result().starts_with("Still down after")
+            && own.budget_spent < nothing.budget_spent
+    );
+    assert_eq!(otherwise.describe_result(), "No outage");
 
     let script: Script = own.script.to_string().parse().unwrap();
     let outcome = run_script(&script, Limits::default()).unwrap();
@@ -92,7 +98,7 @@ proptest! {
 
     #[test]
     fn a_link_leads_to_the_same_dashboard(presses in prop::collection::vec((0..3_usize, 0..6_u64), 0..5)) {
-        let outage = outage(example());
+        let outage = parse_outage(example_text());
         let mut shift = shift_at_alert(&outage);
         for (action, wait) in presses {
             _ = shift.order(action);
@@ -108,7 +114,7 @@ proptest! {
 
 #[test]
 fn a_replay_refuses_orders_that_no_operator_could_give() {
-    let outage = outage(example());
+    let outage = parse_outage(example_text());
     let now = shift_at_alert(&outage).now();
     let error = |orders: &[(usize, u64)]| {
         let orders: Vec<Order> = orders.iter().map(|&(action, at)| Order { action, at }).collect();

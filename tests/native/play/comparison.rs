@@ -65,7 +65,7 @@ fn one_run_and_several_runs_respond_to_the_same_controls() {
 }
 
 #[test]
-fn editing_the_past_of_one_run_is_kept() {
+fn an_action_in_the_past_of_a_single_run_forks_it() {
     let mut runs = Comparison::of_one(session());
     runs.go(Move::Back, None);
     let acted = runs.act(0, &[Input::Crash(NodeId::new('n', 1))]);

@@ -17,7 +17,7 @@ fn the_course_lists_each_task_once_and_each_section_is_contiguous() {
 }
 
 /// Returns whether a line is a heading, a list item or empty. The notes support nothing else.
-fn is_known(line: &str) -> bool {
+fn is_supported_line(line: &str) -> bool {
     let (mark, text) = line.split_once(' ').unwrap_or((line, ""));
     let is_number = mark.strip_suffix('.').is_some_and(|number| number.parse::<u8>().is_ok());
     line.is_empty() || (["##", "-"].contains(&mark) || is_number) && !text.trim().is_empty()
@@ -27,7 +27,7 @@ fn is_known(line: &str) -> bool {
 fn every_labs_notes_have_the_four_sections_as_lists() {
     for lab in LISTING {
         let text = find(lab.id).expect("it is listed").notes;
-        let unknown: Vec<&str> = text.lines().filter(|line| !is_known(line)).collect();
+        let unknown: Vec<&str> = text.lines().filter(|line| !is_supported_line(line)).collect();
         assert!(unknown.is_empty(), "{}: no item of a list: {unknown:?}", lab.id);
         let markup = ["**", "`", "]("].into_iter().find(|markup| text.contains(markup));
         assert_eq!(markup, None, "{}: the notes are plain text", lab.id);
@@ -69,7 +69,7 @@ fn with_enough_weeks_each_week_has_one_section() {
 }
 
 #[test]
-fn every_heading_leads_to_a_lab_and_the_labs_follow_the_text() {
+fn every_course_heading_has_a_lab_and_labs_are_in_course_order() {
     assert!(TEXT.iter().all(|(_, labs)| !labs.is_empty()));
     let mut met: Vec<&str> = Vec::new();
     for lab in TEXT.iter().flat_map(|(_, labs)| *labs) {

@@ -4,17 +4,17 @@ use faultline::play::embed::messages::*;
 use faultline::sim::Time;
 use serde_json::{Value, json};
 
-const PAGE: &str = include_str!("../../../docs/frames.md");
+const FRAMES_MANUAL: &str = include_str!("../../../docs/frames.md");
 
 /// Returns the example messages in the table below a heading of the manual's page.
 fn examples(heading: &str) -> Vec<&'static str> {
-    let (_, below) = PAGE.split_once(heading).expect("the page has this heading");
+    let (_, below) = FRAMES_MANUAL.split_once(heading).expect("the page has this heading");
     let part = below.split("\n#").next().unwrap_or_default();
     let rows = part.lines().filter_map(|line| line.strip_prefix("| `{"));
     rows.map(|row| {
         let (example, _) = row.split_once("` |").expect("a row has two cells");
-        let start = PAGE.find(example).expect("it is from there") - 1;
-        &PAGE[start..start + example.len() + 1]
+        let start = FRAMES_MANUAL.find(example).expect("it is from there") - 1;
+        &FRAMES_MANUAL[start..start + example.len() + 1]
     })
     .collect()
 }
@@ -31,7 +31,7 @@ fn the_manual_shows_every_request() {
     let Err(RequestError::Malformed { why: unknown, .. }) = unknown else { panic!("{unknown:?}") };
     let (_, known) = unknown.split_once("expected one of ").expect("it tells what there is");
     for word in known.split(", ").map(|word| word.trim_matches('`')) {
-        let shown = PAGE.contains(&format!("\"type\":\"{word}\""));
+        let shown = FRAMES_MANUAL.contains(&format!("\"type\":\"{word}\""));
         assert!(shown, "{word} has no example");
     }
     assert!(asked.len() >= 15);
@@ -68,7 +68,7 @@ fn the_manual_shows_each_notice_exactly() {
     let quoted = |text: &str| json!(text).to_string();
     let public = public.map(|public| json(&public.write("one", quoted)));
     assert_eq!(shown, public.into_iter().chain(said).collect::<Vec<_>>());
-    let (_, block) = PAGE.split_once("```json\n").expect("there is a statement");
+    let (_, block) = FRAMES_MANUAL.split_once("```json\n").expect("there is a statement");
     let shown = json(block.lines().next().unwrap_or_default());
     assert_eq!(shown, json(&Notice::Xapi { statement: passed }.write("one")));
 }
@@ -78,7 +78,7 @@ fn every_option_is_an_attribute_of_the_element() {
     let element = include_str!("../../../assets/embed.js");
     let (_, list) = element.split_once("const OPTIONS = [").unwrap();
     let (list, _) = list.split_once(']').unwrap();
-    let (_, options) = PAGE.split_once("\n## Options").unwrap();
+    let (_, options) = FRAMES_MANUAL.split_once("\n## Options").unwrap();
     let (options, _) = options.split_once("\n## ").unwrap();
     let rows = options.lines().filter_map(|line| line.strip_prefix("| `"));
     let names = rows.flat_map(|row| row.split_once("` |").unwrap().0.split("`, `"));

@@ -25,7 +25,7 @@ fn questions(lesson: &Lesson) -> Vec<PaperQuestion> {
 }
 
 /// Returns the lesson without its tasks, which take long to play.
-fn only_questions(id: &str) -> Lesson {
+fn lesson_without_tasks(id: &str) -> Lesson {
     let mut lesson = lesson(id);
     lesson.cards.retain(|card| matches!(card.then, Prompt::Ask(_)));
     lesson
@@ -34,7 +34,7 @@ fn only_questions(id: &str) -> Lesson {
 #[test]
 fn no_strategy_beats_guessing_and_no_picture_shows_an_answer() {
     let mut all: Vec<_> =
-        LESSONS.iter().flat_map(|listed| questions(&only_questions(listed.id))).collect();
+        LESSONS.iter().flat_map(|listed| questions(&lesson_without_tasks(listed.id))).collect();
     let chance =
         all.iter().map(|it| 100.0 / it.choices.len() as f64).sum::<f64>() / all.len() as f64;
     assert!(all.len() > 80 && chance < 34.0, "{} questions, chance {chance}", all.len());
@@ -68,29 +68,29 @@ fn concealing_hides_what_would_answer_a_question() {
     for (id, step, answer) in
         [("the-money-in-the-middle", 0, "$120"), ("any-two-of-four", 1, "This code")]
     {
-        let (mut playing, mut session) = LessonPlayer::begin(lesson(id), step).unwrap();
-        while playing.shown(&session).question.is_none() {
-            assert!(!playing.guidance().is_concealed);
-            session = playing.go(Move::Next).unwrap().expect("there is a question");
+        let (mut player, mut session) = LessonPlayer::begin(lesson(id), step).unwrap();
+        while player.card_view(&session).question.is_none() {
+            assert!(!player.guidance().is_concealed);
+            session = player.go(Move::Next).unwrap().expect("there is a question");
         }
-        assert!(playing.guidance().is_concealed);
+        assert!(player.guidance().is_concealed);
         let mut stage = session.scene().stage;
         assert!(format!("{:?}", stage.table()).contains(answer), "{id}");
         stage.conceal();
         assert!(!format!("{:?}", stage.table()).contains(answer), "{id}");
-        playing.choose(0, &mut session).unwrap();
-        assert!(!playing.guidance().is_concealed);
+        player.choose(0, &mut session).unwrap();
+        assert!(!player.guidance().is_concealed);
     }
 }
 
 #[test]
-fn the_page_and_the_worksheet_shuffle_alike() {
-    let lesson = only_questions("the-code-that-lies");
-    let (mut playing, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
+fn the_page_and_the_worksheet_shuffle_choices_identically() {
+    let lesson = lesson_without_tasks("the-code-that-lies");
+    let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
     let mut moved = 0;
     for (card, question) in lesson.cards.iter().zip(questions(&lesson)) {
-        let offers: Vec<String> = playing
-            .shown(&session)
+        let offers: Vec<String> = player
+            .card_view(&session)
             .question
             .unwrap()
             .offers
@@ -106,7 +106,7 @@ fn the_page_and_the_worksheet_shuffle_alike() {
             panic!("it has choices")
         };
         moved += usize::from(written[0].text != offers[0]);
-        session = playing.go(Move::Next).unwrap().unwrap_or(session);
+        session = player.go(Move::Next).unwrap().unwrap_or(session);
     }
     assert!(moved > 0);
 }
@@ -132,54 +132,62 @@ const CUSTOM_LESSON: &str = "lesson Mine\nlab raft seed=1 load=0\nstep One\nwhen
     step Two\ntry Crash it.\nallow crash\ngoal not agreed for 100ms: Nobody leads.\nhint Who matters?\nlook follower: Not this one.\n\
     offer Crash the leader: crash leader\nsolution crash leader\nrecap Leaders crash.\n";
 
-fn play(playing: &mut LessonPlayer, session: &mut Session, seconds: u64) {
+fn play(player: &mut LessonPlayer, session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 10 {
         session.play_for(Span::from_ms(100), 100_000);
-        playing.follow(session);
+        player.follow(session);
     }
 }
 
 #[test]
 fn hints_come_in_order_and_a_shown_solution_does_not_count_as_solved() {
     assert_eq!(check(CUSTOM_LESSON, ALL), []);
-    let (mut playing, mut session) =
+    let (mut player, mut session) =
         LessonPlayer::begin(read(CUSTOM_LESSON, ALL).unwrap(), 0).unwrap();
     let leader = session.find("leader").unwrap();
-    let question = playing.shown(&session).question.unwrap();
+    let question = player.card_view(&session).question.unwrap();
     assert_eq!(question.text, format!("Is write #1 in {{x}} safe on {leader}?"));
-    assert_eq!(playing.guidance().spotlight.nodes, [leader]);
-    playing.choose(
+    assert_eq!(player.guidance().spotlight.nodes, [leader]);
+    player.choose(
         question.offers.iter().position(|(text, _)| text == "Only later").unwrap(),
         &mut session,
     );
-    play(&mut playing, &mut session, 1);
+    play(&mut player, &mut session, 1);
 
-    playing.go(Move::Next).unwrap();
-    let session = playing.go(Move::Back).unwrap().unwrap();
+    player.go(Move::Next).unwrap();
+    let session = player.go(Move::Back).unwrap().unwrap();
     assert!(
-        playing.shown(&session).question.unwrap().outcome.is_some_and(|outcome| outcome.is_right)
+        player
+            .card_view(&session)
+            .question
+            .unwrap()
+            .outcome
+            .is_some_and(|outcome| outcome.is_right)
     );
 
-    let mut session = playing.go(Move::Next).unwrap().unwrap();
+    let mut session = player.go(Move::Next).unwrap().unwrap();
     let follower: NodeId = session.find("follower").unwrap();
-    session.act_in_words(&format!("crash {follower}")).unwrap();
-    play(&mut playing, &mut session, 20);
-    assert_eq!(playing.shown(&session).task.unwrap().missed, None);
-    play(&mut playing, &mut session, 11);
-    assert_eq!(playing.shown(&session).task.unwrap().missed.unwrap().goal, "Nobody leads.");
+    session.act_from_text(&format!("crash {follower}")).unwrap();
+    play(&mut player, &mut session, 20);
+    assert_eq!(player.card_view(&session).task.unwrap().missed, None);
+    play(&mut player, &mut session, 11);
+    assert_eq!(player.card_view(&session).task.unwrap().missed.unwrap().goal, "Nobody leads.");
 
-    playing.hint();
-    assert_eq!(playing.shown(&session).task.unwrap().hints, ["Who matters?"]);
-    assert_eq!(playing.guidance().spotlight.nodes, []);
-    playing.hint();
-    assert_eq!(playing.guidance().spotlight.nodes, [follower]);
+    player.hint();
+    assert_eq!(player.card_view(&session).task.unwrap().hints, ["Who matters?"]);
+    assert_eq!(player.guidance().spotlight.nodes, []);
+    player.hint();
+    assert_eq!(player.guidance().spotlight.nodes, [follower]);
 
-    let mut session = playing.go(Move::ShowHow).unwrap().unwrap();
-    play(&mut playing, &mut session, 1);
-    let shown = playing.shown(&session);
+    let mut session = player.go(Move::ShowHow).unwrap().unwrap();
+    play(&mut player, &mut session, 1);
+    let shown = player.card_view(&session);
     assert_eq!(shown.task.unwrap().solution.unwrap(), ["Crash the leader"]);
     let ending = shown.ending.unwrap();
-    assert_eq!((ending.right, ending.solved, ending.shown, ending.recap.len()), (1, 0, 1, 1));
+    assert_eq!(
+        (ending.right_answers, ending.solved, ending.solutions_shown, ending.recap.len()),
+        (1, 0, 1, 1)
+    );
 }
 
 #[test]
@@ -196,7 +204,7 @@ fn help_does_not_change_the_checksum_of_a_lesson() {
 }
 
 #[test]
-fn mistakes_in_several_steps_are_reported_together() {
+fn errors_in_several_steps_are_reported_together() {
     let lines =
         |text: &str| check(text, ALL).into_iter().map(|error| error.line).collect::<Vec<_>>();
     assert_eq!(
@@ -253,7 +261,7 @@ fn a_selector_is_accepted_wherever_a_node_is() {
     );
 }
 
-fn tasks(id: &str) -> Vec<(String, Vec<String>)> {
+fn task_solutions(id: &str) -> Vec<(String, Vec<String>)> {
     let task = |card: faultline::play::lesson::Card| {
         let Prompt::Try(task) = card.then else { return None };
         let solution = task.solution.into_iter().map(|deed| deed.words).collect();
@@ -264,9 +272,10 @@ fn tasks(id: &str) -> Vec<(String, Vec<String>)> {
 
 #[test]
 fn no_challenge_is_solved_like_a_task_of_its_lesson() {
-    let taught: Vec<_> = LESSONS.iter().flat_map(|it| tasks(it.id)).collect();
-    let repeats =
-        |id: &&str| tasks(id).iter().any(|task| !task.1.is_empty() && taught.contains(task));
+    let taught: Vec<_> = LESSONS.iter().flat_map(|it| task_solutions(it.id)).collect();
+    let repeats = |id: &&str| {
+        task_solutions(id).iter().any(|task| !task.1.is_empty() && taught.contains(task))
+    };
     assert_eq!(CHALLENGES.iter().map(|it| it.id).filter(repeats).collect::<Vec<_>>(), [""; 0]);
 }
 
@@ -295,29 +304,29 @@ fn a_programming_assignment_is_listed_with_its_topic() {
 fn a_spotlight_on_a_link_covers_its_ends() {
     let text =
         "lesson T\nlab raft seed=1 load=0\nstep A\nwhen agreed: say Look.\nspotlight c1-leader\n";
-    let (playing, session) = LessonPlayer::begin(read(text, ALL).unwrap(), 0).unwrap();
+    let (player, session) = LessonPlayer::begin(read(text, ALL).unwrap(), 0).unwrap();
     let ends = (NodeId::client(1), session.find("leader").unwrap());
-    let spotlight = playing.guidance().spotlight;
+    let spotlight = player.guidance().spotlight;
     assert_eq!((spotlight.links, spotlight.nodes), (vec![ends], vec![ends.0, ends.1]));
     assert!(check(&text.replace("c1-", "n9-"), ALL)[0].message.contains("there is no n9"));
 }
 
-/// Returns whether a goal that completes 1.02 s after the action is reached, when the run is played in frames of this
-/// length. No event occurs between that moment and the time limit.
+/// Returns whether a goal that completes 1.02 s after the action is reached within `limit_ms`, when the run is played
+/// in frames of `frame_ms`. No event occurs between the goal's completion and the time limit.
 fn is_reached_in_frames(limit_ms: u64, frame_ms: u64) -> bool {
     let text = format!(
         "challenge T\nlab ecc seed=1 read_ms=60000 write_ms=600000 scrub_ms=0\n1s try Flip.\nallow fault\n\
          limit {limit_ms}ms\ngoal harmed for 1020ms: A bit is wrong.\nsolution fault s1 flip 1 5\n"
     );
-    let (mut playing, mut session) = LessonPlayer::begin(read(&text, ALL).unwrap(), 0).unwrap();
-    session.act_in_words("fault s1 flip 1 5").unwrap();
+    let (mut player, mut session) = LessonPlayer::begin(read(&text, ALL).unwrap(), 0).unwrap();
+    session.act_from_text("fault s1 flip 1 5").unwrap();
     for _ in 0..2_000 / frame_ms {
         session.play_for(Span::from_ms(frame_ms), u64::MAX);
-        playing.follow(&session);
+        player.follow(&session);
     }
-    let is_done = playing.shown(&session).is_done;
+    let is_done = player.card_view(&session).is_done;
     let key = Key::new(LessonRef::new(None, &text), read(&text, ALL).unwrap());
-    let score = Replay::new(key.into(), playing.record().work.clone()).finish().unwrap();
+    let score = Replay::new(key.into(), player.record().work.clone()).finish().unwrap();
     assert_eq!(score.is_full(), is_done, "the replay agrees, with frames of {frame_ms} ms");
     is_done
 }
@@ -338,7 +347,7 @@ fn no_challenge_is_solved_by_actions_that_a_question_of_its_lesson_shows() {
         let times_shown = |action: &str| {
             lines.iter().filter(|it| it.ends_with(action) && !it.starts_with("attempt")).count()
         };
-        tasks(challenge.id).iter().any(|(_, all)| {
+        task_solutions(challenge.id).iter().any(|(_, all)| {
             let times = |action: &String| all.iter().filter(|it| *it == action).count();
             !all.is_empty() && all.iter().all(|action| times_shown(action) >= times(action))
         })

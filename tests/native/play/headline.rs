@@ -14,19 +14,19 @@ use faultline::play::headline::{headline, leader, suggested_actions};
 const CHECK_EVERY_STEPS: u64 = 400;
 const CHECK_GAP_MIN: u64 = 40;
 
-/// The faults applied to the nodes, according to the steps.
+/// Checks headlines during a run, tracking the crashed nodes from the run's steps.
 #[derive(Default)]
-struct Truth {
-    down: BTreeSet<NodeId>,
-    read: u64,
+struct HeadlineChecker {
+    crashed_nodes: BTreeSet<NodeId>,
+    last_checked_step: u64,
 }
 
-impl Truth {
-    fn follow(&mut self, step: &Step) {
+impl HeadlineChecker {
+    fn record_step(&mut self, step: &Step) {
         if let Cause::Input { input, .. } = &step.cause {
             match input {
-                Input::Crash(node) => _ = self.down.insert(*node),
-                Input::Restart(node) => _ = self.down.remove(node),
+                Input::Crash(node) => _ = self.crashed_nodes.insert(*node),
+                Input::Restart(node) => _ = self.crashed_nodes.remove(node),
                 _ => {}
             }
         }
@@ -34,10 +34,10 @@ impl Truth {
 
     /// Checks the headline if a sample is due.
     fn sample_headline(&mut self, lab: &Lab, step: &Step, run: &dyn Run) {
-        self.follow(step);
-        let due = step.index >= self.read + CHECK_EVERY_STEPS;
-        if due || step.is_turning_point() && step.index >= self.read + CHECK_GAP_MIN {
-            self.read = step.index;
+        self.record_step(step);
+        let due = step.index >= self.last_checked_step + CHECK_EVERY_STEPS;
+        if due || step.is_turning_point() && step.index >= self.last_checked_step + CHECK_GAP_MIN {
+            self.last_checked_step = step.index;
             self.check(lab, run, &run.scene());
         }
     }
@@ -46,54 +46,66 @@ impl Truth {
     fn check(&self, lab: &Lab, run: &dyn Run, scene: &Scene) {
         let saying = headline(lab, scene);
         let (text, service) = (saying.text.as_str(), run.service());
-        let told = format!("{} at {}: {text} {}", lab.id, run.now(), saying.more);
-        assert!(text.trim_end_matches('"').ends_with(['.', '!', '?']), "{told}");
-        assert!(!text.contains("  ") && !text.contains('`') && !text.contains(".."), "{told}");
+        let context = format!("{} at {}: {text} {}", lab.id, run.now(), saying.more);
+        assert!(text.trim_end_matches('"').ends_with(['.', '!', '?']), "{context}");
+        assert!(!text.contains("  ") && !text.contains('`') && !text.contains(".."), "{context}");
         if text.starts_with("A promise is broken") {
-            return assert!(!run.violations().is_empty(), "{told}");
+            return assert!(!run.violations().is_empty(), "{context}");
         }
-        assert!(text.chars().count() <= 130, "{told}");
-        assert!(saying.more != "Users are not served.", "{told}: that is no reason");
+        assert!(text.chars().count() <= 130, "{context}");
+        assert!(saying.more != "Users are not served.", "{context}: that is no reason");
         for sentence in text.split(". ") {
             for verb in [" has crashed", " have crashed"] {
                 let Some((before, _)) = sentence.split_once(verb) else { continue };
                 // "Only one of them has crashed" names no node.
-                let named: Vec<NodeId> = names(before);
+                let named: Vec<NodeId> = mentioned_nodes(before);
                 assert!(
-                    named.iter().all(|node| self.down.contains(node)),
-                    "{told}: {:?}",
-                    self.down
+                    named.iter().all(|node| self.crashed_nodes.contains(node)),
+                    "{context}: {:?}",
+                    self.crashed_nodes
                 );
             }
         }
         if text.contains(" is the leader") || text.contains(" is the new leader") {
             // Bully's selector also matches a leader without followers.
-            let leader = names(text)[0];
-            assert!(lab.id != "raft" || run.find("leader") == Some(leader), "{told}");
+            let leader = mentioned_nodes(text)[0];
+            assert!(lab.id != "raft" || run.find("leader") == Some(leader), "{context}");
             let node = scene.nodes.iter().find(|node| node.id == leader).expect("it is there");
-            assert!(node.view.role == "leader" && !self.down.contains(&leader), "{told}");
+            assert!(
+                node.view.role == "leader" && !self.crashed_nodes.contains(&leader),
+                "{context}"
+            );
         }
-        for (id, words, goal, expected) in CLAIMS {
+        for (id, words, goal, expected) in PHRASE_GOALS {
             if *id == lab.id && text.contains(words) {
-                assert_eq!(run.holds(goal), Some(*expected), "{told}: {goal}");
+                assert_eq!(run.holds(goal), Some(*expected), "{context}: {goal}");
             }
         }
         if text.starts_with("Everything works") {
-            assert!(self.down.is_empty() && !service.failed && scene.error.is_none(), "{told}");
-            assert!(scene.faults.iter().all(|fault| !fault.present), "{told}: a fault is dormant");
+            assert!(
+                self.crashed_nodes.is_empty() && !service.failed && scene.error.is_none(),
+                "{context}"
+            );
+            assert!(
+                scene.faults.iter().all(|fault| !fault.present),
+                "{context}: a fault is dormant"
+            );
         }
         let nobody = ["nobody is served", "Nobody is served", "still get nothing", "No page loads"];
         if nobody.iter().any(|words| text.contains(words)) && !text.contains("most users") {
-            assert!(service.total > 0 && service.failing == service.total, "{told}: {service:?}");
+            assert!(
+                service.total > 0 && service.failing == service.total,
+                "{context}: {service:?}"
+            );
         }
         if text.contains("everybody is served") || text.contains("users do not notice") {
-            assert!(!service.failed, "{told}: {service:?}");
+            assert!(!service.failed, "{context}: {service:?}");
         }
     }
 }
 
 /// Phrases in a lab's headlines, each with a goal and whether that goal must hold while the phrase is shown.
-const CLAIMS: &[(&str, &str, &str, bool)] = &[
+const PHRASE_GOALS: &[(&str, &str, &str, bool)] = &[
     ("system", "The design meets its goal", "goal-met", true),
     ("system", "The goal is missed", "goal-met", false),
     ("breaker", "The breaker is open", "open", true),
@@ -132,7 +144,7 @@ const CLAIMS: &[(&str, &str, &str, bool)] = &[
 ];
 
 /// Returns the nodes that a text names, such as `n3`.
-fn names(text: &str) -> Vec<NodeId> {
+fn mentioned_nodes(text: &str) -> Vec<NodeId> {
     let words = text.split(|letter: char| !letter.is_ascii_alphanumeric());
     words.filter_map(|word| word.parse().ok()).collect()
 }
@@ -157,7 +169,7 @@ fn scripts(lab: &'static Lab) -> Vec<Script> {
 fn the_headline_is_true_in_every_scenario_of_every_lab() {
     for lab in ALL {
         for script in scripts(lab) {
-            let mut truth = Truth::default();
+            let mut truth = HeadlineChecker::default();
             let limits = Limits { steps: 15_000, ..Limits::default() };
             watch_script(&script, limits, &mut |step, run| truth.sample_headline(lab, step, run))
                 .unwrap();
@@ -172,7 +184,7 @@ fn the_headline_is_true_under_random_faults() {
             let setup = Setup::new(lab, seed);
             let plan = Attack { time: Span::from_secs(4), pace: Span::from_ms(150), wipe: false };
             let attacked = attack(&setup, seed, plan).expect("the setup is right");
-            let mut truth = Truth::default();
+            let mut truth = HeadlineChecker::default();
             let mut run = setup.start().expect("the setup is right");
             for act in &attacked.acts {
                 while run.next_at().is_some_and(|next| next <= act.at) {
@@ -181,7 +193,7 @@ fn the_headline_is_true_under_random_faults() {
                 }
                 run.wait_until(act.at);
                 let step = run.apply(&act.input).expect("it was possible then");
-                truth.follow(&step);
+                truth.record_step(&step);
                 truth.check(lab, run.as_ref(), &run.scene());
             }
         }
@@ -216,7 +228,7 @@ fn the_headline_is_deterministic_and_suggests_only_valid_actions() {
 }
 
 #[test]
-fn of_two_leaders_the_newer_one_is_in_charge() {
+fn the_newer_of_two_leaders_is_reported_as_the_leader() {
     let mut run =
         Setup::new(&faultline::labs::raft::LAB, 1).start().expect("the defaults make sense");
     faultline::play::search::run_until(run.as_mut(), Time(2_000_000));
@@ -340,14 +352,14 @@ const STAGE_CASES: &[StageCase] = &[
         &[("Let reads ask one more", 3_000)],
         "Every read finds the newest write",
     ),
-    (ASYNCHRONOUS, &[("Crash the primary", 2_000)], "100 confirmed writes are lost"),
+    (ASYNC_REPLICATION_SETUP, &[("Crash the primary", 2_000)], "100 confirmed writes are lost"),
     (
-        ASYNCHRONOUS,
+        ASYNC_REPLICATION_SETUP,
         &[("Cut the primary off", 3_000)],
         "n1 and n3 both accept writes|n1 and n2 both",
     ),
     (
-        ASYNCHRONOUS,
+        ASYNC_REPLICATION_SETUP,
         &[("Let writes wait for another replica", 1_000), ("Crash the primary", 2_000)],
         "no confirmed write was lost",
     ),
@@ -374,12 +386,12 @@ const STAGE_CASES: &[StageCase] = &[
         "Everything works again",
     ),
     (
-        METASTABLE,
+        METASTABLE_SETUP,
         &[("Pause the database", 10_000), ("Resume the database", 20_000)],
         "still get nothing",
     ),
     (
-        METASTABLE,
+        METASTABLE_SETUP,
         &[
             ("Pause the database", 10_000),
             ("Resume the database", 5_000),
@@ -449,7 +461,7 @@ const STAGE_CASES: &[StageCase] = &[
         "n17 has crashed, and all 49 others know about it",
     ),
     (
-        PHI,
+        PHI_SETUP,
         &[("Make the link of n2 irregular", 50_000), ("Crash n1 and n2 together", 1_700)],
         "but n1 is suspected|n1 has crashed, and the monitor suspects it",
     ),
@@ -534,12 +546,12 @@ const STAGE_CASES: &[StageCase] = &[
     ),
 ];
 
-const METASTABLE: &str = "lab retry seed=1 layers=0 rate=280 threads=30 work_ms=100 work=exponential attempts=2 \
+const METASTABLE_SETUP: &str = "lab retry seed=1 layers=0 rate=280 threads=30 work_ms=100 work=exponential attempts=2 \
      backoff=none jitter=none timeout_ms=1000 deadline_ms=2500 pushback_ms=0 budget=none propagate=off \
      queue=2000";
-const ASYNCHRONOUS: &str =
+const ASYNC_REPLICATION_SETUP: &str =
     "lab replication seed=1 primary=on nodes=3 write_quorum=1 lag_ms=200 write_ms=100 batch=50";
-const PHI: &str = "lab phi seed=1 interval_ms=1000 jitter_ms=50 deviation_ms_min=50 estimate_ms=1000 \
+const PHI_SETUP: &str = "lab phi seed=1 interval_ms=1000 jitter_ms=50 deviation_ms_min=50 estimate_ms=1000 \
      longest_ms=3000";
 
 #[test]

@@ -43,7 +43,11 @@ fn homework_refuses_to_show_the_solution() {
         for (lesson, has_solution) in [(lesson.clone(), true), (lesson.without_solutions(), false)]
         {
             let (mut playing, session) = LessonPlayer::begin(lesson, 0).unwrap();
-            assert_eq!(playing.shown(&session).task.unwrap().has_solution, has_solution, "{id}");
+            assert_eq!(
+                playing.card_view(&session).task.unwrap().has_solution,
+                has_solution,
+                "{id}"
+            );
             assert_eq!(playing.go(Move::ShowHow).is_ok(), has_solution, "{id}");
         }
     }
@@ -56,14 +60,14 @@ fn the_state_of_a_frame_is_restored_completely_or_not_at_all() {
             .map(|(a, b)| (a.into(), b.into()))
             .into(),
     );
-    let text = saved.text();
+    let text = saved.encode();
     assert!(text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c)), "{text}");
-    assert_eq!(SavedState::read(&text), Some(saved));
-    assert!((0..text.len() - 2).all(|length| SavedState::read(&text[..length]).is_none()));
+    assert_eq!(SavedState::decode(&text), Some(saved));
+    assert!((0..text.len() - 2).all(|length| SavedState::decode(&text[..length]).is_none()));
 }
 
 #[test]
-fn a_week_is_one_package_with_an_item_for_each_task_and_one_program() {
+fn a_package_has_an_item_per_task_and_one_shared_program() {
     let item = |id: &str| Item {
         title: format!("<{id}> & co"),
         hash: format!("/embed/learn/{id}"),

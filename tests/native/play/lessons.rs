@@ -31,14 +31,15 @@ fn format_errors(errors: &[faultline::play::ScriptError]) -> String {
     errors.iter().map(|error| format!("{error}\n")).collect()
 }
 
-/// Plays a lesson as a learner who always answers correctly, or incorrectly if `wrong` is set. Returns what they see.
-fn played(id: &str, wrong: bool) -> Vec<CardView> {
+/// Plays a lesson as a learner who always answers correctly, or incorrectly if `wrong` is set. Returns each card as the
+/// learner sees it when it is done.
+fn play_lesson(id: &str, wrong: bool) -> Vec<CardView> {
     let lesson = lesson(id);
-    let (mut playing, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
+    let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
     let key = Key::new(LessonRef::default(), lesson);
     let mut seen = Vec::new();
     loop {
-        let before = playing.shown(&session);
+        let before = player.card_view(&session);
         if let Some(question) = &before.question {
             assert_eq!(question.outcome, None, "{id}: nobody sees the answer before the question");
             let end = session.end();
@@ -48,7 +49,7 @@ fn played(id: &str, wrong: bool) -> Vec<CardView> {
                 end,
                 "{id}: nobody sees the future before they have answered"
             );
-            assert!(session.act_in_words("crash n1").is_err());
+            assert!(session.act_from_text("crash n1").is_err());
             let is_right = |shown: usize| {
                 let mut choices = (0..).map_while(|choice| key.choice(seen.len(), choice));
                 choices
@@ -57,32 +58,32 @@ fn played(id: &str, wrong: bool) -> Vec<CardView> {
                     .1
             };
             let choice = (0..question.offers.len()).find(|choice| is_right(*choice) != wrong);
-            playing.choose(choice.expect("there are both kinds"), &mut session).unwrap();
-            assert!(!playing.shown(&session).is_done);
-            while !playing.follow(&session) {
+            player.choose(choice.expect("there are both kinds"), &mut session).unwrap();
+            assert!(!player.card_view(&session).is_done);
+            while !player.follow(&session) {
                 session.play_for(Span::from_ms(100), 100_000);
             }
         }
         if before.task.is_some() {
             assert!(!before.is_done);
-            session = playing.go(Move::ShowHow).unwrap().unwrap();
-            while playing.is_auditing() {
-                playing.examine();
+            session = player.go(Move::ShowHow).unwrap().unwrap();
+            while player.is_auditing() {
+                player.examine();
             }
-            let pace = Span(playing.lasts().us() / 50).max(Span::from_ms(200));
+            let pace = Span(player.time_scale().us() / 50).max(Span::from_ms(200));
             for _ in 0..10_000 {
                 session.play_for(pace, 100_000);
-                let goals = &playing.shown(&session).task.expect("it is a task").goals;
-                if playing.follow(&session) && goals.iter().all(|goal| goal.is_reached) {
+                let goals = &player.card_view(&session).task.expect("it is a task").goals;
+                if player.follow(&session) && goals.iter().all(|goal| goal.is_reached) {
                     break;
                 }
             }
-            while playing.examine() {}
+            while player.examine() {}
         }
-        let after = playing.shown(&session);
+        let after = player.card_view(&session);
         assert!(after.is_done, "{id}, “{}”", after.heading);
         seen.push(after);
-        match playing.go(Move::Next).unwrap() {
+        match player.go(Move::Next).unwrap() {
             Some(next) => session = next,
             None => return seen,
         }
@@ -95,7 +96,7 @@ fn play_to_the_end(tasks: &[Listed], wrong: bool) {
     let sample = ["request", "raft", "saga", "heartbeat", "workbench"];
     let is_sampled = |listed: &Listed| sample.contains(&listed.lab) && listed.minutes <= 15;
     for listed in tasks.iter().filter(|listed| effort(is_sampled(listed), true)) {
-        let seen = played(listed.id, wrong);
+        let seen = play_lesson(listed.id, wrong);
         let outcomes = seen.iter().filter_map(|shown| shown.question.as_ref()?.outcome.as_ref());
         for outcome in outcomes {
             assert_eq!(
@@ -190,19 +191,19 @@ fn a_missed_goal_is_reported_with_the_deciding_event() {
         .replace("not agreed:", "not agreed for 2s:");
     let lesson = read(&text, ALL).unwrap();
     let missed =
-        |playing: &LessonPlayer, session: &Session| playing.shown(session).task.unwrap().missed;
-    let (mut playing, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
+        |player: &LessonPlayer, session: &Session| player.card_view(session).task.unwrap().missed;
+    let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
     session.play_for(Span::from_secs(4), 100_000);
-    playing.follow(&session);
-    assert_eq!(missed(&playing, &session), None, "nobody has tried anything");
-    let (mut playing, mut session) = LessonPlayer::begin(lesson, 0).unwrap();
-    session.act_in_words("crash leader").unwrap();
+    player.follow(&session);
+    assert_eq!(missed(&player, &session), None, "nobody has tried anything");
+    let (mut player, mut session) = LessonPlayer::begin(lesson, 0).unwrap();
+    session.act_from_text("crash leader").unwrap();
     session.play_for(Span::from_secs(1), 100_000);
-    playing.follow(&session);
-    assert_eq!(missed(&playing, &session), None, "there is time left");
+    player.follow(&session);
+    assert_eq!(missed(&player, &session), None, "there is time left");
     session.play_for(Span::from_secs(3), 100_000);
-    playing.follow(&session);
-    let missed = missed(&playing, &session).expect("a new leader came");
+    player.follow(&session);
+    let missed = missed(&player, &session).expect("a new leader came");
     let (step, told) = missed.event.expect("that was an event");
     assert!(told.contains("follows the leader"), "{told}");
     assert!(session.step_at(step).is_some_and(|step| told.ends_with(&session.sentence(&step))));
@@ -211,27 +212,27 @@ fn a_missed_goal_is_reported_with_the_deciding_event() {
 #[test]
 fn a_seed_dependent_solution_fails_on_another_seed_and_shows_that_run() {
     let lesson = read(SEED_DEPENDENT_LESSON, ALL).unwrap();
-    let (mut playing, mut session) = LessonPlayer::begin(lesson, 0).unwrap();
-    session.act_in_words("crash n4").unwrap();
+    let (mut player, mut session) = LessonPlayer::begin(lesson, 0).unwrap();
+    session.act_from_text("crash n4").unwrap();
     session.play_for(Span::from_secs(1), 100_000);
-    playing.follow(&session);
-    let shown = |playing: &LessonPlayer, session: &Session| playing.shown(session).task.unwrap();
-    assert!(shown(&playing, &session).goals[0].is_reached);
-    while playing.examine() {}
-    let seeds = shown(&playing, &session).seeds.expect("other seeds are tried");
+    player.follow(&session);
+    let shown = |player: &LessonPlayer, session: &Session| player.card_view(session).task.unwrap();
+    assert!(shown(&player, &session).goals[0].is_reached);
+    while player.examine() {}
+    let seeds = shown(&player, &session).seeds.expect("other seeds are tried");
     assert!(seeds.has_failed && seeds.passed < 8, "{seeds:?}");
     let missed = seeds.missed.expect("a goal was missed");
     // With that seed another node leads, so the leader never changed.
     assert_eq!((missed.goal.as_str(), missed.event), ("Nobody leads.", None));
-    let mut other = playing.go(Move::Failed).unwrap().expect("there is such a run");
+    let mut other = player.go(Move::Failed).unwrap().expect("there is such a run");
     assert_ne!(other.setup().seed, 1);
-    assert!(other.act_in_words("crash n1").is_err(), "it is there to be looked at");
-    assert!(!playing.shown(&other).is_done);
+    assert!(other.act_from_text("crash n1").is_err(), "it is there to be looked at");
+    assert!(!player.card_view(&other).is_done);
     assert_eq!(
         format_errors(&check(SEED_DEPENDENT_LESSON, ALL)),
         "line 8, column 1: the solution does not reach the goals\n"
     );
-    assert_eq!(playing.go(Move::Again).unwrap().unwrap().setup().seed, 1);
+    assert_eq!(player.go(Move::Again).unwrap().unwrap().setup().seed, 1);
 }
 
 #[test]
@@ -247,15 +248,15 @@ fn a_goal_can_be_reached_when_no_event_is_pending() {
     // With all nodes down, no event is pending, so no leader appears within ten seconds either.
     let text = "challenge Quiet\nlab raft seed=1 nodes=3 clients=0\nwhen agreed: try Stop all.\nallow crash\n\
         goal not agreed for 10s: For ten seconds nobody leads.\nsolution crash n1\n";
-    let (mut playing, mut session) = LessonPlayer::begin(read(text, ALL).unwrap(), 0).unwrap();
+    let (mut player, mut session) = LessonPlayer::begin(read(text, ALL).unwrap(), 0).unwrap();
     for node in ["n1", "n2", "n3"] {
-        session.act_in_words(&format!("crash {node}")).unwrap();
+        session.act_from_text(&format!("crash {node}")).unwrap();
     }
     while session.next_at().is_some() {
         session.step();
     }
-    playing.follow(&session);
-    assert!(playing.shown(&session).task.unwrap().goals[0].is_reached);
+    player.follow(&session);
+    assert!(player.card_view(&session).task.unwrap().goals[0].is_reached);
 }
 
 #[test]

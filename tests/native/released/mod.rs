@@ -2,8 +2,8 @@
 //!
 //! The files in `tests/released/COMMIT` were written by that release. Never edit them.
 
-mod first;
-mod second;
+mod release_4bf1cb8;
+mod release_523e26e;
 
 use faultline::play::{Limits, Script, run_script};
 
@@ -12,7 +12,7 @@ fn digest(script: &Script) -> String {
 }
 
 /// Returns the expected digest of a released run: the original, unless `corrected.tsv` pins another.
-fn expected(released: &str) -> &str {
+fn expected_digest(released: &str) -> &str {
     let mut rows = include_str!("../../released/corrected.tsv").lines();
     let corrected = rows.find_map(|row| row.strip_prefix(released)?.split('\t').nth(1));
     corrected.unwrap_or(released)

@@ -11,9 +11,9 @@ use crate::stage::palette::{Paint, palette};
 use crate::stage::style::Style;
 
 impl<'a> Style<'a> {
-    pub(super) fn cells(self, cells: &'a Cells) -> Frame<'a> {
+    pub(super) fn cells_frame(self, cells: &'a Cells) -> Frame<'a> {
         let count = cells.cells.len();
-        let side = self.u(match count {
+        let side = self.scaled(match count {
             ..=2 => self.by_orientation(72.0, 52.0),
             3..=5 => self.by_orientation(50.0, 40.0),
             6..=10 => 36.0,
@@ -33,28 +33,36 @@ impl<'a> Style<'a> {
             .map(|cell| font.width(&cell.value) + side * 0.3)
             .fold(side, f64::max);
         let across = if cells.across == 0 { count } else { cells.across };
-        let tiles = Tiles { count, cell: (width, side), gap: side * 0.12, across };
+        let tiles =
+            Tiles { count, cell: (width, side), gap: side * 0.12, preferred_columns: across };
         let grid = Frame::tiles(tiles, if count <= 5 { count } else { across.div_ceil(2).min(10) })
-            .behind(move |canvas, area| {
+            .with_background(move |canvas, area| {
                 for (index, cell) in cells.cells.iter().enumerate() {
-                    canvas.cell(cell, tiles.cell(area, index), &format!("Change {}", cell.value));
+                    canvas.draw_cell(
+                        cell,
+                        tiles.cell(area, index),
+                        &format!("Change {}", cell.value),
+                    );
                 }
             });
-        let text = Frame::text(&cells.text, self.label(Tone::Plain), Anchor::Start);
-        Frame::column(vec![text.wrap_at(grid.width.ideal.max(self.u(220.0))), grid], self.u(8.0))
-            .align(Align::Start)
+        let text = Frame::text(&cells.text, self.label_font(Tone::Plain), Anchor::Start);
+        Frame::column(
+            vec![text.wrap_at(grid.width.ideal.max(self.scaled(220.0))), grid],
+            self.scaled(8.0),
+        )
+        .align(Align::Start)
     }
 
-    pub(super) fn coins(self, coins: &'a Coins) -> Frame<'a> {
+    pub(super) fn coins_frame(self, coins: &'a Coins) -> Frame<'a> {
         let count = coins.ids.len() + coins.absent as usize;
-        let side = self.u(if count > 15 { 30.0 } else { self.by_orientation(52.0, 36.0) });
+        let side = self.scaled(if count > 15 { 30.0 } else { self.by_orientation(52.0, 36.0) });
         let tiles = Tiles {
             count,
             cell: (side, side),
             gap: side * 0.16,
-            across: if count > 15 { 10 } else { self.by_orientation(5, 10) },
+            preferred_columns: if count > 15 { 10 } else { self.by_orientation(5, 10) },
         };
-        Frame::tiles(tiles, 3).behind(move |canvas, area| {
+        Frame::tiles(tiles, 3).with_background(move |canvas, area| {
             let (colours, value) = (palette(coins.tone), coins.value.to_string());
             let (fill, paint) = if coins.tone == Tone::Special {
                 (colours.tint, colours.text)
@@ -65,14 +73,14 @@ impl<'a> Style<'a> {
                 (coins.ids.len()..count).map(|index| tiles.cell(area, index)).collect();
             canvas.rects(&absent, side, Paint::None, Pen::thin(Paint::Line).dashed(true));
             for (index, id) in coins.ids.iter().enumerate() {
-                canvas.within(Key("coin", *id), |canvas| {
+                canvas.with_key(Key("coin", *id), |canvas| {
                     let at = tiles.cell(area, index).centre();
                     canvas.disc(at, side / 2.0, fill, Pen::new(colours.line, 1.7));
                     if side >= 20.0 {
                         canvas.text(
                             at,
                             &value,
-                            self.font(17.0, true, paint).within(&value, side * 0.6),
+                            self.font(17.0, true, paint).shrunk_to_fit(&value, side * 0.6),
                             Anchor::Middle,
                         );
                     }
@@ -81,9 +89,9 @@ impl<'a> Style<'a> {
         })
     }
 
-    pub(super) fn people(self, people: &'a People) -> Frame<'a> {
+    pub(super) fn people_frame(self, people: &'a People) -> Frame<'a> {
         let count = people.each.len();
-        let side = self.u(if people.each.iter().all(Option::is_none) || count > 12 {
+        let side = self.scaled(if people.each.iter().all(Option::is_none) || count > 12 {
             self.by_orientation(30.0, 19.0)
         } else {
             self.by_orientation(52.0, 40.0)
@@ -93,9 +101,9 @@ impl<'a> Style<'a> {
             count,
             cell: (side, side * self.by_orientation(1.25, 1.0)),
             gap: side * 0.1,
-            across,
+            preferred_columns: across,
         };
-        Frame::tiles(tiles, self.by_orientation(across, 5)).behind(move |canvas, area| {
+        Frame::tiles(tiles, self.by_orientation(across, 5)).with_background(move |canvas, area| {
             for (index, sign) in people.each.iter().enumerate() {
                 let at = tiles.cell(area, index).centre();
                 let paint = match sign {
@@ -113,8 +121,8 @@ impl<'a> Style<'a> {
 }
 
 impl Canvas<'_> {
-    /// Draws a cell. `words` is the accessible name of its click action.
-    pub(super) fn cell(&mut self, cell: &Cell, area: Rect, words: &str) {
+    /// Draws a cell. `label` is the accessible name of its click action.
+    pub(super) fn draw_cell(&mut self, cell: &Cell, area: Rect, label: &str) {
         let (colours, side) = (palette(cell.tone), area.height());
         let (fill, pen, paint) = match cell.tone {
             Tone::Pending => (Paint::None, Pen::thin(Paint::Line).dashed(true), Paint::Soft),
@@ -124,16 +132,16 @@ impl Canvas<'_> {
             Tone::Quiet => (Paint::Soft, Pen::NONE, Paint::OnBlue),
             _ => (colours.solid, Pen::NONE, colours.on_solid),
         };
-        self.within(cell.key, |canvas| {
-            canvas.add_spot(area);
+        self.with_key(cell.key, |canvas| {
+            canvas.add_part_bounds(area);
             canvas.rect(area, if cell.computed { side } else { side * 0.24 }, fill, pen);
             let font = canvas
                 .style
                 .font(side * 0.44 / canvas.style.scale, true, paint)
-                .within(&cell.value, area.width() - side * 0.25);
+                .shrunk_to_fit(&cell.value, area.width() - side * 0.25);
             match cell.sign {
                 Some(sign) if cell.value.is_empty() => {
-                    canvas.glyph(area.centre(), side * 0.62, glyphs::of_sign(sign).0, paint)
+                    canvas.glyph(area.centre(), side * 0.62, glyphs::sign_style(sign).0, paint)
                 }
                 sign => {
                     canvas.text(area.centre(), &cell.value, font, Anchor::Middle);
@@ -147,7 +155,7 @@ impl Canvas<'_> {
                 }
             }
             if let Some(touch) = &cell.touch {
-                canvas.add_touch(area, touch, words.into());
+                canvas.add_click_target(area, touch, label.into());
             }
         });
     }

@@ -9,8 +9,8 @@ use crate::Rect;
 use crate::stage::frame::{Align, Frame, UNLIMITED_SLACK};
 use crate::stage::style::Style;
 
-/// Returns the side of the caption of seat `index` of `count`, which faces away from the centre.
-fn outside(index: usize, count: usize) -> Side {
+/// Returns the side that faces away from the centre, for the caption of figure `index` out of `count`.
+fn caption_side(index: usize, count: usize) -> Side {
     match 2 * index {
         0 => Side::Above,
         twice if twice < count => Side::Right,
@@ -21,26 +21,27 @@ fn outside(index: usize, count: usize) -> Side {
 
 impl<'a> Style<'a> {
     /// Returns figures clockwise from the top. Parts of other kinds are left out.
-    pub(super) fn circle(self, parts: &'a [Part]) -> Frame<'a> {
-        let (count, size) = (parts.len(), self.u(self.by_orientation(80.0, 56.0)).max(34.0));
+    pub(super) fn circle_frame(self, parts: &'a [Part]) -> Frame<'a> {
+        let (count, size) = (parts.len(), self.scaled(self.by_orientation(80.0, 56.0)).max(34.0));
         let seat = |(index, part): (usize, &'a Part)| {
             let PartKind::Figure(figure) = &part.what else { return None };
-            let side = outside(index, count);
-            let frame = self.figure_sized(&Figure { side, ..figure.clone() }, size);
+            let side = caption_side(index, count);
+            let frame = self.sized_figure_frame(&Figure { side, ..figure.clone() }, size);
             Some((index, side, with_key_and_action(frame, part)))
         };
         let seats: Vec<_> = parts.iter().enumerate().filter_map(seat).collect();
-        // The size of a figure with its caption. It has a lower bound, so that the seats stay put when a text changes.
-        let least_width = size + self.u(self.by_orientation(120.0, 90.0)).max(82.0);
-        let width = seats.iter().map(|(.., it)| it.width.least).fold(least_width, f64::max);
+        // The size of a figure with its caption. It has a lower bound, so that the figures do not move when a text
+        // changes.
+        let least_width = size + self.scaled(self.by_orientation(120.0, 90.0)).max(82.0);
+        let width = seats.iter().map(|(.., it)| it.width.minimum).fold(least_width, f64::max);
         let above = seats.first().map_or(size, |(.., it)| it.size(width).0);
         let below = seats.iter().find(|(_, side, _)| *side == Side::Below);
         let below = below.map_or(size * 1.2, |(.., it)| it.size(width).0);
         let diameter = size * count as f64 * 0.5;
         Frame::fixed(2.0 * width - size + diameter, above + below - size + diameter)
-            .grow(6.0, self.u(260.0))
+            .grow(6.0, self.scaled(260.0))
             .slack(UNLIMITED_SLACK)
-            .behind(move |canvas, area| {
+            .with_background(move |canvas, area| {
                 let half = size / 2.0;
                 let orbit = Rect {
                     left: area.left + width - half,
@@ -59,7 +60,11 @@ impl<'a> Style<'a> {
                         Side::Left => (at.x + half - width, at.y - height / 2.0),
                         Side::Right => (at.x - half, at.y - height / 2.0),
                     };
-                    frame.paint_in(canvas, Rect::rect_at(left, top, width, height), Align::Middle);
+                    frame.paint_in(
+                        canvas,
+                        Rect::from_origin_size(left, top, width, height),
+                        Align::Middle,
+                    );
                 }
             })
     }

@@ -11,26 +11,28 @@ use crate::stage::style::Style;
 use crate::{Point, Rect};
 
 impl<'a> Style<'a> {
-    pub(super) fn curve(self, curve: &'a Curve) -> Frame<'a> {
-        let frame =
-            Frame::fixed(self.u(self.by_orientation(500.0, 380.0)), self.u(300.0).max(190.0))
-                .fill(8.0)
-                .slack(UNLIMITED_SLACK);
-        frame.behind(move |canvas, area| canvas.curve(curve, area))
+    pub(super) fn curve_frame(self, curve: &'a Curve) -> Frame<'a> {
+        let frame = Frame::fixed(
+            self.scaled(self.by_orientation(500.0, 380.0)),
+            self.scaled(300.0).max(190.0),
+        )
+        .fill(8.0)
+        .slack(UNLIMITED_SLACK);
+        frame.with_background(move |canvas, area| canvas.draw_curve(curve, area))
     }
 }
 
 impl Canvas<'_> {
-    fn curve(&mut self, curve: &Curve, area: Rect) {
-        let (note, label) = (self.style.note(Tone::Quiet), self.style.label(Tone::Plain));
+    fn draw_curve(&mut self, curve: &Curve, area: Rect) {
+        let (note, label) = (self.style.note_font(Tone::Quiet), self.style.label_font(Tone::Plain));
         let names = curve.levels.iter().map(|(_, name, _)| label.width(name)).fold(0.0, f64::max);
         let axis = Rect {
-            left: area.left + names + self.u(10.0),
-            right: area.right - self.u(16.0),
+            left: area.left + names + self.scaled(10.0),
+            right: area.right - self.scaled(16.0),
             bottom: area.bottom - label.size * 2.4,
             ..area
         };
-        let plot = Rect { top: area.top + self.u(40.0), bottom: axis.at(0.0, 0.68).y, ..axis };
+        let plot = Rect { top: area.top + self.scaled(40.0), bottom: axis.at(0.0, 0.68).y, ..axis };
         let threshold = curve.levels.last().map_or(100, |(value, ..)| *value);
         let x = |span: Span| {
             axis.at((span.us() as f64 / curve.until.us().max(1) as f64).min(1.0), 0.0).x
@@ -53,7 +55,7 @@ impl Canvas<'_> {
             .collect();
         let past: Vec<Point> =
             line.iter().copied().filter(|point| point.x < now.x).chain([now]).collect();
-        self.area(
+        self.polygon(
             &[&past[..], &[Point { y: plot.bottom, ..now }]].concat(),
             Paint::PaleSeen,
             Pen::NONE,
@@ -68,12 +70,12 @@ impl Canvas<'_> {
             self.line(&[axis.left, axis.right].map(|x| Point { x, y: y(value) }), pen);
         }
         self.line(&line, Pen::new(Paint::Seen, 1.4).dashed(true));
-        self.line(&past, Pen::new(Paint::Seen, self.u(3.6)));
+        self.line(&past, Pen::new(Paint::Seen, self.scaled(3.6)));
         self.line(&[axis.at(0.0, 1.0), axis.at(1.0, 1.0)], Pen::thin(Paint::Line));
         let pulse = [(0.0, 0.0), (5.0, -34.0), (12.0, 14.0), (17.0, 0.0)]
-            .map(|(dx, dy)| axis.at(0.0, 1.0).moved(self.u(dx), self.u(dy)));
+            .map(|(dx, dy)| axis.at(0.0, 1.0).moved(self.scaled(dx), self.scaled(dy)));
         self.line(&pulse, Pen::new(Paint::Blue, 2.4));
-        let pile = self.draw_dot_plot(curve, Rect { top: plot.bottom + self.u(14.0), ..axis });
+        let pile = self.draw_dot_plot(curve, Rect { top: plot.bottom + self.scaled(14.0), ..axis });
         if let Some((timeout, _)) = &curve.timeout {
             self.line(
                 &[plot.top, axis.bottom].map(|y| Point { x: x(*timeout), y }),
@@ -81,7 +83,7 @@ impl Canvas<'_> {
             );
         }
         self.line(&[now, Point { y: axis.bottom, ..now }], Pen::new(Paint::Seen, 2.0));
-        let size = self.u(34.0).max(18.0);
+        let size = self.scaled(34.0).max(18.0);
         if is_suspected {
             self.sign(now, size, Sign::Seen)
         } else {
@@ -95,7 +97,7 @@ impl Canvas<'_> {
             x: now.x.min(area.right - half).max(area.left + half),
             y: area.bottom - label.size,
         };
-        self.pill(below, silence, (Tone::Seen, !is_suspected), None);
+        self.draw_pill(below, silence, (Tone::Seen, !is_suspected), None);
         self.try_text(
             now.moved(0.0, -size * 0.85),
             value,
@@ -112,7 +114,7 @@ impl Canvas<'_> {
             );
             let crossing =
                 line.iter().find(|point| point.y <= y(*value)).map_or(axis.right, |point| point.x);
-            let end = crossing.min(now.x.max(crossing - 1.0)) - self.u(34.0);
+            let end = crossing.min(now.x.max(crossing - 1.0)) - self.scaled(34.0);
             self.try_text(
                 Point { x: end - font.width(meaning) / 2.0, y: y(*value) - font.size * 0.85 },
                 meaning,
@@ -121,7 +123,7 @@ impl Canvas<'_> {
             );
         }
         if let Some((timeout, text)) = &curve.timeout {
-            let font = self.style.label(Tone::Doubt);
+            let font = self.style.label_font(Tone::Doubt);
             let beside = |side: f64, y: f64| Point {
                 x: x(*timeout) + side * (font.width(text) / 2.0 + 8.0),
                 y,
@@ -134,18 +136,18 @@ impl Canvas<'_> {
             let _ = self.try_text(beside(1.0, row), text, font, limits[0])
                 || self.try_text(beside(-1.0, row), text, font, limits[1]);
         }
-        let font = self.style.label(Tone::Special);
+        let font = self.style.label_font(Tone::Special);
         let at = Point {
-            x: pile - font.width(&curve.intervals_text) / 2.0 - self.u(14.0),
+            x: pile - font.width(&curve.intervals_text) / 2.0 - self.scaled(14.0),
             y: (plot.bottom + axis.bottom * 2.0) / 3.0,
         };
         self.try_text(
             at,
             &curve.intervals_text,
             font,
-            Rect { left: axis.left + self.u(24.0), right: pile, ..axis },
+            Rect { left: axis.left + self.scaled(24.0), right: pile, ..axis },
         );
-        if self.is_free(Rect::rect_at(
+        if self.is_free(Rect::from_origin_size(
             area.left,
             below.y - 8.0,
             note.width("Last heartbeat") + 6.0,
@@ -157,7 +159,7 @@ impl Canvas<'_> {
 
     /// Draws a dot for each interval, and returns the left edge of the pile.
     fn draw_dot_plot(&mut self, curve: &Curve, area: Rect) -> f64 {
-        let size = self.u(14.0).max(6.0);
+        let size = self.scaled(14.0).max(6.0);
         let mut bins = vec![0_u32; (area.width() / size) as usize + 1];
         for interval in &curve.intervals {
             let bin = (interval.us() as f64 / curve.until.us().max(1) as f64).min(1.0)
@@ -169,7 +171,7 @@ impl Canvas<'_> {
             / f64::from(bins.iter().copied().max().unwrap_or(1).max(1)))
         .min(size);
         let dot = |bin: usize, level: u32| {
-            Rect::rect_at(
+            Rect::from_origin_size(
                 area.left + bin as f64 * size,
                 area.bottom - size - f64::from(level) * step,
                 size * 0.9,

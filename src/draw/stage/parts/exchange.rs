@@ -9,27 +9,27 @@ use crate::stage::palette::Paint;
 use crate::stage::style::Style;
 
 /// Number of messages shown.
-const ROWS: usize = 4;
+const MESSAGE_ROWS: usize = 4;
 
 impl<'a> Style<'a> {
-    pub(super) fn exchange(self, messages: &'a [Transmission]) -> Frame<'a> {
-        let row = (self.label(Tone::Plain).size * 4.0).max(self.u(70.0));
-        Frame::fixed(self.u(300.0).max(170.0), row * ROWS as f64)
+    pub(super) fn exchange_frame(self, messages: &'a [Transmission]) -> Frame<'a> {
+        let row = (self.label_font(Tone::Plain).size * 4.0).max(self.scaled(70.0));
+        Frame::fixed(self.scaled(300.0).max(170.0), row * MESSAGE_ROWS as f64)
             .fill(8.0)
             .slack(UNLIMITED_SLACK)
-            .behind(move |canvas, area| {
-                let height = area.height() / ROWS as f64;
+            .with_background(move |canvas, area| {
+                let height = area.height() / MESSAGE_ROWS as f64;
                 for (index, message) in
-                    messages[messages.len().saturating_sub(ROWS)..].iter().enumerate()
+                    messages[messages.len().saturating_sub(MESSAGE_ROWS)..].iter().enumerate()
                 {
-                    let strip = Rect::rect_at(
+                    let strip = Rect::from_origin_size(
                         area.left,
                         area.top + index as f64 * height,
                         area.width(),
                         height,
                     );
-                    canvas.within(Key("message", message.id.0), |canvas| {
-                        canvas.transmission(message, strip)
+                    canvas.with_key(Key("message", message.id.0), |canvas| {
+                        canvas.draw_transmission(message, strip)
                     });
                 }
             })
@@ -37,29 +37,29 @@ impl<'a> Style<'a> {
 }
 
 impl Canvas<'_> {
-    fn transmission(&mut self, message: &Transmission, strip: Rect) {
-        let (scene, size) = (self.style.scene, self.u(36.0).max(20.0));
+    fn draw_transmission(&mut self, message: &Transmission, strip: Rect) {
+        let (scene, size) = (self.style.scene, self.scaled(36.0).max(20.0));
         let (left, right) = (strip.at(0.0, 0.58), strip.at(1.0, 0.58).moved(-size * 1.1, 0.0));
         let (from, to) = if message.is_reply { (right, left) } else { (left, right) };
         let duration = message.arrives_at.since(message.sent_at).us().max(1) as f64;
         let reach = if message.loss.is_some() { 0.66 } else { 1.0 };
-        let gone = (scene.time.since(message.sent_at).us() as f64 / duration).min(1.0);
+        let progress = (scene.time.since(message.sent_at).us() as f64 / duration).min(1.0);
         let (tip, pen) =
-            (from.towards(to, gone * reach), Pen::new(Paint::Blue, self.u(2.8).max(1.8)));
+            (from.towards(to, progress * reach), Pen::new(Paint::Blue, self.scaled(2.8).max(1.8)));
         self.line(&[tip, to], Pen::thin(Paint::Line).dashed(true));
-        let note = self.style.note(message.reason.1);
+        let note = self.style.note_font(message.reason.1);
         let above = left.moved(note.width(&message.reason.0) / 2.0, -note.size * 1.9);
         self.try_text(above, &message.reason.0, note, strip);
         match &message.loss {
-            _ if gone < 1.0 => self.line(&[from, tip], pen),
-            None => self.arrow(&[from, to], pen, self.u(9.0)),
+            _ if progress < 1.0 => self.line(&[from, tip], pen),
+            None => self.draw_arrow(&[from, to], pen, self.scaled(9.0)),
             Some(loss) => {
                 self.line(&[from, tip], pen);
                 self.sign(tip, size, Sign::Wrong);
                 self.try_text(
                     tip.moved(0.0, -note.size * 1.9),
                     loss,
-                    self.style.label(Tone::Bad),
+                    self.style.label_font(Tone::Bad),
                     strip,
                 );
             }
@@ -72,19 +72,19 @@ impl Canvas<'_> {
         let rest = if message.loss.is_some() { half.min(0.5) } else { 0.5 };
         let at = from.towards(
             to,
-            if gone < 1.0 {
-                (gone * reach).clamp(half.min(0.5), (1.0 - half).max(0.5))
+            if progress < 1.0 {
+                (progress * reach).clamp(half.min(0.5), (1.0 - half).max(0.5))
             } else {
                 rest
             },
         );
         let direction = crate::Point { x: if message.is_reply { -1.0 } else { 1.0 }, y: 0.0 };
-        self.pill(at, &message.label, (Tone::Special, message.is_reply), Some(direction));
+        self.draw_pill(at, &message.label, (Tone::Special, message.is_reply), Some(direction));
         if let Some(flight) = scene.messages.iter().find(|flight| flight.message.id == message.id) {
             let flight = &flight.message;
             let words =
                 format!("{} from {} to {}: {}", flight.kind, flight.from, flight.to, flight.text);
-            self.add_touch(
+            self.add_click_target(
                 self.pill_area(at, &message.label, true).inset(-1.0),
                 &ClickAction::Message(message.id),
                 words,

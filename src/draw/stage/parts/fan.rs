@@ -12,21 +12,21 @@ use crate::stage::style::Style;
 use crate::{Point, Rect};
 
 impl<'a> Style<'a> {
-    pub(super) fn fan(self, fan: &'a Fan) -> Frame<'a> {
+    pub(super) fn fan_frame(self, fan: &'a Fan) -> Frame<'a> {
         let count = fan.layers.len() as f64;
         let (width, height) = self.by_orientation(
-            (self.u(210.0) * count, self.u(340.0)),
-            (self.u(400.0), self.u(80.0) * count + 70.0),
+            (self.scaled(210.0) * count, self.scaled(340.0)),
+            (self.scaled(400.0), self.scaled(80.0) * count + 70.0),
         );
         Frame::fixed(width, height)
             .fill(8.0)
             .slack(UNLIMITED_SLACK)
-            .behind(move |canvas, area| canvas.fan(fan, area))
+            .with_background(move |canvas, area| canvas.draw_fan(fan, area))
     }
 }
 
 impl Canvas<'_> {
-    fn fan(&mut self, fan: &Fan, area: Rect) {
+    fn draw_fan(&mut self, fan: &Fan, area: Rect) {
         let (is_upright, last) = (self.style.is_upright, fan.layers.len().saturating_sub(1));
         // Relative sizes: 1.1 for a service, 0.7 for a gap, and 1.9 for the store.
         let total = last as f64 * 1.8 + 1.9;
@@ -41,8 +41,8 @@ impl Canvas<'_> {
                 false => Rect { left: area.at(from, 0.0).x, right: area.at(to, 0.0).x, ..area },
             };
             let mut inside = slot;
-            self.within(Key::node(layer.node), |canvas| {
-                inside = canvas.layer(layer, slot, (index == 0, index == last))
+            self.with_key(Key::node(layer.node), |canvas| {
+                inside = canvas.draw_layer(layer, slot, (index == 0, index == last))
             });
             if let Some(calls) = index
                 .checked_sub(1)
@@ -52,9 +52,9 @@ impl Canvas<'_> {
                 let at = if is_upright {
                     area.at(0.08, from - 0.35 / total)
                 } else {
-                    area.at(from - 0.35 / total, 0.0).moved(0.0, self.u(62.0))
+                    area.at(from - 0.35 / total, 0.0).moved(0.0, self.scaled(62.0))
                 };
-                self.pill(
+                self.draw_pill(
                     at,
                     &format!(
                         "× {}{}",
@@ -73,7 +73,7 @@ impl Canvas<'_> {
                 (false, false) => inside.at(0.5, spread(call)),
                 (false, true) => Point { x: slot.left, ..inside.at(0.0, spread(call)) },
             };
-            let thick = (self.u(9.0) / libm::sqrt(count)).clamp(0.8, self.u(4.5));
+            let thick = (self.scaled(9.0) / libm::sqrt(count)).clamp(0.8, self.scaled(4.5));
             let from_parent = |(call, it): (usize, &Call)| {
                 Some((s_curve(*before.get(it.parent)?, entry(call), is_upright, 12), *it, thick))
             };
@@ -81,11 +81,11 @@ impl Canvas<'_> {
             before = (0..layer.calls.len()).map(entry).collect();
             match index {
                 0 => {}
-                _ if index == last => self.outcomes(&layer.calls, inside),
+                _ if index == last => self.draw_outcomes(&layer.calls, inside),
                 _ => {
                     let size = (if is_upright { inside.width() } else { inside.height() } / count
                         * 0.85)
-                        .min(self.u(if is_upright { 36.0 } else { 56.0 }));
+                        .min(self.scaled(if is_upright { 36.0 } else { 56.0 }));
                     dots.extend(
                         before
                             .iter()
@@ -109,26 +109,31 @@ impl Canvas<'_> {
             }
         }
         if let Some(client) = fan.layers.first() {
-            self.within(Key::node(client.node), |canvas| canvas.fan_user(client));
+            self.with_key(Key::node(client.node), |canvas| canvas.draw_fan_client(client));
         }
     }
 
     /// Draws a layer's outline and caption, and returns the area for its calls.
-    fn layer(&mut self, layer: &Layer, slot: Rect, (is_client, is_store): (bool, bool)) -> Rect {
+    fn draw_layer(
+        &mut self,
+        layer: &Layer,
+        slot: Rect,
+        (is_client, is_store): (bool, bool),
+    ) -> Rect {
         let tone = if layer.is_faulty { Tone::Bad } else { Tone::Plain };
-        self.add_spot(slot);
-        self.add_touch(
+        self.add_part_bounds(slot);
+        self.add_click_target(
             slot,
             &ClickAction::Node(layer.node),
             format!("{} ({})", layer.title, layer.node),
         );
         match (is_client, is_store) {
             (true, _) => {}
-            (_, true) => self.drum(slot, tone),
-            (_, false) => self.card(slot, tone),
+            (_, true) => self.draw_drum(slot, tone),
+            (_, false) => self.draw_card(slot, tone),
         }
         if layer.is_faulty {
-            self.badge(slot, false, Sign::Fault);
+            self.draw_badge(slot, false, Sign::Fault);
         }
         let count = layer.calls.len();
         let figure = format!(
@@ -137,11 +142,11 @@ impl Canvas<'_> {
             if count == 1 { "" } else { "s" }
         );
         let (title, large) = (
-            self.style.title(Tone::Plain),
+            self.style.title_font(Tone::Plain),
             self.style.font(
                 self.style.by_orientation(30.0, 22.0),
                 true,
-                self.style.title(tone).paint,
+                self.style.title_font(tone).paint,
             ),
         );
         let height = title.line_height() + large.line_height();
@@ -153,13 +158,16 @@ impl Canvas<'_> {
             false => {
                 let top = slot.top
                     + if is_store {
-                        2.0 * self.lid_half_height(slot) + self.u(4.0)
+                        2.0 * self.lid_half_height(slot) + self.scaled(4.0)
                     } else {
-                        self.u(16.0)
+                        self.scaled(16.0)
                     };
                 (
                     Point { y: top, ..slot.centre() },
-                    Rect { top: slot.top + height + self.u(58.0), ..slot.inset(self.u(20.0)) },
+                    Rect {
+                        top: slot.top + height + self.scaled(58.0),
+                        ..slot.inset(self.scaled(20.0))
+                    },
                 )
             }
         };
@@ -172,7 +180,7 @@ impl Canvas<'_> {
         );
         if is_client {
             self.set_body(
-                Rect::around(inside.centre(), self.u(self.style.by_orientation(42.0, 30.0))),
+                Rect::around(inside.centre(), self.scaled(self.style.by_orientation(42.0, 30.0))),
                 false,
             );
         }
@@ -183,26 +191,26 @@ impl Canvas<'_> {
         }
     }
 
-    fn fan_user(&mut self, client: &Layer) {
-        let Some(body) = self.spot(self.key).map(|spot| spot.body) else { return };
+    fn draw_fan_client(&mut self, client: &Layer) {
+        let Some(body) = self.bounds_of(self.key).map(|spot| spot.body) else { return };
         if self.style.is_down(self.key) {
-            return self.cracked_disc(body.centre(), body.width() / 2.0);
+            return self.draw_cracked_disc(body.centre(), body.width() / 2.0);
         }
         self.rect(body, body.width() * 0.28, Paint::Surface, Pen::thin(Paint::Wire));
         self.glyph(body.centre(), body.width() * 0.54, Glyph::Emblem(Emblem::Person), Paint::Ink);
         match client.calls.first().map(|call| call.look) {
-            Some(Look::Served) => self.badge(body, false, Sign::Right),
-            Some(Look::Failed | Look::Rejected) => self.badge(body, false, Sign::Wrong),
+            Some(Look::Served) => self.draw_badge(body, false, Sign::Right),
+            Some(Look::Failed | Look::Rejected) => self.draw_badge(body, false, Sign::Wrong),
             Some(Look::Waits | Look::Abandoned) | None => {}
         }
     }
 
     /// Fills an area with a dot for each call.
-    fn outcomes(&mut self, calls: &[Call], area: Rect) {
+    fn draw_outcomes(&mut self, calls: &[Call], area: Rect) {
         let count = calls.len().max(16) as f64;
         let columns = libm::sqrt(count * area.width() / area.height().max(1.0)).ceil();
         let rows = (count / columns).ceil();
-        let size = (area.width() / columns).min(area.height() / rows).min(self.u(40.0)) * 0.84;
+        let size = (area.width() / columns).min(area.height() / rows).min(self.scaled(40.0)) * 0.84;
         for (index, call) in calls.iter().enumerate() {
             let at = area.at(
                 (index as f64 % columns + 0.5) / columns,

@@ -14,7 +14,7 @@ use crate::stage::style::Style;
 use crate::{Point, Rect};
 
 impl<'a> Style<'a> {
-    pub(super) fn figure(self, figure: &Figure) -> Frame<'a> {
+    pub(super) fn figure_frame(self, figure: &Figure) -> Frame<'a> {
         let sizes = match figure.shape {
             Shape::None => [22.0, 32.0, 44.0],
             Shape::Disc => [52.0, 96.0, 124.0],
@@ -27,11 +27,14 @@ impl<'a> Style<'a> {
         };
         let factor = if self.is_upright && figure.scale != Scale::Small { 0.78 } else { 1.0 };
         let least = if matches!(figure.shape, Shape::Disc | Shape::Tile) { 30.0 } else { 15.0 };
-        self.figure_sized(figure, (self.u(sizes[figure.scale as usize]) * factor).max(least))
+        self.sized_figure_frame(
+            figure,
+            (self.scaled(sizes[figure.scale as usize]) * factor).max(least),
+        )
     }
 
     /// Returns a figure whose symbol is `size` pixels wide.
-    pub(super) fn figure_sized(self, figure: &Figure, size: f64) -> Frame<'a> {
+    pub(super) fn sized_figure_frame(self, figure: &Figure, size: f64) -> Frame<'a> {
         let Figure { shape, sign, scale, .. } = *figure;
         let side = match shape {
             Shape::None if sign.is_some() => Side::Right,
@@ -47,12 +50,13 @@ impl<'a> Style<'a> {
         let title = if is_headline {
             self.font(22.0, true, palette(figure.title.1).text)
         } else {
-            self.title(figure.title.1)
+            self.title_font(figure.title.1)
         };
-        let lines = [(&figure.title.0, title), (&figure.note.0, self.note(figure.note.1))];
+        let lines = [(&figure.title.0, title), (&figure.note.0, self.note_font(figure.note.1))];
         let lines =
             lines.map(|(text, font)| Frame::text(text, font, anchor).wrap_at(font.size * 15.0));
-        let caption = Frame::column(lines.into(), 0.0).align(align).round_width_up(self.u(24.0));
+        let caption =
+            Frame::column(lines.into(), 0.0).align(align).round_width_up(self.scaled(24.0));
         if shape == Shape::None && sign.is_none() {
             return Frame::column(vec![caption], 0.0);
         }
@@ -70,26 +74,26 @@ impl<'a> Style<'a> {
             0.0
         };
         let owned = figure.clone();
-        let symbol =
-            Frame::fixed(size, height).behind(move |canvas, area| canvas.symbol(&owned, area));
-        let gap = self.u(8.0).max(4.0) + halo;
+        let symbol = Frame::fixed(size, height)
+            .with_background(move |canvas, area| canvas.draw_symbol(&owned, area));
+        let gap = self.scaled(8.0).max(4.0) + halo;
         match side {
             Side::Below => Frame::column(vec![symbol, caption], gap),
             Side::Above => Frame::column(vec![caption, symbol], gap),
-            Side::Left => Frame::row(vec![caption, symbol], gap + self.u(4.0)),
+            Side::Left => Frame::row(vec![caption, symbol], gap + self.scaled(4.0)),
             // Balance the caption with empty space, so that the crowd stays centred above its lane.
             Side::Right if shape == Shape::Crowd => {
                 let mut balance = Frame::default();
                 balance.width.ideal = caption.width.ideal;
                 Frame::row(vec![balance, symbol, caption], gap)
             }
-            Side::Right => Frame::row(vec![symbol, caption], gap + self.u(4.0)),
+            Side::Right => Frame::row(vec![symbol, caption], gap + self.scaled(4.0)),
         }
     }
 }
 
 impl Canvas<'_> {
-    fn symbol(&mut self, figure: &Figure, area: Rect) {
+    fn draw_symbol(&mut self, figure: &Figure, area: Rect) {
         let (centre, size, colours) = (area.centre(), area.width(), palette(figure.tone));
         let is_down = self.style.is_down(self.key) || figure.tone == Tone::Gone;
         let is_round = matches!(figure.shape, Shape::Disc | Shape::Sign)
@@ -100,14 +104,14 @@ impl Canvas<'_> {
         let mut sign = figure.sign;
         match figure.shape {
             Shape::Drum => {
-                self.drum(area, figure.tone);
+                self.draw_drum(area, figure.tone);
                 let at = centre.moved(0.0, self.lid_half_height(area) * 0.7);
                 if !is_down && !figure.name.is_empty() {
                     let font = self
                         .style
                         .font(size * 0.2 / self.style.scale, true, colours.on_solid)
-                        .within(&figure.name, size * 0.66);
-                    let cell = Rect::rect_around(
+                        .shrunk_to_fit(&figure.name, size * 0.66);
+                    let cell = Rect::from_centre_size(
                         at,
                         (font.width(&figure.name) + 6.0).max(size * 0.55),
                         (size * 0.44).max(16.0),
@@ -116,21 +120,21 @@ impl Canvas<'_> {
                     self.text(at, &figure.name, font, Anchor::Middle);
                 }
             }
-            _ if is_down => self.cracked_disc(centre, size.min(area.height()) / 2.0),
+            _ if is_down => self.draw_cracked_disc(centre, size.min(area.height()) / 2.0),
             Shape::None | Shape::Sign => match sign.take() {
                 Some(sign) if figure.tone != Tone::Pending => self.sign(centre, size, sign),
-                sign => self.absent_sign(centre, size, sign),
+                sign => self.draw_pending_sign(centre, size, sign),
             },
             Shape::Disc => {
                 if figure.emblem == Some(Emblem::Crown) {
-                    self.area(
+                    self.polygon(
                         &arc(centre, (size * 0.59, size * 0.59), 0.0, TAU),
                         colours.solid,
                         Pen::NONE,
                         0.16,
                     );
                 }
-                let paint = self.process(centre, size / 2.0, figure.tone);
+                let paint = self.draw_process(centre, size / 2.0, figure.tone);
                 self.draw_emblem_and_name(figure, area, paint);
             }
             Shape::Tile => {
@@ -145,7 +149,7 @@ impl Canvas<'_> {
                 self.draw_emblem_and_name(figure, area, colours.on_solid);
             }
             Shape::Crowd => {
-                self.put(area.at(0.0, 0.0), MarkShape::Users { size });
+                self.add_mark(area.at(0.0, 0.0), MarkShape::Users { size });
                 sign = if self.style.scene.service.failed { Some(Sign::Wrong) } else { sign };
             }
             Shape::Emblem => {
@@ -155,25 +159,25 @@ impl Canvas<'_> {
                     .into_iter()
                     .for_each(|emblem| self.glyph(centre, size, Glyph::Emblem(emblem), paint));
             }
-            Shape::BankCard => self.bank_card(figure, area),
+            Shape::BankCard => self.draw_bank_card(figure, area),
         }
         if let Some(percent) = figure.timer.filter(|_| !is_down) {
             let (radius, end) = (size / 2.0 + 1.0, -PI / 2.0 + TAU * f64::from(percent) / 100.0);
             self.line(
                 &arc(centre, (radius, radius), -PI / 2.0, end),
-                Pen::new(Paint::Special, self.u(5.0)),
+                Pen::new(Paint::Special, self.scaled(5.0)),
             );
         }
         if let Some(sign) = sign.filter(|_| !is_down) {
-            self.badge(area, is_round, sign);
+            self.draw_badge(area, is_round, sign);
         }
     }
 
     /// Draws the outline of a sign that does not apply yet.
-    pub(super) fn absent_sign(&mut self, at: Point, size: f64, sign: Option<Sign>) {
+    pub(super) fn draw_pending_sign(&mut self, at: Point, size: f64, sign: Option<Sign>) {
         self.disc(at, size / 2.0 - 0.7, Paint::Surface, Pen::thin(Paint::Line).dashed(true));
         if let Some(sign) = sign {
-            self.glyph(at, size * 0.6, crate::stage::glyphs::of_sign(sign).0, Paint::Soft);
+            self.glyph(at, size * 0.6, crate::stage::glyphs::sign_style(sign).0, Paint::Soft);
         }
     }
 
@@ -183,7 +187,7 @@ impl Canvas<'_> {
         let font = self
             .style
             .font(size * 0.28 / self.style.scale, true, paint)
-            .within(&figure.name, size * 0.78);
+            .shrunk_to_fit(&figure.name, size * 0.78);
         match figure.emblem {
             Some(emblem) if figure.name.is_empty() => {
                 self.glyph(area.centre(), size * 0.54, Glyph::Emblem(emblem), paint)
@@ -196,7 +200,7 @@ impl Canvas<'_> {
         }
     }
 
-    fn bank_card(&mut self, figure: &Figure, area: Rect) {
+    fn draw_bank_card(&mut self, figure: &Figure, area: Rect) {
         let width = area.width();
         self.rect(
             area,
@@ -205,7 +209,7 @@ impl Canvas<'_> {
             Pen::NONE,
         );
         self.rect(
-            Rect::rect_around(area.at(0.18, 0.27), width * 0.17, width * 0.125),
+            Rect::from_centre_size(area.at(0.18, 0.27), width * 0.17, width * 0.125),
             width * 0.025,
             Paint::Doubt,
             Pen::NONE,
@@ -214,7 +218,8 @@ impl Canvas<'_> {
             Rect::around(area.at(0.11 + f64::from(index + index / 4) * 0.05, 0.54), width * 0.015)
         };
         self.rects(&(0..12).map(digit).collect::<Vec<_>>(), width, Paint::Line, Pen::NONE);
-        let font = self.style.font(23.0, true, Paint::OnBlue).within(&figure.name, width * 0.82);
+        let font =
+            self.style.font(23.0, true, Paint::OnBlue).shrunk_to_fit(&figure.name, width * 0.82);
         self.text(area.at(0.09, 0.79), &figure.name, font, Anchor::Start);
     }
 }

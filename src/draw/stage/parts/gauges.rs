@@ -17,42 +17,44 @@ fn fraction(value: u64, max: u64) -> f64 {
 }
 
 /// Returns the tone of a level, which is blue unless the given tone has a colour.
-fn level(tone: Tone) -> Tone {
+fn level_tone(tone: Tone) -> Tone {
     if is_coloured(tone) { tone } else { Tone::Special }
 }
 
 impl<'a> Style<'a> {
-    pub(super) fn tank(self, tank: &'a Tank) -> Frame<'a> {
+    pub(super) fn tank_frame(self, tank: &'a Tank) -> Frame<'a> {
         let limit = tank.limit.as_ref().map_or("", |(_, text)| text);
         if tank.upright {
             let vessel = Frame::fixed(
-                self.u(self.by_orientation(260.0, 220.0)),
-                self.u(self.by_orientation(150.0, 96.0)),
+                self.scaled(self.by_orientation(260.0, 220.0)),
+                self.scaled(self.by_orientation(150.0, 96.0)),
             )
-            .grow(1.0, self.u(90.0));
-            let vessel =
-                vessel.slack(self.u(90.0)).behind(move |canvas, area| canvas.draw_tank(tank, area));
+            .grow(1.0, self.scaled(90.0));
+            let vessel = vessel
+                .slack(self.scaled(90.0))
+                .with_background(move |canvas, area| canvas.draw_tank(tank, area));
             return Frame::column(
-                vec![vessel, Frame::text(limit, self.note(Tone::Quiet), Anchor::Middle)],
-                self.u(8.0),
+                vec![vessel, Frame::text(limit, self.note_font(Tone::Quiet), Anchor::Middle)],
+                self.scaled(8.0),
             );
         }
-        let bar = Frame::fixed(self.u(90.0), self.u(22.0))
-            .min_ideal_width(self.u(150.0))
-            .behind(move |canvas, area| canvas.meter(tank, area));
-        let text = Frame::text(&tank.text, self.label(tank.tone), Anchor::Start);
-        let frames = vec![text, bar, Frame::text(limit, self.note(Tone::Quiet), Anchor::End)];
-        Frame::column(frames, self.u(9.0))
+        let bar = Frame::fixed(self.scaled(90.0), self.scaled(22.0))
+            .min_ideal_width(self.scaled(150.0))
+            .with_background(move |canvas, area| canvas.draw_meter(tank, area));
+        let text = Frame::text(&tank.text, self.label_font(tank.tone), Anchor::Start);
+        let frames = vec![text, bar, Frame::text(limit, self.note_font(Tone::Quiet), Anchor::End)];
+        Frame::column(frames, self.scaled(9.0))
             .align(Align::Stretch)
-            .round_width_up(self.u(40.0))
-            .grow(2.0, self.u(300.0))
+            .round_width_up(self.scaled(40.0))
+            .grow(2.0, self.scaled(300.0))
     }
 
-    pub(super) fn ranges(self, ranges: &'a Ranges) -> Frame<'a> {
+    pub(super) fn ranges_frame(self, ranges: &'a Ranges) -> Frame<'a> {
         let rows = ranges.ranges.iter().map(|range| {
-            let bar =
-                Frame::fixed(self.u(160.0), self.u(24.0)).fill(4.0).behind(move |canvas, area| {
-                    let (colours, half) = (palette(level(range.tone)), area.height() / 2.0);
+            let bar = Frame::fixed(self.scaled(160.0), self.scaled(24.0))
+                .fill(4.0)
+                .with_background(move |canvas, area| {
+                    let (colours, half) = (palette(level_tone(range.tone)), area.height() / 2.0);
                     let x = |value| {
                         area.left + half + (area.width() - 2.0 * half) * fraction(value, ranges.max)
                     };
@@ -75,24 +77,24 @@ impl<'a> Style<'a> {
                     );
                 });
             vec![
-                Frame::text(&range.text, self.label(range.tone), Anchor::Start)
-                    .round_width_up(self.u(60.0)),
+                Frame::text(&range.text, self.label_font(range.tone), Anchor::Start)
+                    .round_width_up(self.scaled(60.0)),
                 bar,
             ]
         });
-        let rows = rows.chain([vec![Frame::default(), self.axis(&ranges.ends)]]);
+        let rows = rows.chain([vec![Frame::default(), self.axis_labels(&ranges.ends)]]);
         match self.is_upright {
-            true => Frame::column(rows.flatten().collect(), self.u(4.0)).align(Align::Stretch),
+            true => Frame::column(rows.flatten().collect(), self.scaled(4.0)).align(Align::Stretch),
             false => Frame::table(Table {
                 rows: rows.collect(),
-                gaps: (self.u(24.0), self.u(10.0)),
+                gaps: (self.scaled(24.0), self.scaled(10.0)),
                 cards: Vec::new(),
             }),
         }
     }
 
     /// Returns the labels at the two ends of an axis.
-    fn axis(self, (from, to): &(String, String)) -> Frame<'a> {
+    fn axis_labels(self, (from, to): &(String, String)) -> Frame<'a> {
         let text = |text, anchor| Frame::text(text, self.font(14.0, false, Paint::Soft), anchor);
         Frame::row(
             vec![
@@ -104,57 +106,54 @@ impl<'a> Style<'a> {
         )
     }
 
-    pub(super) fn plot(self, plot: &'a Plot) -> Frame<'a> {
-        let names = plot
-            .names
-            .into_iter()
-            .zip(plot.tones)
-            .map(|(name, tone)| Frame::text(name, self.label(level(tone)), Anchor::Start));
+    pub(super) fn plot_frame(self, plot: &'a Plot) -> Frame<'a> {
+        let names = plot.names.into_iter().zip(plot.tones).map(|(name, tone)| {
+            Frame::text(name, self.label_font(level_tone(tone)), Anchor::Start)
+        });
         let mark = plot.mark.as_ref().map_or("", |(_, text)| text);
         let legend =
-            names.chain([Frame::text(mark, self.label(Tone::Plain), Anchor::Start)]).collect();
-        let area = Frame::fixed(self.u(200.0), self.u(56.0))
-            .slack(self.u(70.0))
-            .behind(move |canvas, area| canvas.plot(plot, area));
-        let legend =
-            Frame::column(vec![self.wrapped(legend, self.u(22.0))], 0.0).align(Align::Start);
-        Frame::column(vec![legend, area, self.axis(&plot.ends)], self.u(5.0))
+            names.chain([Frame::text(mark, self.label_font(Tone::Plain), Anchor::Start)]).collect();
+        let area = Frame::fixed(self.scaled(200.0), self.scaled(56.0))
+            .slack(self.scaled(70.0))
+            .with_background(move |canvas, area| canvas.draw_plot(plot, area));
+        let legend = Frame::column(vec![self.wrapping_row(legend, self.scaled(22.0))], 0.0)
+            .align(Align::Start);
+        Frame::column(vec![legend, area, self.axis_labels(&plot.ends)], self.scaled(5.0))
             .align(Align::Stretch)
             .fill(4.0)
     }
 
-    pub(super) fn toggle(self, key: Key, is_on: bool, text: &str, note: &str) -> Frame<'a> {
-        let height = self.u(38.0).max(24.0);
-        let switch = Frame::fixed(height * 1.85, height).behind(move |canvas, area| {
+    pub(super) fn toggle_frame(self, key: Key, is_on: bool, text: &str, note: &str) -> Frame<'a> {
+        let height = self.scaled(38.0).max(24.0);
+        let switch = Frame::fixed(height * 1.85, height).with_background(move |canvas, area| {
             canvas.rect(area, height, if is_on { Paint::Blue } else { Paint::Line }, Pen::NONE);
             let at = Point {
                 x: if is_on { area.right - height / 2.0 } else { area.left + height / 2.0 },
                 ..area.centre()
             };
-            canvas.within(Key("knob", key.1 << 8 | key.0.len() as u64), |canvas| {
+            canvas.with_key(Key("knob", key.1 << 8 | key.0.len() as u64), |canvas| {
                 canvas.disc(at, height * 0.39, Paint::Surface, Pen::NONE)
             });
         });
         let caption = Figure::label(text, Tone::Plain)
             .note(note, if is_on { Tone::Quiet } else { Tone::Doubt })
             .side(Side::Right);
-        Frame::row(vec![switch, self.figure(&caption)], self.u(14.0))
+        Frame::row(vec![switch, self.figure_frame(&caption)], self.scaled(14.0))
     }
 
-    pub(super) fn phases(self, phases: &'a Phases) -> Frame<'a> {
-        let font = self.label(Tone::Plain);
+    pub(super) fn phases_frame(self, phases: &'a Phases) -> Frame<'a> {
+        let font = self.label_font(Tone::Plain);
         let pills = phases.names.iter().enumerate().flat_map(|(index, name)| {
-            let arrow = Frame::fixed(self.u(self.by_orientation(44.0, 24.0)), 8.0).behind(
-                |canvas, area| {
-                    canvas.arrow(
+            let arrow = Frame::fixed(self.scaled(self.by_orientation(44.0, 24.0)), 8.0)
+                .with_background(|canvas, area| {
+                    canvas.draw_arrow(
                         &[area.at(0.2, 0.5), area.at(0.8, 0.5)],
                         Pen::thin(Paint::Line),
                         4.5,
                     );
-                },
-            );
-            let pill = Frame::fixed(font.width(name) + font.size * 1.5, font.size * 2.1).behind(
-                move |canvas, area| {
+                });
+            let pill = Frame::fixed(font.width(name) + font.size * 1.5, font.size * 2.1)
+                .with_background(move |canvas, area| {
                     let colours =
                         palette(if phases.is_normal { Tone::Special } else { Tone::Doubt });
                     let (fill, pen, paint) = match index == phases.current {
@@ -163,18 +162,17 @@ impl<'a> Style<'a> {
                     };
                     canvas.rect(area, area.height(), fill, pen);
                     canvas.text(area.centre(), name, font.with_paint(paint), Anchor::Middle);
-                },
-            );
+                });
             [arrow, pill]
         });
-        self.wrapped(pills.skip(1).collect(), 0.0)
+        self.wrapping_row(pills.skip(1).collect(), 0.0)
     }
 }
 
 impl Canvas<'_> {
     fn draw_tank(&mut self, tank: &Tank, area: Rect) {
         self.set_body(area, false);
-        let (round, colours) = (self.u(20.0), palette(level(tank.tone)));
+        let (round, colours) = (self.scaled(20.0), palette(level_tone(tank.tone)));
         let corner = |x: f64, from: f64| {
             arc(Point { x, y: area.bottom - round }, (round, round), from, from + PI / 2.0)
         };
@@ -186,23 +184,34 @@ impl Canvas<'_> {
             let x = f64::from(step) / 32.0;
             Point {
                 x: area.at(x, 0.0).x,
-                y: (surface + self.u(3.0) * libm::sin(x * 2.5 * TAU + phase)).max(area.top),
+                y: (surface + self.scaled(3.0) * libm::sin(x * 2.5 * TAU + phase)).max(area.top),
             }
         });
         let fill = if tank.tone == Tone::Doubt { Paint::Doubt } else { colours.tint };
         if tank.value > 0 {
-            self.area(&wave.chain(floor.iter().copied()).collect::<Vec<_>>(), fill, Pen::NONE, 1.0);
+            self.polygon(
+                &wave.chain(floor.iter().copied()).collect::<Vec<_>>(),
+                fill,
+                Pen::NONE,
+                1.0,
+            );
         }
-        let pen =
-            Pen::new(if tank.tone == Tone::Bad { Paint::Bad } else { Paint::Ink }, self.u(4.0));
+        let pen = Pen::new(
+            if tank.tone == Tone::Bad { Paint::Bad } else { Paint::Ink },
+            self.scaled(4.0),
+        );
         self.line(&[vec![area.at(1.0, 0.0)], floor, vec![area.at(0.0, 0.0)]].concat(), pen);
         // The first word is the reading. It is written inside the liquid if that is deep enough, and otherwise above
         // it.
         let (figure, rest) = tank.text.split_once(' ').unwrap_or((&tank.text, ""));
         let (large, small) =
-            (self.style.font(38.0, true, Paint::Ink), self.style.note(Tone::Plain));
-        let lines =
-            crate::stage::text_metrics::lines(rest, small.size, false, area.width() - self.u(24.0));
+            (self.style.font(38.0, true, Paint::Ink), self.style.note_font(Tone::Plain));
+        let lines = crate::stage::text_metrics::wrap_lines(
+            rest,
+            small.size,
+            false,
+            area.width() - self.scaled(24.0),
+        );
         let height = large.size * 1.15 + lines.len() as f64 * small.line_height();
         let is_inside = area.bottom - surface > area.height() / 2.0;
         let middle =
@@ -222,7 +231,7 @@ impl Canvas<'_> {
     }
 
     /// Draws a horizontal bar. The part beyond the limit is red.
-    fn meter(&mut self, tank: &Tank, area: Rect) {
+    fn draw_meter(&mut self, tank: &Tank, area: Rect) {
         let x = |value| area.left + area.width() * fraction(value, tank.max);
         let (limit, round) = (tank.limit.as_ref().map(|(at, _)| *at), area.height());
         let is_over = limit.is_some_and(|limit| tank.value > limit);
@@ -237,8 +246,11 @@ impl Canvas<'_> {
             }
             _ => self.rect(area, round, Paint::Sunken, Pen::NONE),
         }
-        let fill =
-            if tank.tone == Tone::Good { Paint::Good } else { palette(level(tank.tone)).solid };
+        let fill = if tank.tone == Tone::Good {
+            Paint::Good
+        } else {
+            palette(level_tone(tank.tone)).solid
+        };
         self.rect(
             Rect { right: x(tank.value), ..area },
             round,
@@ -256,10 +268,10 @@ impl Canvas<'_> {
             );
         }
         self.rect(
-            Rect::rect_around(
+            Rect::from_centre_size(
                 Point { x: x(limit), ..area.centre() },
                 3.0,
-                area.height() + self.u(14.0),
+                area.height() + self.scaled(14.0),
             ),
             1.5,
             Paint::Ink,
@@ -268,7 +280,7 @@ impl Canvas<'_> {
     }
 
     /// Draws two stacked series as steps.
-    fn plot(&mut self, plot: &Plot, area: Rect) {
+    fn draw_plot(&mut self, plot: &Plot, area: Rect) {
         let (count, most) = (
             plot.bars.len().max(1) as f64,
             plot.bars.iter().map(|[low, high]| low + high).max().unwrap_or(1),
@@ -285,8 +297,8 @@ impl Canvas<'_> {
             (steps(|[low, _]| *low), plot.tones[0]),
         ];
         for (line, tone) in series {
-            let colours = palette(level(tone));
-            self.area(
+            let colours = palette(level_tone(tone));
+            self.polygon(
                 &[&line[..], &[area.at(1.0, 1.0), area.at(0.0, 1.0)]].concat(),
                 colours.tint,
                 Pen::NONE,

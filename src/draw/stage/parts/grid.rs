@@ -20,13 +20,13 @@ struct GridDimensions {
     /// Whether the columns are drawn as disks.
     is_framed: bool,
     /// The widths of the labels before and after the rows.
-    before: f64,
-    after: f64,
+    left_label_width: f64,
+    right_label_width: f64,
     /// The minimum width of a column.
     pitch: f64,
     /// The space above and below the rows.
-    head: f64,
-    foot: f64,
+    header_height: f64,
+    footer_height: f64,
 }
 
 /// Returns whether a row is drawn as a band of smaller cells. That is the case for a row with a sign, which checks the
@@ -37,9 +37,9 @@ fn is_band(row: &GridRow, is_framed: bool) -> bool {
 
 impl<'a> Style<'a> {
     /// Returns the grid, in several pieces if its columns do not fit side by side.
-    pub(super) fn grid(self, key: Key, grid: &'a Grid) -> Frame<'a> {
+    pub(super) fn grid_frame(self, key: Key, grid: &'a Grid) -> Frame<'a> {
         let (font, is_framed) =
-            (self.label(Tone::Plain), grid.columns.iter().any(|column| column.framed));
+            (self.label_font(Tone::Plain), grid.columns.iter().any(|column| column.framed));
         let widest = |texts: &mut dyn Iterator<Item = &String>| {
             texts.map(|text| font.width(text)).fold(0.0, f64::max)
         };
@@ -58,50 +58,63 @@ impl<'a> Style<'a> {
         );
         let has_signs = grid.rows.iter().any(|row| row.sign.is_some());
         let line = font.line_height();
-        let measures = GridDimensions {
+        let dimensions = GridDimensions {
             is_framed,
-            before: if before > 0.0 { before + self.u(14.0) } else { 0.0 },
-            after: if has_signs { self.u(42.0).max(26.0) } else { 0.0 }
-                + if self.is_upright || notes == 0.0 { 0.0 } else { notes + self.u(8.0) },
+            left_label_width: if before > 0.0 { before + self.scaled(14.0) } else { 0.0 },
+            right_label_width: if has_signs { self.scaled(42.0).max(26.0) } else { 0.0 }
+                + if self.is_upright || notes == 0.0 { 0.0 } else { notes + self.scaled(8.0) },
             pitch: if is_framed {
                 (value + 22.0).max(heads + 6.0).max(44.0)
             } else {
                 (value + 10.0).max(PITCH_MIN)
             },
-            head: if is_framed { self.u(44.0) } else { line + self.u(10.0) },
-            foot: if is_framed { self.u(30.0) + 2.0 * line } else { self.u(8.0) },
+            header_height: if is_framed { self.scaled(44.0) } else { line + self.scaled(10.0) },
+            footer_height: if is_framed {
+                self.scaled(30.0) + 2.0 * line
+            } else {
+                self.scaled(8.0)
+            },
         };
         let (count, room) = (
             grid.columns.len().max(1),
-            self.width * self.by_orientation(0.7, 1.0) - measures.before - measures.after,
+            self.width * self.by_orientation(0.7, 1.0)
+                - dimensions.left_label_width
+                - dimensions.right_label_width,
         );
-        let across = count.div_ceil(count.div_ceil(((room / measures.pitch) as usize).max(1)));
+        let across = count.div_ceil(count.div_ceil(((room / dimensions.pitch) as usize).max(1)));
         let piece = |from: usize| {
-            self.grid_piece(
+            self.grid_section_frame(
                 key,
                 grid,
                 from..(from + across).min(grid.columns.len()),
                 across,
-                measures,
+                dimensions,
             )
         };
-        Frame::column((0..count).step_by(across).map(piece).collect(), self.u(10.0))
+        Frame::column((0..count).step_by(across).map(piece).collect(), self.scaled(10.0))
     }
 
-    fn grid_piece(
+    fn grid_section_frame(
         self,
         key: Key,
         grid: &'a Grid,
         columns: Range<usize>,
         across: usize,
-        measures: GridDimensions,
+        dimensions: GridDimensions,
     ) -> Frame<'a> {
-        let GridDimensions { is_framed, before, after, pitch, head, foot } = measures;
-        let largest = self.u(if is_framed { 190.0 } else { 98.0 }).max(pitch);
-        let weights: f64 = grid.rows.iter().map(|row| weight(row, is_framed)).sum();
-        let least = self.u(44.0).max(PITCH_MIN) * weights;
+        let GridDimensions {
+            is_framed,
+            left_label_width: before,
+            right_label_width: after,
+            pitch,
+            header_height: head,
+            footer_height: foot,
+        } = dimensions;
+        let largest = self.scaled(if is_framed { 190.0 } else { 98.0 }).max(pitch);
+        let weights: f64 = grid.rows.iter().map(|row| row_weight(row, is_framed)).sum();
+        let least = self.scaled(44.0).max(PITCH_MIN) * weights;
         let most = (self.width * 0.7 / across as f64)
-            .clamp(PITCH_MIN, self.u(if is_framed { 120.0 } else { 110.0 }))
+            .clamp(PITCH_MIN, self.scaled(if is_framed { 120.0 } else { 110.0 }))
             * weights;
         Frame::fixed(before + after + pitch * across as f64, head + least + foot)
             .min_ideal_width(
@@ -112,7 +125,7 @@ impl<'a> Style<'a> {
             )
             .grow(6.0, (largest - pitch) * across as f64 * 0.55)
             .slack((most - least).max(0.0))
-            .behind(move |canvas, area| {
+            .with_background(move |canvas, area| {
                 let cells = Rect {
                     left: area.left + before,
                     top: area.top + head,
@@ -122,17 +135,21 @@ impl<'a> Style<'a> {
                 let pitch = cells.width() / across as f64;
                 for (index, column) in grid.columns[columns.clone()].iter().enumerate() {
                     let left = cells.left + index as f64 * pitch;
-                    canvas.within(column.key, |canvas| {
-                        canvas.column(column, Rect { left, right: left + pitch, ..area }, foot)
+                    canvas.with_key(column.key, |canvas| {
+                        canvas.draw_column(column, Rect { left, right: left + pitch, ..area }, foot)
                     });
                 }
                 let mut top = cells.top;
                 for (index, row) in grid.rows.iter().enumerate() {
-                    let height = cells.height() * weight(row, is_framed) / weights;
-                    let strip =
-                        Rect::rect_at(cells.left, top, pitch * columns.len() as f64, height);
-                    canvas.within(Grid::row_key(key, index), |canvas| {
-                        canvas.grid_row(grid, row, columns.clone(), strip, measures)
+                    let height = cells.height() * row_weight(row, is_framed) / weights;
+                    let strip = Rect::from_origin_size(
+                        cells.left,
+                        top,
+                        pitch * columns.len() as f64,
+                        height,
+                    );
+                    canvas.with_key(Grid::row_key(key, index), |canvas| {
+                        canvas.draw_grid_row(grid, row, columns.clone(), strip, dimensions)
                     });
                     top += height;
                 }
@@ -141,7 +158,7 @@ impl<'a> Style<'a> {
                     .enumerate()
                     .filter(|(_, it)| !it.framed && it.tone == Tone::Bad)
                 {
-                    let outline = Rect::rect_at(
+                    let outline = Rect::from_origin_size(
                         cells.left + index as f64 * pitch,
                         area.top,
                         pitch,
@@ -154,14 +171,14 @@ impl<'a> Style<'a> {
 }
 
 /// Returns a row's relative height.
-fn weight(row: &GridRow, is_framed: bool) -> f64 {
+fn row_weight(row: &GridRow, is_framed: bool) -> f64 {
     if is_framed || is_band(row, is_framed) { 1.0 } else { 1.4 }
 }
 
 impl Canvas<'_> {
     /// Draws a framed column as a disk with its caption below, or else only the column's heading.
-    fn column(&mut self, column: &Column, area: Rect, foot: f64) {
-        let (font, note) = (self.style.label(Tone::Plain), self.style.note(column.tone));
+    fn draw_column(&mut self, column: &Column, area: Rect, foot: f64) {
+        let (font, note) = (self.style.label_font(Tone::Plain), self.style.note_font(column.tone));
         let (line, is_down) = (font.line_height(), self.style.is_down(self.key));
         let caption = match column.framed {
             true => {
@@ -169,11 +186,11 @@ impl Canvas<'_> {
                 let drum = Rect {
                     left: area.left + gap,
                     right: area.right - gap,
-                    bottom: area.bottom - 2.0 * line - self.u(6.0),
+                    bottom: area.bottom - 2.0 * line - self.scaled(6.0),
                     ..area
                 };
-                self.add_spot(drum);
-                self.drum(drum, column.tone);
+                self.add_part_bounds(drum);
+                self.draw_drum(drum, column.tone);
                 let at = area.at(0.5, 1.0);
                 self.text(
                     at.moved(0.0, -1.5 * line),
@@ -187,7 +204,7 @@ impl Canvas<'_> {
                     if is_down { note.with_paint(Paint::BadInk) } else { note },
                     Anchor::Middle,
                 );
-                Rect { top: area.bottom - foot + self.u(10.0), ..area }
+                Rect { top: area.bottom - foot + self.scaled(10.0), ..area }
             }
             false => {
                 self.text(
@@ -200,21 +217,21 @@ impl Canvas<'_> {
             }
         };
         if let Some((touch, words)) = &column.touch {
-            self.add_touch(caption, touch, words.clone());
+            self.add_click_target(caption, touch, words.clone());
         }
     }
 
-    fn grid_row(
+    fn draw_grid_row(
         &mut self,
         grid: &Grid,
         row: &GridRow,
         columns: Range<usize>,
         strip: Rect,
-        measures: GridDimensions,
+        dimensions: GridDimensions,
     ) {
         let (pitch, is_band) =
-            (strip.width() / columns.len().max(1) as f64, is_band(row, measures.is_framed));
-        let (font, middle) = (self.style.label(Tone::Plain), strip.centre().y);
+            (strip.width() / columns.len().max(1) as f64, is_band(row, dimensions.is_framed));
+        let (font, middle) = (self.style.label_font(Tone::Plain), strip.centre().y);
         let tone = match row.sign {
             Some(Sign::Seen) => Tone::Seen,
             Some(Sign::Right) => Tone::Good,
@@ -222,9 +239,9 @@ impl Canvas<'_> {
             Some(Sign::Alert) => Tone::Doubt,
             _ => Tone::Plain,
         };
-        self.add_spot(Rect { right: strip.right + measures.after, ..strip });
+        self.add_part_bounds(Rect { right: strip.right + dimensions.right_label_width, ..strip });
         if is_band {
-            let band = Rect::rect_around(strip.centre(), strip.width(), strip.height() * 0.78);
+            let band = Rect::from_centre_size(strip.centre(), strip.width(), strip.height() * 0.78);
             self.rect(
                 band,
                 band.height(),
@@ -233,7 +250,7 @@ impl Canvas<'_> {
             );
         }
         self.text(
-            Point { x: strip.left - measures.before, y: middle },
+            Point { x: strip.left - dimensions.left_label_width, y: middle },
             &row.text,
             font,
             Anchor::Start,
@@ -242,37 +259,38 @@ impl Canvas<'_> {
             if cell.tone == Tone::Quiet && cell.value.is_empty() {
                 continue;
             }
-            let side = match (is_band, measures.is_framed) {
+            let side = match (is_band, dimensions.is_framed) {
                 (true, _) => (strip.height() * 0.52).min(pitch * 0.8).max(17.0),
                 (false, true) => (strip.height() * 0.62).min(pitch * 0.6).max(24.0),
                 (false, false) => (strip.height() * 0.8).min(pitch * 0.84).max(24.0),
             };
-            let needed = font.within(&cell.value, pitch * 0.6).width(&cell.value) + side * 0.5;
+            let needed =
+                font.shrunk_to_fit(&cell.value, pitch * 0.6).width(&cell.value) + side * 0.5;
             let width = needed
-                .clamp(side, (pitch * if measures.is_framed { 0.78 } else { 0.92 }).max(side));
+                .clamp(side, (pitch * if dimensions.is_framed { 0.78 } else { 0.92 }).max(side));
             let at = Point { x: strip.left + (index as f64 + 0.5) * pitch, y: middle };
-            self.cell(
+            self.draw_cell(
                 cell,
-                Rect::rect_around(at, width, side),
+                Rect::from_centre_size(at, width, side),
                 &format!("{} {}", row.does, grid.columns[columns.start + index].head),
             );
         }
         if row.lit && !is_band {
             self.rect(
-                Rect::rect_around(strip.centre(), strip.width(), strip.height() * 0.92),
-                self.u(20.0),
+                Rect::from_centre_size(strip.centre(), strip.width(), strip.height() * 0.92),
+                self.scaled(20.0),
                 Paint::None,
                 Pen::new(Paint::Blue, 2.2),
             );
         }
-        let mut at = Point { x: strip.right + self.u(10.0), y: middle };
+        let mut at = Point { x: strip.right + self.scaled(10.0), y: middle };
         if let Some(sign) = row.sign {
-            let size = self.u(26.0).max(16.0);
+            let size = self.scaled(26.0).max(16.0);
             self.sign(at.moved(size / 2.0, 0.0), size, sign);
-            at = at.moved(size + self.u(6.0), 0.0);
+            at = at.moved(size + self.scaled(6.0), 0.0);
         }
         if !self.style.is_upright {
-            self.text(at, &row.note, self.style.label(tone), Anchor::Start);
+            self.text(at, &row.note, self.style.label_font(tone), Anchor::Start);
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::f64::consts::PI;
 
-use faultline_sim::panel::Lever;
+use faultline_sim::panel::BreakerState;
 use faultline_sim::stage::{Barrier, Figure, Key, Lane, Look, Scale, Sign, Stream, Tone};
 
 use crate::stage::canvas::{Canvas, Pen};
@@ -22,7 +22,7 @@ fn is_retry(stream: &Stream) -> bool {
     stream.look == Look::Failed && !stream.back
 }
 
-fn tone(stream: &Stream) -> Tone {
+fn stream_tone(stream: &Stream) -> Tone {
     match stream.look {
         _ if stream.a_second == 0 => Tone::Quiet,
         _ if is_retry(stream) => Tone::Doubt,
@@ -36,66 +36,73 @@ fn tone(stream: &Stream) -> Tone {
 impl<'a> Style<'a> {
     /// Returns a track for each stream. The first stream's label comes before the tracks, and the other labels after
     /// them.
-    pub(super) fn lane(self, lane: &'a Lane) -> Frame<'a> {
+    pub(super) fn lane_frame(self, lane: &'a Lane) -> Frame<'a> {
         let breadth =
-            self.u(TRACK_WIDTH + TRACK_PITCH * lane.streams.len().saturating_sub(1) as f64);
+            self.scaled(TRACK_WIDTH + TRACK_PITCH * lane.streams.len().saturating_sub(1) as f64);
         let anchors = self.by_orientation([Anchor::Start; 2], [Anchor::End, Anchor::Start]);
         let labels = |streams: &[Stream], anchor| {
-            let text = |stream: &Stream| Frame::text(&stream.text, self.note(tone(stream)), anchor);
+            let text = |stream: &Stream| {
+                Frame::text(&stream.text, self.note_font(stream_tone(stream)), anchor)
+            };
             Frame::column(streams.iter().map(text).collect(), 0.0).align(Align::Stretch)
         };
         let (first, others) = lane.streams.split_at(lane.streams.len().min(1));
         let (before, after) = (labels(first, anchors[0]), labels(others, anchors[1]));
-        let paint = move |canvas: &mut Canvas<'_>, area| canvas.tracks(lane, area);
+        let paint = move |canvas: &mut Canvas<'_>, area| canvas.draw_tracks(lane, area);
         if self.is_upright {
             let side = |labels: Frame<'a>| {
                 let mut side = Frame::column(vec![labels], 0.0).align(Align::Stretch);
-                (side.width.least, side.width.ideal) =
-                    (self.u(110.0).max(72.0), (self.width - breadth) / 2.0 - self.u(14.0));
+                (side.width.minimum, side.width.ideal) = (
+                    self.scaled(110.0).max(72.0),
+                    (self.width - breadth) / 2.0 - self.scaled(14.0),
+                );
                 side
             };
-            let tracks = Frame::fixed(breadth, self.u(64.0)).slack(self.u(70.0)).behind(paint);
-            return Frame::row(vec![side(before), tracks, side(after)], self.u(10.0));
+            let tracks = Frame::fixed(breadth, self.scaled(64.0))
+                .slack(self.scaled(70.0))
+                .with_background(paint);
+            return Frame::row(vec![side(before), tracks, side(after)], self.scaled(10.0));
         }
-        let line = self.note(Tone::Plain).line_height();
-        let side =
-            |labels: Frame<'a>| labels.pad([0.0, self.u(10.0), 0.0, self.u(14.0)]).high(line);
-        let tracks = Frame::fixed(self.u(80.0), breadth).behind(paint);
-        let column = Frame::column(vec![side(before), tracks, side(after)], self.u(6.0));
-        column.align(Align::Stretch).round_width_up(self.u(50.0)).grow(2.0, self.u(240.0))
+        let line = self.note_font(Tone::Plain).line_height();
+        let side = |labels: Frame<'a>| {
+            labels.pad([0.0, self.scaled(10.0), 0.0, self.scaled(14.0)]).with_min_height(line)
+        };
+        let tracks = Frame::fixed(self.scaled(80.0), breadth).with_background(paint);
+        let column = Frame::column(vec![side(before), tracks, side(after)], self.scaled(6.0));
+        column.align(Align::Stretch).round_width_up(self.scaled(50.0)).grow(2.0, self.scaled(240.0))
     }
 
-    pub(super) fn lever(self, lever: Lever, text: &str) -> Frame<'a> {
+    pub(super) fn lever_frame(self, lever: BreakerState, text: &str) -> Frame<'a> {
         let (title, note) = text.split_once(": ").unwrap_or((text, ""));
         let caption = Figure::label(title, Tone::Plain).note(note, Tone::Quiet).scale(Scale::Large);
-        self.switch(lever, self.by_orientation(290.0, 130.0), self.figure(&caption))
+        self.switch_frame(lever, self.by_orientation(290.0, 130.0), self.figure_frame(&caption))
     }
 
-    pub(super) fn gate(self, is_open: bool, text: &str) -> Frame<'a> {
+    pub(super) fn gate_frame(self, is_open: bool, text: &str) -> Frame<'a> {
         let caption = if self.is_upright { "" } else { text };
         let caption = Frame::text(
             caption,
-            self.note(if is_open { Tone::Quiet } else { Tone::Doubt }),
+            self.note_font(if is_open { Tone::Quiet } else { Tone::Doubt }),
             Anchor::Middle,
         );
-        self.switch(
-            if is_open { Lever::Closed } else { Lever::Open },
+        self.switch_frame(
+            if is_open { BreakerState::Closed } else { BreakerState::Open },
             self.by_orientation(130.0, 64.0),
             caption,
         )
     }
 
     /// Returns a knife switch of this length. It is closed when flat, and open when raised.
-    fn switch(self, lever: Lever, length: f64, caption: Frame<'a>) -> Frame<'a> {
+    fn switch_frame(self, lever: BreakerState, length: f64, caption: Frame<'a>) -> Frame<'a> {
         let (is_small, length) =
-            (length < 135.0 && !(self.is_upright && length > 100.0), self.u(length));
+            (length < 135.0 && !(self.is_upright && length > 100.0), self.scaled(length));
         let rise = length * 0.42;
-        let paint = move |canvas: &mut Canvas<'_>, area| canvas.switch(lever, area, length);
+        let paint = move |canvas: &mut Canvas<'_>, area| canvas.draw_switch(lever, area, length);
         if self.is_upright {
             let mut balance = Frame::default();
             balance.width.ideal = caption.width.ideal;
             return Frame::row(
-                vec![balance, Frame::fixed(2.0 * rise, length).behind(paint), caption],
+                vec![balance, Frame::fixed(2.0 * rise, length).with_background(paint), caption],
                 0.0,
             );
         }
@@ -103,64 +110,71 @@ impl<'a> Style<'a> {
         let (above, below) = match is_small {
             true => (
                 Frame::fixed(length, rise * 0.9),
-                caption.pad([self.u(12.0), 0.0, 0.0, 0.0]).high(rise * 0.9),
+                caption.pad([self.scaled(12.0), 0.0, 0.0, 0.0]).with_min_height(rise * 0.9),
             ),
             false => (
-                caption.pad([0.0, 0.0, rise + self.u(22.0), 0.0]),
-                Frame::fixed(length, rise + self.u(70.0)),
+                caption.pad([0.0, 0.0, rise + self.scaled(22.0), 0.0]),
+                Frame::fixed(length, rise + self.scaled(70.0)),
             ),
         };
-        let wire = Frame::fixed(length, 1.0).behind(paint);
+        let wire = Frame::fixed(length, 1.0).with_background(paint);
         let column = Frame::column(vec![above, wire, below], 0.0).align(Align::Stretch);
-        column.grow(1.0, if is_small { self.u(20.0) } else { self.u(110.0) })
+        column.grow(1.0, if is_small { self.scaled(20.0) } else { self.scaled(110.0) })
     }
 
-    pub(super) fn wall(self) -> Frame<'a> {
-        let reach = self.u(self.by_orientation(36.0, 18.0));
-        Frame::fixed(self.u(40.0), self.u(13.0)).fill(0.01).behind(move |canvas, area| {
-            let limits = canvas.bounds.inset(-6.0);
-            let wall = Rect {
-                left: (area.left - reach).max(limits.left),
-                right: (area.right + reach).min(limits.right),
-                ..area
-            };
-            canvas.rect(wall, reach, Paint::Ink, Pen::NONE);
-        })
+    pub(super) fn wall_frame(self) -> Frame<'a> {
+        let reach = self.scaled(self.by_orientation(36.0, 18.0));
+        Frame::fixed(self.scaled(40.0), self.scaled(13.0)).fill(0.01).with_background(
+            move |canvas, area| {
+                let limits = canvas.bounds.inset(-6.0);
+                let wall = Rect {
+                    left: (area.left - reach).max(limits.left),
+                    right: (area.right + reach).min(limits.right),
+                    ..area
+                };
+                canvas.rect(wall, reach, Paint::Ink, Pen::NONE);
+            },
+        )
     }
 
-    pub(super) fn barrier(self, barrier: &'a Barrier) -> Frame<'a> {
+    pub(super) fn barrier_frame(self, barrier: &'a Barrier) -> Frame<'a> {
         let (note, tone) = &barrier.note;
-        let caption = self.figure(&Figure::label(&barrier.title, Tone::Plain).note(note, *tone));
-        let paint = move |canvas: &mut Canvas<'_>, area| canvas.barrier(barrier, area);
+        let caption =
+            self.figure_frame(&Figure::label(&barrier.title, Tone::Plain).note(note, *tone));
+        let paint = move |canvas: &mut Canvas<'_>, area| canvas.draw_barrier(barrier, area);
         match self.is_upright {
             true => Frame::row(
                 vec![
-                    caption.min_ideal_width(self.u(150.0)),
-                    Frame::fixed(self.u(200.0), self.u(16.0)).fill(1.0).behind(paint),
+                    caption.min_ideal_width(self.scaled(150.0)),
+                    Frame::fixed(self.scaled(200.0), self.scaled(16.0))
+                        .fill(1.0)
+                        .with_background(paint),
                 ],
-                self.u(8.0),
+                self.scaled(8.0),
             ),
             false => Frame::column(
                 vec![
                     caption,
-                    Frame::fixed(self.u(17.0), self.u(170.0)).slack(UNLIMITED_SLACK).behind(paint),
+                    Frame::fixed(self.scaled(17.0), self.scaled(170.0))
+                        .slack(UNLIMITED_SLACK)
+                        .with_background(paint),
                 ],
-                self.u(12.0),
+                self.scaled(12.0),
             ),
         }
     }
 }
 
 impl Canvas<'_> {
-    fn tracks(&mut self, lane: &Lane, area: Rect) {
-        let (is_upright, half) = (self.style.is_upright, self.u(TRACK_WIDTH) / 2.0);
+    fn draw_tracks(&mut self, lane: &Lane, area: Rect) {
+        let (is_upright, half) = (self.style.is_upright, self.scaled(TRACK_WIDTH) / 2.0);
         let (start, end) = if is_upright {
             (area.top + half * 0.3, area.bottom - half * 0.3)
         } else {
             (area.left + half * 0.5, area.right - half * 0.5)
         };
         let point = |along: f64, track: f64| {
-            let across = half + self.style.u(TRACK_PITCH) * track;
+            let across = half + self.style.scaled(TRACK_PITCH) * track;
             if is_upright {
                 Point { x: area.left + across, y: along }
             } else {
@@ -168,7 +182,7 @@ impl Canvas<'_> {
             }
         };
         let turns = lane.streams.get(1).is_some_and(|stream| stream.back) && !is_upright;
-        let (radius, pen) = (self.u(TRACK_PITCH) / 2.0, Pen::new(Paint::Sunken, 2.0 * half));
+        let (radius, pen) = (self.scaled(TRACK_PITCH) / 2.0, Pen::new(Paint::Sunken, 2.0 * half));
         let turn = point(end - radius - half * 0.7, 0.5);
         let paths: Vec<[Point; 2]> = (0..lane.streams.len())
             .map(|track| {
@@ -181,7 +195,7 @@ impl Canvas<'_> {
                 ]
             })
             .collect();
-        let is_cut = self.shows_cut(lane.between) || lane.cut;
+        let is_cut = self.record_shown_cut(lane.between) || lane.cut;
         if turns {
             self.line(&arc(turn, (radius, radius), -PI / 2.0, PI / 2.0), pen);
         }
@@ -189,23 +203,25 @@ impl Canvas<'_> {
         for (index, (stream, [from, to])) in lane.streams.iter().zip(paths).enumerate() {
             let reach = -half * 0.7 / from.distance(to).max(1.0);
             let path = [from.towards(to, reach), to.towards(from, reach)];
-            let has_messages =
-                index == 0 && lane.between.is_some_and(|link| self.flights(&path, link, true));
+            let has_messages = index == 0
+                && lane.between.is_some_and(|link| self.draw_messages(&path, link, true));
             let path = if stream.back { [path[1], path[0]] } else { path };
-            let size = self.u(24.0);
+            let size = self.scaled(24.0);
             if !has_messages && !is_cut {
-                self.stream(&path, stream.a_second, size, |canvas, at, _| match is_retry(stream) {
-                    true => canvas.sign(at, size, Sign::Retry),
-                    false => canvas.moving_dot(at, size, stream.look, Tone::Plain),
+                self.draw_stream(&path, stream.a_second, size, |canvas, at, _| {
+                    match is_retry(stream) {
+                        true => canvas.sign(at, size, Sign::Retry),
+                        false => canvas.draw_moving_dot(at, size, stream.look, Tone::Plain),
+                    }
                 });
             }
             if is_cut && index == 0 {
-                self.cut(&path);
+                self.draw_cut(&path);
             }
         }
     }
 
-    fn switch(&mut self, lever: Lever, area: Rect, length: f64) {
+    fn draw_switch(&mut self, lever: BreakerState, area: Rect, length: f64) {
         let is_upright = self.style.is_upright;
         let ends = if is_upright {
             [area.at(0.5, 0.0), area.at(0.5, 1.0)]
@@ -216,24 +232,24 @@ impl Canvas<'_> {
             Rect { left: ends[0].x, top: ends[0].y, right: ends[1].x, bottom: ends[1].y },
             false,
         );
-        let (arm, thick) = (length * 0.62, (length * 0.05).clamp(3.0, self.u(14.0)));
+        let (arm, thick) = (length * 0.62, (length * 0.05).clamp(3.0, self.scaled(14.0)));
         let margin = (1.0 - arm / ends[0].distance(ends[1])) / 2.0;
         let (pivot, contact) = (ends[0].towards(ends[1], margin), ends[1].towards(ends[0], margin));
         let (raised, knob, beyond) = match lever {
-            Lever::Closed => (0.0, Paint::Good, Paint::Ink),
-            Lever::HalfOpen => (18.0, Paint::Doubt, Paint::Line),
-            Lever::Open => (38.0, Paint::Doubt, Paint::Line),
+            BreakerState::Closed => (0.0, Paint::Good, Paint::Ink),
+            BreakerState::HalfOpen => (18.0, Paint::Doubt, Paint::Line),
+            BreakerState::Open => (38.0, Paint::Doubt, Paint::Line),
         };
         self.line(&[ends[0], pivot], Pen::new(Paint::Ink, thick * 0.55));
         self.line(&[contact, ends[1]], Pen::new(beyond, thick * 0.55));
         self.line(&[pivot, contact], Pen::thin(Paint::Line).dashed(true));
         self.disc(contact, thick * 1.1, Paint::Surface, Pen::new(beyond, thick * 0.42));
         let degrees = if is_upright { 90.0 - raised } else { -raised };
-        self.put(pivot, MarkShape::Arm { length: arm, degrees, thick, knob });
+        self.add_mark(pivot, MarkShape::Arm { length: arm, degrees, thick, knob });
         self.disc(pivot, thick * 0.9, Paint::Surface, Pen::new(Paint::Ink, thick * 0.85));
     }
 
-    fn barrier(&mut self, barrier: &Barrier, area: Rect) {
+    fn draw_barrier(&mut self, barrier: &Barrier, area: Rect) {
         let is_upright = self.style.is_upright;
         let part = |from: f64, to: f64| match is_upright {
             true => Rect { left: area.at(from, 0.0).x, right: area.at(to, 0.0).x, ..area },
@@ -255,14 +271,14 @@ impl Canvas<'_> {
             .for_each(|piece| self.rect(piece, area.width().min(area.height()), fill, pen));
         let centre = part(middle, middle).centre();
         // A wire passes through a gap without a break, and stops in front of a wall.
-        let body = Rect::around(centre, if half > 0.0 { 0.0 } else { self.u(20.0) });
+        let body = Rect::around(centre, if half > 0.0 { 0.0 } else { self.scaled(20.0) });
         if let Some(spot) =
-            self.spots.iter_mut().rfind(|spot| spot.key == self.key && self.key != Key::NONE)
+            self.part_bounds.iter_mut().rfind(|spot| spot.key == self.key && self.key != Key::NONE)
         {
-            (spot.body, spot.whole) = (body, body);
+            (spot.body, spot.with_caption) = (body, body);
         }
         if let Some(sign) = barrier.sign {
-            self.sign(centre, self.u(44.0), sign);
+            self.sign(centre, self.scaled(44.0), sign);
         }
     }
 }

@@ -10,12 +10,12 @@ mod gauges;
 mod graph;
 mod grid;
 mod lanes;
-mod pieces;
-mod places;
 mod race;
 mod ripples;
+mod slots;
 mod time;
 mod unit;
+mod work_strip;
 
 use faultline_sim::stage::{
     ClickAction, Figure, Key, Part, PartKind, Rows, Shape, Side, Sign, Size, Text, Tone, Unit,
@@ -29,10 +29,13 @@ use super::style::Style;
 impl<'a> Style<'a> {
     /// Returns the frames of the parts that take up space in this orientation.
     pub(super) fn frames(self, parts: &'a [Part]) -> Vec<Frame<'a>> {
-        self.visible(parts).map(|part| self.frame(part)).filter(|frame| !frame.is_empty()).collect()
+        self.visible_parts(parts)
+            .map(|part| self.frame(part))
+            .filter(|frame| !frame.is_empty())
+            .collect()
     }
 
-    fn visible(self, parts: &'a [Part]) -> impl Iterator<Item = &'a Part> {
+    fn visible_parts(self, parts: &'a [Part]) -> impl Iterator<Item = &'a Part> {
         parts.iter().filter_map(move |mut part| {
             while let PartKind::Only(when, inner) = &part.what {
                 part = when.holds(self.is_upright).then_some(inner)?;
@@ -44,33 +47,36 @@ impl<'a> Style<'a> {
     fn frame(self, part: &'a Part) -> Frame<'a> {
         let key = part.key;
         let frame = match &part.what {
-            PartKind::Row(parts) => self.row(parts),
+            PartKind::Row(parts) => self.row_frame(parts),
             PartKind::Column(parts) => {
                 let align =
                     if parts.iter().all(unit::is_band) { Align::Stretch } else { Align::Start };
-                Frame::column(self.frames(parts), self.u(10.0)).align(align)
+                Frame::column(self.frames(parts), self.scaled(10.0)).align(align)
             }
-            PartKind::Along(parts) => self.along(parts),
-            PartKind::Across(parts) => self.across(parts),
-            PartKind::Ranks(parts) => self.ranks(parts),
-            PartKind::Circle(parts) => self.circle(parts),
+            PartKind::Along(parts) => self.along_flow_frame(parts),
+            PartKind::Across(parts) => self.across_flow_frame(parts),
+            PartKind::Ranks(parts) => self.ranks_frame(parts),
+            PartKind::Circle(parts) => self.circle_frame(parts),
             PartKind::Space if self.is_upright => {
-                Frame::fixed(self.u(110.0), self.u(58.0).max(40.0)).slack(self.u(50.0))
+                Frame::fixed(self.scaled(110.0), self.scaled(58.0).max(40.0))
+                    .slack(self.scaled(50.0))
             }
-            PartKind::Space => Frame::fixed(self.u(110.0).max(80.0), self.u(56.0))
-                .min_ideal_width(self.u(170.0))
-                .grow(3.0, self.u(260.0))
-                .slack(self.u(90.0)),
+            PartKind::Space => Frame::fixed(self.scaled(110.0).max(80.0), self.scaled(56.0))
+                .min_ideal_width(self.scaled(170.0))
+                .grow(3.0, self.scaled(260.0))
+                .slack(self.scaled(90.0)),
             PartKind::Only(when, inner) if when.holds(self.is_upright) => self.frame(inner),
             PartKind::Only(..) | PartKind::Wire(_) => Frame::default(),
-            PartKind::Rows(rows) => self.rows(rows),
-            PartKind::Table { heads, rows } => self.table(heads, rows),
+            PartKind::Rows(rows) => self.rows_frame(rows),
+            PartKind::Table { heads, rows } => self.table_frame(heads, rows),
             PartKind::Bracketed { parts, brackets } => self.row_with_bands(parts, brackets),
-            PartKind::Chain(chain) => self.chain(chain),
-            PartKind::Text(text) => self.text(text),
-            PartKind::Figure(figure) => self.figure(figure),
-            PartKind::Unit(unit) => self.unit(key, unit, unit.corner.as_deref(), &unit.inside),
-            PartKind::Machine(it) => self.unit(
+            PartKind::Chain(chain) => self.chain_frame(chain),
+            PartKind::Text(text) => self.text_frame(text),
+            PartKind::Figure(figure) => self.figure_frame(figure),
+            PartKind::Unit(unit) => {
+                self.unit_frame(key, unit, unit.corner.as_deref(), &unit.inside)
+            }
+            PartKind::Machine(it) => self.unit_frame(
                 key,
                 &Unit::card(&it.title).note(&it.note, it.tone).tone(it.tone),
                 None,
@@ -81,63 +87,63 @@ impl<'a> Style<'a> {
                     .note(it.lines.join(" "), it.tone)
                     .tone(it.tone)
                     .sign(it.sign);
-                self.unit(key, &unit, None, &[])
+                self.unit_frame(key, &unit, None, &[])
             }
-            PartKind::Users { text, note } => self.figure(
+            PartKind::Users { text, note } => self.figure_frame(
                 &Figure::new(Shape::Crowd).title(text, Tone::Plain).note(note, Tone::Quiet),
             ),
             PartKind::Says { says, truth, right } => {
                 let (sign, tone) =
                     if *right { (Sign::Right, Tone::Good) } else { (Sign::Wrong, Tone::Bad) };
-                self.figure(&Figure::label(says, tone).note(truth, Tone::Quiet).sign(sign))
+                self.figure_frame(&Figure::label(says, tone).note(truth, Tone::Quiet).sign(sign))
             }
-            PartKind::Lane(lane) => self.lane(lane),
-            PartKind::Lever(lever, text) => self.lever(*lever, text),
-            PartKind::Gate { open, text } => self.gate(*open, text),
-            PartKind::Wall => self.wall(),
-            PartKind::Barrier(barrier) => self.barrier(barrier),
-            PartKind::Places(places) => self.places(key, places),
-            PartKind::Cells(cells) => self.cells(cells),
-            PartKind::Coins(coins) => self.coins(coins),
-            PartKind::People(people) => self.people(people),
-            PartKind::Grid(grid) => self.grid(key, grid),
-            PartKind::Toggle { on, text, note } => self.toggle(key, *on, text, note),
-            PartKind::Tank(tank) => self.tank(tank),
-            PartKind::Ranges(ranges) => self.ranges(ranges),
-            PartKind::Plot(plot) => self.plot(plot),
-            PartKind::Phases(phases) => self.phases(phases),
-            PartKind::Ticks(ticks) => self.ticks(ticks),
-            PartKind::Timeline(timeline) => self.timeline(timeline),
-            PartKind::Pieces(pieces) => self.pieces(*pieces),
-            PartKind::Exchange(messages) => self.exchange(messages),
-            PartKind::Fan(fan) => self.fan(fan),
-            PartKind::Ripples(ripples) => self.ripples(ripples),
-            PartKind::Curve(curve) => self.curve(curve),
-            PartKind::Race(race) => self.race(race),
-            PartKind::Graph(graph) => self.graph(graph),
+            PartKind::Lane(lane) => self.lane_frame(lane),
+            PartKind::Lever(lever, text) => self.lever_frame(*lever, text),
+            PartKind::Gate { open, text } => self.gate_frame(*open, text),
+            PartKind::Wall => self.wall_frame(),
+            PartKind::Barrier(barrier) => self.barrier_frame(barrier),
+            PartKind::Places(places) => self.slots_frame(key, places),
+            PartKind::Cells(cells) => self.cells_frame(cells),
+            PartKind::Coins(coins) => self.coins_frame(coins),
+            PartKind::People(people) => self.people_frame(people),
+            PartKind::Grid(grid) => self.grid_frame(key, grid),
+            PartKind::Toggle { on, text, note } => self.toggle_frame(key, *on, text, note),
+            PartKind::Tank(tank) => self.tank_frame(tank),
+            PartKind::Ranges(ranges) => self.ranges_frame(ranges),
+            PartKind::Plot(plot) => self.plot_frame(plot),
+            PartKind::Phases(phases) => self.phases_frame(phases),
+            PartKind::Ticks(ticks) => self.heartbeat_trace_frame(ticks),
+            PartKind::Timeline(timeline) => self.timeline_frame(timeline),
+            PartKind::Pieces(pieces) => self.work_strip_frame(*pieces),
+            PartKind::Exchange(messages) => self.exchange_frame(messages),
+            PartKind::Fan(fan) => self.fan_frame(fan),
+            PartKind::Ripples(ripples) => self.ripples_frame(ripples),
+            PartKind::Curve(curve) => self.curve_frame(curve),
+            PartKind::Race(race) => self.race_frame(race),
+            PartKind::Graph(graph) => self.graph_frame(graph),
         };
         with_key_and_action(frame, part)
     }
 
-    fn text(self, Text { text, size, tone }: &Text) -> Frame<'a> {
+    fn text_frame(self, Text { text, size, tone }: &Text) -> Frame<'a> {
         let font = match size {
-            Size::Small => self.note(*tone),
-            Size::Normal => self.title(*tone),
+            Size::Small => self.note_font(*tone),
+            Size::Normal => self.title_font(*tone),
             Size::Large => self.font(32.0, true, palette(*tone).text),
         };
         Frame::text(text, font, Anchor::Start).wrap_at(font.size * 40.0)
     }
 
     /// Returns a column whose gaps grow if there is spare height.
-    pub(super) fn spread(self, frames: Vec<Frame<'a>>, gap: f64) -> Frame<'a> {
-        let spacer = || Frame::fixed(0.0, self.u(gap)).slack(self.u(36.0));
+    pub(super) fn spaced_column(self, frames: Vec<Frame<'a>>, gap: f64) -> Frame<'a> {
+        let spacer = || Frame::fixed(0.0, self.scaled(gap)).slack(self.scaled(36.0));
         Frame::column(frames.into_iter().flat_map(|frame| [spacer(), frame]).skip(1).collect(), 0.0)
     }
 
     /// Returns frames side by side, in as many rows of equal length as the width requires.
-    pub(super) fn wrapped(self, frames: Vec<Frame<'a>>, gap: f64) -> Frame<'a> {
+    pub(super) fn wrapping_row(self, frames: Vec<Frame<'a>>, gap: f64) -> Frame<'a> {
         let needed = |frame: &Frame<'_>| {
-            frame.width.least + (frame.width.ideal - frame.width.least) * 0.25 + gap
+            frame.width.minimum + (frame.width.ideal - frame.width.minimum) * 0.25 + gap
         };
         let fits = |across: &usize| {
             frames
@@ -149,17 +155,17 @@ impl<'a> Style<'a> {
         let mut frames = frames.into_iter();
         let rows = (0..count.div_ceil(across))
             .map(|_| Frame::row(frames.by_ref().take(across).collect(), gap));
-        Frame::column(rows.collect(), gap.min(self.u(14.0)))
+        Frame::column(rows.collect(), gap.min(self.scaled(14.0)))
     }
 
-    fn row(self, parts: &'a [Part]) -> Frame<'a> {
+    fn row_frame(self, parts: &'a [Part]) -> Frame<'a> {
         match self.is_upright {
-            true => self.wrapped(self.frames(parts), self.u(16.0)),
-            false => Frame::row(self.frames(parts), self.u(22.0)),
+            true => self.wrapping_row(self.frames(parts), self.scaled(16.0)),
+            false => Frame::row(self.frames(parts), self.scaled(22.0)),
         }
     }
 
-    fn along(self, parts: &'a [Part]) -> Frame<'a> {
+    fn along_flow_frame(self, parts: &'a [Part]) -> Frame<'a> {
         let joins = |part: &Part| {
             matches!(
                 part.what,
@@ -171,13 +177,13 @@ impl<'a> Style<'a> {
             )
         };
         let (mut frames, mut needs_gap) = (Vec::new(), false);
-        for part in self.visible(parts) {
+        for part in self.visible_parts(parts) {
             if needs_gap && !joins(part) {
                 frames.push(match self.is_upright {
-                    true => Frame::fixed(0.0, self.u(26.0)).slack(self.u(30.0)),
-                    false => Frame::fixed(self.u(26.0), 0.0)
-                        .min_ideal_width(self.u(56.0))
-                        .grow(1.0, self.u(110.0)),
+                    true => Frame::fixed(0.0, self.scaled(26.0)).slack(self.scaled(30.0)),
+                    false => Frame::fixed(self.scaled(26.0), 0.0)
+                        .min_ideal_width(self.scaled(56.0))
+                        .grow(1.0, self.scaled(110.0)),
                 });
             }
             frames.push(self.frame(part));
@@ -195,46 +201,47 @@ impl<'a> Style<'a> {
         }
     }
 
-    fn across(self, parts: &'a [Part]) -> Frame<'a> {
+    fn across_flow_frame(self, parts: &'a [Part]) -> Frame<'a> {
         match self.is_upright {
             true => {
                 let narrow = Style {
-                    width: self.width / self.visible(parts).count().clamp(1, 3) as f64,
+                    width: self.width / self.visible_parts(parts).count().clamp(1, 3) as f64,
                     ..self
                 };
-                self.wrapped(narrow.frames(parts), self.u(12.0))
+                self.wrapping_row(narrow.frames(parts), self.scaled(12.0))
             }
-            false => self.spread(self.frames(parts), 12.0).align(Align::Stretch),
+            false => self.spaced_column(self.frames(parts), 12.0).align(Align::Stretch),
         }
     }
 
     /// Returns figures from the smallest to the largest. In an upright picture, the largest is at the top.
-    fn ranks(self, parts: &'a [Part]) -> Frame<'a> {
+    fn ranks_frame(self, parts: &'a [Part]) -> Frame<'a> {
         let count = parts.len() as f64;
         let (least, most) = self.by_orientation((70.0, 150.0), (42.0, 76.0));
         let most = least + (most - least) * (5.0 / count).min(1.0);
         let frame = |(rank, part): (usize, &'a Part)| match &part.what {
             PartKind::Figure(figure) => {
-                let size = self.u(least + (most - least) * rank as f64 / (count - 1.0).max(1.0));
-                with_key_and_action(self.figure_sized(figure, size.max(28.0)), part)
+                let size =
+                    self.scaled(least + (most - least) * rank as f64 / (count - 1.0).max(1.0));
+                with_key_and_action(self.sized_figure_frame(figure, size.max(28.0)), part)
             }
             _ => self.frame(part),
         };
         let frames = parts.iter().enumerate().map(frame);
         if self.is_upright {
-            let column = self.spread(frames.rev().collect(), 8.0).align(Align::Start);
-            return column.pad([0.0, self.u(90.0), 0.0, self.u(110.0)]);
+            let column = self.spaced_column(frames.rev().collect(), 8.0).align(Align::Start);
+            return column.pad([0.0, self.scaled(90.0), 0.0, self.scaled(110.0)]);
         }
-        let spacer = || Frame::fixed(self.u(8.0), 0.0).fill(1.0);
+        let spacer = || Frame::fixed(self.scaled(8.0), 0.0).fill(1.0);
         Frame::row(frames.flat_map(|frame| [spacer(), frame]).skip(1).collect(), 0.0)
-            .pad([0.0, self.u(16.0), 0.0, self.u(16.0)])
-            .high(self.u(380.0))
+            .pad([0.0, self.scaled(16.0), 0.0, self.scaled(16.0)])
+            .with_min_height(self.scaled(380.0))
             .slack(UNLIMITED_SLACK)
     }
 
-    fn rows(self, Rows { heads, rows, cards }: &'a Rows) -> Frame<'a> {
+    fn rows_frame(self, Rows { heads, rows, cards }: &'a Rows) -> Frame<'a> {
         if self.is_upright {
-            return self.paragraphs(rows);
+            return self.rows_as_paragraphs(rows);
         }
         let cell = |part: &'a Part| match &part.what {
             // Right-align the figures, so that their symbols line up regardless of the captions' lengths.
@@ -249,49 +256,52 @@ impl<'a> Style<'a> {
         };
         let rows = [line(heads, 0.0)]
             .into_iter()
-            .chain(rows.iter().map(|row| line(row, self.u(90.0))))
+            .chain(rows.iter().map(|row| line(row, self.scaled(90.0))))
             .collect();
         let card = |columns: &std::ops::Range<usize>| {
             (columns.clone(), heads.get(columns.start).map_or(Key::NONE, |head| head.key))
         };
-        let (gap, edge) =
-            if cards.is_empty() { (self.u(22.0), 0.0) } else { (self.u(62.0), self.u(18.0)) };
+        let (gap, edge) = if cards.is_empty() {
+            (self.scaled(22.0), 0.0)
+        } else {
+            (self.scaled(62.0), self.scaled(18.0))
+        };
         Frame::table(Table {
             rows,
-            gaps: (gap, self.u(8.0)),
+            gaps: (gap, self.scaled(8.0)),
             cards: cards.iter().map(card).collect(),
         })
         .pad([edge; 4])
     }
 
-    fn table(self, heads: &[&str], rows: &'a [Vec<Part>]) -> Frame<'a> {
+    fn table_frame(self, heads: &[&str], rows: &'a [Vec<Part>]) -> Frame<'a> {
         let heads = heads
             .iter()
-            .map(|head| Frame::text(head, self.note(Tone::Quiet), Anchor::Middle))
+            .map(|head| Frame::text(head, self.note_font(Tone::Quiet), Anchor::Middle))
             .collect();
         let rows = [heads]
             .into_iter()
             .chain(rows.iter().map(|row| row.iter().map(|part| self.frame(part)).collect()));
         Frame::table(Table {
             rows: rows.collect(),
-            gaps: (self.u(14.0), self.u(10.0)),
+            gaps: (self.scaled(14.0), self.scaled(10.0)),
             cards: Vec::new(),
         })
     }
 
     /// Returns each row as a paragraph, in which each stretchable part gets its own line below the others.
-    fn paragraphs(self, rows: &'a [Vec<Part>]) -> Frame<'a> {
+    fn rows_as_paragraphs(self, rows: &'a [Vec<Part>]) -> Frame<'a> {
         let paragraph = |row: &'a Vec<Part>| {
             let (wide, narrow): (Vec<_>, Vec<_>) =
                 self.frames(row).into_iter().partition(|frame| frame.width.grow > 1.0);
-            let spacer = || Frame::fixed(self.u(8.0), 0.0).fill(1.0);
+            let spacer = || Frame::fixed(self.scaled(8.0), 0.0).fill(1.0);
             let first = Frame::row(
                 narrow.into_iter().flat_map(|frame| [spacer(), frame]).skip(1).collect(),
                 0.0,
             );
             Frame::column([first].into_iter().chain(wide).collect(), 2.0).align(Align::Stretch)
         };
-        self.spread(rows.iter().map(paragraph).collect(), 8.0).align(Align::Stretch)
+        self.spaced_column(rows.iter().map(paragraph).collect(), 8.0).align(Align::Stretch)
     }
 }
 
@@ -299,12 +309,12 @@ impl<'a> Style<'a> {
 fn with_key_and_action<'a>(frame: Frame<'a>, part: &Part) -> Frame<'a> {
     let frame = frame.key(part.key);
     let Some(touch) = &part.touch else { return frame };
-    let words = match (touch, part.words()) {
+    let words = match (touch, part.describe()) {
         (ClickAction::Node(node), words) if words.is_empty() => format!("Node {node}"),
         (ClickAction::Node(node), words) if !words.contains(&node.to_string()) => {
             format!("{words} ({node})")
         }
         (_, words) => words,
     };
-    frame.touch(touch.clone(), words)
+    frame.on_click(touch.clone(), words)
 }

@@ -1,4 +1,4 @@
-//! Competitors with their mistakes on the left of a line and their time on the right.
+//! A bar chart of competitors, with each one's error count to the left of a line and its time to the right.
 
 use faultline_sim::stage::{Key, Race, Runner, Sign, Tone};
 
@@ -10,17 +10,19 @@ use crate::stage::style::Style;
 use crate::{Point, Rect};
 
 /// The time axis grows in steps of this many microseconds, so that the bars are not constantly rescaled.
-const AXIS_STEP: u64 = 250_000;
+const AXIS_STEP_US: u64 = 250_000;
 
 impl<'a> Style<'a> {
-    pub(super) fn race(self, race: &'a Race) -> Frame<'a> {
+    pub(super) fn race_frame(self, race: &'a Race) -> Frame<'a> {
         let rows = race.runners.len() as f64 + 1.0;
-        let frame =
-            Frame::fixed(self.u(self.by_orientation(800.0, 480.0)), self.u(38.0).max(24.0) * rows)
-                .fill(8.0)
-                .slack(self.u(18.0) * rows);
-        frame.behind(move |canvas, area| {
-            let (height, gap) = (area.height() / rows, self.u(16.0));
+        let frame = Frame::fixed(
+            self.scaled(self.by_orientation(800.0, 480.0)),
+            self.scaled(38.0).max(24.0) * rows,
+        )
+        .fill(8.0)
+        .slack(self.scaled(18.0) * rows);
+        frame.with_background(move |canvas, area| {
+            let (height, gap) = (area.height() / rows, self.scaled(16.0));
             let line = if self.is_upright { area.left + 82.0 } else { area.at(0.44, 0.0).x };
             let head = Point { x: line, y: area.top + height / 2.0 };
             let left = if self.is_upright {
@@ -28,25 +30,30 @@ impl<'a> Style<'a> {
             } else {
                 &race.heads.0
             };
-            canvas.text(head.moved(-gap / 2.0, 0.0), left, self.label(Tone::Bad), Anchor::End);
-            canvas.text(head.moved(gap, 0.0), &race.heads.1, self.label(Tone::Seen), Anchor::Start);
+            canvas.text(head.moved(-gap / 2.0, 0.0), left, self.label_font(Tone::Bad), Anchor::End);
+            canvas.text(
+                head.moved(gap, 0.0),
+                &race.heads.1,
+                self.label_font(Tone::Seen),
+                Anchor::Start,
+            );
             let longest = race.runners.iter().map(|runner| runner.time.us()).max().unwrap_or(0);
-            let most = longest.div_ceil(AXIS_STEP).max(1) * AXIS_STEP;
+            let most = longest.div_ceil(AXIS_STEP_US).max(1) * AXIS_STEP_US;
             let names = race
                 .runners
                 .iter()
-                .map(|runner| self.label(Tone::Plain).width(&runner.name))
+                .map(|runner| self.label_font(Tone::Plain).width(&runner.name))
                 .fold(0.0, f64::max);
             for (index, runner) in race.runners.iter().enumerate() {
-                let row = Rect::rect_at(
+                let row = Rect::from_origin_size(
                     area.left,
                     area.top + (index as f64 + 1.1) * height,
                     area.width(),
                     height * 0.78,
                 );
-                canvas.within(Key("runner", runner.id), |canvas| {
-                    canvas.mistakes(runner.mistakes, Rect { right: line - gap, ..row });
-                    canvas.runner(runner, Rect { left: line, ..row }, most, names + gap);
+                canvas.with_key(Key("runner", runner.id), |canvas| {
+                    canvas.draw_mistakes(runner.mistakes, Rect { right: line - gap, ..row });
+                    canvas.draw_runner(runner, Rect { left: line, ..row }, most, names + gap);
                 });
             }
             canvas.line(
@@ -58,10 +65,10 @@ impl<'a> Style<'a> {
 }
 
 impl Canvas<'_> {
-    fn mistakes(&mut self, count: u64, row: Rect) {
+    fn draw_mistakes(&mut self, count: u64, row: Rect) {
         let (size, font) = (
-            row.height().min(self.u(30.0)),
-            self.style.label(if count == 0 { Tone::Good } else { Tone::Bad }),
+            row.height().min(self.scaled(30.0)),
+            self.style.label_font(if count == 0 { Tone::Good } else { Tone::Bad }),
         );
         let room = ((row.width() - font.width("000") - 6.0) / (size * 1.12)).max(1.0) as u64;
         let shown = count.min(room);
@@ -76,14 +83,19 @@ impl Canvas<'_> {
             .for_each(|index| self.sign(at(index).moved(-size / 2.0, 0.0), size, Sign::Wrong));
     }
 
-    /// Draws a competitor's bar, which ends in an eye once it is complete. The time is written after both the bar and
-    /// the names.
-    fn runner(&mut self, runner: &Runner, row: Rect, most: u64, names: f64) {
-        let (size, font) = (row.height(), self.style.label(Tone::Plain));
+    /// Draws a competitor's bar, with an eye icon at its end once it is complete. The time label is placed to the right
+    /// of both the bar and the names.
+    fn draw_runner(&mut self, runner: &Runner, row: Rect, most: u64, names: f64) {
+        let (size, font) = (row.height(), self.style.label_font(Tone::Plain));
         let room = row.width() - font.width("0000 ms") - size;
         let end = row.left + room * runner.time.us() as f64 / most as f64;
         self.rect(Rect { right: end, ..row }, size * 0.2, Paint::PaleSeen, Pen::NONE);
-        self.text(row.at(0.0, 0.5).moved(self.u(16.0), 0.0), &runner.name, font, Anchor::Start);
+        self.text(
+            row.at(0.0, 0.5).moved(self.scaled(16.0), 0.0),
+            &runner.name,
+            font,
+            Anchor::Start,
+        );
         let at = Point {
             x: end.max(row.left + names + size * 0.7).min(row.left + room),
             ..row.centre()
@@ -91,7 +103,7 @@ impl Canvas<'_> {
         self.text(
             at.moved(size * 0.5 + 5.0, 0.0),
             &runner.time_text,
-            self.style.label(Tone::Seen),
+            self.style.label_font(Tone::Seen),
             Anchor::Start,
         );
         if runner.has_finished {

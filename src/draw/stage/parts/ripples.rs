@@ -1,4 +1,4 @@
-//! The members of a cluster, with news about one of them spreading in ripples, one per hop.
+//! The members of a cluster, and the spread of an update about one member, drawn as one ripple per hop.
 
 use std::f64::consts::{PI, TAU};
 
@@ -14,37 +14,39 @@ use crate::stage::style::Style;
 use crate::stage::text_metrics;
 use crate::{Point, Rect, zigzag};
 
-/// Maximum number of members that are arranged in a circle while there is no news.
-const CIRCLE_MAX: usize = 14;
+/// Maximum number of members that are arranged in a circle while no update is spreading.
+const CIRCLE_MEMBERS_MAX: usize = 14;
 /// Maximum number of messages that are drawn.
 const FLIGHTS_MAX: usize = 16;
-/// Maximum number of members that leave room between them in an upright picture.
-const ROOMY_MAX: usize = 24;
+/// Maximum number of members that fit into a portrait picture without crowding.
+const UNCROWDED_MEMBERS_MAX: usize = 24;
 /// Width of the captions beside the groups of an upright picture, in pixels.
-const GUTTER: f64 = 88.0;
+const CAPTION_GUTTER_WIDTH: f64 = 88.0;
 
 impl<'a> Style<'a> {
-    pub(super) fn ripples(self, ripples: &'a Ripples) -> Frame<'a> {
-        let (width, height) =
-            self.by_orientation((self.u(900.0), self.u(380.0)), (self.u(400.0), 340.0));
-        Frame::fixed(width, height).fill(8.0).slack(UNLIMITED_SLACK).behind(move |canvas, area| {
-            match &ripples.subject {
-                Some(subject) => canvas.draw_spreading_update(ripples, subject, area),
-                None => canvas.cluster(&ripples.rest, area),
-            }
-            canvas.gossip();
-        })
+    pub(super) fn ripples_frame(self, ripples: &'a Ripples) -> Frame<'a> {
+        let (width, height) = self
+            .by_orientation((self.scaled(900.0), self.scaled(380.0)), (self.scaled(400.0), 340.0));
+        Frame::fixed(width, height).fill(8.0).slack(UNLIMITED_SLACK).with_background(
+            move |canvas, area| {
+                match &ripples.subject {
+                    Some(subject) => canvas.draw_spreading_update(ripples, subject, area),
+                    None => canvas.draw_idle_cluster(&ripples.rest, area),
+                }
+                canvas.draw_gossip();
+            },
+        )
     }
 }
 
 impl Canvas<'_> {
     /// Returns whether the members are so close together that signs and messages would cover them.
     fn is_crowded(&self) -> bool {
-        self.style.is_upright && self.style.scene.nodes.len() > ROOMY_MAX
+        self.style.is_upright && self.style.scene.nodes.len() > UNCROWDED_MEMBERS_MAX
     }
 
-    /// Returns the slice of an area between two fractions along the direction in which news spreads.
-    fn slice(&self, area: Rect, from: f64, to: f64) -> Rect {
+    /// Returns the slice of an area between two fractions, along the direction in which the update spreads.
+    fn slice_along_flow(&self, area: Rect, from: f64, to: f64) -> Rect {
         match self.style.is_upright {
             true => Rect { top: area.at(0.0, from).y, bottom: area.at(0.0, to).y, ..area },
             false => Rect { left: area.at(from, 0.0).x, right: area.at(to, 0.0).x, ..area },
@@ -52,12 +54,12 @@ impl Canvas<'_> {
     }
 
     /// Writes a caption at the top of an area, and returns the remaining area.
-    fn caption(&mut self, text: &str, tone: Tone, area: Rect) -> Rect {
-        let font = self.style.label(tone);
-        let lines = text_metrics::lines(text, font.size, true, area.width() - 8.0);
+    fn draw_caption(&mut self, text: &str, tone: Tone, area: Rect) -> Rect {
+        let font = self.style.label_font(tone);
+        let lines = text_metrics::wrap_lines(text, font.size, true, area.width() - 8.0);
         let (rows, top) = (
             if area.width() > font.size * 16.0 { lines.len() } else { lines.len().max(2) },
-            area.top + self.u(6.0),
+            area.top + self.scaled(6.0),
         );
         for (index, line) in lines.iter().enumerate() {
             self.try_text(
@@ -72,47 +74,50 @@ impl Canvas<'_> {
 
     /// Writes the caption of a group of members, and returns the area for the members. In an upright picture the caption
     /// is beside the group, because the wires come from above.
-    fn group_caption(&mut self, text: &str, tone: Tone, area: Rect) -> Rect {
+    fn draw_group_caption(&mut self, text: &str, tone: Tone, area: Rect) -> Rect {
         if !self.style.is_upright {
-            return self.caption(text, tone, area);
+            return self.draw_caption(text, tone, area);
         }
-        let edge = area.left + GUTTER;
-        self.caption(text, tone, Rect { right: edge, ..area });
+        let edge = area.left + CAPTION_GUTTER_WIDTH;
+        self.draw_caption(text, tone, Rect { right: edge, ..area });
         Rect { left: edge, ..area }
     }
 
-    /// Draws the members while there is no news, with each side of a partition separately.
-    fn cluster(&mut self, (nodes, text): &(Vec<NodeId>, String), area: Rect) {
+    /// Draws the members while no update is spreading, with each side of a partition separately.
+    fn draw_idle_cluster(&mut self, (nodes, text): &(Vec<NodeId>, String), area: Rect) {
         let (area, sides) =
-            (self.caption(text, Tone::Quiet, area), partition_groups(self.style.scene));
+            (self.draw_caption(text, Tone::Quiet, area), partition_groups(self.style.scene));
         let side =
             |node: &NodeId| sides.iter().find(|(id, _)| id == node).map(|(_, letter)| *letter);
         let mut nodes = nodes.clone();
         nodes.sort_by_key(side);
         let groups: Vec<&[NodeId]> = nodes.chunk_by(|a, b| side(a) == side(b)).collect();
         for (index, group) in groups.iter().enumerate() {
-            let room = self.slice(
+            let room = self.slice_along_flow(
                 area,
                 index as f64 / groups.len() as f64,
                 (index + 1) as f64 / groups.len() as f64,
             );
             if index > 0 {
                 let end = if self.style.is_upright { room.at(1.0, 0.0) } else { room.at(0.0, 1.0) };
-                self.line(&zigzag(room.at(0.0, 0.0), end, self.u(7.0)), Pen::new(Paint::Bad, 3.0));
+                self.line(
+                    &zigzag(room.at(0.0, 0.0), end, self.scaled(7.0)),
+                    Pen::new(Paint::Bad, 3.0),
+                );
             }
-            if group.len() > CIRCLE_MAX {
-                self.scatter(group, room, Tone::Plain, nodes.len());
+            if group.len() > CIRCLE_MEMBERS_MAX {
+                self.scatter_members(group, room, Tone::Plain, nodes.len());
                 continue;
             }
             let radius = self
-                .u(40.0)
+                .scaled(40.0)
                 .min(room.width().min(room.height()) * 1.1 / group.len().max(6) as f64)
                 .max(12.0);
             let ry = room.height() / 2.0 - radius - 6.0;
             let rx = (room.width() / 2.0 - radius - 10.0).min(ry * 2.0);
             for (index, node) in group.iter().enumerate() {
                 let angle = TAU * index as f64 / group.len() as f64 - PI / 2.0;
-                self.member(
+                self.draw_member(
                     *node,
                     room.centre().moved(rx * libm::cos(angle), ry * libm::sin(angle)),
                     radius,
@@ -140,11 +145,11 @@ impl Canvas<'_> {
             Some(*end)
         });
         let ends: Vec<f64> = ends.collect();
-        ends.iter().rev().for_each(|end| self.ripple(area, *end));
-        let own = self.slice(area, 0.0, first);
-        let radius = (own.width().min(own.height()) * 0.38).min(self.u(60.0));
-        self.member(*subject, own.centre(), radius, Tone::Plain);
-        let font = self.style.label(if self.style.is_down(Key::node(*subject)) {
+        ends.iter().rev().for_each(|end| self.draw_ripple(area, *end));
+        let own = self.slice_along_flow(area, 0.0, first);
+        let radius = (own.width().min(own.height()) * 0.38).min(self.scaled(60.0));
+        self.draw_member(*subject, own.centre(), radius, Tone::Plain);
+        let font = self.style.label_font(if self.style.is_down(Key::node(*subject)) {
             Tone::Bad
         } else {
             Tone::Plain
@@ -152,7 +157,7 @@ impl Canvas<'_> {
         match is_upright {
             true => self.text(own.centre().moved(radius + 8.0, 0.0), text, font, Anchor::Start),
             false => {
-                _ = self.caption(
+                _ = self.draw_caption(
                     text,
                     if font.paint == Paint::BadInk { Tone::Bad } else { Tone::Plain },
                     Rect { top: own.centre().y + radius, ..own },
@@ -161,8 +166,12 @@ impl Canvas<'_> {
         }
         let (mut start, is_crowded) = (first, self.is_crowded());
         for (hop, end) in ripples.hops.iter().zip(ends) {
-            let room = self.group_caption(&hop.title, Tone::Seen, self.slice(area, start, end));
-            self.scatter(
+            let room = self.draw_group_caption(
+                &hop.title,
+                Tone::Seen,
+                self.slice_along_flow(area, start, end),
+            );
+            self.scatter_members(
                 &hop.members.iter().map(|(node, _)| *node).collect::<Vec<_>>(),
                 room,
                 Tone::Seen,
@@ -180,14 +189,17 @@ impl Canvas<'_> {
             start = end;
         }
         if !ripples.rest.0.is_empty() {
-            let room =
-                self.group_caption(&ripples.rest.1, Tone::Quiet, self.slice(area, start, 1.0));
-            self.scatter(&ripples.rest.0, room, Tone::Plain, all);
+            let room = self.draw_group_caption(
+                &ripples.rest.1,
+                Tone::Quiet,
+                self.slice_along_flow(area, start, 1.0),
+            );
+            self.scatter_members(&ripples.rest.0, room, Tone::Plain, all);
         }
     }
 
     /// Tints an area up to a curved front. Ripples overlap, so the innermost is the darkest.
-    fn ripple(&mut self, area: Rect, end: f64) {
+    fn draw_ripple(&mut self, area: Rect, end: f64) {
         let is_upright = self.style.is_upright;
         let point = |along: f64, across: f64| {
             if is_upright { area.at(across, along) } else { area.at(along, across) }
@@ -201,16 +213,17 @@ impl Canvas<'_> {
         });
         let outline: Vec<Point> =
             [point(0.0, 1.0), point(0.0, 0.0)].into_iter().chain(front).collect();
-        self.area(&outline, Paint::Seen, Pen::NONE, 0.055);
+        self.polygon(&outline, Paint::Seen, Pen::NONE, 0.055);
     }
 
-    /// Spreads members evenly over an area, in staggered lines across the direction of the news.
-    fn scatter(&mut self, nodes: &[NodeId], area: Rect, tone: Tone, all: usize) {
+    /// Distributes members evenly over an area, in staggered lines perpendicular to the direction in which the update
+    /// spreads.
+    fn scatter_members(&mut self, nodes: &[NodeId], area: Rect, tone: Tone, all: usize) {
         let is_upright = self.style.is_upright;
         let (depth, breadth) =
             if is_upright { (area.height(), area.width()) } else { (area.width(), area.height()) };
         let largest = self
-            .u(if all > 30 {
+            .scaled(if all > 30 {
                 22.0
             } else if all > 12 {
                 26.0
@@ -235,16 +248,16 @@ impl Canvas<'_> {
                 / (each as f64 + stagger);
             let along = (line as f64 + 0.5) / lines as f64;
             let at = if is_upright { area.at(across, along) } else { area.at(along, across) };
-            self.member(*node, at, size(lines).min(largest), tone);
+            self.draw_member(*node, at, size(lines).min(largest), tone);
         }
     }
 
     /// Draws the newest messages between the members.
-    fn gossip(&mut self) {
+    fn draw_gossip(&mut self) {
         let most = if self.is_crowded() { FLIGHTS_MAX / 4 } else { FLIGHTS_MAX };
         for flight in self.style.scene.messages.iter().rev().take(most) {
-            let spots =
-                [flight.message.from, flight.message.to].map(|node| self.spot(Key::node(node)));
+            let spots = [flight.message.from, flight.message.to]
+                .map(|node| self.bounds_of(Key::node(node)));
             let [Some(from), Some(to)] = spots else { continue };
             let (a, b) = (from.body.centre(), to.body.centre());
             let distance = a.distance(b).max(1.0);
@@ -252,10 +265,10 @@ impl Canvas<'_> {
                 a.towards(b, from.body.width() / 2.0 / distance),
                 b.towards(a, to.body.width() / 2.0 / distance),
             ];
-            self.within(Key("trail", flight.message.id.0), |canvas| {
+            self.with_key(Key("trail", flight.message.id.0), |canvas| {
                 canvas.paint_underneath(|canvas| canvas.line(&path, Pen::new(Paint::Wire, 1.2)))
             });
-            self.flight(flight, &path, true, false);
+            self.draw_message(flight, &path, true, false);
         }
     }
 }

@@ -10,25 +10,25 @@ use crate::stage::style::Style;
 use crate::{Point, Rect};
 
 impl<'a> Style<'a> {
-    pub(super) fn ticks(self, ticks: &'a Ticks) -> Frame<'a> {
-        let frame = Frame::fixed(self.u(240.0), self.u(self.by_orientation(46.0, 40.0)))
+    pub(super) fn heartbeat_trace_frame(self, ticks: &'a Ticks) -> Frame<'a> {
+        let frame = Frame::fixed(self.scaled(240.0), self.scaled(self.by_orientation(46.0, 40.0)))
             .fill(8.0)
-            .slack(self.u(40.0));
-        frame.behind(move |canvas, area| canvas.trace(ticks, area))
+            .slack(self.scaled(40.0));
+        frame.with_background(move |canvas, area| canvas.draw_heartbeat_trace(ticks, area))
     }
 
-    pub(super) fn timeline(self, timeline: &'a Timeline) -> Frame<'a> {
-        let (bar, line) = (self.u(38.0).max(24.0), self.note(Tone::Plain).line_height());
-        let frame = Frame::fixed(self.u(300.0), bar + line + self.u(16.0)).fill(8.0);
-        frame.behind(move |canvas, area| canvas.timeline(timeline, area, bar))
+    pub(super) fn timeline_frame(self, timeline: &'a Timeline) -> Frame<'a> {
+        let (bar, line) = (self.scaled(38.0).max(24.0), self.note_font(Tone::Plain).line_height());
+        let frame = Frame::fixed(self.scaled(300.0), bar + line + self.scaled(16.0)).fill(8.0);
+        frame.with_background(move |canvas, area| canvas.draw_timeline(timeline, area, bar))
     }
 }
 
 impl Canvas<'_> {
     /// Draws a pulse for each heartbeat, with the present at the right end.
-    fn trace(&mut self, ticks: &Ticks, area: Rect) {
-        let (base, height) = (area.at(0.0, 0.66).y, area.height().min(self.u(70.0)));
-        let width = self.u(18.0).min(area.width() / 30.0);
+    fn draw_heartbeat_trace(&mut self, ticks: &Ticks, area: Rect) {
+        let (base, height) = (area.at(0.0, 0.66).y, area.height().min(self.scaled(70.0)));
+        let width = self.scaled(18.0).min(area.width() / 30.0);
         let x = |ago: Span| {
             area.right
                 - width
@@ -58,7 +58,7 @@ impl Canvas<'_> {
                 top: base - height * 0.3,
                 bottom: base + height * 0.3,
             };
-            self.rect(band, self.u(12.0), Paint::PaleSeen, Pen::NONE);
+            self.rect(band, self.scaled(12.0), Paint::PaleSeen, Pen::NONE);
         }
         for lost in ticks
             .lost
@@ -72,9 +72,9 @@ impl Canvas<'_> {
             .into_iter()
             .chain(heard.iter().flat_map(pulse))
             .chain([on_base(end)]);
-        self.line(&trace.collect::<Vec<_>>(), Pen::new(Paint::Blue, self.u(2.8).max(1.6)));
+        self.line(&trace.collect::<Vec<_>>(), Pen::new(Paint::Blue, self.scaled(2.8).max(1.6)));
         self.line(&[on_base(end), on_base(area.right)], Pen::new(Paint::Line, 2.4).dashed(true));
-        let size = self.u(32.0).max(18.0);
+        let size = self.scaled(32.0).max(18.0);
         if limit.is_some() {
             self.sign(
                 on_base(until.clamp(area.left + size / 2.0, area.right - size / 2.0)),
@@ -83,13 +83,13 @@ impl Canvas<'_> {
             );
         }
         if is_silent {
-            let font = self.style.label(Tone::Seen);
+            let font = self.style.label_font(Tone::Seen);
             let y = (base - size / 2.0 - font.size * 0.7).max(area.top + font.size * 0.4);
             self.try_text(Point { x: (since + area.right) / 2.0, y }, &ticks.silence, font, area);
         }
     }
 
-    fn timeline(&mut self, timeline: &Timeline, area: Rect, bar: f64) {
+    fn draw_timeline(&mut self, timeline: &Timeline, area: Rect, bar: f64) {
         let (size, all) = (bar * 1.15, timeline.until.since(timeline.from).us().max(1) as f64);
         let x = |time: Time| {
             area.left
@@ -113,27 +113,29 @@ impl Canvas<'_> {
                 Tone::Plain => (Paint::Lit, Pen::NONE, Paint::DoubtInk),
                 _ => (colours.tint, Pen::NONE, colours.text),
             };
-            self.rect(strip, self.u(12.0), fill, pen);
+            self.rect(strip, self.scaled(12.0), fill, pen);
             let free =
                 Rect { left: strip.left + size * 0.5, right: strip.right - size * 0.5, ..strip };
             self.try_text(
                 strip.centre(),
                 &stretch.text,
-                self.style.label(Tone::Plain).with_paint(paint),
+                self.style.label_font(Tone::Plain).with_paint(paint),
                 free,
             );
         }
         for post in &timeline.posts {
             let at = Point { x: x(post.at), y: middle };
             match post.sign {
-                Some(Sign::Unknown) => self.absent_sign(at, size, Some(Sign::Retry)),
+                Some(Sign::Unknown) => self.draw_pending_sign(at, size, Some(Sign::Retry)),
                 Some(sign) => self.sign(at, size, sign),
-                None => self.rect(Rect::rect_around(at, 3.0, size), 1.5, Paint::Ink, Pen::NONE),
+                None => {
+                    self.rect(Rect::from_centre_size(at, 3.0, size), 1.5, Paint::Ink, Pen::NONE)
+                }
             }
         }
         // The newest labels matter most, so they are placed first.
         for post in timeline.posts.iter().rev() {
-            let font = self.style.note(match post.sign {
+            let font = self.style.note_font(match post.sign {
                 Some(Sign::Wrong | Sign::Fault) => Tone::Bad,
                 Some(Sign::Right) => Tone::Good,
                 _ => Tone::Quiet,

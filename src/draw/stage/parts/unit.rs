@@ -15,7 +15,7 @@ use crate::stage::style::Style;
 impl<'a> Style<'a> {
     /// Returns the frame of a unit. Its corner and contents are passed separately, so that `unit` itself can be a
     /// temporary.
-    pub(super) fn unit(
+    pub(super) fn unit_frame(
         self,
         key: Key,
         unit: &Unit,
@@ -23,8 +23,11 @@ impl<'a> Style<'a> {
         inside: &'a [Part],
     ) -> Frame<'a> {
         let Unit { housing, tone, sign, .. } = *unit;
-        let pad =
-            self.u(if housing == Housing::Band { 14.0 } else { self.by_orientation(20.0, 14.0) });
+        let pad = self.scaled(if housing == Housing::Band {
+            14.0
+        } else {
+            self.by_orientation(20.0, 14.0)
+        });
         let inner = Style { width: self.width - 2.0 * pad, ..self };
         let is_down = self.is_down(key);
         let (anchor, align) = if housing == Housing::Drum {
@@ -37,7 +40,7 @@ impl<'a> Style<'a> {
             true,
             if is_down { Paint::BadInk } else { Paint::Ink },
         );
-        let note = self.note(if is_down { Tone::Bad } else { unit.note.1 });
+        let note = self.note_font(if is_down { Tone::Bad } else { unit.note.1 });
         let lines = vec![
             Frame::text(&unit.title, title, anchor),
             Frame::text(&unit.note.0, note, anchor).wrap_at(note.size * 22.0),
@@ -45,28 +48,31 @@ impl<'a> Style<'a> {
         let mut head = Frame::column(lines, 0.0).align(align);
         if housing != Housing::Drum && !head.is_empty() {
             let mark = match (is_down, corner) {
-                (true, _) => Frame::fixed(self.u(48.0), self.u(48.0))
-                    .behind(|canvas, area| canvas.cracked_disc(area.centre(), area.width() / 2.0)),
+                (true, _) => Frame::fixed(self.scaled(48.0), self.scaled(48.0)).with_background(
+                    |canvas, area| canvas.draw_cracked_disc(area.centre(), area.width() / 2.0),
+                ),
                 (false, Some(part)) => inner.frame(part),
                 (false, None) => Frame::default(),
             };
-            head = Frame::row(vec![head, Frame::fixed(0.1, 0.0).fill(0.01), mark], self.u(5.0))
-                .align(Align::Start);
+            head =
+                Frame::row(vec![head, Frame::fixed(0.1, 0.0).fill(0.01), mark], self.scaled(5.0))
+                    .align(Align::Start);
         }
         let (mut frames, content) = (vec![head], inner.frames(inside));
         let widths = content.iter().map(|frame| frame.width);
         let (grow, is_flexible) = widths
             .fold((1.0_f64, false), |(grow, any), it| (grow.max(it.grow), any || it.grow > 1.0));
         frames.extend(content);
-        let spacer =
-            || Frame::fixed(0.0, self.u(self.by_orientation(12.0, 7.0))).slack(self.u(10.0));
+        let spacer = || {
+            Frame::fixed(0.0, self.scaled(self.by_orientation(12.0, 7.0))).slack(self.scaled(10.0))
+        };
         let frames = frames
             .into_iter()
             .filter(|frame| !frame.is_empty())
             .flat_map(|frame| [spacer(), frame])
             .skip(1);
         let (top, bottom) = if housing == Housing::Drum {
-            (self.u(52.0), self.u(26.0))
+            (self.scaled(52.0), self.scaled(26.0))
         } else {
             (pad * 0.8, pad * 0.8)
         };
@@ -79,28 +85,28 @@ impl<'a> Style<'a> {
             Housing::Band if inside.len() == 1 && unit.title.is_empty() => Align::Start,
             Housing::Band | Housing::Drum => Align::Middle,
         });
-        let mut frame = column.pad([top, pad, bottom, pad]).round_width_up(self.u(20.0));
-        frame.is_headed = !unit.title.is_empty();
-        frame.grow(grow, if is_flexible { 4_000.0 } else { self.u(50.0) }).behind(
+        let mut frame = column.pad([top, pad, bottom, pad]).round_width_up(self.scaled(20.0));
+        frame.has_pinned_header = !unit.title.is_empty();
+        frame.grow(grow, if is_flexible { 4_000.0 } else { self.scaled(50.0) }).with_background(
             move |canvas, area| {
                 canvas.set_body(area, false);
                 match housing {
-                    Housing::Card => canvas.card(area, tone),
-                    Housing::Drum => canvas.drum(area, tone),
-                    Housing::Band => canvas.band(area, tone),
+                    Housing::Card => canvas.draw_card(area, tone),
+                    Housing::Drum => canvas.draw_drum(area, tone),
+                    Housing::Band => canvas.draw_band(area, tone),
                 }
                 if let Some(sign) = sign.filter(|_| !is_down) {
-                    canvas.badge(area, false, sign);
+                    canvas.draw_badge(area, false, sign);
                 }
             },
         )
     }
 
-    pub(super) fn chain(self, chain: &'a Chain) -> Frame<'a> {
+    pub(super) fn chain_frame(self, chain: &'a Chain) -> Frame<'a> {
         let steps = chain.steps.iter().enumerate().map(|(index, step)| {
             let tone = if step.tone == Tone::Pending { Tone::Quiet } else { Tone::Plain };
             let sign = if self.is_down(step.key) { Some(Sign::Fault) } else { step.sign };
-            let head = self.figure(
+            let head = self.figure_frame(
                 &Figure::label(&step.head, tone).sign(sign).side(Side::Right).scale(Scale::Small),
             );
             let frames = [head].into_iter().chain(self.frames(&step.inside)).collect();
@@ -108,13 +114,13 @@ impl<'a> Style<'a> {
                 .checked_sub(1)
                 .map(|before| chain.steps[before].key)
                 .filter(|_| step.way != StepArrow::None);
-            let pad = self.u(self.by_orientation(18.0, 9.0));
-            let frame = Frame::column(frames, self.u(2.0))
-                .pad([pad, self.u(18.0), pad, self.u(18.0)])
-                .min_ideal_width(self.u(190.0));
-            let frame = frame.key(step.key).behind(move |canvas, area| {
+            let pad = self.scaled(self.by_orientation(18.0, 9.0));
+            let frame = Frame::column(frames, self.scaled(2.0))
+                .pad([pad, self.scaled(18.0), pad, self.scaled(18.0)])
+                .min_ideal_width(self.scaled(190.0));
+            let frame = frame.key(step.key).with_background(move |canvas, area| {
                 canvas.set_body(area, false);
-                canvas.card(area, step.tone);
+                canvas.draw_card(area, step.tone);
                 let Some(before) = before else { return };
                 let (from, to) = if chain.back { (step.key, before) } else { (before, step.key) };
                 let (stroke, tone) = if step.way == StepArrow::Taken {
@@ -125,14 +131,14 @@ impl<'a> Style<'a> {
                 canvas.wires.push((Wire::new(from, to, stroke, tone).route(Route::Level), None));
             });
             match &step.touch {
-                Some(touch) => frame.touch(touch.clone(), step.head.clone()),
+                Some(touch) => frame.on_click(touch.clone(), step.head.clone()),
                 None => frame,
             }
         });
         match self.is_upright {
-            true => Frame::column(steps.collect(), self.u(22.0)).align(Align::Stretch),
+            true => Frame::column(steps.collect(), self.scaled(22.0)).align(Align::Stretch),
             false => {
-                let spacer = || Frame::fixed(self.u(36.0), 0.0).grow(1.0, self.u(40.0));
+                let spacer = || Frame::fixed(self.scaled(36.0), 0.0).grow(1.0, self.scaled(40.0));
                 Frame::row(steps.flat_map(|step| [spacer(), step]).skip(1).collect(), 0.0)
             }
         }
@@ -140,27 +146,27 @@ impl<'a> Style<'a> {
 
     /// Returns parts in a row, with a band behind the members of each bracket and its caption below.
     pub(super) fn row_with_bands(self, parts: &'a [Part], brackets: &'a [Bracket]) -> Frame<'a> {
-        let (pad, count) = (self.u(self.by_orientation(20.0, 10.0)), parts.len());
+        let (pad, count) = (self.scaled(self.by_orientation(20.0, 10.0)), parts.len());
         let frames = self.frames(parts);
-        let pitch = frames.iter().map(|frame| frame.width.least).fold(0.0, f64::max)
-            + self.u(self.by_orientation(30.0, 6.0));
+        let pitch = frames.iter().map(|frame| frame.width.minimum).fold(0.0, f64::max)
+            + self.scaled(self.by_orientation(30.0, 6.0));
         let slot = |frame| {
-            let mut slot = Frame::column(vec![frame], 0.0).grow(2.0, self.u(110.0));
-            (slot.width.least, slot.width.ideal) = (pitch, pitch);
+            let mut slot = Frame::column(vec![frame], 0.0).grow(2.0, self.scaled(110.0));
+            (slot.width.minimum, slot.width.ideal) = (pitch, pitch);
             slot
         };
         let row =
             Frame::row(frames.into_iter().map(slot).collect(), 0.0).pad([1.5 * pad, 0.0, pad, 0.0]);
-        let row = row.behind(move |canvas, area| {
+        let row = row.with_background(move |canvas, area| {
             for (index, bracket) in brackets.iter().enumerate() {
-                // Inset each further band, so that overlapping bands stay visible.
+                // Inset each band more than the previous one, so that overlapping bands stay visible.
                 let area = Rect {
                     top: area.top + index as f64 * pad * 0.5,
                     bottom: area.bottom - index as f64 * pad * 0.5,
                     ..area
                 };
-                canvas.within(Bracket::key(index), |canvas| {
-                    canvas.bands(area, count, bracket, index as f64 * pad * 0.25 + 1.5)
+                canvas.with_key(Bracket::key(index), |canvas| {
+                    canvas.draw_bracket_bands(area, count, bracket, index as f64 * pad * 0.25 + 1.5)
                 });
             }
         });
@@ -170,12 +176,12 @@ impl<'a> Style<'a> {
         });
         let captions = ordered.into_iter().map(|bracket| {
             let (title, note) = bracket.text.split_once(": ").unwrap_or((&bracket.text, ""));
-            self.figure(&Figure::label(title, bracket.tone).note(note, Tone::Quiet)).fill(1.0)
+            self.figure_frame(&Figure::label(title, bracket.tone).note(note, Tone::Quiet)).fill(1.0)
         });
-        let captions = Frame::row(captions.collect(), self.u(12.0))
+        let captions = Frame::row(captions.collect(), self.scaled(12.0))
             .grow(0.0, 0.0)
-            .high(self.title(Tone::Plain).line_height() * 2.0);
-        Frame::column(vec![row, captions], self.u(12.0)).align(Align::Stretch)
+            .with_min_height(self.title_font(Tone::Plain).line_height() * 2.0);
+        Frame::column(vec![row, captions], self.scaled(12.0)).align(Align::Stretch)
     }
 }
 
@@ -184,21 +190,21 @@ pub(super) fn is_band(part: &Part) -> bool {
 }
 
 impl Canvas<'_> {
-    fn band(&mut self, area: Rect, tone: Tone) {
+    fn draw_band(&mut self, area: Rect, tone: Tone) {
         let pen =
             if tone == Tone::Pending { Pen::thin(Paint::Line).dashed(true) } else { Pen::NONE };
-        self.rect(area, self.u(18.0), palette(tone).tint, pen);
+        self.rect(area, self.scaled(18.0), palette(tone).tint, pen);
     }
 
     /// Draws a band behind each run of adjacent members, in a row of `count` equal slots.
-    fn bands(&mut self, area: Rect, count: usize, bracket: &Bracket, inset: f64) {
+    fn draw_bracket_bands(&mut self, area: Rect, count: usize, bracket: &Bracket, inset: f64) {
         let x = |slot: usize| area.left + area.width() * slot as f64 / count as f64;
         let colours = palette(if is_coloured(bracket.tone) { bracket.tone } else { Tone::Special });
         for run in bracket.over.chunk_by(|a, b| a + 1 == *b) {
             let band =
                 Rect { left: x(run[0]) + inset, right: x(run[run.len() - 1] + 1) - inset, ..area };
-            self.add_spot(band);
-            self.rect(band, self.u(24.0), colours.tint, Pen::thin(colours.line));
+            self.add_part_bounds(band);
+            self.rect(band, self.scaled(24.0), colours.tint, Pen::thin(colours.line));
         }
     }
 }

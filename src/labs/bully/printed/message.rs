@@ -7,7 +7,7 @@ use faultline_sim::NodeId;
 
 /// Identifies a remote call among those made by one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Call(pub u32);
+pub struct CallId(pub u32);
 
 /// Identifies all elections caused by one trigger: an `election` command or a COORDINATOR timeout.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -16,10 +16,10 @@ pub struct Round(pub u64);
 /// A message between as-printed nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Msg {
-    Election { call: Call, round: Round },
+    Election { call: CallId, round: Round },
     Ok,
-    Coordinator { call: Call, leader: NodeId },
-    Return { call: Call, ok: bool },
+    Coordinator { call: CallId, leader: NodeId },
+    Return { call: CallId, ok: bool },
 }
 
 /// A thread's timer. The number is the thread's id.
@@ -31,7 +31,7 @@ pub enum Timer {
     Sleep(u8),
 }
 
-impl fmt::Display for Call {
+impl fmt::Display for CallId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "call {}", self.0)
     }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Message, NodeId, Panel, Time, Value, World};
 
-use super::{Elector, Rule, leaders, up};
+use super::{Elector, Rule, leaders, live_members};
 
 /// Maximum number of recent elections stored.
 const ELECTIONS_MAX: usize = 32;
@@ -16,10 +16,10 @@ const ELECTIONS_MAX: usize = 32;
 /// All elections of a run.
 #[derive(Clone, Debug, Default)]
 pub struct Elections {
-    newest: Rc<Vec<Election>>,
+    recent: Rc<Vec<Election>>,
     count: u64,
     /// Whether the latest election is still in progress.
-    open: bool,
+    in_progress: bool,
     /// Whether there has ever been a leader.
     had_leader: bool,
 }
@@ -29,18 +29,18 @@ pub struct Elections {
 pub struct Election {
     number: u64,
     /// The node that started the election.
-    by: NodeId,
-    began: Time,
+    initiator: NodeId,
+    started_at: Time,
     /// Time of the latest change of a node's role or leader.
-    settled: Time,
-    election: u64,
-    ok: u64,
-    coordinator: u64,
+    settled_at: Time,
+    election_messages: u64,
+    ok_messages: u64,
+    coordinator_messages: u64,
     /// The highest leader after the election, if any.
     leader: Option<NodeId>,
-    /// Sender and receiver of each ELECTION. `announced` has the same for COORDINATOR.
-    pub asked: Vec<(NodeId, NodeId)>,
-    pub announced: Vec<(NodeId, NodeId)>,
+    /// Sender and receiver of each ELECTION. `coordinator_pairs` has the same for COORDINATOR.
+    pub election_pairs: Vec<(NodeId, NodeId)>,
+    pub coordinator_pairs: Vec<(NodeId, NodeId)>,
 }
 
 impl Elections {
@@ -50,7 +50,7 @@ impl Elections {
     }
 
     pub fn last(&self) -> Option<&Election> {
-        self.newest.last()
+        self.recent.last()
     }
 
     /// Returns whether there has ever been a leader.
@@ -61,22 +61,24 @@ impl Elections {
     /// Records the last step. `changed` is true if it changed a node's role or leader.
     pub fn observe<P: Elector>(&mut self, world: &World<P>, changed: bool) {
         let last = world.last();
-        if !self.open
+        if !self.in_progress
             && world.fired().any(Rule::begins_election)
             && let Some(by) = last.node
         {
             self.begin(by, world.now());
         }
         self.had_leader |= leaders(world).next().is_some();
-        if !self.open {
+        if !self.in_progress {
             return;
         }
-        let election = Rc::make_mut(&mut self.newest).last_mut().expect("one is open");
+        let election = Rc::make_mut(&mut self.recent).last_mut().expect("one is open");
         for (flight, msg) in world.last_sent() {
             let (count, pairs) = match msg.kind() {
-                "ELECTION" => (&mut election.election, Some(&mut election.asked)),
-                "OK" => (&mut election.ok, None),
-                "COORDINATOR" => (&mut election.coordinator, Some(&mut election.announced)),
+                "ELECTION" => (&mut election.election_messages, Some(&mut election.election_pairs)),
+                "OK" => (&mut election.ok_messages, None),
+                "COORDINATOR" => {
+                    (&mut election.coordinator_messages, Some(&mut election.coordinator_pairs))
+                }
                 _ => continue,
             };
             *count += 1;
@@ -87,30 +89,30 @@ impl Elections {
                 .for_each(|pairs| pairs.push(pair));
         }
         if changed {
-            election.settled = world.now();
+            election.settled_at = world.now();
         }
         election.leader = leaders(world).last();
-        self.open = !quiet(world);
+        self.in_progress = !is_quiet(world);
     }
 
     fn begin(&mut self, by: NodeId, now: Time) {
         self.count += 1;
-        self.open = true;
-        let newest = Rc::make_mut(&mut self.newest);
+        self.in_progress = true;
+        let newest = Rc::make_mut(&mut self.recent);
         if newest.len() == ELECTIONS_MAX {
             newest.remove(0);
         }
         newest.push(Election {
             number: self.count,
-            by,
-            began: now,
-            settled: now,
-            election: 0,
-            ok: 0,
-            coordinator: 0,
+            initiator: by,
+            started_at: now,
+            settled_at: now,
+            election_messages: 0,
+            ok_messages: 0,
+            coordinator_messages: 0,
             leader: None,
-            asked: Vec::new(),
-            announced: Vec::new(),
+            election_pairs: Vec::new(),
+            coordinator_pairs: Vec::new(),
         });
     }
 
@@ -118,42 +120,42 @@ impl Elections {
     pub fn panel(&self) -> Panel {
         let columns =
             vec!["#", "begun by", "ELECTION", "OK", "COORDI\u{ad}NATOR", "all", "leader", "took"];
-        let rows = self.newest.iter().rev().take(8).map(Election::row).collect();
+        let rows = self.recent.iter().rev().take(8).map(Election::row).collect();
         Panel::Table { title: "Elections", columns, rows }
     }
 }
 
 impl Election {
     /// Returns the total number of ELECTION, OK and COORDINATOR messages.
-    pub fn messages(&self) -> u64 {
-        self.election + self.ok + self.coordinator
+    pub fn message_count(&self) -> u64 {
+        self.election_messages + self.ok_messages + self.coordinator_messages
     }
 
     /// Returns the number of ELECTION, OK and COORDINATOR messages, in that order.
     #[cfg(test)]
-    pub fn by_kind(&self) -> (u64, u64, u64) {
-        (self.election, self.ok, self.coordinator)
+    pub fn counts_by_kind(&self) -> (u64, u64, u64) {
+        (self.election_messages, self.ok_messages, self.coordinator_messages)
     }
 
     fn row(&self) -> Vec<Value> {
         vec![
             self.number.into(),
-            self.by.into(),
-            self.election.into(),
-            self.ok.into(),
-            self.coordinator.into(),
-            self.messages().into(),
+            self.initiator.into(),
+            self.election_messages.into(),
+            self.ok_messages.into(),
+            self.coordinator_messages.into(),
+            self.message_count().into(),
             self.leader.into(),
-            self.settled.since(self.began).to_string().into(),
+            self.settled_at.since(self.started_at).to_string().into(),
         ]
     }
 }
 
 /// Returns whether no live node is electing and no election message is in flight. Messages queued at a paused node are
 /// ignored.
-pub fn quiet<P: Elector>(world: &World<P>) -> bool {
+pub fn is_quiet<P: Elector>(world: &World<P>) -> bool {
     let of_election = |kind: &str| matches!(kind, "ELECTION" | "OK" | "COORDINATOR");
-    !up(world).any(|(_, node)| node.busy())
+    !live_members(world).any(|(_, node)| node.is_busy())
         && !world
             .flights()
             .any(|(flight, msg)| flight.fate != DeliveryOutcome::Waiting && of_election(msg.kind()))

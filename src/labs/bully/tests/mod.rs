@@ -9,7 +9,7 @@ use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, NodeId, Span, Time};
 
 use super::node::Node;
-use super::printed::Printed;
+use super::printed::PrintedNode;
 use super::spec::BullySpec;
 use super::{LAB, Running, corrected, printed};
 
@@ -58,7 +58,7 @@ fn settled_cluster(nodes: u64) -> Running<Node, BullySpec> {
 
 /// Returns the last election's number of ELECTION, OK and COORDINATOR messages.
 fn message_counts(run: &Running<Node, BullySpec>) -> (u64, u64, u64) {
-    run.spec().last_election().unwrap().by_kind()
+    run.spec().last_election().unwrap().counts_by_kind()
 }
 
 // ---- message counts ----
@@ -135,7 +135,7 @@ fn as_printed_elections_double_with_every_node() {
         apply(&mut run, "command n1 election");
         run_for(&mut run, Span::from_secs(55));
         assert_eq!(run.holds("agreed"), Some(true));
-        let (election, _, coordinator) = run.spec().last_election().unwrap().by_kind();
+        let (election, _, coordinator) = run.spec().last_election().unwrap().counts_by_kind();
         let n = u64::from(n);
         assert_eq!(election, (1 << (n - 1)) - 1, "n={n}");
         assert_eq!(coordinator, (n - 1) << (n - 2), "n={n}");
@@ -145,7 +145,7 @@ fn as_printed_elections_double_with_every_node() {
 // ---- as printed ----
 
 #[test]
-fn a_stuck_printed_node_sends_nothing_however_often_it_is_asked() {
+fn a_stuck_printed_node_ignores_election_commands() {
     let mut run = printed(&setup(&[("nodes", 3)]));
     run_for(&mut run, SECOND);
     apply(&mut run, "fault n1 send-error");
@@ -160,7 +160,7 @@ fn a_stuck_printed_node_sends_nothing_however_often_it_is_asked() {
 
 #[test]
 fn a_late_ok_leads_to_two_leaders_as_in_the_course() {
-    let mut run: Running<Printed, BullySpec> =
+    let mut run: Running<PrintedNode, BullySpec> =
         printed(&setup(&[("ok_timeout_ms", 500), ("coordinator_timeout_ms", 5_000)]));
     run_for(&mut run, SECOND);
     apply(&mut run, "crash n5");
@@ -201,12 +201,12 @@ fn only_live_parameters_can_change_during_a_run() {
 
 // ---- verdicts and metrics ----
 
-fn stages(run: &dyn Run) -> Vec<FaultStage> {
+fn first_fault_stages(run: &dyn Run) -> Vec<FaultStage> {
     run.faults()[0].history.iter().map(|reached| reached.stage).collect()
 }
 
 #[test]
-fn a_crashed_leader_is_an_error_a_failure_then_detected_and_recovered_from() {
+fn a_leader_crash_passes_through_every_fault_stage() {
     let mut run = settled_cluster(5);
     apply(&mut run, "crash n5");
     assert!(run.scene().service.failed);
@@ -215,7 +215,10 @@ fn a_crashed_leader_is_an_error_a_failure_then_detected_and_recovered_from() {
     assert!(!n1.beliefs[0].right);
     run_for(&mut run, Span::from_secs(2));
     use FaultStage::{Activated, Detected, Error, Failure, Introduced, Recovered};
-    assert_eq!(stages(&run), [Introduced, Activated, Error, Failure, Detected, Recovered]);
+    assert_eq!(
+        first_fault_stages(&run),
+        [Introduced, Activated, Error, Failure, Detected, Recovered]
+    );
     assert!(!run.scene().service.failed && run.scene().error.is_none());
 }
 
@@ -236,7 +239,7 @@ fn a_leader_that_hangs_is_rightly_suspected() {
     run_for(&mut run, Span::from_secs(2));
     let scene = run.scene();
     assert!(scene.false_alarms.is_empty(), "{:?}", scene.false_alarms);
-    assert!(stages(&run).contains(&FaultStage::Detected));
+    assert!(first_fault_stages(&run).contains(&FaultStage::Detected));
 }
 
 #[test]
@@ -319,7 +322,7 @@ fn every_detector_detects_a_crashed_leader_and_the_next_one_is_elected() {
         run.apply(&Input::Crash(NodeId::server(5))).unwrap();
         run_for(&mut *run, Span::from_secs(5));
         assert_eq!(run.find("leader"), Some(NodeId::server(4)), "detector {detector}");
-        assert!(stages(&*run).contains(&FaultStage::Detected), "detector {detector}");
+        assert!(first_fault_stages(&*run).contains(&FaultStage::Detected), "detector {detector}");
     }
 }
 

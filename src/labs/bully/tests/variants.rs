@@ -8,7 +8,7 @@ fn bully() -> &'static Lab {
 }
 
 /// Runs a witness with the given variant. Returns the outcome and the rules that fired.
-fn play(witness: &Witness, variant: &str) -> (Outcome, Vec<&'static str>) {
+fn run_witness(witness: &Witness, variant: &str) -> (Outcome, Vec<&'static str>) {
     let mut script: Script = witness.script.parse().expect("a witness parses");
     script.setup.set_variant(variant).unwrap();
     let mut fired: Vec<&str> = Vec::new();
@@ -19,7 +19,7 @@ fn play(witness: &Witness, variant: &str) -> (Outcome, Vec<&'static str>) {
 }
 
 /// Returns the first rule whose citation names the witness's flaw or mutation.
-fn rule_of(witness: &Witness, kind: VariantKind) -> String {
+fn rule_citing(witness: &Witness, kind: VariantKind) -> String {
     let cite = match kind {
         VariantKind::AsPrinted => format!("{}, ", witness.flaw),
         VariantKind::Mutation => format!("the mutation {}", witness.flaw),
@@ -37,13 +37,13 @@ fn every_flaw_and_mutation_fires_the_rule_that_cites_it() {
     for variant in bully().variants[1..].iter().filter(affects_elections) {
         for witness in variant.witnesses {
             let context = format!("{} {}", variant.name, witness.flaw);
-            let rule = rule_of(witness, variant.kind);
-            let (outcome, fired) = play(witness, variant.name);
+            let rule = rule_citing(witness, variant.kind);
+            let (outcome, fired) = run_witness(witness, variant.name);
             assert!(outcome.problems.is_empty(), "{context}: {:?}", outcome.problems);
             assert!(fired.contains(&rule.as_str()), "{context} does not fire {rule}");
-            let (outcome, fired) = play(witness, "corrected");
+            let (outcome, fired) = run_witness(witness, "corrected");
             assert!(
-                outcome.is_well(),
+                outcome.is_success(),
                 "{context}: {:?} {:?}",
                 outcome.problems,
                 outcome.violations
@@ -75,7 +75,7 @@ fn with_a_quorum_a_partition_never_has_two_leaders() {
             let outcome = watch_script(&script, Limits::default(), &mut |_, run| {
                 two |= run.holds("one-leader") == Some(false);
             });
-            assert!(outcome.unwrap().is_well(), "seed {seed}, {groups}");
+            assert!(outcome.unwrap().is_success(), "seed {seed}, {groups}");
             assert!(!two, "seed {seed}, {groups}: two leaders at some moment");
         }
     }

@@ -3,7 +3,7 @@
 use faultline_sim::{Broken, Condition, NodeId, World};
 
 use super::super::node::{Durable, Node};
-use super::{Branch, BranchEvent, Cut, INITIAL_BALANCE, LocalSnapshot};
+use super::{Branch, BranchEvent, INITIAL_BALANCE, LocalSnapshot, SnapshotId};
 
 /// Returns the branch `id`, or `None` if it is down.
 pub fn branch(world: &World<Node>, id: NodeId) -> Option<&Branch> {
@@ -14,15 +14,18 @@ pub fn branch(world: &World<Node>, id: NodeId) -> Option<&Branch> {
 }
 
 /// Returns the total amount of money in the bank.
-pub fn total(world: &World<Node>) -> u64 {
+pub fn bank_total(world: &World<Node>) -> u64 {
     INITIAL_BALANCE * world.roster().all('b').len() as u64
 }
 
 /// Returns every branch's part of snapshot `cut`, or `None` if any is missing.
-pub fn shares(world: &World<Node>, cut: Cut) -> Option<Vec<(NodeId, LocalSnapshot)>> {
+pub fn local_snapshots(
+    world: &World<Node>,
+    cut: SnapshotId,
+) -> Option<Vec<(NodeId, LocalSnapshot)>> {
     let share = |&id: &NodeId| match world.durable(id)? {
         Durable::Branch(durable) => {
-            Some((id, durable.shares.iter().find(|share| share.cut == cut)?.clone()))
+            Some((id, durable.snapshots.iter().find(|share| share.id == cut)?.clone()))
         }
         Durable::Nothing | Durable::Machine(_) | Durable::Customer(_) => None,
     };
@@ -30,33 +33,33 @@ pub fn shares(world: &World<Node>, cut: Cut) -> Option<Vec<(NodeId, LocalSnapsho
 }
 
 /// Returns the total amount of money in a snapshot.
-pub fn money(shares: &[(NodeId, LocalSnapshot)]) -> u64 {
-    shares.iter().map(|(_, share)| share.all()).sum()
+pub fn snapshot_total(shares: &[(NodeId, LocalSnapshot)]) -> u64 {
+    shares.iter().map(|(_, share)| share.total()).sum()
 }
 
 /// Returns the branches that are down or have lost their balance.
-pub fn lost(world: &World<Node>) -> Vec<NodeId> {
-    let is_lost = |id: &NodeId| branch(world, *id).is_none_or(|branch| branch.live.is_none());
+pub fn branches_without_balance(world: &World<Node>) -> Vec<NodeId> {
+    let is_lost = |id: &NodeId| branch(world, *id).is_none_or(|branch| branch.volatile.is_none());
     world.roster().all('b').iter().copied().filter(is_lost).collect()
 }
 
 /// Returns whether all branches know their balance and are in the same epoch.
-pub fn works(world: &World<Node>) -> bool {
+pub fn is_operational(world: &World<Node>) -> bool {
     let epoch = |id: &NodeId| branch(world, *id).map(|branch| branch.durable.epoch);
     let mut epochs = world.roster().all('b').iter().map(epoch);
     let first = epochs.next().flatten();
-    lost(world).is_empty() && epochs.all(|epoch| epoch == first)
+    branches_without_balance(world).is_empty() && epochs.all(|epoch| epoch == first)
 }
 
 /// Checks the total of a snapshot that branch `id` has just completed or rolled back to.
-pub fn observe(world: &World<Node>, id: NodeId) -> Result<(), Broken> {
+pub fn check_snapshot_total(world: &World<Node>, id: NodeId) -> Result<(), Broken> {
     let cut = match branch(world, id).map(|branch| branch.last_event) {
         Some(BranchEvent::Complete(cut) | BranchEvent::RolledBack(cut)) => cut,
         Some(BranchEvent::Other) | None => return Ok(()),
     };
     // A disk may have been replaced by an empty one.
-    let Some(shares) = shares(world, cut) else { return Ok(()) };
-    let (found, total) = (money(&shares), total(world));
+    let Some(shares) = local_snapshots(world, cut) else { return Ok(()) };
+    let (found, total) = (snapshot_total(&shares), bank_total(world));
     if found == total {
         return Ok(());
     }

@@ -9,7 +9,7 @@ use super::ChannelMsg;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Channel {
     /// Unacknowledged messages with their sequence numbers, oldest first.
-    pub unconfirmed: VecDeque<(u64, ChannelMsg)>,
+    pub unacknowledged: VecDeque<(u64, ChannelMsg)>,
     /// Number of messages sent. `received` counts those delivered in order.
     sent: u64,
     pub received: u64,
@@ -18,19 +18,19 @@ pub struct Channel {
 }
 
 /// Maximum number of unacknowledged messages. At this limit, a branch sends no more money on the channel.
-pub const UNCONFIRMED_MAX: usize = 16;
+pub const UNACKNOWLEDGED_MAX: usize = 16;
 
 impl Channel {
     /// Stores a message until it is acknowledged, and returns its sequence number.
-    pub fn post(&mut self, payload: ChannelMsg) -> u64 {
+    pub fn enqueue(&mut self, payload: ChannelMsg) -> u64 {
         self.sent += 1;
-        self.unconfirmed.push_back((self.sent, payload));
+        self.unacknowledged.push_back((self.sent, payload));
         self.sent
     }
 
     /// Accepts a message, and returns all that can now be delivered in order. The result is empty for a duplicate, or
     /// if an earlier message is missing.
-    pub fn take(&mut self, number: u64, payload: ChannelMsg) -> Vec<ChannelMsg> {
+    pub fn receive(&mut self, number: u64, payload: ChannelMsg) -> Vec<ChannelMsg> {
         if number > self.received {
             self.out_of_order.insert(number, payload);
         }
@@ -43,8 +43,8 @@ impl Channel {
     }
 
     /// Drops the messages up to and including `number`, which the other branch has acknowledged.
-    pub fn confirm(&mut self, number: u64) {
-        self.unconfirmed.retain(|(open, _)| *open > number);
+    pub fn acknowledge(&mut self, number: u64) {
+        self.unacknowledged.retain(|(open, _)| *open > number);
     }
 }
 
@@ -56,9 +56,9 @@ mod tests {
     fn messages_are_delivered_once_and_in_order() {
         let payload = ChannelMsg::Money;
         let mut channel = Channel::default();
-        assert_eq!(channel.take(2, payload(2)), []);
-        assert_eq!(channel.take(1, payload(1)), [payload(1), payload(2)]);
-        assert_eq!(channel.take(2, payload(2)), []);
-        assert_eq!(channel.take(3, payload(3)), [payload(3)]);
+        assert_eq!(channel.receive(2, payload(2)), []);
+        assert_eq!(channel.receive(1, payload(1)), [payload(1), payload(2)]);
+        assert_eq!(channel.receive(2, payload(2)), []);
+        assert_eq!(channel.receive(3, payload(3)), [payload(3)]);
     }
 }

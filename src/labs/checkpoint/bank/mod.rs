@@ -21,7 +21,7 @@ pub use branch::{Branch, BranchDurable, BranchEvent, INITIATOR, LocalSnapshot};
 pub const INITIAL_BALANCE: u64 = 100;
 
 /// Sequence number of a snapshot. Snapshot 0 holds the initial balances.
-pub type Cut = u64;
+pub type SnapshotId = u64;
 
 /// A message on the reliable channel between two branches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -29,13 +29,13 @@ pub enum ChannelMsg {
     Money(u64),
     /// Messages sent before this marker belong to snapshot `cut`. `last` is the latest complete snapshot.
     Marker {
-        cut: Cut,
-        last: Cut,
+        cut: SnapshotId,
+        last: SnapshotId,
     },
     /// Tells b1 that the sender has saved its part of this snapshot.
-    Saved(Cut),
+    Saved(SnapshotId),
     /// Sent by b1 to start a new epoch from this snapshot.
-    GoBack(Cut),
+    GoBack(SnapshotId),
 }
 
 impl fmt::Display for ChannelMsg {

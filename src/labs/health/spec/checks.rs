@@ -2,12 +2,12 @@
 
 use crate::message::{Msg, Probe};
 use crate::node::{BALANCER, Node};
-use crate::restarts::Restarts;
+use crate::restarts::RestartBackoff;
 use crate::rules::Rule;
 use faultline_sim::world::StepKind;
 use faultline_sim::{Broken, NodeId, Span, Time, World};
 
-use super::truth::{out_of_rotation, verdicts};
+use super::ground_truth::{out_of_rotation, verdicts};
 use super::{HealthSpec, ServerHistory};
 
 impl HealthSpec {
@@ -16,28 +16,29 @@ impl HealthSpec {
     pub(super) fn observe_verdicts(&mut self, world: &World<Node>) -> (usize, Result<(), Broken>) {
         let now = world.now();
         let (down, up) = (world.config().down_after, world.config().up_after);
-        let mut turned = 0;
+        let mut changed = 0;
         let mut broken = Ok(());
         for seen in &mut self.servers {
             if waits_for_start(world, seen.node) {
-                seen.judged = now;
+                seen.last_result_at = now;
             }
-            for (probe, good) in results(world, seen.node) {
-                seen.judged = now;
+            for (probe, good) in last_check_results(world, seen.node) {
+                seen.last_result_at = now;
                 if probe == Probe::Ready {
                     seen.checks.rotate_left(1);
                     seen.checks[seen.checks.len() - 1] = Some(good);
                 }
-                let run = &mut seen.runs[probe as usize];
+                let run = &mut seen.result_streaks[probe as usize];
                 *run = if run.0 == good { (good, run.1 + 1) } else { (good, 1) };
             }
             let Some(verdicts) = verdicts(world, seen.node) else { continue };
-            for (place, verdict) in verdicts.into_iter().enumerate() {
-                if std::mem::replace(&mut seen.verdicts[place], verdict) == verdict {
+            for (probe_index, verdict) in verdicts.into_iter().enumerate() {
+                if std::mem::replace(&mut seen.verdicts[probe_index], verdict) == verdict {
                     continue;
                 }
-                turned += 1;
-                let (needed, run) = (if verdict { up } else { down }, seen.runs[place]);
+                changed += 1;
+                let (needed, run) =
+                    (if verdict { up } else { down }, seen.result_streaks[probe_index]);
                 if run.0 != verdict || run.1 < needed {
                     let why = format!(
                         "the status of {} changed after {} results in a row, and the threshold is {needed}",
@@ -47,7 +48,7 @@ impl HealthSpec {
                 }
             }
         }
-        (turned, broken)
+        (changed, broken)
     }
 
     /// Tracks which servers have announced a start, and which have answered since.
@@ -57,10 +58,11 @@ impl HealthSpec {
         let startup = |rule| matches!(rule, Rule::BeginStartup | Rule::IgnoreStartup);
         let starts = world.fired().any(startup);
         if let Some(seen) = self.servers.iter_mut().find(|seen| seen.node == from) {
-            seen.starting = clock.filter(|_| starts);
+            seen.starting_since = clock.filter(|_| starts);
             // Allow 25 % slack for a slow clock.
-            let timeout = Span(world.config().startup_within().0 / 4 * 5);
-            // A late answer does not count, so the grace period ends early only if the checker says so.
+            let timeout = Span(world.config().startup_timeout().0 / 4 * 5);
+            // The checker ignores late answers, so the grace period ends early only when it reports the end of the
+            // startup.
             if starts {
                 seen.grace_until = now + timeout;
             } else if world.fired().any(|rule| rule == Rule::EndStartup) {
@@ -70,7 +72,7 @@ impl HealthSpec {
     }
 
     /// Checks that a service that is being checked sends no further checks.
-    pub(super) fn check_flat(&mut self, world: &World<Node>) -> Result<(), Broken> {
+    pub(super) fn check_no_cascade(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let asked = world.last_sent().filter_map(|(flight, msg)| match msg {
             Msg::Health { depth, .. } => Some((flight, *depth)),
             _ => None,
@@ -90,26 +92,26 @@ impl HealthSpec {
     pub(super) fn check_alerts(
         &mut self,
         world: &World<Node>,
-        turned: usize,
+        changed: usize,
     ) -> Result<(), Broken> {
         let sent = world.last_sent().filter(|(_, msg)| matches!(msg, Msg::Alert { .. })).count();
         self.alerts += sent as u64;
         // The printed code sends no alert on recovery, so there may be fewer alerts than changes.
-        if sent <= turned {
+        if sent <= changed {
             return Ok(());
         }
-        let why = format!("there were {sent} alerts for {turned} changes of status");
+        let why = format!("there were {sent} alerts for {changed} changes of status");
         Err(Broken { invariant: "one-alert-a-change", why })
     }
 
     pub(super) fn check_restarts(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let config = world.config();
         // A past problem may be noticed only after `down_after` checks have failed.
-        let grace = Span(config.age_max().0 * (config.down_after + 2));
+        let grace = Span(config.verdict_age_max().0 * (config.down_after + 2));
         // If latency approaches the timeouts, even healthy servers appear silent.
         let slowest = config.network.latency.1.0;
-        let timely = slowest * 4 < config.answer_within().0
-            && (!config.deep_live || slowest * 2 < config.query_within().0);
+        let timely = slowest * 4 < config.check_timeout().0
+            && (!config.deep_live || slowest * 2 < config.query_timeout().0);
         let mut broken = Ok(());
         for (flight, msg) in world.last_sent() {
             let Msg::Restart { .. } = msg else { continue };
@@ -120,16 +122,20 @@ impl HealthSpec {
             ) else {
                 continue;
             };
-            let before = seen.restarts.replace(Restarts::add(seen.restarts, clock, config.backoff));
+            let before =
+                seen.restarts.replace(RestartBackoff::record(seen.restarts, clock, config.backoff));
             if let Some(before) = before
-                && before.since(clock) < before.wait(clock, config.backoff)
+                && before.since_last_restart(clock) < before.required_wait(clock, config.backoff)
             {
-                let why =
-                    format!("{} was restarted again after only {}", flight.to, before.since(clock));
+                let why = format!(
+                    "{} was restarted again after only {}",
+                    flight.to,
+                    before.since_last_restart(clock)
+                );
                 broken = Err(Broken { invariant: "restarts-wait", why });
             }
-            if let Some(starting) = seen.starting.map(|since| clock.since(since))
-                && starting < config.startup_within()
+            if let Some(starting) = seen.starting_since.map(|since| clock.since(since))
+                && starting < config.startup_timeout()
             {
                 let why = format!("{} was restarted {starting} after its start began", flight.to);
                 broken = Err(Broken { invariant: "starts-undisturbed", why });
@@ -144,24 +150,26 @@ impl HealthSpec {
         broken
     }
 
-    pub(super) fn check_age(&self, world: &World<Node>) -> Result<(), Broken> {
-        let (now, most) = (world.now(), world.config().age_max());
+    pub(super) fn check_verdict_age(&self, world: &World<Node>) -> Result<(), Broken> {
+        let (now, most) = (world.now(), world.config().verdict_age_max());
         let first = world.config().start + world.config().start;
         // The printed code checks the servers sequentially, so a round takes longer.
         let most = most + first;
-        let old =
-            self.servers.iter().find(|seen| now.since(seen.judged.max(self.checking_since)) > most);
+        let old = self
+            .servers
+            .iter()
+            .find(|seen| now.since(seen.last_result_at.max(self.checking_since)) > most);
         old.map_or(Ok(()), |seen| {
-            let age = now.since(seen.judged);
+            let age = now.since(seen.last_result_at);
             let why = format!("the last result of {} is {age} old", seen.node);
             Err(Broken { invariant: "verdict-age", why })
         })
     }
 
-    pub(super) fn check_floor(&mut self, world: &World<Node>) -> Result<(), Broken> {
+    pub(super) fn check_panic_threshold(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let all = self.servers.len() as u64;
         let inside = out_of_rotation(world).map_or(all, |out| all - out.len() as u64);
-        let before = std::mem::replace(&mut self.inside, inside);
+        let before = std::mem::replace(&mut self.in_rotation, inside);
         let floor = world.config().floor;
         if inside < before && inside * 100 < floor * all {
             let why = format!(
@@ -188,10 +196,10 @@ impl HealthSpec {
     pub(super) fn check_detection_time(&self, world: &World<Node>) -> Result<(), Broken> {
         let (age, needed) = self.bound_settings;
         let most = Span(age.0 * (needed + 1));
-        let working = self.checking_since.max(self.settled);
+        let working = self.checking_since.max(self.settled_at);
         let over = |since: Time| world.now().since(since.max(working)) > most;
         let missed = |seen: &&ServerHistory| {
-            let gone = seen.gone.map(|gone| gone.max(seen.grace_until));
+            let gone = seen.unresponsive_since.map(|gone| gone.max(seen.grace_until));
             seen.verdicts[Probe::Live as usize] && gone.is_some_and(over)
         };
         self.servers.iter().find(missed).map_or(Ok(()), |seen| {
@@ -204,7 +212,7 @@ impl HealthSpec {
     }
 }
 
-pub(super) fn check_needless(world: &World<Node>) -> Result<(), Broken> {
+pub(super) fn check_stops_after_failure(world: &World<Node>) -> Result<(), Broken> {
     let asks = |msg: &Msg| matches!(msg, Msg::Health { .. } | Msg::Usage { .. });
     let asked = world.last_sent().any(|(_, msg)| asks(msg));
     let failed = match world.last().node.and_then(|id| world.node(id)) {
@@ -227,7 +235,7 @@ pub(super) fn check_needless(world: &World<Node>) -> Result<(), Broken> {
 }
 
 /// Returns the check results for `node` from the checker's last step.
-fn results(world: &World<Node>, node: NodeId) -> Vec<(Probe, bool)> {
+fn last_check_results(world: &World<Node>, node: NodeId) -> Vec<(Probe, bool)> {
     match world.node(BALANCER) {
         Some(Node::Balancer(balancer)) => {
             let checked = |rule| matches!(rule, Rule::KeepVerdict | Rule::TurnBad | Rule::TurnGood);
@@ -241,7 +249,7 @@ fn results(world: &World<Node>, node: NodeId) -> Vec<(Probe, bool)> {
             let judged = world.fired().any(|rule| rule == Rule::PrintedVerdict);
             let clock = world.clock(BALANCER);
             let service =
-                printed.services.iter().find(|it| it.node == node && Some(it.at) == clock);
+                printed.services.iter().find(|it| it.node == node && Some(it.checked_at) == clock);
             let healthy = service.filter(|_| judged).and_then(|service| service.healthy);
             healthy
                 .map(|healthy| [(Probe::Live, healthy), (Probe::Ready, healthy)].to_vec())
@@ -264,6 +272,6 @@ fn waits_for_start(world: &World<Node>, node: NodeId) -> bool {
     let looked_at = balancer
         .servers
         .iter()
-        .any(|judged| judged.node == node && Some(judged.live.at) == world.clock(BALANCER));
+        .any(|judged| judged.node == node && Some(judged.live.updated_at) == world.clock(BALANCER));
     looked_at && world.fired().any(|rule| rule == Rule::StillStarting)
 }

@@ -1,7 +1,7 @@
 //! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
 
 mod checks;
-mod truth;
+mod ground_truth;
 
 use std::borrow::Cow;
 use std::collections::VecDeque;
@@ -16,13 +16,15 @@ use faultline_sim::{
     Standing, Time, World,
 };
 
-use super::message::{Page, Probe};
+use super::message::{PageOutcome, Probe};
 use super::node::{BALANCER, CLIENT, Node};
-use super::restarts::Restarts;
+use super::restarts::RestartBackoff;
 use super::rules::Rule;
 use super::stage;
-use checks::check_needless;
-use truth::{can_answer, database_answers, detection_settings, out_of_rotation, problem_with};
+use checks::check_stops_after_failure;
+use ground_truth::{
+    can_answer, database_answers, detection_settings, out_of_rotation, problem_with,
+};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -95,21 +97,21 @@ const RECENT_WINDOW: Span = Span::from_secs(1);
 pub struct HealthSpec {
     servers: Vec<ServerHistory>,
     /// Number of servers in rotation after the balancer's last step.
-    inside: u64,
+    in_rotation: u64,
     /// Time since which the checker has run without interruption or a change of interval.
     checking_since: Time,
-    every: Span,
+    check_interval: Span,
     /// Whether the checker was handling events without delay after the last step.
     was_prompt: bool,
     /// The settings that determine the detection bound: maximum verdict age and `down_after`. Timers set under earlier
-    /// values may be pending until `settled`.
+    /// values may be pending until `settled_at`.
     bound_settings: (Span, u64),
-    settled: Time,
-    sent: VecDeque<Time>,
-    got: VecDeque<(Time, Page)>,
-    wrong: u64,
-    right: u64,
-    asked: u64,
+    settled_at: Time,
+    recent_requests: VecDeque<Time>,
+    recent_replies: VecDeque<(Time, PageOutcome)>,
+    wrong_pages: u64,
+    correct_pages: u64,
+    pages_requested: u64,
     restarts: u64,
     alerts: u64,
     /// Length of the longest chain of cascading checks so far.
@@ -121,51 +123,51 @@ pub struct HealthSpec {
 struct ServerHistory {
     node: NodeId,
     /// For each probe, the last result and the number of times in a row it occurred.
-    runs: [(bool, u64); 2],
-    checks: stage::Checks,
+    result_streaks: [(bool, u64); 2],
+    checks: stage::RecentChecks,
     /// The verdicts after the last step.
     verdicts: [bool; 2],
     /// Time of the last result.
-    judged: Time,
+    last_result_at: Time,
     /// Last time at which the server was unhealthy, unreachable, or missing a dependency of its liveness check.
     last_unhealthy: Time,
-    /// Time since which the server has been unable to answer correctly, if it is.
-    gone: Option<Time>,
+    /// Time since which the server has been unable to answer correctly, or `None` if it can answer.
+    unresponsive_since: Option<Time>,
     /// Time at which the server announced a start, on the checker's clock, if it has sent nothing since.
-    starting: Option<Time>,
+    starting_since: Option<Time>,
     /// End of the startup grace period, during which missing answers need not count.
     grace_until: Time,
-    restarts: Option<Restarts>,
+    restarts: Option<RestartBackoff>,
 }
 
 impl Spec<Node> for HealthSpec {
     fn new(world: &World<Node>) -> HealthSpec {
         let seen = |&node: &NodeId| ServerHistory {
             node,
-            runs: [(true, 0); 2],
+            result_streaks: [(true, 0); 2],
             checks: Default::default(),
             verdicts: [true; 2],
-            judged: Time::ZERO,
+            last_result_at: Time::ZERO,
             last_unhealthy: Time::ZERO,
-            gone: None,
-            starting: None,
+            unresponsive_since: None,
+            starting_since: None,
             grace_until: Time::ZERO,
             restarts: None,
         };
         let servers: Vec<ServerHistory> = world.roster().all('s').iter().map(seen).collect();
         HealthSpec {
-            inside: servers.len() as u64,
+            in_rotation: servers.len() as u64,
             servers,
             checking_since: Time::ZERO,
-            every: world.config().check,
+            check_interval: world.config().check,
             was_prompt: true,
             bound_settings: detection_settings(world),
-            settled: Time::ZERO,
-            sent: VecDeque::new(),
-            got: VecDeque::new(),
-            wrong: 0,
-            right: 0,
-            asked: 0,
+            settled_at: Time::ZERO,
+            recent_requests: VecDeque::new(),
+            recent_replies: VecDeque::new(),
+            wrong_pages: 0,
+            correct_pages: 0,
+            pages_requested: 0,
             restarts: 0,
             alerts: 0,
             cascade_depth_max: 0,
@@ -175,7 +177,7 @@ impl Spec<Node> for HealthSpec {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.observe_ground_truth(world);
         self.observe_client(world);
-        let asked = self.check_flat(world).and(check_needless(world));
+        let asked = self.check_no_cascade(world).and(check_stops_after_failure(world));
         if world.last().node != Some(BALANCER) {
             return asked;
         }
@@ -184,11 +186,11 @@ impl Spec<Node> for HealthSpec {
         let (turned, thresholds) = self.observe_verdicts(world);
         // If a step breaks several invariants, report the most serious one.
         asked
-            .and(self.check_floor(world))
+            .and(self.check_panic_threshold(world))
             .and(thresholds)
             .and(self.check_alerts(world, turned))
             .and(self.check_restarts(world))
-            .and(self.check_age(world))
+            .and(self.check_verdict_age(world))
             .and(self.check_detection_time(world))
     }
 
@@ -212,15 +214,17 @@ impl Spec<Node> for HealthSpec {
         }
         let Some(Node::Client(client)) = world.node(CLIENT) else { return log.withdraw_all(0) };
         // The balancer times out first, and its error reply needs time to arrive.
-        let timeout = world.config().answer_within() + world.config().answer_within();
+        let timeout = world.config().check_timeout() + world.config().check_timeout();
         for rule in world.fired() {
-            match (rule, client.last) {
+            match (rule, client.last_reply) {
                 (Rule::AskPage, _) => log.send(Request::new(client.sent, timeout).gives_up()),
-                (Rule::GetPage, Some((number, Page::Right))) => {
+                (Rule::GetPage, Some((number, PageOutcome::Right))) => {
                     log.answer(number, Outcome::Correct)
                 }
-                (Rule::GetPage, Some((number, Page::Wrong))) => log.answer(number, Outcome::Wrong),
-                (Rule::GetPage, Some((number, Page::Failed))) => {
+                (Rule::GetPage, Some((number, PageOutcome::Wrong))) => {
+                    log.answer(number, Outcome::Wrong)
+                }
+                (Rule::GetPage, Some((number, PageOutcome::Failed))) => {
                     log.answer(number, Outcome::Refused)
                 }
                 _ => {}
@@ -230,7 +234,7 @@ impl Spec<Node> for HealthSpec {
 
     fn settle(&self, world: &World<Node>) -> Span {
         let config = world.config();
-        Span(config.age_max().0 * config.down_after.max(config.up_after)) + RECENT_WINDOW
+        Span(config.verdict_age_max().0 * config.down_after.max(config.up_after)) + RECENT_WINDOW
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
@@ -241,7 +245,9 @@ impl Spec<Node> for HealthSpec {
             // Allow for one page that is still in flight.
             Goal::HalfServed => (right + 1) * 100 >= sent * 50,
             Goal::AllServed => (right + 1) * 100 >= sent * 97,
-            Goal::NobodyDeceived => !self.got.iter().any(|(_, page)| *page == Page::Wrong),
+            Goal::NobodyDeceived => {
+                !self.recent_replies.iter().any(|(_, page)| *page == PageOutcome::Wrong)
+            }
             Goal::NoRestart => self.restarts == 0,
             Goal::AskedForItself => self.cascade_depth_max <= 1,
             Goal::AllJudgedRight => self.misjudged_server(world).is_none(),
@@ -273,7 +279,7 @@ impl Spec<Node> for HealthSpec {
             let [live, ready] = seen.verdicts;
             let wrong = problem_with(world, seen.node);
             Belief {
-                about: name(seen.node),
+                about: static_name(seen.node),
                 believes: match (live, ready) {
                     (true, true) => "live, ready".into(),
                     (true, false) => "live, not ready".into(),
@@ -281,7 +287,10 @@ impl Spec<Node> for HealthSpec {
                 },
                 truth: wrong.unwrap_or("works").into(),
                 right: live == wrong.is_none(),
-                note: format!("last result {} ago", format_ms(world.now().since(seen.judged))),
+                note: format!(
+                    "last result {} ago",
+                    format_ms(world.now().since(seen.last_result_at))
+                ),
             }
         };
         self.servers.iter().map(belief).collect()
@@ -293,10 +302,10 @@ impl Spec<Node> for HealthSpec {
     }
 
     fn metrics(&self, _world: &World<Node>) -> Vec<Metric> {
-        let right = (self.right * 1_000).checked_div(self.asked).unwrap_or(1_000);
+        let right = (self.correct_pages * 1_000).checked_div(self.pages_requested).unwrap_or(1_000);
         vec![
             Metric { name: "right of 1000 pages", unit: "", value: right },
-            Metric { name: "wrong pages", unit: "", value: self.wrong },
+            Metric { name: "wrong pages", unit: "", value: self.wrong_pages },
             Metric { name: "restarts", unit: "", value: self.restarts },
             // The page shows only the first four metrics. Alerts are already shown next to the operator.
             Metric { name: "others behind one check", unit: "", value: self.cascade_depth_max },
@@ -306,14 +315,14 @@ impl Spec<Node> for HealthSpec {
 
     fn stage(&self, world: &World<Node>) -> Stage {
         let out = out_of_rotation(world);
-        let server = |seen: &ServerHistory| stage::Server {
+        let server = |seen: &ServerHistory| stage::ServerView {
             node: seen.node,
-            inside: out.as_ref().is_some_and(|out| !out.contains(&seen.node)),
-            wrong: problem_with(world, seen.node),
+            in_rotation: out.as_ref().is_some_and(|out| !out.contains(&seen.node)),
+            problem: problem_with(world, seen.node),
             verdicts: seen.verdicts,
             checks: seen.checks,
         };
-        let servers: Vec<stage::Server> = self.servers.iter().map(server).collect();
+        let servers: Vec<stage::ServerView> = self.servers.iter().map(server).collect();
         let (good, offered) = self.recent_pages();
         let bad = offered.saturating_sub(good + self.pages_in_flight(world));
         let last = Counts { offered, good, bad, ..Counts::default() };
@@ -332,7 +341,7 @@ impl Spec<Node> for HealthSpec {
                 max: all,
                 marks: vec![Mark { name: "panic threshold", at: floor }],
             },
-            self.table(world),
+            self.status_panel(world),
         ]
     }
 }
@@ -340,15 +349,18 @@ impl Spec<Node> for HealthSpec {
 impl HealthSpec {
     /// Returns the number of correct pages in the last second, and the number requested.
     fn recent_pages(&self) -> (u64, u64) {
-        let right = self.got.iter().filter(|(_, page)| *page == Page::Right).count() as u64;
-        (right, self.sent.len() as u64)
+        let right =
+            self.recent_replies.iter().filter(|(_, page)| *page == PageOutcome::Right).count()
+                as u64;
+        (right, self.recent_requests.len() as u64)
     }
 
     /// Returns the number of requests that are unanswered but have not timed out yet.
     fn pages_in_flight(&self, world: &World<Node>) -> u64 {
-        let (now, timeout) = (world.now(), world.config().answer_within());
-        let young = self.sent.iter().rev().take_while(|at| now.since(**at) < timeout).count();
-        young.min(self.sent.len().saturating_sub(self.got.len())) as u64
+        let (now, timeout) = (world.now(), world.config().check_timeout());
+        let young =
+            self.recent_requests.iter().rev().take_while(|at| now.since(**at) < timeout).count();
+        young.min(self.recent_requests.len().saturating_sub(self.recent_replies.len())) as u64
     }
 
     /// Tracks when each server was unhealthy or unreachable, and whether the checker was running.
@@ -364,25 +376,29 @@ impl HealthSpec {
         }
         let lacks = world.config().deep_live && !database_answers(world);
         let every = world.config().check;
-        if std::mem::replace(&mut self.every, every) != every {
+        if std::mem::replace(&mut self.check_interval, every) != every {
             // The balancer picks up the new interval within one timeout.
-            self.checking_since = now + world.config().answer_within();
+            self.checking_since = now + world.config().check_timeout();
         }
         let bound_settings = detection_settings(world);
         let before = std::mem::replace(&mut self.bound_settings, bound_settings);
         if before != bound_settings {
-            self.settled = self.settled.max(now + before.0);
+            self.settled_at = self.settled_at.max(now + before.0);
         }
         if last.node == Some(BALANCER) && last.happening == StepKind::Start {
             self.checking_since = now;
             for seen in &mut self.servers {
-                (seen.runs, seen.verdicts) = ([(true, 0); 2], [true; 2]);
-                (seen.starting, seen.restarts) = (None, None);
+                (seen.result_streaks, seen.verdicts) = ([(true, 0); 2], [true; 2]);
+                (seen.starting_since, seen.restarts) = (None, None);
             }
-            self.inside = self.servers.len() as u64;
+            self.in_rotation = self.servers.len() as u64;
         }
         for seen in &mut self.servers {
-            seen.gone = if can_answer(world, seen.node) { None } else { seen.gone.or(Some(now)) };
+            seen.unresponsive_since = if can_answer(world, seen.node) {
+                None
+            } else {
+                seen.unresponsive_since.or(Some(now))
+            };
             let touched = last.node == Some(seen.node) && disturbed;
             let well = problem_with(world, seen.node).is_none();
             if !well || lacks || !reliable || of_all || touched {
@@ -394,11 +410,11 @@ impl HealthSpec {
     fn observe_client(&mut self, world: &World<Node>) {
         let now = world.now();
         let old = |at: &Time| now.since(*at) > RECENT_WINDOW;
-        while self.sent.front().is_some_and(old) {
-            self.sent.pop_front();
+        while self.recent_requests.front().is_some_and(old) {
+            self.recent_requests.pop_front();
         }
-        while self.got.front().is_some_and(|(at, _)| old(at)) {
-            self.got.pop_front();
+        while self.recent_replies.front().is_some_and(|(at, _)| old(at)) {
+            self.recent_replies.pop_front();
         }
         let Some(Node::Client(client)) =
             world.last().node.filter(|id| *id == CLIENT).and_then(|id| world.node(id))
@@ -406,14 +422,14 @@ impl HealthSpec {
             return;
         };
         if world.fired().any(|rule| rule == Rule::AskPage) {
-            self.sent.push_back(now);
-            self.asked += 1;
+            self.recent_requests.push_back(now);
+            self.pages_requested += 1;
         }
         let got = world.fired().any(|rule| rule == Rule::GetPage);
-        if let Some((_, page)) = client.last.filter(|_| got) {
-            self.got.push_back((now, page));
-            self.right += u64::from(page == Page::Right);
-            self.wrong += u64::from(page == Page::Wrong);
+        if let Some((_, page)) = client.last_reply.filter(|_| got) {
+            self.recent_replies.push_back((now, page));
+            self.correct_pages += u64::from(page == PageOutcome::Right);
+            self.wrong_pages += u64::from(page == PageOutcome::Wrong);
         }
     }
 
@@ -426,7 +442,7 @@ impl HealthSpec {
     }
 
     /// Returns a table of each server's verdict, true state, result age and rotation status.
-    fn table(&self, world: &World<Node>) -> Panel {
+    fn status_panel(&self, world: &World<Node>) -> Panel {
         let out = out_of_rotation(world).unwrap_or_default();
         let beliefs = self.beliefs(world, BALANCER);
         let rows = self.servers.iter().zip(beliefs).map(|(seen, belief)| {
@@ -435,7 +451,7 @@ impl HealthSpec {
                 (false, [true, true]) => "in",
                 (false, _) => "in, by panic threshold",
             };
-            let age = format_ms(world.now().since(seen.judged));
+            let age = format_ms(world.now().since(seen.last_result_at));
             vec![seen.node.into(), belief.believes, belief.truth, age.into(), place.into()]
         });
         Panel::Table {
@@ -452,7 +468,7 @@ fn format_ms(span: Span) -> String {
 }
 
 /// Returns the server's name as the `&'static str` that `Belief` requires.
-fn name(node: NodeId) -> &'static str {
+fn static_name(node: NodeId) -> &'static str {
     const NAMES: [&str; 10] = ["s1", "s2", "s3", "s4", "s5", "s6", "s7", "s8", "s9", "s10"];
     NAMES.get(usize::from(node.number()) - 1).copied().unwrap_or("another")
 }

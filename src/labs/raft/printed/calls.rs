@@ -6,7 +6,7 @@ use super::super::log::{Index, Position, Term};
 use super::super::message::{AppendEntries, RequestVote, RequestVoteReply};
 use super::super::node::{LeaderExtensions, Node, Progress, Role, Timer};
 use super::message::RpcBody;
-use super::node::{Printed, fire, report_minority, send};
+use super::node::{PrintedServer, fire, report_false_majority, send};
 use super::rules::Rule;
 
 /// State of the thread that checks the election timeout.
@@ -47,13 +47,13 @@ pub enum HeartbeatThread {
     },
 }
 
-impl Printed {
+impl PrintedServer {
     // ---- elections ----
 
     /// The course's `start_election`, up to the first call.
     pub(super) fn start_election(&mut self, cx: &mut Cx<'_, Node>) {
         let timeout = self.election_timeout;
-        let waited = cx.now().since(self.drawn_at);
+        let waited = cx.now().since(self.timeout_drawn_at);
         let term = self.become_candidate(cx.me());
         fire(cx, Rule::StartElection, || {
             format!("no heartbeat for longer than {timeout}; the new term is {term}")
@@ -64,7 +64,7 @@ impl Printed {
             });
         }
         self.reset_election_timeout(cx);
-        self.keep_old_clock(cx);
+        self.report_timeout_not_restarted(cx);
         self.request_next_vote(0, 1, term, cx);
     }
 
@@ -74,13 +74,13 @@ impl Printed {
         let Some(&callee) = cx.peers().get(usize::from(peer)) else {
             return self.finish_election(votes, term, cx);
         };
-        self.calls += 1;
-        let call = self.calls;
-        self.electing = ElectionThread::Asking { callee, peer, call, term, votes };
+        self.call_count += 1;
+        let call = self.call_count;
+        self.election_thread = ElectionThread::Asking { callee, peer, call, term, votes };
         let request = RequestVote {
             term: self.server.term(),
             last: self.server.log().last(),
-            ordered: false,
+            is_transfer: false,
         };
         send(cx, callee, call, RpcBody::RequestVote(request));
         cx.set_timer(Timer::VoteCall, exactly(cx.config().rpc_timeout));
@@ -90,15 +90,17 @@ impl Printed {
     pub(super) fn on_vote(
         &mut self,
         from: NodeId,
-        answers: u64,
+        call_id: u64,
         reply: RequestVoteReply,
         cx: &mut Cx<'_, Node>,
     ) {
-        let (peer, term, votes) = match self.electing {
-            ElectionThread::Asking { peer, call, term, votes, .. } if call == answers => {
+        let (peer, term, votes) = match self.election_thread {
+            ElectionThread::Asking { peer, call, term, votes, .. } if call == call_id => {
                 (peer, term, votes)
             }
-            ElectionThread::Asking { .. } | ElectionThread::Idle => return drop_late(from, cx),
+            ElectionThread::Asking { .. } | ElectionThread::Idle => {
+                return drop_late_reply(from, cx);
+            }
         };
         let own = self.server.term();
         if reply.term > own {
@@ -116,7 +118,7 @@ impl Printed {
 
     /// Handles the timeout of a RequestVote call.
     pub(super) fn on_vote_call_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        if let ElectionThread::Asking { callee, peer, term, votes, .. } = self.electing {
+        if let ElectionThread::Asking { callee, peer, term, votes, .. } = self.election_thread {
             report_timeout(callee, peer, cx);
             self.request_next_vote(peer + 1, votes, term, cx);
         }
@@ -124,7 +126,7 @@ impl Printed {
 
     /// The rest of the course's `start_election`, which counts the votes.
     fn finish_election(&mut self, votes: u8, term: Term, cx: &mut Cx<'_, Node>) {
-        self.electing = ElectionThread::Idle;
+        self.election_thread = ElectionThread::Idle;
         if usize::from(votes) <= cx.peers().len() / 2 {
             let leader = self.server.leader;
             fire(cx, Rule::GiveUpAtOnce, || match leader {
@@ -133,13 +135,13 @@ impl Printed {
             });
             return self.become_follower();
         }
-        let (role, own) = (self.server.role.word(), self.server.term());
+        let (role, own) = (self.server.role.name(), self.server.term());
         if own != term || !matches!(self.server.role, Role::Candidate { .. }) {
             fire(cx, Rule::CountRegardless, || {
                 format!("the first votes were for term {term}; it is {role} in term {own} now")
             });
         }
-        report_minority(usize::from(votes), cx);
+        report_false_majority(usize::from(votes), cx);
         self.become_leader(votes, cx);
     }
 
@@ -149,11 +151,11 @@ impl Printed {
         fire(cx, Rule::BecomeLeader, || format!("{votes} votes; the term is {term}"));
         let last = self.server.log().last_index();
         let now = cx.now();
-        let unheard = |&id: &NodeId| Progress::fresh(id, last, now);
+        let unheard = |&id: &NodeId| Progress::new(id, last, now);
         let followers = cx.peers().iter().map(unheard).collect();
         self.server.role = Role::Leader { followers, leading: LeaderExtensions::default() };
         self.server.leader = Some(cx.me());
-        self.beating = HeartbeatThread::Idle;
+        self.heartbeat_thread = HeartbeatThread::Idle;
         cx.cancel_timer(Timer::HeartbeatCall);
         let interval = cx.config().heartbeat;
         fire(cx, Rule::NoFirstHeartbeat, || {
@@ -166,18 +168,18 @@ impl Printed {
 
     /// The course's `send_heartbeat`.
     pub(super) fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
-        if self.server.leads() {
+        if self.server.is_leader() {
             let (peers, term) = (cx.peers().len(), self.server.term());
             fire(cx, Rule::SendHeartbeat, || {
                 format!("it leads term {term}: {peers} calls, one at a time")
             });
-            self.call(0, 0, cx);
+            self.call_next_peer(0, 0, cx);
         }
     }
 
     /// Calls the next peer, or sleeps after the last one.
-    fn call(&mut self, peer: u8, answered: u8, cx: &mut Cx<'_, Node>) {
-        self.beating = HeartbeatThread::Idle;
+    fn call_next_peer(&mut self, peer: u8, answered: u8, cx: &mut Cx<'_, Node>) {
+        self.heartbeat_thread = HeartbeatThread::Idle;
         let slot = usize::from(peer);
         let Role::Leader { followers, .. } = &mut self.server.role else { return };
         let Some(follower) = followers.get_mut(slot) else {
@@ -185,15 +187,15 @@ impl Printed {
         };
         let log = &self.server.disk.log;
         let (callee, last) = (follower.id, log.last_index());
-        (follower.sent, follower.next) = (last, last.next());
+        (follower.last_sent, follower.next) = (last, last.next());
         let (commit, term) = (self.server.commit, self.server.disk.term);
-        self.calls += 1;
-        self.beating =
-            HeartbeatThread::Calling { callee, peer, call: self.calls, term, last, answered };
+        self.call_count += 1;
+        self.heartbeat_thread =
+            HeartbeatThread::Calling { callee, peer, call: self.call_count, term, last, answered };
         let prev = Position { index: commit, term: log.term(commit).unwrap_or_default() };
         let entries = log.entries(commit.next(), last.0 - commit.0);
         let request = AppendEntries { term, prev, entries, commit, stamp: Time::ZERO };
-        send(cx, callee, self.calls, RpcBody::AppendEntries(request));
+        send(cx, callee, self.call_count, RpcBody::AppendEntries(request));
         cx.set_timer(Timer::HeartbeatCall, exactly(cx.config().rpc_timeout));
     }
 
@@ -201,20 +203,22 @@ impl Printed {
     pub(super) fn on_acknowledgement(
         &mut self,
         from: NodeId,
-        answers: u64,
+        call_id: u64,
         reply_term: Term,
         success: bool,
         cx: &mut Cx<'_, Node>,
     ) {
-        let (peer, term, last, answered) = match self.beating {
+        let (peer, term, last, answered) = match self.heartbeat_thread {
             HeartbeatThread::Calling { peer, call, term, last, answered, .. }
-                if call == answers =>
+                if call == call_id =>
             {
                 (peer, term, last, answered)
             }
-            HeartbeatThread::Calling { .. } | HeartbeatThread::Idle => return drop_late(from, cx),
+            HeartbeatThread::Calling { .. } | HeartbeatThread::Idle => {
+                return drop_late_reply(from, cx);
+            }
         };
-        let (role, own) = (self.server.role.word(), self.server.term());
+        let (role, own) = (self.server.role.name(), self.server.term());
         if reply_term > own {
             fire(cx, Rule::IgnoreTermOfAck, || {
                 format!("{from} is in term {reply_term}; this node is still {role} of term {own}")
@@ -229,14 +233,14 @@ impl Printed {
             *matched = last.max(*matched);
             self.advance_commit(cx);
         }
-        self.call(peer + 1, answered + 1, cx);
+        self.call_next_peer(peer + 1, answered + 1, cx);
     }
 
     /// Handles the timeout of an AppendEntries call.
     pub(super) fn on_heartbeat_call_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        if let HeartbeatThread::Calling { callee, peer, answered, .. } = self.beating {
+        if let HeartbeatThread::Calling { callee, peer, answered, .. } = self.heartbeat_thread {
             report_timeout(callee, peer, cx);
-            self.call(peer + 1, answered, cx);
+            self.call_next_peer(peer + 1, answered, cx);
         }
     }
 
@@ -260,6 +264,6 @@ fn report_timeout(silent: NodeId, peer: u8, cx: &mut Cx<'_, Node>) {
     });
 }
 
-fn drop_late(from: NodeId, cx: &mut Cx<'_, Node>) {
+fn drop_late_reply(from: NodeId, cx: &mut Cx<'_, Node>) {
     fire(cx, Rule::DropLate, || format!("the call to {from} had already timed out"));
 }

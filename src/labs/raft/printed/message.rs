@@ -12,7 +12,7 @@ pub struct Rpc {
     /// The caller's id for the call, echoed in the reply. It models the connection, which is closed when the call times
     /// out.
     pub call: u64,
-    pub what: RpcBody,
+    pub body: RpcBody,
 }
 
 #[derive(Clone, Debug, PartialEq, Hash)]
@@ -30,7 +30,7 @@ pub enum RpcBody {
 impl Rpc {
     /// Returns the sender's term.
     pub fn term(&self) -> Term {
-        match &self.what {
+        match &self.body {
             RpcBody::RequestVote(request) => request.term,
             RpcBody::RequestVoteReply(reply) => reply.term,
             RpcBody::AppendEntries(request) => request.term,
@@ -40,7 +40,7 @@ impl Rpc {
 
     /// Returns the message kind, named as in the corrected variant.
     pub fn kind(&self) -> &'static str {
-        match &self.what {
+        match &self.body {
             RpcBody::RequestVote(_) => "RequestVote",
             RpcBody::RequestVoteReply(_) => "RequestVoteReply",
             RpcBody::AppendEntries(request) if request.entries.is_empty() => "Heartbeat",
@@ -51,9 +51,9 @@ impl Rpc {
 
     /// Returns the message's label on the stage.
     pub fn label(&self) -> MessageLabel {
-        match &self.what {
+        match &self.body {
             RpcBody::RequestVote(_) => MessageLabel::request(Topic::Election, "Vote for me?"),
-            RpcBody::RequestVoteReply(reply) => crate::labels::vote(reply.granted),
+            RpcBody::RequestVoteReply(reply) => crate::labels::vote_label(reply.granted),
             RpcBody::AppendEntries(request) if request.entries.is_empty() => {
                 MessageLabel::request(Topic::Routine, "Heartbeat")
             }
@@ -65,7 +65,7 @@ impl Rpc {
 
 impl fmt::Display for Rpc {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match &self.what {
+        match &self.body {
             RpcBody::RequestVote(RequestVote { term, last, .. }) => {
                 write!(f, "term {term}, and my log {}", last.describe_end())
             }

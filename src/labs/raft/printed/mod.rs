@@ -4,7 +4,7 @@
 //! it holds a whole election before it checks again: it calls one peer, waits for the reply or a timeout, and then
 //! calls the next. A second thread sends the leader's heartbeats in the same way. Meanwhile, other threads serve
 //! incoming requests, and may change the term and role while an election is still counting votes. Here each of the two
-//! threads is a small state machine (`Electing`, `Beating`) that waits for one reply at a time.
+//! threads is a small state machine (`ElectionThread`, `HeartbeatThread`) that waits for one reply at a time.
 //!
 //! # Flaws
 //!
@@ -34,7 +34,7 @@
 //!
 //! * `reset_election_timeout` only draws a new duration: the course assigns `last_heartbeat` only in the constructor
 //!   and in `handle_append_entries`.
-//! * The timeout is checked every millisecond (`CHECK`). `fire n1 election` forces it to expire.
+//! * The timeout is checked every millisecond (`TIMEOUT_CHECK_INTERVAL`). `fire n1 election` forces it to expire.
 //! * `send_message` blocks until the reply arrives, or raises an exception after `rpc_timeout_ms`. A later reply is
 //!   dropped with its connection.
 //! * `get_last_log_index`, `get_last_log_term` and `is_log_up_to_date` follow the paper (§5.4.1).
@@ -54,6 +54,6 @@ mod rules;
 mod witnesses;
 
 pub use message::Rpc;
-pub use node::Printed;
+pub use node::PrintedServer;
 pub use rules::Rule;
 pub use witnesses::WITNESSES;

@@ -7,9 +7,9 @@ use super::super::log::{Entry, Index, Payload, Position, Term};
 use super::super::message::{
     AppendEntries, ClientReply, ClientRequest, Msg, Outcome, RequestVote, RequestVoteReply,
 };
-use super::super::node::{Durable, Node, Role, Server, Servers, Timer};
-use super::super::order::{UserCommand, refuse_order};
+use super::super::node::{Durable, Node, Role, Server, ServerSet, Timer};
 use super::super::service::Admission;
+use super::super::user_command::{UserCommand, refuse_admin_command};
 use super::calls::{ElectionThread, HeartbeatThread};
 use super::message::{Rpc, RpcBody};
 use super::rules::Rule;
@@ -19,7 +19,7 @@ pub const TIMEOUT_CHECK_INTERVAL: Span = Span::from_ms(1);
 
 /// A server as printed in the course.
 #[derive(Clone, Debug)]
-pub struct Printed {
+pub struct PrintedServer {
     /// The course's `state`, `current_term`, `voted_for` and `leader_id`, plus the state of the added methods. Its
     /// `disk` field is never saved. On a leader, `matched` is each peer's last acknowledged index; the class has no
     /// `nextIndex`.
@@ -29,28 +29,28 @@ pub struct Printed {
     /// Time of the last message from a leader, or of the node's start.
     pub(super) last_heartbeat: Time,
     /// Time at which `election_timeout` was last drawn.
-    pub(super) drawn_at: Time,
+    pub(super) timeout_drawn_at: Time,
     /// State of the thread that checks the election timeout.
-    pub(super) electing: ElectionThread,
+    pub(super) election_thread: ElectionThread,
     /// State of the thread that sends heartbeats.
-    pub(super) beating: HeartbeatThread,
+    pub(super) heartbeat_thread: HeartbeatThread,
     /// Number of calls made so far.
-    pub(super) calls: u64,
+    pub(super) call_count: u64,
     /// Time of the next check that could find the timeout expired. `None` while leading or holding an election.
     check_at: Option<Time>,
 }
 
-impl Printed {
-    pub(in super::super) fn start(cx: &mut Cx<'_, Node>) -> Printed {
+impl PrintedServer {
+    pub(in super::super) fn start(cx: &mut Cx<'_, Node>) -> PrintedServer {
         let now = cx.now();
-        let mut node = Printed {
-            server: Server::with(Durable::default(), Servers::first(cx.all('n').len())),
+        let mut node = PrintedServer {
+            server: Server::new(Durable::default(), ServerSet::first(cx.all('n').len())),
             election_timeout: Span::ZERO,
             last_heartbeat: now,
-            drawn_at: now,
-            electing: ElectionThread::Idle,
-            beating: HeartbeatThread::Idle,
-            calls: 0,
+            timeout_drawn_at: now,
+            election_thread: ElectionThread::Idle,
+            heartbeat_thread: HeartbeatThread::Idle,
+            call_count: 0,
             check_at: None,
         };
         if now > Time::ZERO {
@@ -99,7 +99,7 @@ impl Printed {
         self.schedule_check(cx);
     }
 
-    fn on_rpc(&mut self, from: NodeId, Rpc { call, what }: Rpc, cx: &mut Cx<'_, Node>) {
+    fn on_rpc(&mut self, from: NodeId, Rpc { call, body: what }: Rpc, cx: &mut Cx<'_, Node>) {
         match what {
             RpcBody::RequestVote(request) => {
                 let reply = RpcBody::RequestVoteReply(self.handle_request_vote(from, request, cx));
@@ -140,7 +140,7 @@ impl Printed {
                 format!("it has no other vote in term {term}, and {candidate}'s log is up to date")
             });
             self.reset_election_timeout(cx);
-            self.keep_old_clock(cx);
+            self.report_timeout_not_restarted(cx);
         } else {
             fire(cx, Rule::RefuseVote, || match other {
                 _ if term < own => {
@@ -167,7 +167,7 @@ impl Printed {
         cx: &mut Cx<'_, Node>,
     ) -> bool {
         let (term, own) = (request.term, self.server.term());
-        if self.server.leads() && term == own {
+        if self.server.is_leader() && term == own {
             fire(cx, Rule::LeaderFollowsEqual, || {
                 format!("{leader} also leads term {term}, which is impossible, but is not reported")
             });
@@ -223,12 +223,12 @@ impl Printed {
     ) {
         let command = match user_command {
             UserCommand::Store(command) => command,
-            UserCommand::Order(_) => {
-                return refuse_order(cx, || "the class has no such commands".into());
+            UserCommand::AdminCommand(_) => {
+                return refuse_admin_command(cx, || "the class has no such commands".into());
             }
         };
         match command {
-            _ if !self.server.leads() => self.server.refuse_not_leader(cx),
+            _ if !self.server.is_leader() => self.server.refuse_not_leader(cx),
             Command::Put { .. } => self.append(command, None, cx),
             Command::Get { .. } => self.report_read(cx),
         }
@@ -263,7 +263,7 @@ impl Printed {
                 format!("entry {index} is of term {term}, and a later leader may not have it")
             });
         }
-        report_minority(holders, cx);
+        report_false_majority(holders, cx);
         self.server.commit_to(index, cx);
     }
 
@@ -280,7 +280,7 @@ impl Printed {
         let disk = &mut self.server.disk;
         disk.term = Term(disk.term.0 + 1);
         disk.voted_for = Some(me);
-        let (votes, refusals) = (Servers::only(me), Servers::default());
+        let (votes, refusals) = (ServerSet::only(me), ServerSet::default());
         self.server.role = Role::Candidate { votes, refusals };
         disk.term
     }
@@ -298,17 +298,17 @@ impl Printed {
     pub(super) fn reset_election_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let range = cx.config().election_timeout();
         self.election_timeout = range.start + Span(cx.pick(range.end.us() - range.start.us()));
-        self.drawn_at = cx.now();
+        self.timeout_drawn_at = cx.now();
     }
 
     /// Schedules the next check that could find the timeout expired. Earlier checks would have no effect, so they are
     /// skipped.
     fn schedule_check(&mut self, cx: &mut Cx<'_, Node>) {
-        let busy = match self.electing {
+        let busy = match self.election_thread {
             ElectionThread::Idle => false,
             ElectionThread::Asking { .. } => true,
         };
-        if busy || self.server.leads() {
+        if busy || self.server.is_leader() {
             if self.check_at.take().is_some() {
                 cx.cancel_timer(Timer::Election);
             }
@@ -327,11 +327,11 @@ impl Printed {
 
     /// Returns the usual server view, plus the peers on which the two threads are blocked.
     pub(in super::super) fn view(&self) -> NodeView {
-        let asks = match self.electing {
+        let asks = match self.election_thread {
             ElectionThread::Idle => None,
             ElectionThread::Asking { callee, .. } => Some(callee),
         };
-        let calls = match self.beating {
+        let calls = match self.heartbeat_thread {
             HeartbeatThread::Idle => None,
             HeartbeatThread::Calling { callee, .. } => Some(callee),
         };
@@ -345,7 +345,7 @@ impl Printed {
         view
     }
 
-    pub(super) fn keep_old_clock(&self, cx: &mut Cx<'_, Node>) {
+    pub(super) fn report_timeout_not_restarted(&self, cx: &mut Cx<'_, Node>) {
         let (heard, timeout) = (self.last_heartbeat, self.election_timeout);
         fire(cx, Rule::KeepOldClock, || {
             format!("the timeout of {timeout} still counts from the last heartbeat at {heard}")
@@ -364,7 +364,7 @@ fn is_up_to_date(candidate: Position, own: Position) -> bool {
 }
 
 /// Reports RF-8 if the class accepts `nodes` as a majority although it is not one.
-pub(super) fn report_minority(nodes: usize, cx: &mut Cx<'_, Node>) {
+pub(super) fn report_false_majority(nodes: usize, cx: &mut Cx<'_, Node>) {
     let all = cx.peers().len() + 1;
     if nodes * 2 <= all {
         fire(cx, Rule::HalfIsEnough, || format!("{nodes} of {all} nodes are not a majority"));
@@ -375,6 +375,6 @@ pub(super) fn fire(cx: &mut Cx<'_, Node>, rule: Rule, because: impl FnOnce() -> 
     cx.fire(super::super::rules::Rule::Printed(rule), because);
 }
 
-pub(super) fn send(cx: &mut Cx<'_, Node>, to: NodeId, call: u64, what: RpcBody) {
-    cx.send(to, Msg::Printed(Rpc { call, what }));
+pub(super) fn send(cx: &mut Cx<'_, Node>, to: NodeId, call: u64, body: RpcBody) {
+    cx.send(to, Msg::Printed(Rpc { call, body }));
 }

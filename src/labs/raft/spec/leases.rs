@@ -4,7 +4,7 @@ use crate::config::Reads;
 use crate::node::{Node, Server};
 use faultline_sim::{NodeId, World};
 
-use super::{LEASE_FRESH, ONE_LEASE, RaftSpec, Verdict, broken, slot};
+use super::{CheckResult, LEASE_READS_FRESH, ONE_LEASE, RaftSpec, broken, node_index};
 
 impl RaftSpec {
     pub(super) fn check_leases(
@@ -12,17 +12,17 @@ impl RaftSpec {
         id: NodeId,
         server: &Server,
         world: &World<Node>,
-    ) -> Verdict {
+    ) -> CheckResult {
         if world.config().reads != Reads::Lease {
             return Ok(());
         }
-        let seen = &mut self.servers[slot(id)];
+        let seen = &mut self.servers[node_index(id)];
         let has_read = server.lease_reads > seen.lease_reads;
         seen.lease_reads = server.lease_reads;
         if has_read && server.applied < self.committed.last_index() {
             let (applied, committed) = (server.applied, self.committed.last_index());
             return broken(
-                LEASE_FRESH,
+                LEASE_READS_FRESH,
                 format!(
                     "{id} answers a read as of entry {applied}, but entry {committed} is committed"
                 ),

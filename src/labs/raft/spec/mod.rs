@@ -29,42 +29,42 @@ use super::kv::{Key, RequestStatus, Store};
 use super::log::{Index, Log, Payload, Term};
 use super::membership::Membership;
 use super::node::{Node, Role};
-use super::printed::Printed;
+use super::printed::PrintedServer;
 use leadership::Leadership;
 
 /// Observes a run and checks its invariants.
 #[derive(Clone)]
 pub struct RaftSpec {
     /// Last observed state of each server, in id order.
-    servers: Vec<SeenServer>,
+    servers: Vec<ObservedServer>,
     /// Last observed state of each client, in id order.
-    clients: Vec<SeenClient>,
+    clients: Vec<ObservedClient>,
     /// The leader of each term that had one, sorted by term.
     leaders: SharedVec<(Term, NodeId)>,
     /// Every entry ever committed, as stored by the first server to commit it.
     committed: Log,
     /// The highest index committed in each term, sorted by term.
-    committed_in: SharedVec<(Term, Index)>,
+    commit_index_by_term: SharedVec<(Term, Index)>,
     /// The configuration whose majority committed the last entry.
-    cluster: Membership,
+    committing_members: Membership,
     /// The configuration in effect at the last committed entry.
-    members: Membership,
+    committed_members: Membership,
     /// The state machine after `committed`, with each request applied once.
-    reference: Store,
+    reference_store: Store,
     /// Cached replay for checking snapshots: the index reached, the store at that index, and the configuration if it
     /// has changed.
-    replayed: (Index, Store, Option<Membership>),
+    replay_cache: (Index, Store, Option<Membership>),
     /// The clients' operations.
     history: linearizability::Store<Key>,
     /// Table rows with the operations that violate linearizability, if any.
-    unexplained: Rc<Vec<Vec<Value>>>,
+    linearizability_rows: Rc<Vec<Vec<Value>>>,
     leadership: Leadership,
     /// Number of elections started.
     elections: u64,
     /// The last time that a server started two elections less than the minimum election timeout apart.
     early_election_at: Option<Time>,
     /// Number of requests answered.
-    answered: u64,
+    requests_answered: u64,
     /// Outcome of the leader's job.
     job_monitor: JobMonitor,
     /// Whether the last step gave a client a reply that violates linearizability.
@@ -73,10 +73,10 @@ pub struct RaftSpec {
 
 /// A server's state after its last step.
 #[derive(Clone)]
-struct SeenServer {
+struct ObservedServer {
     id: NodeId,
     term: Term,
-    standing: Standing,
+    role: RoleKind,
     leader: Option<NodeId>,
     log: Log,
     commit: Index,
@@ -88,7 +88,7 @@ struct SeenServer {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Standing {
+pub(super) enum RoleKind {
     Follower,
     PreCandidate,
     Candidate,
@@ -97,64 +97,64 @@ pub(super) enum Standing {
 
 /// A client's state after its last step: its pending operation and its number of completed ones.
 #[derive(Clone, Copy, Default)]
-struct SeenClient {
-    waits: Option<(OpId, Key, Time)>,
-    done: u64,
+struct ObservedClient {
+    pending_op: Option<(OpId, Key, Time)>,
+    completed_count: u64,
 }
 
-pub(super) type Verdict = Result<(), Broken>;
+pub(super) type CheckResult = Result<(), Broken>;
 
-fn broken(invariant: &'static str, why: String) -> Verdict {
+fn broken(invariant: &'static str, why: String) -> CheckResult {
     Err(Broken { invariant, why })
 }
 
 impl Spec<Node> for RaftSpec {
     fn new(world: &World<Node>) -> RaftSpec {
         let ids = world.roster();
-        let seen = |&id: &NodeId| SeenServer {
+        let seen = |&id: &NodeId| ObservedServer {
             id,
             term: Term(0),
-            standing: Standing::Follower,
+            role: RoleKind::Follower,
             leader: None,
             log: Log::default(),
             commit: Index(0),
             applied: Index(0),
-            members: Membership::of(world.config().voters()),
+            members: Membership::from_voters(world.config().initial_voters()),
             lease_reads: 0,
             campaigned_at: None,
         };
         RaftSpec {
             servers: ids.all('n').iter().map(seen).collect(),
-            clients: vec![SeenClient::default(); ids.all('c').len()],
+            clients: vec![ObservedClient::default(); ids.all('c').len()],
             leaders: SharedVec::default(),
             committed: Log::default(),
-            committed_in: SharedVec::default(),
-            cluster: Membership::of(world.config().voters()),
-            members: Membership::of(world.config().voters()),
-            reference: Store::default(),
-            replayed: Default::default(),
+            commit_index_by_term: SharedVec::default(),
+            committing_members: Membership::from_voters(world.config().initial_voters()),
+            committed_members: Membership::from_voters(world.config().initial_voters()),
+            reference_store: Store::default(),
+            replay_cache: Default::default(),
             history: linearizability::Store::default(),
-            unexplained: Rc::default(),
+            linearizability_rows: Rc::default(),
             leadership: Leadership { leaderless_since: Some(world.now()), ..Leadership::default() },
             elections: 0,
             early_election_at: None,
-            answered: 0,
+            requests_answered: 0,
             job_monitor: JobMonitor::new(world),
             is_answer_wrong: false,
         }
     }
 
-    fn observe(&mut self, world: &World<Node>) -> Verdict {
+    fn observe(&mut self, world: &World<Node>) -> CheckResult {
         let verdict = self.check_step(world);
         self.is_answer_wrong = verdict.as_ref().is_err_and(|it| it.invariant == LINEARIZABLE);
         verdict.and(self.job_monitor.observe(world))
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        if self.leadership.leaders > 1 {
+        if self.leadership.leader_count > 1 {
             return Some("split brain: two servers believe they are leader".into());
         }
-        let unled = (!self.leadership.agreed).then(|| "no leader with a majority".into());
+        let unled = (!self.leadership.has_quorum).then(|| "no leader with a majority".into());
         unled.or_else(|| self.job_monitor.error(world))
     }
 
@@ -189,7 +189,7 @@ impl Spec<Node> for RaftSpec {
     }
 
     fn is_damage(&self, invariant: &str) -> bool {
-        [LEADER_COMPLETENESS, STATE_MACHINE_SAFETY, APPLIED_STAYS, EXACTLY_ONCE]
+        [LEADER_COMPLETENESS, STATE_MACHINE_SAFETY, APPLIED_IS_IMMUTABLE, EXACTLY_ONCE]
             .contains(&invariant)
     }
 
@@ -203,7 +203,9 @@ impl Spec<Node> for RaftSpec {
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let believes = match world.node(node) {
-            Some(Node::Server(server) | Node::Printed(Printed { server, .. })) => server.leader,
+            Some(Node::Server(server) | Node::Printed(PrintedServer { server, .. })) => {
+                server.leader
+            }
             Some(Node::Client(client)) => Some(client.leader),
             Some(Node::JobClient(job_client)) => Some(job_client.leader()),
             Some(Node::Storage(_)) | None => return Vec::new(),
@@ -224,7 +226,7 @@ impl Spec<Node> for RaftSpec {
     }
 
     fn standing(&self, world: &World<Node>, node: NodeId) -> Option<faultline_sim::Standing> {
-        self.standing_of(node, world)
+        self.membership_status(node, world)
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
@@ -233,23 +235,28 @@ impl Spec<Node> for RaftSpec {
         let now = since.map_or(Span::ZERO, |since| world.now().since(since));
         let mut metrics = self.job_monitor.metrics(world);
         let has_job = !metrics.is_empty();
-        // At most four metrics are shown. If the job has three, elections appear only in the log.
+        // At most four metrics are shown. If the job contributes three of them, the election count is omitted;
+        // elections still appear in the log.
         if metrics.len() < 3 {
             metrics.push(metric("elections", "elections", self.elections));
         }
-        metrics.push(metric("time without leader", "µs", (self.leadership.leaderless + now).us()));
+        metrics.push(metric(
+            "time without leader",
+            "µs",
+            (self.leadership.leaderless_total + now).us(),
+        ));
         if has_job {
             return metrics;
         }
         metrics.extend([
-            metric("requests answered", "requests", self.answered),
+            metric("requests answered", "requests", self.requests_answered),
             metric("messages", "messages", world.messages_sent()),
         ]);
         metrics
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
-        self.panels_of(world)
+        self.cluster_wide_panels(world)
     }
 
     fn node_panels(&self, world: &World<Node>, node: NodeId) -> Vec<Panel> {
@@ -260,28 +267,31 @@ impl Spec<Node> for RaftSpec {
     }
 
     fn caption(&self, world: &World<Node>, node: &SceneNode) -> Option<NodeCaption> {
-        super::labels::node(world, node)
+        super::labels::node_caption(world, node)
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { sayings: headlines::split_vote(world).into_iter().collect(), ..Stage::default() }
+        Stage {
+            sayings: headlines::split_vote_headline(world).into_iter().collect(),
+            ..Stage::default()
+        }
     }
 }
 
 impl RaftSpec {
-    fn check_step(&mut self, world: &World<Node>) -> Verdict {
+    fn check_step(&mut self, world: &World<Node>) -> CheckResult {
         self.history.now = world.now();
         let last = world.last();
         let Some(id) = last.node else { return Ok(()) };
         match last.happening {
             StepKind::Undelivered | StepKind::Held => Ok(()),
-            StepKind::Disturbed => self.after_disturbance(id, world),
+            StepKind::Disturbed => self.check_after_fault(id, world),
             StepKind::Start => {
                 self.reset_volatile_state(id);
-                self.after_step(id, world)
+                self.check_node_step(id, world)
             }
             StepKind::Deliver { .. } | StepKind::Timer | StepKind::Asked => {
-                self.after_step(id, world)
+                self.check_node_step(id, world)
             }
         }
     }
@@ -295,8 +305,8 @@ impl RaftSpec {
         &self.job_monitor
     }
 
-    pub(super) fn agreed(&self) -> bool {
-        self.leadership.agreed
+    pub(super) fn has_agreed_leader(&self) -> bool {
+        self.leadership.has_quorum
     }
 
     /// Returns the first leader of the run, with its term.
@@ -306,7 +316,7 @@ impl RaftSpec {
 
     /// Returns true if, in the last second, no server started two elections less than the minimum election timeout
     /// apart.
-    pub(super) fn is_patient(&self, now: Time) -> bool {
+    pub(super) fn has_no_recent_early_election(&self, now: Time) -> bool {
         self.early_election_at.is_none_or(|at| now.since(at) > Span::from_secs(1))
     }
 
@@ -319,15 +329,15 @@ impl RaftSpec {
 
     /// Returns whether a server is in the committed configuration.
     pub(super) fn is_member(&self, id: NodeId) -> bool {
-        self.members.all().contains(id)
+        self.committed_members.all().contains(id)
     }
 
-    fn after_step(&mut self, id: NodeId, world: &World<Node>) -> Verdict {
+    fn check_node_step(&mut self, id: NodeId, world: &World<Node>) -> CheckResult {
         match world.node(id) {
-            Some(Node::Server(server) | Node::Printed(Printed { server, .. })) => {
-                self.after_server(id, server, world)
+            Some(Node::Server(server) | Node::Printed(PrintedServer { server, .. })) => {
+                self.check_server_step(id, server, world)
             }
-            Some(Node::Client(client)) => self.after_client(id, client, world),
+            Some(Node::Client(client)) => self.check_client_step(id, client, world),
             Some(Node::JobClient(_) | Node::Storage(_)) | None => Ok(()),
         }
     }
@@ -335,21 +345,21 @@ impl RaftSpec {
     /// Resets the observed volatile state of a restarted node, because losing that state is not a violation.
     fn reset_volatile_state(&mut self, id: NodeId) {
         if id.letter() == 'n' {
-            let seen = &mut self.servers[slot(id)];
+            let seen = &mut self.servers[node_index(id)];
             (seen.commit, seen.applied, seen.lease_reads) = (Index(0), Index(0), 0);
         } else if id.letter() == 'c' {
-            self.clients[slot(id)].done = 0;
+            self.clients[node_index(id)].completed_count = 0;
         }
     }
 
-    fn after_disturbance(&mut self, id: NodeId, world: &World<Node>) -> Verdict {
+    fn check_after_fault(&mut self, id: NodeId, world: &World<Node>) -> CheckResult {
         if id.letter() == 'n' {
             self.update_leadership(world);
             return self.check_majority(world);
         }
         if id.letter() == 'c'
             && world.node(id).is_none()
-            && let Some((op, key, _)) = self.clients[slot(id)].waits.take()
+            && let Some((op, key, _)) = self.clients[node_index(id)].pending_op.take()
         {
             self.history.abandon(op, key);
         }
@@ -357,22 +367,22 @@ impl RaftSpec {
     }
 }
 
-impl Standing {
-    pub(super) fn word(self) -> &'static str {
+impl RoleKind {
+    pub(super) fn name(self) -> &'static str {
         match self {
-            Standing::Follower => "follower",
-            Standing::PreCandidate => "pre-candidate",
-            Standing::Candidate => "candidate",
-            Standing::Leader => "leader",
+            RoleKind::Follower => "follower",
+            RoleKind::PreCandidate => "pre-candidate",
+            RoleKind::Candidate => "candidate",
+            RoleKind::Leader => "leader",
         }
     }
 
-    fn of(role: &Role) -> Standing {
+    fn from_role(role: &Role) -> RoleKind {
         match role {
-            Role::Follower => Standing::Follower,
-            Role::PreCandidate { .. } => Standing::PreCandidate,
-            Role::Candidate { .. } => Standing::Candidate,
-            Role::Leader { .. } => Standing::Leader,
+            Role::Follower => RoleKind::Follower,
+            Role::PreCandidate { .. } => RoleKind::PreCandidate,
+            Role::Candidate { .. } => RoleKind::Candidate,
+            Role::Leader { .. } => RoleKind::Leader,
         }
     }
 }
@@ -381,7 +391,7 @@ impl Standing {
 fn execute(payload: Payload, store: &mut Store) {
     match payload {
         Payload::Command { command, request } => {
-            if request.is_none_or(|request| store.known(request) == RequestStatus::New) {
+            if request.is_none_or(|request| store.request_status(request) == RequestStatus::New) {
                 store.execute(command, request);
             }
         }
@@ -391,7 +401,7 @@ fn execute(payload: Payload, store: &mut Store) {
 }
 
 /// Returns a node's zero-based index among the nodes of its kind.
-fn slot(id: NodeId) -> usize {
+fn node_index(id: NodeId) -> usize {
     usize::from(id.number()) - 1
 }
 
@@ -400,14 +410,14 @@ pub(super) const APPEND_ONLY: &str = "leader-append-only";
 pub(super) const LOG_MATCHING: &str = "log-matching";
 pub(super) const LEADER_COMPLETENESS: &str = "leader-completeness";
 pub(super) const STATE_MACHINE_SAFETY: &str = "state-machine-safety";
-pub(super) const NEVER_GOES_BACK: &str = "never-back";
-pub(super) const APPLIED_STAYS: &str = "applied-stays";
-pub(super) const ON_A_MAJORITY: &str = "on-a-majority";
+pub(super) const MONOTONIC_TERM_AND_COMMIT: &str = "never-back";
+pub(super) const APPLIED_IS_IMMUTABLE: &str = "applied-stays";
+pub(super) const COMMITTED_ON_MAJORITY: &str = "on-a-majority";
 pub(super) const EXACTLY_ONCE: &str = "exactly-once";
 pub(super) const ROLE_CHANGES: &str = "role-changes";
-pub(super) const OWN_TERM: &str = "commits-own-term";
-pub(super) const SNAPSHOT: &str = "snapshot-is-prefix";
-pub(super) const OVERLAP: &str = "majorities-overlap";
+pub(super) const COMMITS_OWN_TERM: &str = "commits-own-term";
+pub(super) const SNAPSHOT_IS_PREFIX: &str = "snapshot-is-prefix";
+pub(super) const MAJORITIES_OVERLAP: &str = "majorities-overlap";
 pub(super) const ONE_LEASE: &str = "one-lease";
-pub(super) const LEASE_FRESH: &str = "lease-reads-fresh";
+pub(super) const LEASE_READS_FRESH: &str = "lease-reads-fresh";
 pub(super) const LINEARIZABLE: &str = "linearizable";

@@ -1,27 +1,27 @@
 //! Cluster-wide panels: logs, membership, clocks, leases, and violations of linearizability.
 
 use crate::config::{Changes, Reads};
-use crate::election::up_to_date;
+use crate::election::is_up_to_date;
 use crate::kv::Key;
 use crate::log::Index;
 use crate::membership::Membership;
-use crate::node::{Node, Server, Servers};
+use crate::node::{Node, Server, ServerSet};
 use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::{NodeId, Panel, Span, Standing, Value, World};
 
-use super::{RaftSpec, SeenServer};
+use super::{ObservedServer, RaftSpec};
 
 /// Maximum number of recent entries shown for each log.
-const LOG_SHOWN: u64 = 14;
+const LOG_ENTRIES_SHOWN_MAX: u64 = 14;
 
 impl RaftSpec {
-    pub(super) fn panels_of(&self, world: &World<Node>) -> Vec<Panel> {
+    pub(super) fn cluster_wide_panels(&self, world: &World<Node>) -> Vec<Panel> {
         let mut panels = Vec::new();
-        if !self.unexplained.is_empty() {
-            panels.push(self.unexplained_panel());
+        if !self.linearizability_rows.is_empty() {
+            panels.push(self.linearizability_panel());
         }
         if self.history.given_up().next().is_some() {
-            panels.push(self.given_up_panel());
+            panels.push(self.unchecked_keys_panel());
         }
         let config = world.config();
         if self.clients.is_empty() && config.jobs.job.is_none() {
@@ -40,17 +40,17 @@ impl RaftSpec {
         panels
     }
 
-    fn unexplained_panel(&self) -> Panel {
+    fn linearizability_panel(&self) -> Panel {
         Panel::Table {
             title: "operations that no order explains",
             columns: vec!["client", "operation", "answer", "start", "end"],
-            rows: self.unexplained.to_vec(),
+            rows: self.linearizability_rows.to_vec(),
         }
     }
 
     /// Returns a table of the keys for which the linearizability check was abandoned. Their histories may or may not be
     /// linearizable.
-    fn given_up_panel(&self) -> Panel {
+    fn unchecked_keys_panel(&self) -> Panel {
         let row = |key: &Key| vec![key.to_string().into(), "too many operations at once".into()];
         Panel::Table {
             title: "linearizability no longer checked",
@@ -62,9 +62,9 @@ impl RaftSpec {
     /// Returns a table of all logs, as in Figure 7, for runs without clients. Each row shows the entries' terms, a bar
     /// after the commit index, and the votes with which the server could win.
     fn logs_panel(&self) -> Panel {
-        let row = |seen: &SeenServer| -> Vec<Value> {
+        let row = |seen: &ObservedServer| -> Vec<Value> {
             let (base, last) = (seen.log.base().0, seen.log.last_index().0);
-            let first = base.max(last.saturating_sub(LOG_SHOWN)) + 1;
+            let first = base.max(last.saturating_sub(LOG_ENTRIES_SHOWN_MAX)) + 1;
             let mut text = String::from(if first > 1 { "… " } else { "" });
             for index in first..=last {
                 let term = seen.log.term(Index(index)).unwrap_or_default();
@@ -87,11 +87,11 @@ impl RaftSpec {
 
     /// Returns the servers whose logs allow them to vote for `candidate` (§5.4.1), including itself, if they form a
     /// majority.
-    fn winning_votes(&self, candidate: &SeenServer) -> Value {
+    fn winning_votes(&self, candidate: &ObservedServer) -> Value {
         let last = candidate.log.last();
-        let votes = self.servers.iter().filter(|voter| up_to_date(last, voter.log.last()));
-        let votes: Servers = votes.map(|voter| voter.id).collect();
-        let votes = votes.and(candidate.members.all_voters());
+        let votes = self.servers.iter().filter(|voter| is_up_to_date(last, voter.log.last()));
+        let votes: ServerSet = votes.map(|voter| voter.id).collect();
+        let votes = votes.intersection(candidate.members.all_voters());
         if votes.contains(candidate.id) && candidate.members.is_quorum(votes) {
             Value::Nodes(votes.iter().collect())
         } else {
@@ -102,22 +102,24 @@ impl RaftSpec {
     /// Returns whether to show the membership: it can change, or some servers are outside the cluster.
     fn shows_members(&self, world: &World<Node>) -> bool {
         let config = world.config();
-        config.changes != Changes::Off || self.servers.len() > config.voters().len() as usize
+        config.changes != Changes::Off
+            || self.servers.len() > config.initial_voters().len() as usize
     }
 
     /// Returns the leader's configuration, or the last committed one if there is no leader.
-    fn members(&self) -> Membership {
+    fn current_members(&self) -> Membership {
         let leader = self.servers.iter().find(|seen| Some(seen.id) == self.leader());
-        leader.map_or(self.members, |leader| leader.members)
+        leader.map_or(self.committed_members, |leader| leader.members)
     }
 
-    pub(super) fn standing_of(&self, id: NodeId, world: &World<Node>) -> Option<Standing> {
-        (id.letter() == 'n' && self.shows_members(world)).then(|| self.members().standing(id))
+    pub(super) fn membership_status(&self, id: NodeId, world: &World<Node>) -> Option<Standing> {
+        (id.letter() == 'n' && self.shows_members(world))
+            .then(|| self.current_members().standing(id))
     }
 
     /// Returns a table of each server's status and of the configuration in its log.
     fn cluster_panel(&self) -> Panel {
-        let members = self.members();
+        let members = self.current_members();
         let rows = self.servers.iter().map(|seen| {
             let knows = seen.members.to_string();
             vec![seen.id.into(), members.standing(seen.id).word().into(), knows.into()]
@@ -132,15 +134,15 @@ impl RaftSpec {
     /// Returns a table of the voters, their majority, and the voters that have the leader's last entry. A joint
     /// configuration has one row per half.
     fn quorum_panel(&self, world: &World<Node>) -> Panel {
-        let members = self.members();
+        let members = self.current_members();
         let leader = self.leader().and_then(|id| Some((id, world.node(id)?.server()?)));
-        let holders = |voters: Servers| -> Value {
+        let holders = |voters: ServerSet| -> Value {
             let Some((id, server)) = leader else { return Value::None };
             let last = server.log().last_index();
-            let holds = |voter: &NodeId| *voter == id || server.matched(*voter) >= last;
+            let holds = |voter: &NodeId| *voter == id || server.match_index(*voter) >= last;
             Value::Nodes(voters.iter().filter(holds).collect())
         };
-        let row = |which: &'static str, voters: Servers| {
+        let row = |which: &'static str, voters: ServerSet| {
             let needed = format!("{} of {}", voters.len() / 2 + 1, voters.len());
             let servers = Value::Nodes(voters.iter().collect());
             vec![which.into(), servers, needed.into(), holders(voters)]
@@ -157,7 +159,7 @@ impl RaftSpec {
     }
 
     fn lease_panel(&self, world: &World<Node>) -> Panel {
-        let length = world.config().lease();
+        let length = world.config().lease_duration();
         let left = self.leader().and_then(|id| lease_left(id, world)).unwrap_or(Span::ZERO);
         let marks = vec![Mark { name: "shortest timeout", at: world.config().election_min.us() }];
         Panel::Gauge {
@@ -176,7 +178,7 @@ fn clocks_panel(world: &World<Node>) -> Panel {
     let servers = world.living().filter_map(|(id, part)| Some((id, part.server()?)));
     let row = |(id, server): (NodeId, &Server)| {
         let now = world.clock(id).unwrap_or_default();
-        let heard = server.leader_heard.filter(|_| !server.leads());
+        let heard = server.last_leader_contact.filter(|_| !server.is_leader());
         let silent = heard.map_or(Value::None, |at| format!("{} ago", now.since(at)).into());
         let lease = lease_left(id, world).map_or(Value::None, |left| left.to_string().into());
         vec![id.into(), server.term().0.into(), silent, lease]

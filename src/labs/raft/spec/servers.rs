@@ -1,29 +1,29 @@
 //! Invariants checked after each step of a server (Raft, Figure 3 and §5).
 
 use crate::config::Changes;
-use crate::figure4::{ExtraTransitions, RoleState, check_change, check_own_term};
+use crate::figure4::{ExtraTransitions, RoleState, check_commit_in_own_term, check_transition};
 use crate::log::{Entry, Index, Log, Payload, Term};
-use crate::node::{Node, Server, Servers};
+use crate::node::{Node, Server, ServerSet};
 use faultline_sim::world::StepKind;
 use faultline_sim::{NodeId, World};
 
 use super::{
-    APPEND_ONLY, APPLIED_STAYS, EXACTLY_ONCE, LEADER_COMPLETENESS, LOG_MATCHING, NEVER_GOES_BACK,
-    ON_A_MAJORITY, ONE_LEADER, OVERLAP, RaftSpec, STATE_MACHINE_SAFETY, SeenServer, Standing,
-    Verdict, broken, execute, slot,
+    APPEND_ONLY, APPLIED_IS_IMMUTABLE, COMMITTED_ON_MAJORITY, CheckResult, EXACTLY_ONCE,
+    LEADER_COMPLETENESS, LOG_MATCHING, MAJORITIES_OVERLAP, MONOTONIC_TERM_AND_COMMIT, ONE_LEADER,
+    ObservedServer, RaftSpec, RoleKind, STATE_MACHINE_SAFETY, broken, execute, node_index,
 };
 
 impl RaftSpec {
-    pub(super) fn after_server(
+    pub(super) fn check_server_step(
         &mut self,
         id: NodeId,
         server: &Server,
         world: &World<Node>,
-    ) -> Verdict {
-        let seen = &self.servers[slot(id)];
-        let standing = Standing::of(&server.role);
+    ) -> CheckResult {
+        let seen = &self.servers[node_index(id)];
+        let standing = RoleKind::from_role(&server.role);
         let same_standing =
-            seen.term == server.term() && seen.standing == standing && seen.leader == server.leader;
+            seen.term == server.term() && seen.role == standing && seen.leader == server.leader;
         let same_log = server.log().is_unchanged(&seen.log);
         let same_progress = seen.commit == server.commit && seen.applied == server.applied;
         let leases = self.check_leases(id, server, world);
@@ -44,29 +44,38 @@ impl RaftSpec {
             verdict = verdict.and(self.check_overlap(id, server, standing));
         }
         if !same_progress {
-            verdict = verdict.and(check_own_term(id, server, self.servers[slot(id)].commit));
+            verdict = verdict.and(check_commit_in_own_term(
+                id,
+                server,
+                self.servers[node_index(id)].commit,
+            ));
             verdict = verdict.and(self.check_progress(id, server, world));
         }
-        let elected = standing == Standing::Leader
-            && (self.servers[slot(id)].standing, self.servers[slot(id)].term)
-                != (Standing::Leader, server.term());
+        let elected = standing == RoleKind::Leader
+            && (self.servers[node_index(id)].role, self.servers[node_index(id)].term)
+                != (RoleKind::Leader, server.term());
         if elected {
             verdict = verdict.and(self.check_elected(id, server));
         }
         if !same_standing && !started {
-            let SeenServer { term, standing: was, leader, .. } = self.servers[slot(id)];
+            let ObservedServer { term, role: was, leader, .. } = self.servers[node_index(id)];
             let from = RoleState { term, standing: was, leader };
             let to = RoleState { term: server.term(), standing, leader: server.leader };
             let alone = server.members.majority() == 1;
             let config = world.config();
             let resigns = config.check_quorum || config.changes != Changes::Off;
-            verdict = verdict.and(check_change(id, from, to, ExtraTransitions { alone, resigns }));
+            verdict = verdict.and(check_transition(
+                id,
+                from,
+                to,
+                ExtraTransitions { is_sole_voter: alone, may_step_down: resigns },
+            ));
         }
-        if server.log().base() > self.servers[slot(id)].log.base() {
+        if server.log().base() > self.servers[node_index(id)].log.base() {
             verdict = verdict.and(self.check_snapshot(id, server));
         }
         self.record_election(id, server, standing, world);
-        self.remember(id, server, standing, same_log);
+        self.record_server_state(id, server, standing, same_log);
         if !same_standing || started {
             self.update_leadership(world);
         }
@@ -77,11 +86,11 @@ impl RaftSpec {
         &mut self,
         id: NodeId,
         server: &Server,
-        standing: Standing,
+        standing: RoleKind,
         world: &World<Node>,
     ) {
-        let seen = &mut self.servers[slot(id)];
-        if standing != Standing::Candidate || server.term() <= seen.term {
+        let seen = &mut self.servers[node_index(id)];
+        if standing != RoleKind::Candidate || server.term() <= seen.term {
             return;
         }
         self.elections += 1;
@@ -93,10 +102,16 @@ impl RaftSpec {
         seen.campaigned_at = Some(now);
     }
 
-    fn remember(&mut self, id: NodeId, server: &Server, standing: Standing, same_log: bool) {
-        let seen = &mut self.servers[slot(id)];
+    fn record_server_state(
+        &mut self,
+        id: NodeId,
+        server: &Server,
+        standing: RoleKind,
+        same_log: bool,
+    ) {
+        let seen = &mut self.servers[node_index(id)];
         seen.term = server.term();
-        seen.standing = standing;
+        seen.role = standing;
         seen.leader = server.leader;
         seen.commit = server.commit;
         seen.applied = server.applied;
@@ -106,12 +121,12 @@ impl RaftSpec {
         }
     }
 
-    fn check_term(&self, id: NodeId, server: &Server) -> Verdict {
-        let seen = &self.servers[slot(id)];
+    fn check_term(&self, id: NodeId, server: &Server) -> CheckResult {
+        let seen = &self.servers[node_index(id)];
         if server.term() < seen.term {
             let (old, new) = (seen.term, server.term());
             return broken(
-                NEVER_GOES_BACK,
+                MONOTONIC_TERM_AND_COMMIT,
                 format!("{id} went from term {old} back to term {new}"),
             );
         }
@@ -119,7 +134,7 @@ impl RaftSpec {
     }
 
     /// Checks Election Safety and Leader Completeness (Raft, Figure 3) when a server becomes leader.
-    fn check_elected(&mut self, id: NodeId, server: &Server) -> Verdict {
+    fn check_elected(&mut self, id: NodeId, server: &Server) -> CheckResult {
         let term = server.term();
         let (slot, leader) = self.leader_of(term);
         if let Some(other) = leader {
@@ -131,11 +146,17 @@ impl RaftSpec {
         }
         self.leaders.insert(slot, (term, id));
         let up_to = self.committed_before(term);
-        self.check_complete(id, server.log(), term, up_to)
+        self.check_leader_completeness(id, server.log(), term, up_to)
     }
 
-    fn check_complete(&self, id: NodeId, log: &Log, term: Term, up_to: Index) -> Verdict {
-        if log.agrees(&self.committed, up_to) {
+    fn check_leader_completeness(
+        &self,
+        id: NodeId,
+        log: &Log,
+        term: Term,
+        up_to: Index,
+    ) -> CheckResult {
+        if log.agrees_up_to(&self.committed, up_to) {
             return Ok(());
         }
         let lacks = self.first_difference(log, up_to);
@@ -151,7 +172,7 @@ impl RaftSpec {
 
     /// Returns the highest index committed in terms before `term`.
     fn committed_before(&self, term: Term) -> Index {
-        let runs = self.committed_in.iter().rev();
+        let runs = self.commit_index_by_term.iter().rev();
         let before = runs.into_iter().find(|(in_term, _)| *in_term < term);
         before.map_or(Index(0), |(_, up_to)| *up_to)
     }
@@ -160,21 +181,21 @@ impl RaftSpec {
         &self,
         id: NodeId,
         server: &Server,
-        standing: Standing,
+        standing: RoleKind,
         world: &World<Node>,
-    ) -> Verdict {
-        let seen = &self.servers[slot(id)];
+    ) -> CheckResult {
+        let seen = &self.servers[node_index(id)];
         let log = server.log();
         if log.base() > seen.log.last_index() {
             // A snapshot replaced the whole log. `check_snapshot` verifies its contents.
-            return self.check_matching(id, log, log.base().next());
+            return self.check_log_matching(id, log, log.base().next());
         }
         if log.extends(&seen.log) {
-            return self.check_matching(id, log, seen.log.last_index().next());
+            return self.check_log_matching(id, log, seen.log.last_index().next());
         }
         let lost = first_difference(log, &seen.log, seen.log.last_index());
-        let leads = |standing| standing == Standing::Leader;
-        let append_only = if leads(seen.standing) && leads(standing) && seen.term == server.term() {
+        let leads = |standing| standing == RoleKind::Leader;
+        let append_only = if leads(seen.role) && leads(standing) && seen.term == server.term() {
             let why = format!("{id} changed entry {lost} of its own log while it led");
             broken(APPEND_ONLY, why)
         } else {
@@ -182,39 +203,39 @@ impl RaftSpec {
         };
         let applied = if lost <= seen.applied {
             let why = format!("{id} changed entry {lost}, which it had applied");
-            broken(APPLIED_STAYS, why)
+            broken(APPLIED_IS_IMMUTABLE, why)
         } else {
             Ok(())
         };
         append_only
             .and(applied)
             .and(self.check_majority(world))
-            .and(self.check_matching(id, log, lost))
+            .and(self.check_log_matching(id, log, lost))
     }
 
     /// Checks that the quorums before and after a leader's membership change intersect.
-    fn check_overlap(&self, id: NodeId, server: &Server, standing: Standing) -> Verdict {
+    fn check_overlap(&self, id: NodeId, server: &Server, standing: RoleKind) -> CheckResult {
         let now = server.members;
-        if standing != Standing::Leader || now == self.servers[slot(id)].members {
+        if standing != RoleKind::Leader || now == self.servers[node_index(id)].members {
             return Ok(());
         }
-        let before = server.members_at(server.members_index.before());
+        let before = server.members_at(server.members_index.prev());
         if now.overlaps(before) {
             return Ok(());
         }
         let why = format!(
             "{id} changes the cluster from {before} to {now}, and both could decide separately"
         );
-        broken(OVERLAP, why)
+        broken(MAJORITIES_OVERLAP, why)
     }
 
     /// Checks the Log Matching Property (Raft, Figure 3) against every other server, for the entries from `first` on.
     /// Earlier entries were checked when they were appended.
-    fn check_matching(&self, id: NodeId, log: &Log, first: Index) -> Verdict {
+    fn check_log_matching(&self, id: NodeId, log: &Log, first: Index) -> CheckResult {
         for other in self.servers.iter().filter(|other| other.id != id) {
             let mut at = log.last_index().min(other.log.last_index());
             while at >= first && log.term(at) != other.log.term(at) {
-                at = at.before();
+                at = at.prev();
             }
             if at >= first && log.fingerprint(at) != other.log.fingerprint(at) {
                 let differs = first_difference(log, &other.log, at);
@@ -230,16 +251,16 @@ impl RaftSpec {
         Ok(())
     }
 
-    fn check_progress(&mut self, id: NodeId, server: &Server, world: &World<Node>) -> Verdict {
-        let SeenServer { commit, applied, .. } = self.servers[slot(id)];
+    fn check_progress(&mut self, id: NodeId, server: &Server, world: &World<Node>) -> CheckResult {
+        let ObservedServer { commit, applied, .. } = self.servers[node_index(id)];
         if server.commit < commit {
             let why = format!("{id}'s commit index went from {commit} back to {}", server.commit);
-            return broken(NEVER_GOES_BACK, why);
+            return broken(MONOTONIC_TERM_AND_COMMIT, why);
         }
         let known = server.applied.min(self.committed.last_index());
         // A step may commit and compact at once.
         let log = server.log().uncompacted();
-        if known > applied && !log.agrees(&self.committed, known) {
+        if known > applied && !log.agrees_up_to(&self.committed, known) {
             let differs = self.first_difference(&log, known);
             let text = |log: &Log| log.get(differs).map_or("nothing".into(), |e| entry_text(&e));
             let (mine, theirs) = (text(&log), text(&self.committed));
@@ -253,14 +274,18 @@ impl RaftSpec {
         if server.applied > self.committed.last_index() {
             self.record_committed(server);
             self.check_later_leaders(server.term())?;
-            // The majority may be of the configuration before this step, or of one that the server has just appended.
-            let before = std::mem::replace(&mut self.cluster, self.servers[slot(id)].members);
+            // The committing majority may belong to the configuration before this step, or to a configuration that the
+            // server has just appended.
+            let before = std::mem::replace(
+                &mut self.committing_members,
+                self.servers[node_index(id)].members,
+            );
             if self.check_majority(world).is_err() {
-                self.cluster = server.members;
-                self.check_majority(world).inspect_err(|_| self.cluster = before)?;
+                self.committing_members = server.members;
+                self.check_majority(world).inspect_err(|_| self.committing_members = before)?;
             }
         }
-        self.check_effects(id, server)
+        self.check_exactly_once(id, server)
     }
 
     /// Records the entries that this server is the first to commit.
@@ -272,48 +297,47 @@ impl RaftSpec {
             self.committed.push(entry);
             self.complete_direct_write(next, entry);
             if let Payload::Members(members) = entry.payload {
-                self.members = members;
+                self.committed_members = members;
             }
-            execute(entry.payload, &mut self.reference);
+            execute(entry.payload, &mut self.reference_store);
         }
         let up_to = self.committed.last_index();
         let mut term = server.term();
-        if let Some(&(last, _)) = self.committed_in.last()
+        if let Some(&(last, _)) = self.commit_index_by_term.last()
             && last >= term
         {
             term = last;
-            self.committed_in.pop();
+            self.commit_index_by_term.pop();
         }
-        self.committed_in.push((term, up_to));
+        self.commit_index_by_term.push((term, up_to));
     }
 
     /// Checks that existing leaders of later terms have the entries committed in `term`.
-    fn check_later_leaders(&self, term: Term) -> Verdict {
+    fn check_later_leaders(&self, term: Term) -> CheckResult {
         let up_to = self.committed.last_index();
-        let later = |seen: &&SeenServer| seen.standing == Standing::Leader && seen.term > term;
-        self.servers
-            .iter()
-            .filter(later)
-            .try_for_each(|seen| self.check_complete(seen.id, &seen.log, seen.term, up_to))
+        let later = |seen: &&ObservedServer| seen.role == RoleKind::Leader && seen.term > term;
+        self.servers.iter().filter(later).try_for_each(|seen| {
+            self.check_leader_completeness(seen.id, &seen.log, seen.term, up_to)
+        })
     }
 
     /// Checks that the committed entries are on the disks of a majority, including crashed servers.
-    pub(super) fn check_majority(&self, world: &World<Node>) -> Verdict {
+    pub(super) fn check_majority(&self, world: &World<Node>) -> CheckResult {
         let up_to = self.committed.last_index();
         let committed = self.committed.fingerprint(up_to);
-        let holds = |seen: &&SeenServer| {
+        let holds = |seen: &&ObservedServer| {
             let disk = world.durable(seen.id);
             disk.is_some_and(|disk| {
                 disk.log.base() > up_to || disk.log.fingerprint(up_to) == committed
             })
         };
-        let holders: Servers = self.servers.iter().filter(holds).map(|seen| seen.id).collect();
-        if self.cluster.is_quorum(holders) {
+        let holders: ServerSet = self.servers.iter().filter(holds).map(|seen| seen.id).collect();
+        if self.committing_members.is_quorum(holders) {
             return Ok(());
         }
-        let cluster = self.cluster;
+        let cluster = self.committing_members;
         broken(
-            ON_A_MAJORITY,
+            COMMITTED_ON_MAJORITY,
             format!(
                 "entry {up_to} is committed, but only on the disks of {holders}; the cluster is {cluster}"
             ),
@@ -321,8 +345,8 @@ impl RaftSpec {
     }
 
     /// Checks that each request took effect once, however often it appears in the log.
-    fn check_effects(&self, id: NodeId, server: &Server) -> Verdict {
-        let (has, should) = (server.store.effects(), self.reference.effects());
+    fn check_exactly_once(&self, id: NodeId, server: &Server) -> CheckResult {
+        let (has, should) = (server.store.executed_count(), self.reference_store.executed_count());
         if server.applied != self.committed.last_index() || has == should {
             return Ok(());
         }

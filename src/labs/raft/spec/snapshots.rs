@@ -5,35 +5,35 @@ use crate::log::{Index, Payload};
 use crate::node::Server;
 use faultline_sim::NodeId;
 
-use super::{RaftSpec, SNAPSHOT, Verdict, broken, execute};
+use super::{CheckResult, RaftSpec, SNAPSHOT_IS_PREFIX, broken, execute};
 
 impl RaftSpec {
     /// Checks a snapshot that a server has just taken or installed.
-    pub(super) fn check_snapshot(&mut self, id: NodeId, server: &Server) -> Verdict {
+    pub(super) fn check_snapshot(&mut self, id: NodeId, server: &Server) -> CheckResult {
         let Some(snapshot) = server.disk.snapshot.clone() else { return Ok(()) };
         let index = snapshot.last.index;
         if self.committed.fingerprint(index) != Some(snapshot.fingerprint) {
             let why =
                 format!("{id}'s snapshot up to entry {index} differs from the committed entries");
-            return broken(SNAPSHOT, why);
+            return broken(SNAPSHOT_IS_PREFIX, why);
         }
         self.replay(index);
-        let (_, store, members) = &self.replayed;
+        let (_, store, members) = &self.replay_cache;
         if Store::from_items(&snapshot.items) == *store
-            && snapshot.members == members.unwrap_or(server.first_members)
+            && snapshot.members == members.unwrap_or(server.initial_members)
         {
             return Ok(());
         }
         let why = format!("{id}'s snapshot up to entry {index} is not the state after that entry");
-        broken(SNAPSHOT, why)
+        broken(SNAPSHOT_IS_PREFIX, why)
     }
 
     /// Replays the committed entries up to `index`, applying each request once.
     fn replay(&mut self, index: Index) {
-        if self.replayed.0 > index {
-            self.replayed = Default::default();
+        if self.replay_cache.0 > index {
+            self.replay_cache = Default::default();
         }
-        let (mut at, mut store, mut members) = std::mem::take(&mut self.replayed);
+        let (mut at, mut store, mut members) = std::mem::take(&mut self.replay_cache);
         while at < index {
             at = at.next();
             if let Some(entry) = self.committed.get(at) {
@@ -43,6 +43,6 @@ impl RaftSpec {
                 execute(entry.payload, &mut store);
             }
         }
-        self.replayed = (at, store, members);
+        self.replay_cache = (at, store, members);
     }
 }

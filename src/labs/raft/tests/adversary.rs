@@ -6,14 +6,14 @@ use faultline_kit::Setup;
 use faultline_play::search::{Attack, AttackResult, attack, heal_everything, healing, script};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, NodeId, Span, Standing};
-use faultline_testkit::adversary::{advance, assert_unbroken};
+use faultline_testkit::adversary::{advance, assert_no_violation};
 use faultline_testkit::{FULL_SEEDS, seeds};
 
 use crate::{LAB, SUITE};
 
-/// Values of Raft's size parameters, from small to large effects: how fast logs grow, how often they are compacted, and
-/// how much is sent at once.
-const SIZES: [(&str, [u64; 4]); 5] = [
+/// Values to try for Raft's size parameters, which control how fast logs grow, how often they are compacted, and how
+/// much is sent at once.
+const SIZE_PARAMS: [(&str, [u64; 4]); 5] = [
     ("think_ms", [500, 200, 500, 50]),
     ("snapshot_every", [1, 3, 8, 20]),
     ("chunk_items", [1, 2, 4, 16]),
@@ -21,11 +21,11 @@ const SIZES: [(&str, [u64; 4]); 5] = [
     ("batch_max", [1, 3, 64, 64]),
 ];
 
-/// Selects the number of spare servers and the [`SIZES`] by the setup's seed.
+/// Selects the number of spare servers and the [`SIZE_PARAMS`] by the setup's seed.
 pub fn vary_sizes(setup: &mut Setup) {
     let seed = setup.seed;
     setup.set_param("spares", seed / 7 % 3).expect("it is within the range");
-    for (index, (name, sizes)) in (0..).zip(SIZES) {
+    for (index, (name, sizes)) in (0..).zip(SIZE_PARAMS) {
         let mut rng = Rng::new(seed, Purpose::Outside(101), index);
         setup.set_param(name, sizes[rng.below(4) as usize]).expect("it is within the range");
     }
@@ -64,12 +64,12 @@ fn raft_catches_up_after_each_of_several_outages() {
                 Rng::new(seed, Purpose::Outside(102), draws).below(n)
             };
             advance(&mut attacked, 400);
-            change_the_cluster(&mut attacked, &mut below);
+            change_membership(&mut attacked, &mut below);
             let time = Span::from_ms(100 + below(900));
             let plan = Attack { time, pace: Span::from_ms(40), wipe: false };
             attacked.again(&setup, 8 * seed + outage, plan);
-            lose_answers(&mut attacked, &mut below);
-            assert_unbroken(&attacked);
+            drop_follower_replies(&mut attacked, &mut below);
+            assert_no_violation(&attacked);
             assert_quiet_cluster_catches_up(&setup, &mut attacked, &mut below);
         }
     }
@@ -80,7 +80,7 @@ fn server(number: u64) -> NodeId {
 }
 
 /// Orders the leader to add a paused server, and meanwhile to add and remove others.
-fn change_the_cluster(attacked: &mut AttackResult, below: &mut dyn FnMut(u64) -> u64) {
+fn change_membership(attacked: &mut AttackResult, below: &mut dyn FnMut(u64) -> u64) {
     let nodes = attacked.run.scene().nodes;
     let servers = nodes.iter().filter(|node| node.id.letter() == 'n').count() as u64;
     let outside = nodes.iter().find(|node| node.standing == Some(Standing::Outside));
@@ -98,7 +98,7 @@ fn change_the_cluster(attacked: &mut AttackResult, below: &mut dyn FnMut(u64) ->
 }
 
 /// Makes a few writes while one follower's replies are lost, then crashes the leader with a probability of 50%.
-fn lose_answers(attacked: &mut AttackResult, below: &mut dyn FnMut(u64) -> u64) {
+fn drop_follower_replies(attacked: &mut AttackResult, below: &mut dyn FnMut(u64) -> u64) {
     let Some(leader) = attacked.run.find("leader") else { return };
     let Some(follower) = attacked.run.find(["follower", "other-follower"][below(2) as usize])
     else {
@@ -123,7 +123,7 @@ fn assert_quiet_cluster_catches_up(
     for input in healing(&*attacked.run, setup) {
         attacked.act(input);
     }
-    for down in minority(setup, below) {
+    for down in random_minority(setup, below) {
         attacked.act(Input::Crash(down));
     }
     let nodes = attacked.run.scene().nodes;
@@ -144,9 +144,9 @@ fn assert_quiet_cluster_catches_up(
     panic!("not `all-committed`:\n{}", script(setup, &attacked.acts, attacked.run.now()));
 }
 
-/// Returns a random minority to crash, since Raft must make progress with any majority. Returns none if membership can
-/// change, because the voters are then unknown.
-fn minority(setup: &Setup, below: &mut dyn FnMut(u64) -> u64) -> Vec<NodeId> {
+/// Returns a random minority to crash, since Raft must make progress with any majority. Returns an empty list if
+/// membership can change, because the voters are then unknown.
+fn random_minority(setup: &Setup, below: &mut dyn FnMut(u64) -> u64) -> Vec<NodeId> {
     if setup.param("membership") != 0 {
         return Vec::new();
     }

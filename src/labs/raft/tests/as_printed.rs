@@ -6,7 +6,7 @@ use faultline_play::{Limits, Outcome, Script, watch_script};
 use faultline_sim::Span;
 
 /// The rule of each flaw, RF-1 to RF-14.
-const FLAWS: [&str; 14] = [
+const FLAW_RULES: [&str; 14] = [
     "printed_count_regardless",
     "printed_forget_everything",
     "printed_acknowledge_unread",
@@ -36,7 +36,7 @@ fn is_invariant(name: &str) -> bool {
 }
 
 /// Runs a witness with the given variant. Returns the outcome and the rules that fired.
-fn play(witness: &Witness, variant: &str) -> (Outcome, Vec<&'static str>) {
+fn run_witness(witness: &Witness, variant: &str) -> (Outcome, Vec<&'static str>) {
     let mut script: Script = witness.script.parse().expect("a witness parses");
     script.setup.set_variant(variant).unwrap();
     let mut fired: Vec<&str> = Vec::new();
@@ -48,14 +48,14 @@ fn play(witness: &Witness, variant: &str) -> (Outcome, Vec<&'static str>) {
 
 #[test]
 fn every_flaw_fires_its_rule_and_breaks_its_invariant_or_goal() {
-    assert_eq!(witnesses().len(), FLAWS.len());
+    assert_eq!(witnesses().len(), FLAW_RULES.len());
     let book = raft().rulebook();
-    for (number, (witness, rule)) in witnesses().iter().zip(FLAWS).enumerate() {
+    for (number, (witness, rule)) in witnesses().iter().zip(FLAW_RULES).enumerate() {
         let flaw = format!("RF-{}", number + 1);
         assert_eq!(witness.flaw, flaw);
         let cite = &book.get(rule).unwrap().cite;
         assert!(cite.starts_with(&format!("course, {flaw};")), "{rule} is cited as {cite}");
-        let (outcome, fired) = play(witness, "as-printed");
+        let (outcome, fired) = run_witness(witness, "as-printed");
         assert!(outcome.problems.is_empty(), "{flaw}: {:?}", outcome.problems);
         let breaks = if is_invariant(witness.breaks) {
             outcome.has_broken(witness.breaks)
@@ -70,8 +70,8 @@ fn every_flaw_fires_its_rule_and_breaks_its_invariant_or_goal() {
 #[test]
 fn the_corrected_variant_passes_every_witness() {
     for witness in witnesses() {
-        let (outcome, fired) = play(witness, "corrected");
-        assert!(outcome.is_well(), "{}: {:?}", witness.flaw, outcome.violations);
+        let (outcome, fired) = run_witness(witness, "corrected");
+        assert!(outcome.is_success(), "{}: {:?}", witness.flaw, outcome.violations);
         let reached = is_invariant(witness.breaks) || outcome.holds(witness.breaks);
         assert!(reached, "{}: {} at the end", witness.flaw, witness.breaks);
         assert!(!fired.iter().any(|rule| rule.starts_with("printed_")), "{}", witness.flaw);
@@ -80,7 +80,7 @@ fn the_corrected_variant_passes_every_witness() {
 
 #[test]
 fn every_as_printed_rule_fires_in_some_witness() {
-    let plays = witnesses().iter().map(|witness| play(witness, "as-printed").1);
+    let plays = witnesses().iter().map(|witness| run_witness(witness, "as-printed").1);
     let fired: Vec<&str> = plays.flatten().collect();
     for rule in raft().rulebook().rules {
         if rule.name.starts_with("printed_") {
@@ -89,7 +89,7 @@ fn every_as_printed_rule_fires_in_some_witness() {
     }
 }
 
-/// Replays the adversary's actions against the corrected servers on the as-printed ones.
+/// Records the adversary's actions against the corrected servers, then replays them against the as-printed servers.
 #[test]
 fn as_printed_servers_keep_running_under_attack() {
     let adversary = Attack { time: Span::from_secs(20), pace: Span::from_ms(200), wipe: true };

@@ -6,16 +6,16 @@ use faultline_kit::Setup;
 use faultline_play::search::{Attack, attack, heal_everything, run_until};
 use faultline_play::words::{format_kind, node_name};
 use faultline_sim::{Condition, Panel, Span, Value};
-use faultline_testkit::story::{PlayedScript, play_script, sends, text};
+use faultline_testkit::played_script::{PlayedScript, message_text, play_script, recipients};
 
 // ---- Snapshots (Raft §7, Figure 13; dissertation §5) ----
 
 /// Three servers that take a snapshot every three entries. n1 is the leader.
-const COMPACTING: &str = "lab raft seed=1 nodes=3 clients=0 snapshots=on snapshot_every=3 chunk_items=1\n\
+const THREE_SERVERS_WITH_SNAPSHOTS: &str = "lab raft seed=1 nodes=3 clients=0 snapshots=on snapshot_every=3 chunk_items=1\n\
                           1ms fire n1 election\n150ms expect leader n1\n+0ms ";
 
 /// Four writes while n3 is down, so that it needs entries that have been compacted.
-const N3_DOWN: &str = "crash n3; +0ms command n1 put a 1; +0ms command n1 put b 2; +0ms command n1 put c 3; \
+const WRITES_WHILE_N3_IS_DOWN: &str = "crash n3; +0ms command n1 put a 1; +0ms command n1 put b 2; +0ms command n1 put c 3; \
                        +0ms command n1 put d 4; +200ms restart n3; ";
 
 /// "Once a server completes writing a snapshot, it may delete all log entries up through the last included
@@ -23,10 +23,10 @@ const N3_DOWN: &str = "crash n3; +0ms command n1 put a 1; +0ms command n1 put b 
 #[test]
 fn a_snapshot_replaces_the_entries_that_it_covers() {
     let played = play_script(
-        COMPACTING,
+        THREE_SERVERS_WITH_SNAPSHOTS,
         "command n1 put a 1; +0ms command n1 put b 2; +200ms command n1 put c 3",
     );
-    let (step, because) = played.first("n1", "take_snapshot");
+    let (step, because) = played.first_firing("n1", "take_snapshot");
     assert_eq!(because, "3 items of state take the place of entries 1 to 3");
     assert!(step.saved);
     let node = played.scene.nodes.iter().find(|it| it.id.to_string() == "n1").unwrap();
@@ -41,7 +41,7 @@ fn a_snapshot_replaces_the_entries_that_it_covers() {
 #[test]
 fn a_restarted_server_resumes_from_its_snapshot() {
     let played = play_script(
-        COMPACTING,
+        THREE_SERVERS_WITH_SNAPSHOTS,
         "command n1 put a 1; +0ms command n1 put b 2; +200ms crash n2; +0ms restart n2; +0ms stop",
     );
     assert_eq!(played.field("n2", "applied"), Value::Number(3));
@@ -57,22 +57,25 @@ fn a_snapshot_remembers_which_requests_took_effect() {
          +50ms restart n1; +0ms fire n1 election; +2s expect nobody-waits",
     );
     assert!(!played.firings("n1", "take_snapshot").is_empty());
-    assert_eq!(played.first("n1", "answer_repeat").1, "c1#1 has already taken effect");
+    assert_eq!(played.first_firing("n1", "answer_repeat").1, "c1#1 has already taken effect");
 }
 
 /// "The leader must … send snapshots to followers that lag behind … when the leader has already discarded the next log
 /// entry that it needs to send to a follower". The chunks are sent in order.
 #[test]
 fn a_follower_that_needs_compacted_entries_gets_the_snapshot_in_chunks() {
-    let played = play_script(COMPACTING, &format!("{N3_DOWN}+1s expect all-committed"));
-    let (chunk, _) = played.first("n1", "send_chunk");
-    assert_eq!(sends(chunk, "InstallSnapshot"), ["n3"]);
+    let played = play_script(
+        THREE_SERVERS_WITH_SNAPSHOTS,
+        &format!("{WRITES_WHILE_N3_IS_DOWN}+1s expect all-committed"),
+    );
+    let (chunk, _) = played.first_firing("n1", "send_chunk");
+    assert_eq!(recipients(chunk, "InstallSnapshot"), ["n3"]);
     let taken: Vec<&str> = played.firings("n3", "take_chunk").into_iter().map(|it| it.1).collect();
     assert_eq!(taken[0], "1 of 3 items have arrived of the snapshot up to 3 of term 1");
     assert_eq!(taken.len(), 3);
-    let (_, because) = played.first("n3", "install_snapshot");
+    let (_, because) = played.first_firing("n3", "install_snapshot");
     assert!(because.contains("the whole log, which ended with entry 1"), "{because}");
-    let (arrived, because) = played.first("n1", "snapshot_arrived");
+    let (arrived, because) = played.first_firing("n1", "snapshot_arrived");
     assert_eq!((because, arrived.sent.len()), ("n3's log matches up to entry 3", 1));
     assert_eq!(played.field("n3", "applied"), Value::Number(5));
 }
@@ -80,8 +83,10 @@ fn a_follower_that_needs_compacted_entries_gets_the_snapshot_in_chunks() {
 /// A chunk in flight shows the progress of its snapshot.
 #[test]
 fn a_chunk_shows_the_progress_of_its_snapshot() {
-    let played =
-        play_script(COMPACTING, &format!("{N3_DOWN}when sent InstallSnapshot n1 n3: stop"));
+    let played = play_script(
+        THREE_SERVERS_WITH_SNAPSHOTS,
+        &format!("{WRITES_WHILE_N3_IS_DOWN}when sent InstallSnapshot n1 n3: stop"),
+    );
     let chunk = played.scene.messages.iter().find(|it| it.message.kind == "InstallSnapshot");
     let message = &chunk.expect("it is in flight").message;
     assert_eq!((tag(message), format_kind(message)), ("1/3".into(), "InstallSnapshot 1/3".into()));
@@ -91,9 +96,9 @@ fn a_chunk_shows_the_progress_of_its_snapshot() {
 #[test]
 fn chunks_may_be_lost_duplicated_or_delayed() {
     let played = play_script(
-        COMPACTING,
+        THREE_SERVERS_WITH_SNAPSHOTS,
         &format!(
-            "{N3_DOWN}when sent InstallSnapshot n1 n3: drop it; when sent InstallSnapshot n1 n3: duplicate it; \
+            "{WRITES_WHILE_N3_IS_DOWN}when sent InstallSnapshot n1 n3: drop it; when sent InstallSnapshot n1 n3: duplicate it; \
              when sent InstallSnapshotReply n3 n1: duplicate it; when sent InstallSnapshot n1 n3: delay it 120ms; \
              +2s expect all-committed"
         ),
@@ -106,16 +111,16 @@ fn chunks_may_be_lost_duplicated_or_delayed() {
 #[test]
 fn a_chunk_from_a_stale_leader_is_rejected() {
     let played = play_script(
-        COMPACTING,
+        THREE_SERVERS_WITH_SNAPSHOTS,
         &format!(
-            "{N3_DOWN}when sent InstallSnapshot n1 n3: delay it 120ms; +0ms fire n2 election; \
+            "{WRITES_WHILE_N3_IS_DOWN}when sent InstallSnapshot n1 n3: delay it 120ms; +0ms fire n2 election; \
              +2s expect leader n2"
         ),
     );
-    let (step, because) = played.first("n3", "refuse_append_stale_term");
+    let (step, because) = played.first_firing("n3", "refuse_append_stale_term");
     assert_eq!(because, "n1 is in term 1, this is term 2");
     assert_eq!(
-        text(step, "InstallSnapshotReply"),
+        message_text(step, "InstallSnapshotReply"),
         "term 2, I have 0 items of the snapshot up to 3"
     );
     assert!(step.changes.is_empty() && !step.saved);
@@ -131,10 +136,10 @@ fn a_snapshot_retains_the_entries_that_follow_it() {
         "cut n3 n1; +0ms command n1 put a 1; +0ms command n1 put b 2; +0ms command n1 put c 3; \
          +100ms heal all; +1s expect all-committed",
     );
-    let (installed, because) = played.first("n3", "install_snapshot");
+    let (installed, because) = played.first_firing("n3", "install_snapshot");
     assert_eq!(because, "it replaces the entries up to 3 of term 1; later ones stay");
     assert!(installed.changes.iter().all(|change| change.field != "last index"));
-    assert_eq!(played.first("n3", "already_there").1, "its log has entry 4 already");
+    assert_eq!(played.first_firing("n3", "already_there").1, "its log has entry 4 already");
     assert_eq!(played.field("n3", "applied"), Value::Number(4));
 }
 
@@ -144,9 +149,9 @@ fn a_snapshot_retains_the_entries_that_follow_it() {
 #[test]
 fn an_old_snapshot_changes_nothing() {
     let played = play_script(
-        COMPACTING,
+        THREE_SERVERS_WITH_SNAPSHOTS,
         &format!(
-            "{N3_DOWN}when sent InstallSnapshot n1 n3: duplicate it; \
+            "{WRITES_WHILE_N3_IS_DOWN}when sent InstallSnapshot n1 n3: duplicate it; \
                   every sent InstallSnapshot n1 n3: duplicate it; +2s expect all-committed"
         ),
     );
@@ -200,7 +205,7 @@ fn the_next_leaders_snapshot_replaces_a_partial_one() {
 // ---- Membership changes (Raft §6; dissertation §4) ----
 
 /// Returns the start of a script with `voters` voters, two spare servers, and n1 as the leader.
-fn cluster(voters: u8, membership: &str) -> String {
+fn cluster_script(voters: u8, membership: &str) -> String {
     format!(
         "lab raft seed=1 nodes={} spares=2 clients=0 check_quorum=on membership={membership}\n\
          1ms fire n1 election\n200ms expect leader n1\n+0ms ",
@@ -214,7 +219,7 @@ fn cluster_panel(played: &PlayedScript) -> Vec<String> {
 }
 
 /// Returns the configuration in the log of the server with this number.
-fn known_cluster(played: &PlayedScript, server: usize) -> String {
+fn configuration_in_log(played: &PlayedScript, server: usize) -> String {
     let panel = played.scene.panels.iter().find(|panel| panel.title() == "cluster").unwrap();
     panel.table().rows[server - 1][2].to_string()
 }
@@ -222,9 +227,9 @@ fn known_cluster(played: &PlayedScript, server: usize) -> String {
 /// "A server always uses the latest configuration in its log, regardless of whether the entry is committed"
 /// (§6).
 #[test]
-fn a_configuration_counts_from_when_it_is_appended() {
+fn a_configuration_takes_effect_when_it_is_appended() {
     let played = play_script(
-        &cluster(3, "single"),
+        &cluster_script(3, "single"),
         "command n1 learn n4; +200ms partition n1 | n2 n3 n4 n5; +0ms command n1 add n4; +50ms stop",
     );
     assert_eq!(
@@ -239,18 +244,21 @@ fn a_configuration_counts_from_when_it_is_appended() {
 #[test]
 fn truncating_a_configuration_restores_the_previous_one() {
     let played = play_script(
-        &cluster(3, "single"),
+        &cluster_script(3, "single"),
         "partition n1 | n2 n3; +0ms command n1 remove n3; when not leader n1: heal all; \
          +1s expect all-committed",
     );
     assert_eq!(
-        played.first("n1", "append_members").1,
+        played.first_firing("n1", "append_members").1,
         "the cluster is n1, n2 from now on (entry 2)"
     );
     assert!(
-        played.first("n1", "truncate_conflict").1.starts_with("the leader does not have entry 2")
+        played
+            .first_firing("n1", "truncate_conflict")
+            .1
+            .starts_with("the leader does not have entry 2")
     );
-    assert_eq!(known_cluster(&played, 1), "n1, n2, n3");
+    assert_eq!(configuration_in_log(&played, 1), "n1, n2, n3");
 }
 
 /// "Reset state machine using snapshot contents (and load snapshot's cluster configuration)" (Figure 13, 8). Here n3
@@ -258,55 +266,59 @@ fn truncating_a_configuration_restores_the_previous_one() {
 #[test]
 fn a_snapshot_includes_the_configuration() {
     let start =
-        cluster(3, "single").replace("clients=0", "clients=0 snapshots=on snapshot_every=3");
+        cluster_script(3, "single").replace("clients=0", "clients=0 snapshots=on snapshot_every=3");
     let played = play_script(
         &start,
         "crash n3; +0ms command n1 learn n4; +50ms command n1 put a 1; +50ms restart n3; \
          +1s expect all-committed",
     );
-    let (_, because) = played.first("n3", "install_snapshot");
+    let (_, because) = played.first_firing("n3", "install_snapshot");
     assert!(because.contains("the whole log, which ended with entry 1"), "{because}");
-    assert_eq!(known_cluster(&played, 3), "n1, n2, n3, learning: n4");
+    assert_eq!(configuration_in_log(&played, 3), "n1, n2, n3, learning: n4");
 }
 
 /// "New servers join the cluster as non-voting members (the leader replicates log entries to them, but they
 /// are not considered for majorities)" (§6; dissertation §4.2.1).
 #[test]
-fn a_newcomer_learns_the_log_before_it_votes() {
-    let played = play_script(&cluster(3, "single"), "command n1 add n4; +300ms expect leader n1");
+fn a_new_server_catches_up_before_it_becomes_a_voter() {
+    let played =
+        play_script(&cluster_script(3, "single"), "command n1 add n4; +300ms expect leader n1");
     let appended: Vec<&str> =
         played.firings("n1", "append_members").into_iter().map(|it| it.1).collect();
     assert!(appended[0].contains("n1, n2, n3, learning: n4 from"), "{appended:?}");
     assert!(appended[1].contains("n1, n2, n3, n4 from"), "{appended:?}");
-    let (caught_up, _) = played.first("n1", "caught_up");
+    let (caught_up, _) = played.first_firing("n1", "caught_up");
     assert!(caught_up.index <= played.firings("n1", "append_members")[1].0.index);
 }
 
 /// "The replication of entries to the new server is split into rounds. … If the last round lasts less than
 /// an election timeout, then the leader adds the new server" (dissertation §4.2.1).
 #[test]
-fn a_newcomer_that_takes_long_gets_another_round() {
+fn a_slow_new_server_gets_another_catch_up_round() {
     let played = play_script(
-        &cluster(3, "single"),
+        &cluster_script(3, "single"),
         "link n1 n4 latency=170ms; +0ms command n1 add n4; +100ms command n1 put x 1; \
          +240ms command n1 put x 2; +60ms link n1 n4 latency=5ms; +1s expect leader n1",
     );
-    let (slow, because) = played.first("n1", "catch_up_round");
+    let (slow, because) = played.first_firing("n1", "catch_up_round");
     assert!(because.starts_with("round 1 took "), "{because}");
-    let (quick, because) = played.first("n1", "caught_up");
+    let (quick, because) = played.first_firing("n1", "caught_up");
     assert!(because.starts_with("n4 caught up in round 2"), "{because}");
-    assert!(played.first("n1", "catch_up_first").0.index < slow.index && slow.index < quick.index);
+    assert!(
+        played.first_firing("n1", "catch_up_first").0.index < slow.index
+            && slow.index < quick.index
+    );
 }
 
 /// A new server that has the whole log has caught up, however long its round took.
 #[test]
 fn a_slow_newcomer_with_the_whole_log_becomes_a_voter() {
     let played = play_script(
-        &cluster(3, "single"),
+        &cluster_script(3, "single"),
         "link n1 n4 latency=170ms; +0ms command n1 add n4; +100ms command n1 put x 1; \
          +1s expect leader n1",
     );
-    let (_, because) = played.first("n1", "caught_up");
+    let (_, because) = played.first_firing("n1", "caught_up");
     assert!(because.starts_with("n4 caught up in round 1"), "{because}");
     assert_eq!(cluster_panel(&played)[3], "n4 votes");
 }
@@ -315,7 +327,7 @@ fn a_slow_newcomer_with_the_whole_log_becomes_a_voter() {
 #[test]
 fn adding_a_server_that_is_down_is_aborted() {
     let played = play_script(
-        &cluster(3, "single"),
+        &cluster_script(3, "single"),
         "crash n4; +0ms command n1 add n4; +4s expect leader n1; +0ms command n1 put x 1; \
          +200ms expect leader n1",
     );
@@ -327,7 +339,7 @@ fn adding_a_server_that_is_down_is_aborted() {
 /// current cluster, so no other change may intervene. In this script, that would have allowed two disjoint majorities
 /// among six servers.
 #[test]
-fn nothing_else_changes_until_the_newcomer_has_caught_up() {
+fn other_membership_changes_are_refused_while_a_new_server_catches_up() {
     let played = play_script(
         "lab raft seed=1 nodes=6 spares=1 clients=0 membership=single pre_vote=on\n1ms fire n1 election\n",
         "300ms pause n6; +0ms command n1 add n6; +100ms command n1 remove n2; +100ms command n1 remove n3; \
@@ -339,15 +351,16 @@ fn nothing_else_changes_until_the_newcomer_has_caught_up() {
     assert_eq!(cluster_panel(&played)[5], "n6 votes");
 }
 
-/// Otherwise an unreachable new server would block all changes until its own is aborted.
+/// If it could not be removed, an unreachable new server would block all membership changes until its addition is
+/// aborted.
 #[test]
 fn a_newcomer_can_be_removed_before_it_has_caught_up() {
     let played = play_script(
-        &cluster(3, "single"),
+        &cluster_script(3, "single"),
         "crash n4; +0ms command n1 add n4; +100ms command n1 remove n4; +100ms command n1 add n5; \
          +1s restart n4; +1s expect leader n1",
     );
-    assert_eq!(played.first("n1", "give_up_change").1, "`remove n4` withdraws it");
+    assert_eq!(played.first_firing("n1", "give_up_change").1, "`remove n4` withdraws it");
     assert_eq!(cluster_panel(&played)[3..], ["n4 outside", "n5 votes"]);
 }
 
@@ -355,32 +368,38 @@ fn a_newcomer_can_be_removed_before_it_has_caught_up() {
 #[test]
 fn single_changes_are_one_server_and_one_change_at_a_time() {
     let played = play_script(
-        &cluster(3, "single"),
+        &cluster_script(3, "single"),
         "command n1 voters n1 n2; +0ms command n1 remove n2; +200ms command n1 voters n1 n2 n3; \
          +0ms command n1 remove n7; +200ms expect leader n1",
     );
     let why: Vec<&str> = played.firings("n1", "refuse_order").into_iter().map(|it| it.1).collect();
     assert!(why[0].contains("is not committed yet"), "{why:?}");
-    let two = play_script(&cluster(3, "single"), "command n1 voters n1 n4 n5");
-    assert!(two.first("n1", "refuse_order").1.contains("change one at a time"));
+    let two = play_script(&cluster_script(3, "single"), "command n1 voters n1 n4 n5");
+    assert!(two.first_firing("n1", "refuse_order").1.contains("change one at a time"));
 }
 
 /// "A leader … must [not] append a new configuration entry until it has committed an entry from its current
 /// term" (Ongaro on raft-dev, 2015).
 #[test]
-fn a_leader_changes_nothing_before_its_first_commit() {
+fn a_leader_refuses_membership_changes_before_its_first_commit() {
     let played = play_script(
         "lab raft seed=1 nodes=5 spares=2 clients=0 check_quorum=on membership=single\n1ms fire n1 election\n",
         "when leader n1: command n1 remove n3; +300ms expect leader n1",
     );
-    assert!(played.first("n1", "refuse_order").1.ends_with("no entry of term 1 is committed yet"));
+    assert!(
+        played
+            .first_firing("n1", "refuse_order")
+            .1
+            .ends_with("no entry of term 1 is committed yet")
+    );
 }
 
 /// "Once Cold,new has been committed, neither Cold nor Cnew can make decisions without approval of the
 /// other, [and] it is now safe for the leader to create a log entry describing Cnew" (§6).
 #[test]
 fn a_joint_change_commits_both_configurations_one_after_the_other() {
-    let played = play_script(&cluster(3, "joint"), "command n1 voters n3 n4 n5; +2s expect agreed");
+    let played =
+        play_script(&cluster_script(3, "joint"), "command n1 voters n3 n4 n5; +2s expect agreed");
     let appended: Vec<&str> =
         played.firings("n1", "append_members").into_iter().map(|it| it.1).collect();
     assert!(appended[1].contains("n3, n4, n5 (before: n1, n2, n3)"), "{appended:?}");
@@ -392,7 +411,7 @@ fn a_joint_change_commits_both_configurations_one_after_the_other() {
 #[test]
 fn in_a_joint_configuration_the_new_servers_cannot_commit_alone() {
     let played = play_script(
-        &cluster(3, "joint"),
+        &cluster_script(3, "joint"),
         "command n1 learn n4; +100ms command n1 learn n5; +200ms partition n1 n4 n5 | n2 n3; \
          +0ms command n1 voters n1 n4 n5; +100ms stop",
     );
@@ -404,7 +423,7 @@ fn in_a_joint_configuration_the_new_servers_cannot_commit_alone() {
 #[test]
 fn a_joint_configuration_is_drawn_with_both_its_halves() {
     let played = play_script(
-        &cluster(3, "joint"),
+        &cluster_script(3, "joint"),
         "command n1 learn n4; +100ms command n1 learn n5; +200ms partition n1 n4 n5 | n2 n3; \
          +0ms command n1 voters n1 n4 n5; +100ms stop",
     );
@@ -412,27 +431,27 @@ fn a_joint_configuration_is_drawn_with_both_its_halves() {
     let halves: Vec<_> = played.scene.nodes.iter().map(|node| card(node).half.unwrap()).collect();
     assert_eq!(halves, ["both", "old", "old", "new", "new"]);
     let panel = played.scene.panels.iter().find(|panel| panel.title() == "majority").unwrap();
-    let rows: Vec<String> = panel.table().rows.iter().map(|row| line(row)).collect();
+    let rows: Vec<String> = panel.table().rows.iter().map(|row| format_row(row)).collect();
     assert_eq!(rows, ["old | n1, n2, n3 | 2 of 3 | n1", "new | n1, n4, n5 | 2 of 3 | n1, n4, n5"]);
     let (_, because) = played.firings("n1", "wait_for_majority").pop().unwrap();
     assert!(because.ends_with("2 of n1, n2, n3 and 2 of n1, n4, n5 are needed"), "{because}");
 }
 
-fn line(row: &[Value]) -> String {
+fn format_row(row: &[Value]) -> String {
     row.iter().map(Value::to_string).collect::<Vec<_>>().join(" | ")
 }
 
 /// Voters, learners and non-members are distinguished by text on the stage and for screen readers.
 #[test]
 fn membership_is_drawn_on_the_stage() {
-    let played = play_script(&cluster(3, "single"), "command n1 learn n4; +100ms stop");
-    let said = |number: usize| {
+    let played = play_script(&cluster_script(3, "single"), "command n1 learn n4; +100ms stop");
+    let labels = |number: usize| {
         let node = &played.scene.nodes[number - 1];
         (NodeCard::new(&played.scene, node).role, node_name(&played.scene, node))
     };
-    assert_eq!(said(1), ("leader".into(), "Node 1, leader, term 1, votes, up".into()));
-    assert_eq!(said(4), ("learner".into(), "Node 4, follower, term 1, learns, up".into()));
-    assert_eq!(said(5), ("outside".into(), "Node 5, follower, term 0, outside, up".into()));
+    assert_eq!(labels(1), ("leader".into(), "Node 1, leader, term 1, votes, up".into()));
+    assert_eq!(labels(4), ("learner".into(), "Node 4, follower, term 1, learns, up".into()));
+    assert_eq!(labels(5), ("outside".into(), "Node 5, follower, term 0, outside, up".into()));
     let fixed = play_script("lab raft seed=1 nodes=3 clients=0\n", "50ms stop");
     assert!(
         fixed.scene.nodes.iter().all(|node| node.standing.is_none()),
@@ -445,11 +464,11 @@ fn membership_is_drawn_on_the_stage() {
 #[test]
 fn a_leader_that_removes_itself_leads_until_that_is_committed() {
     let played = play_script(
-        &cluster(3, "single"),
+        &cluster_script(3, "single"),
         "command n1 remove n1; +1s expect agreed; +0ms expect not leader n1",
     );
-    let (asked, _) = played.first("n1", "append_members");
-    let (gone, because) = played.first("n1", "step_down_removed");
+    let (asked, _) = played.first_firing("n1", "append_members");
+    let (gone, because) = played.first_firing("n1", "step_down_removed");
     assert!(
         asked.index < gone.index && because.contains("no longer in the cluster (n2, n3)"),
         "{because}"
@@ -460,23 +479,26 @@ fn a_leader_that_removes_itself_leads_until_that_is_committed() {
 /// "A server that is not part of its own latest configuration should still start new elections, as it might still be
 /// needed until the Cnew entry is committed" (dissertation §4.2.2). Here n2 cannot win, because its log is behind.
 #[test]
-fn a_server_whose_removal_is_not_committed_may_still_be_needed() {
+fn a_server_can_be_elected_until_its_removal_is_committed() {
     let played = play_script(
-        &cluster(2, "single"),
+        &cluster_script(2, "single"),
         "cut n1 n2; +0ms command n1 remove n1; +0ms crash n1; +0ms heal all; +0ms restart n1; \
          when leader n2: expect agreed",
     );
     assert!(!played.firings("n1", "refuse_vote_log_behind").is_empty());
     assert_eq!(played.firings("n1", "become_leader").len(), 2);
-    assert_eq!(played.first("n1", "step_down_removed").1, "it is no longer in the cluster (n2)");
+    assert_eq!(
+        played.first_firing("n1", "step_down_removed").1,
+        "it is no longer in the cluster (n2)"
+    );
 }
 
 /// "Removed servers (those not in Cnew) can disrupt the cluster. … To prevent this problem, servers disregard
 /// RequestVote RPCs when they believe a current leader exists" (§6).
 #[test]
-fn a_removed_server_disturbs_nobody() {
+fn a_removed_server_does_not_disrupt_the_cluster() {
     let played = play_script(
-        &cluster(4, "single"),
+        &cluster_script(4, "single"),
         "cut n1 n4; +0ms command n1 remove n4; +3s expect leader n1; +0ms expect first-leader",
     );
     assert!(played.firings("n4", "start_election").len() > 5);
@@ -487,7 +509,7 @@ fn a_removed_server_disturbs_nobody() {
 #[test]
 fn non_voters_do_not_start_elections() {
     let played = play_script(
-        &cluster(3, "single"),
+        &cluster_script(3, "single"),
         "command n1 learn n4; +200ms crash n1; +0ms crash n2; +0ms crash n3; +2s expect no-leader",
     );
     assert!(!played.firings("n4", "no_vote").is_empty());

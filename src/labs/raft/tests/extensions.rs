@@ -3,7 +3,7 @@
 use faultline_kit::{Setup, VariantKind};
 use faultline_play::{Limits, Script, run_script};
 use faultline_sim::{Panel, Span, Value};
-use faultline_testkit::story::{play_script, sends, sets_timer, text};
+use faultline_testkit::played_script::{message_text, play_script, recipients, sets_timer};
 
 /// Returns the start of a script with five servers, the given switches, and n1 as the leader of term 1.
 fn five_servers(switches: &str) -> String {
@@ -35,7 +35,7 @@ fn a_pre_vote_is_refused_to_an_older_log() {
         "partition n5 | n1 n2 n3 n4; +0ms command n1 put x 1; +100ms crash n1; +0ms heal n5 n2; \
          +160ms fire n5 election",
     );
-    let (_, because) = played.first("n2", "refuse_pre_vote_log_behind");
+    let (_, because) = played.first_firing("n2", "refuse_pre_vote_log_behind");
     assert_eq!(
         because,
         "n5's log is behind (it ends with entry 1 of term 1, and n2's ends with entry 2 of term 1)"
@@ -56,25 +56,25 @@ fn a_server_that_hears_a_leader_refuses_a_pre_vote() {
 
 /// Granting a pre-vote changes neither the server's vote, nor its term, nor its timer.
 #[test]
-fn a_granted_pre_vote_promises_nothing() {
+fn granting_a_pre_vote_changes_no_state() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=0 pre_vote=on\n1ms fire n1 election\n",
         "+0ms fire n3 election; +1s expect agreed",
     );
-    let (step, _) = played.first("n2", "grant_pre_vote");
+    let (step, _) = played.first_firing("n2", "grant_pre_vote");
     assert!(!step.saved && !sets_timer(step, "election"), "{step:#?}");
     assert_eq!(played.firings("n2", "grant_pre_vote").len(), 2);
 }
 
 /// "… from a majority of the cluster": the new term starts with the reply that completes the majority.
 #[test]
-fn a_term_begins_with_the_answer_that_makes_a_majority() {
+fn an_election_starts_once_a_majority_grants_pre_votes() {
     let played = play_script(&five_servers("pre_vote=on"), "crash n1; +2s expect agreed");
     let won: Vec<_> = played
         .steps
         .iter()
         .filter(|step| step.fired.iter().any(|firing| firing.rule == "start_election"))
-        .filter(|step| step.index > played.after("crash n1")[0].index)
+        .filter(|step| step.index > played.steps_from("crash n1")[0].index)
         .collect();
     let rules: Vec<&str> = won[0].fired.iter().map(|firing| firing.rule).collect();
     assert_eq!(rules, ["count_pre_vote", "start_election"]);
@@ -89,7 +89,7 @@ fn a_pre_vote_reply_for_an_earlier_term_is_ignored() {
         "1ms fire n3 election; when sent PreVoteReply n1 n3: delay it 200ms; +30ms fire n1 election; \
          +60ms expect leader n1; +105ms fire n3 election; +15ms stop",
     );
-    let (late, because) = played.first("n3", "ignore_pre_vote");
+    let (late, because) = played.first_firing("n3", "ignore_pre_vote");
     assert_eq!(because, "the answer is about term 1, and n3 is pre-candidate; its next term is 2");
     assert!(late.sent.is_empty() && late.changes.is_empty());
     assert!(played.firings("n3", "start_election").is_empty());
@@ -103,9 +103,9 @@ fn a_pre_vote_for_a_stale_term_is_refused() {
         "partition n5 | n1 n2 n3 n4; +0ms crash n1; +2s expect agreed; \
          +0ms heal n5 n4; +0ms fire n5 election; +100ms stop",
     );
-    let (step, because) = played.first("n4", "refuse_pre_vote_stale");
+    let (step, because) = played.first_firing("n4", "refuse_pre_vote_stale");
     assert_eq!(because, "n5 asks about term 2, this is term 2");
-    assert_eq!(text(step, "PreVoteReply"), "term 2, I would not vote for you in term 2");
+    assert_eq!(message_text(step, "PreVoteReply"), "term 2, I would not vote for you in term 2");
 }
 
 // ---- CheckQuorum (dissertation §6.2, §4.2.3) ----
@@ -113,12 +113,12 @@ fn a_pre_vote_for_a_stale_term_is_refused() {
 /// "A leader in Raft steps down if an election timeout elapses without a successful round of heartbeats
 /// to a majority of its cluster" (§6.2).
 #[test]
-fn a_leader_whom_no_majority_answers_resigns_in_its_own_term() {
+fn a_leader_without_a_quorum_steps_down_without_changing_its_term() {
     let played = play_script(
         &five_servers("check_quorum=on"),
         "partition n1 n2 | n3 n4 n5; +1s expect not leader n1",
     );
-    let (step, because) = played.first("n1", "resign");
+    let (step, because) = played.first_firing("n1", "resign");
     assert!(because.ends_with("(300 ms)"), "{because}");
     assert!(step.changes.iter().any(|it| it.field == "role" && it.new == "follower".into()));
     assert!(step.changes.iter().all(|it| it.field != "term"));
@@ -126,7 +126,7 @@ fn a_leader_whom_no_majority_answers_resigns_in_its_own_term() {
 
 /// A leader does not step down because of a silent minority.
 #[test]
-fn a_leader_with_a_majority_stays() {
+fn a_leader_with_a_quorum_does_not_step_down() {
     let played = play_script(
         &five_servers("check_quorum=on"),
         "partition n1 n2 n3 | n4 n5; +3s expect leader n1",
@@ -139,7 +139,7 @@ fn a_leader_with_a_majority_stays() {
 #[test]
 fn a_candidate_is_ignored_while_there_is_a_leader() {
     let played = play_script(&five_servers("check_quorum=on"), "cut n1 n5; +2s expect leader n1");
-    let (step, _) = played.first("n2", "refuse_vote_led");
+    let (step, _) = played.first_firing("n2", "refuse_vote_led");
     assert!(step.sent.is_empty() && step.changes.is_empty() && !step.saved);
     assert_eq!(played.field("n2", "term"), Value::Number(1));
     assert!(matches!(played.field("n5", "term"), Value::Number(term) if term > 3));
@@ -152,7 +152,7 @@ fn a_restarted_server_withholds_its_vote_for_a_while() {
         &five_servers("check_quorum=on"),
         "partition n1 n2 n3 | n4 n5; +160ms crash n4; +0ms restart n4; +1ms fire n5 election",
     );
-    let (_, because) = played.first("n4", "refuse_vote_led");
+    let (_, because) = played.first_firing("n4", "refuse_vote_led");
     assert!(because.starts_with("n4 started"), "{because}");
 }
 
@@ -161,14 +161,14 @@ fn a_restarted_server_withholds_its_vote_for_a_while() {
 fn a_server_that_has_just_heard_a_leader_starts_no_election() {
     let played =
         play_script(&five_servers("check_quorum=on"), "fire n3 election; +1s expect leader n1");
-    let (step, _) = played.first("n3", "hold_election");
+    let (step, _) = played.first_firing("n3", "hold_election");
     assert!(step.sent.is_empty() && sets_timer(step, "election"));
 }
 
 // ---- Reads (dissertation §6.4) ----
 
 /// Returns the start of a script with five servers and two clients. c1 first contacts n1, which is the leader.
-fn reading(reads: &str) -> String {
+fn five_servers_with_clients(reads: &str) -> String {
     format!(
         "lab raft seed=1 nodes=5 clients=2 load=0 {reads}\n1ms fire n1 election\n150ms expect leader n1\n+0ms "
     )
@@ -180,9 +180,9 @@ fn scenario(id: &str) -> &'static str {
 
 /// "This approach is more efficient than committing read-only queries as new entries in the log."
 #[test]
-fn a_read_by_read_index_leaves_the_log_alone() {
+fn a_read_index_read_appends_no_entry() {
     let played = play_script(
-        &reading("reads=read-index"),
+        &five_servers_with_clients("reads=read-index"),
         "command c1 put x 1; +200ms command c1 get x; +200ms expect nobody-waits",
     );
     assert_eq!(played.field("c1", "last answer"), Value::Text("get x → 1".into()));
@@ -192,14 +192,14 @@ fn a_read_by_read_index_leaves_the_log_alone() {
 /// "The leader needs to make sure it has not been superseded by a newer leader …: it issues a new round
 /// of heartbeats and waits for their acknowledgments from a majority of the cluster."
 #[test]
-fn a_read_is_answered_after_a_round_that_began_after_it() {
+fn a_read_index_read_waits_for_a_new_heartbeat_round() {
     let played = play_script(
-        &reading("reads=read-index"),
+        &five_servers_with_clients("reads=read-index"),
         "command c1 put x 1; +200ms command c1 get x; +200ms expect nobody-waits",
     );
-    let (asked, _) = played.first("n1", "read_index");
-    assert_eq!(sends(asked, "Heartbeat"), ["n2", "n3", "n4", "n5"]);
-    let (answered, _) = played.first("n1", "answer_read");
+    let (asked, _) = played.first_firing("n1", "read_index");
+    assert_eq!(recipients(asked, "Heartbeat"), ["n2", "n3", "n4", "n5"]);
+    let (answered, _) = played.first_firing("n1", "answer_read");
     let acks = played.steps.iter().filter(|step| {
         step.index > asked.index && step.index <= answered.index && {
             let node = step.node.map(|node| node.to_string());
@@ -229,29 +229,29 @@ fn a_deposed_leader_without_read_index_returns_a_stale_value() {
 /// "If the leader has not yet marked an entry from its current term committed, it waits until it has done
 /// so."
 #[test]
-fn a_new_leader_lets_reads_wait_for_its_first_commit() {
+fn a_new_leader_defers_reads_until_its_first_commit() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=1 load=0 reads=read-index\n1ms fire n1 election\n",
         "when leader n1: partition n1 c1 | n2 n3; +0ms command c1 get x; +50ms heal all; \
          +500ms expect nobody-waits",
     );
-    let (waits, _) = played.first("n1", "read_waits");
-    let (committed, _) = played.first("n1", "commit");
-    let (answered, _) = played.first("n1", "answer_read");
+    let (waits, _) = played.first_firing("n1", "read_waits");
+    let (committed, _) = played.first_firing("n1", "commit");
+    let (answered, _) = played.first_firing("n1", "answer_read");
     assert!(waits.index < committed.index && committed.index < answered.index);
 }
 
 /// "… the leader would then … reply to read-only queries without any communication" while the lease lasts
 /// (§6.4.1).
 #[test]
-fn a_read_by_lease_costs_no_message_between_servers() {
+fn a_lease_read_needs_no_messages_between_servers() {
     let played = play_script(
-        &reading("reads=lease check_quorum=on"),
+        &five_servers_with_clients("reads=lease check_quorum=on"),
         "command c1 put x 1; +200ms command c1 get x; +200ms expect nobody-waits",
     );
-    let (step, because) = played.first("n1", "answer_by_lease");
+    let (step, because) = played.first_firing("n1", "answer_by_lease");
     assert_eq!(step.sent.len(), 1);
-    assert_eq!(text(step, "ClientReply"), "#2 answer: 1");
+    assert_eq!(message_text(step, "ClientReply"), "#2 answer: 1");
     assert!(because.contains("nobody else can be elected"), "{because}");
 }
 
@@ -260,13 +260,13 @@ fn a_read_by_lease_costs_no_message_between_servers() {
 #[test]
 fn a_lease_expires_before_another_leader_can_be_elected() {
     let played = play_script(
-        &reading("reads=lease check_quorum=on"),
+        &five_servers_with_clients("reads=lease check_quorum=on"),
         "partition n1 c1 | n2 n3 n4 n5 c2; +130ms command c1 get x; +60ms expect one-leader; +0ms stop",
     );
-    let (step, because) = played.first("n1", "lease_over");
+    let (step, because) = played.first_firing("n1", "lease_over");
     assert!(because.starts_with("its lease ended"), "{because}");
-    assert!(sends(step, "ClientReply").is_empty());
-    let cut = played.after("partition n1 c1 | n2 n3 n4 n5 c2")[0].time;
+    assert!(recipients(step, "ClientReply").is_empty());
+    let cut = played.steps_from("partition n1 c1 | n2 n3 n4 n5 c2")[0].time;
     assert!(step.time.since(cut) < Span::from_ms(150));
 }
 
@@ -287,18 +287,18 @@ fn a_lease_is_counted_from_when_its_round_was_sent() {
 /// A linearizability violation shows the offending operations with their start and end times: the write that was read,
 /// the later write, and the read. Reads by other clients in between do not change the table.
 #[test]
-fn a_stale_answer_is_shown_with_the_operations_that_no_order_explains() {
+fn a_stale_read_is_shown_with_the_non_linearizable_operations() {
     let variant = crate::LAB.variant("stale-reads").unwrap();
     let text = variant.witnesses[0].script;
     let stale_read = "+500ms command c1 get x";
     assert!(text.contains(stale_read), "{text}");
     let others_read = "+500ms command c2 get x\n".repeat(6);
-    assert_shows_what_no_order_explains(text, "1.201 s");
+    assert_shows_non_linearizable_operations(text, "1.201 s");
     let text = text.replace(stale_read, &format!("{others_read}{stale_read}"));
-    assert_shows_what_no_order_explains(&text, "4.201 s");
+    assert_shows_non_linearizable_operations(&text, "4.201 s");
 }
 
-fn assert_shows_what_no_order_explains(text: &str, read_at: &str) {
+fn assert_shows_non_linearizable_operations(text: &str, read_at: &str) {
     let mut script: Script = text.parse().unwrap();
     let panel = |script: &Script| {
         let outcome = run_script(script, Limits::default()).unwrap();
@@ -328,7 +328,7 @@ fn assert_shows_what_no_order_explains(text: &str, read_at: &str) {
 #[test]
 fn a_key_that_is_no_longer_checked_is_reported() {
     let writes = |count| vec!["+0ms command n1 put x 1"; count].join("; ");
-    let told = |count| {
+    let reported_key = |count| {
         let played = play_script(
             &five_servers(""),
             &format!("partition n1 | n2 n3 n4 n5; {}; +0ms stop", writes(count)),
@@ -336,7 +336,7 @@ fn a_key_that_is_no_longer_checked_is_reported() {
         let panel = played.scene.panels.iter().find(|it| it.title().ends_with("no longer checked"));
         panel.map(|panel| panel.table().rows[0][0].to_string())
     };
-    assert_eq!((told(32), told(33)), (None, Some("x".into())));
+    assert_eq!((reported_key(32), reported_key(33)), (None, Some("x".into())));
 }
 
 // ---- Conflict hint (Raft §5.3, last paragraphs) ----
@@ -344,11 +344,14 @@ fn a_key_that_is_no_longer_checked_is_reported() {
 /// "The protocol can be optimized to reduce the number of rejected AppendEntries RPCs. … One AppendEntries
 /// RPC will be required for each term with conflicting entries, rather than one RPC per entry."
 #[test]
-fn with_a_hint_a_leader_goes_back_by_whole_terms() {
+fn a_conflict_hint_lets_the_leader_skip_whole_terms() {
     let script = crate::LAB.scenario("conflict-hint").unwrap().script;
     let steps = |rule, script: &str| play_script("", script.trim_end()).firings("n3", rule).len();
     let played = play_script("", script.trim_end());
-    assert_eq!(played.first("n3", "follow_hint").1, "n1's entry 7 is of term 1: next index 8 → 2");
+    assert_eq!(
+        played.first_firing("n3", "follow_hint").1,
+        "n1's entry 7 is of term 1: next index 8 → 2"
+    );
     let entry_by_entry = script
         .replace("conflict_hint=on", "conflict_hint=off")
         .replace("+1s expect all-committed", "+5s expect all-committed");
@@ -358,7 +361,7 @@ fn with_a_hint_a_leader_goes_back_by_whole_terms() {
 // ---- Pipelining (dissertation §10.2.2) ----
 
 /// Returns the start of a script with a high latency, one entry per message, and the given switches.
-fn far_apart(switches: &str) -> String {
+fn high_latency_cluster(switches: &str) -> String {
     format!(
         "lab raft seed=1 nodes=3 clients=0 batch_max=1 latency_ms_min=100 latency_ms_max=100 \
          election_ms_min=1000 election_ms_max=2000 heartbeat_ms=200 {switches}\n\
@@ -374,9 +377,11 @@ const FOUR_WRITES: &str = "command n1 put a 1; +0ms command n1 put b 2; +0ms com
 #[test]
 fn pipelined_entries_are_committed_in_one_round_trip() {
     let commits = |pipeline: &str| {
-        let played =
-            play_script(&far_apart(pipeline), &format!("{FOUR_WRITES}+3s expect all-committed"));
-        let (accepted, _) = played.first("n1", "accept_command");
+        let played = play_script(
+            &high_latency_cluster(pipeline),
+            &format!("{FOUR_WRITES}+3s expect all-committed"),
+        );
+        let (accepted, _) = played.first_firing("n1", "accept_command");
         let (last, _) = played.firings("n1", "commit").pop().unwrap();
         last.time.since(accepted.time)
     };
@@ -388,10 +393,10 @@ fn pipelined_entries_are_committed_in_one_round_trip() {
 #[test]
 fn the_window_limits_the_entries_in_flight() {
     let played = play_script(
-        &far_apart("pipeline=on window=3"),
+        &high_latency_cluster("pipeline=on window=3"),
         &format!("{FOUR_WRITES}+2s expect all-committed"),
     );
-    let (_, because) = played.first("n1", "window_full");
+    let (_, because) = played.first_firing("n1", "window_full");
     assert_eq!(because, "n2 has not acknowledged entry 2, and 3 entries are on their way");
 }
 
@@ -399,15 +404,15 @@ fn the_window_limits_the_entries_in_flight() {
 #[test]
 fn entries_after_a_lost_one_are_rejected_and_resent() {
     let played = play_script(
-        &far_apart("pipeline=on"),
+        &high_latency_cluster("pipeline=on"),
         &format!(
             "command n1 put x 0; when sent AppendEntries n1 n2: drop it; +0ms {FOUR_WRITES}\
              +3s expect all-committed"
         ),
     );
-    assert!(played.first("n2", "refuse_gap").1.contains("ends with entry 1 of term 1"));
+    assert!(played.first_firing("n2", "refuse_gap").1.contains("ends with entry 1 of term 1"));
     assert_eq!(
-        played.first("n1", "back_up").1,
+        played.first_firing("n1", "back_up").1,
         "n2 does not have the leader's entry 2: next index 7 → 2"
     );
 }
@@ -423,10 +428,10 @@ fn the_target_gets_all_entries_before_timeout_now() {
         "partition n2 | n1 n3 n4 n5; +0ms command n1 put x 1; +100ms heal all; \
          +0ms command n1 transfer n2; +10ms command n1 put x 2; +300ms expect leader n2",
     );
-    assert!(played.first("n1", "hold_during_transfer").0.sent.is_empty());
-    let (told, because) = played.first("n1", "send_timeout_now");
+    assert!(played.first_firing("n1", "hold_during_transfer").0.sent.is_empty());
+    let (told, because) = played.first_firing("n1", "send_timeout_now");
     assert_eq!(because, "n2's log matches up to entry 2");
-    let (took, _) = played.first("n2", "take_over");
+    let (took, _) = played.first_firing("n2", "take_over");
     assert!(took.time.since(told.time) <= Span::from_ms(15));
 }
 
@@ -439,8 +444,8 @@ fn the_target_is_elected_in_a_round_trip_in_spite_of_pre_vote_and_check_quorum()
         "command n1 transfer n4; +100ms expect leader n4",
     );
     assert!(played.firings("n4", "start_pre_vote").is_empty());
-    let (started, _) = played.first("n1", "start_transfer");
-    let (elected, _) = played.first("n4", "become_leader");
+    let (started, _) = played.first_firing("n1", "start_transfer");
+    let (elected, _) = played.first_firing("n4", "become_leader");
     assert!(elected.time.since(started.time) <= Span::from_ms(60));
 }
 
@@ -466,7 +471,7 @@ fn a_stale_timeout_now_is_ignored() {
         "command n1 transfer n2; when sent TimeoutNow n1 n2: delay it 80ms; +0ms fire n3 election; \
          +60ms expect leader n3; +200ms expect leader n3",
     );
-    let (late, because) = played.first("n2", "ignore_timeout_now");
+    let (late, because) = played.first_firing("n2", "ignore_timeout_now");
     assert!(because.contains("term 1") && late.sent.is_empty(), "{because}");
     assert!(played.firings("n2", "take_over").is_empty());
 }
@@ -475,11 +480,11 @@ fn a_stale_timeout_now_is_ignored() {
 #[test]
 fn a_leader_that_hands_over_gives_up_its_lease() {
     let played = play_script(
-        &reading("reads=lease check_quorum=on transfer=on"),
+        &five_servers_with_clients("reads=lease check_quorum=on transfer=on"),
         "command n1 transfer n2; when sent TimeoutNow n1 n2: drop it; +400ms command c1 get x; \
          +200ms expect nobody-waits",
     );
-    assert_eq!(played.first("n1", "lease_over").1, "it has no lease");
+    assert_eq!(played.first_firing("n1", "lease_over").1, "it has no lease");
     assert!(played.firings("n1", "answer_by_lease").is_empty());
 }
 
@@ -490,11 +495,11 @@ fn a_transfer_is_refused_during_a_membership_change() {
         &five_servers("transfer=on membership=single spares=1 check_quorum=on"),
         "crash n5; +0ms command n1 add n5; +50ms command n1 transfer n2",
     );
-    let why = played.first("n1", "refuse_order").1;
+    let why = played.first_firing("n1", "refuse_order").1;
     assert_eq!(why, "a membership change must be committed first");
 }
 
-/// A server that is not the leader, or that gets an invalid order, refuses it and gives the reason.
+/// A server refuses an administrative command, and gives the reason, if it is not the leader or the command is invalid.
 #[test]
 fn invalid_orders_are_refused() {
     let played = play_script(
@@ -506,7 +511,9 @@ fn invalid_orders_are_refused() {
     assert_eq!(why("n2"), ["it is follower in term 1, not the leader"]);
     assert_eq!(why("n1"), ["it already leads", "n9 has no vote"]);
     let off = play_script(&five_servers(""), "command n1 transfer n2");
-    assert!(off.first("n1", "refuse_order").1.ends_with("leadership transfer is switched off"));
+    assert!(
+        off.first_firing("n1", "refuse_order").1.ends_with("leadership transfer is switched off")
+    );
 }
 
 // ---- Mutations ----

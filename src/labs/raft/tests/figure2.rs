@@ -2,7 +2,7 @@
 //! and §8 that appear only in the text.
 
 use faultline_sim::{Cause, Input, Span, Step, Value};
-use faultline_testkit::story::{play_script, sends, sets_timer, text};
+use faultline_testkit::played_script::{message_text, play_script, recipients, sets_timer};
 
 use super::{FIVE_SERVERS, THREE_SERVERS};
 
@@ -65,8 +65,8 @@ fn a_restarted_server_does_not_know_what_is_committed() {
 #[test]
 fn a_new_leader_begins_to_send_after_its_own_last_entry() {
     let played = play_script(THREE_SERVERS, "command n1 put x 1; +100ms fire n2 election");
-    let (step, _) = played.first("n2", "become_leader");
-    assert!(text(step, "AppendEntries").starts_with("term 2, after 2 of term 1: 3:no-op"));
+    let (step, _) = played.first_firing("n2", "become_leader");
+    assert!(message_text(step, "AppendEntries").starts_with("term 2, after 2 of term 1: 3:no-op"));
 }
 
 // ---- AppendEntries RPC, receiver ----
@@ -78,9 +78,9 @@ fn a_stale_leader_is_rejected() {
         THREE_SERVERS,
         "cut n2 n1; +0ms cut n3 n1; +0ms fire n2 election; +300ms expect leader n2",
     );
-    let (step, because) = played.first("n2", "refuse_append_stale_term");
+    let (step, because) = played.first_firing("n2", "refuse_append_stale_term");
     assert_eq!(because, "n1 is in term 1, this is term 2");
-    assert_eq!(text(step, "AppendEntriesReply"), "term 2, your term is over");
+    assert_eq!(message_text(step, "AppendEntriesReply"), "term 2, your term is over");
 }
 
 /// "2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm
@@ -92,9 +92,9 @@ fn entries_after_a_gap_are_refused() {
         "partition n1 n2 | n3; +0ms command n1 put x 1; +100ms fire n2 election; \
          when leader n2: command n2 put x 2; +50ms heal all",
     );
-    let (step, because) = played.first("n3", "refuse_gap");
+    let (step, because) = played.first_firing("n3", "refuse_gap");
     assert!(because.ends_with("it ends with entry 1 of term 1"), "{because}");
-    assert!(text(step, "AppendEntriesReply").ends_with("no match at 2"));
+    assert!(message_text(step, "AppendEntriesReply").ends_with("no match at 2"));
 }
 
 /// "3. If an existing entry conflicts with a new one (same index but different terms), delete the
@@ -106,7 +106,7 @@ fn entries_that_conflict_are_deleted_with_all_that_follow() {
         "partition n1 | n2 n3; +0ms command n1 put x 1; +0ms command n1 put x 2; \
          +0ms fire n2 election; when leader n2: expect leader n2; +100ms heal all",
     );
-    let (_, because) = played.first("n1", "truncate_conflict");
+    let (_, because) = played.first_firing("n1", "truncate_conflict");
     assert_eq!(
         because,
         "the leader does not have entries 2 to 3 (put x 1, put x 2); its entry 2 is of term 2, not 1"
@@ -121,7 +121,7 @@ fn existing_entries_are_left_unchanged() {
         "command n1 put x 1; when sent AppendEntries n1 n2: delay it 60ms; \
          +1ms command n1 put x 2",
     );
-    let (step, because) = played.first("n2", "already_there");
+    let (step, because) = played.first_firing("n2", "already_there");
     assert_eq!(because, "its log has entry 2 already");
     assert!(!step.saved && step.changes.iter().all(|change| change.field != "last index"));
     assert_eq!(played.field("n2", "last index"), Value::Number(3));
@@ -155,9 +155,9 @@ fn a_stale_candidate_gets_no_vote() {
          when sent RequestVote n3 n2: delay it 60ms; +0ms fire n2 election; \
          +1ms fire n2 election; +300ms expect leader n2",
     );
-    let (step, because) = played.first("n1", "refuse_vote_stale_term");
+    let (step, because) = played.first_firing("n1", "refuse_vote_stale_term");
     assert_eq!(because, "n3 asks in term 2, this is term 3");
-    assert_eq!(text(step, "RequestVoteReply"), "term 3, refused");
+    assert_eq!(message_text(step, "RequestVoteReply"), "term 3, refused");
 }
 
 /// "2. If votedFor is null or candidateId … grant vote (§5.2, §5.4)": first come, first served.
@@ -194,7 +194,7 @@ fn a_candidate_whose_log_is_behind_gets_no_vote() {
         THREE_SERVERS,
         "partition n1 n2 | n3; +0ms command n1 put x 1; +100ms heal all; +0ms fire n3 election",
     );
-    let (_, because) = longer.first("n2", "refuse_vote_log_behind");
+    let (_, because) = longer.first_firing("n2", "refuse_vote_log_behind");
     assert_eq!(
         because,
         "n3's log is behind (it ends with entry 1 of term 1, and n2's ends with entry 2 of term 1)"
@@ -206,7 +206,7 @@ fn a_candidate_whose_log_is_behind_gets_no_vote() {
          +0ms crash n1; +0ms fire n2 election; +100ms heal all; +0ms restart n1; \
          +0ms fire n1 election; +0ms fire n1 election",
     );
-    let (_, because) = later.first("n3", "refuse_vote_log_behind");
+    let (_, because) = later.first_firing("n3", "refuse_vote_log_behind");
     assert_eq!(
         because,
         "n1's log is behind (it ends with entry 3 of term 1, and n3's ends with entry 2 of term 2)"
@@ -270,9 +270,9 @@ fn heartbeats_and_granted_votes_reset_the_election_timer_but_refusals_do_not() {
         "partition n1 n2 | n3; +0ms command n1 put x 1; +100ms heal all; +0ms fire n3 election; \
          +0ms expect leader n1",
     );
-    let (granted, _) = played.first("n2", "grant_vote");
-    let (heard, _) = played.first("n2", "heartbeat_heard");
-    let (refused, _) = played.first("n2", "refuse_vote_log_behind");
+    let (granted, _) = played.first_firing("n2", "grant_vote");
+    let (heard, _) = played.first_firing("n2", "heartbeat_heard");
+    let (refused, _) = played.first_firing("n2", "refuse_vote_log_behind");
     assert!(sets_timer(granted, "election") && sets_timer(heard, "election"));
     assert!(!sets_timer(refused, "election"), "{refused:#?}");
 }
@@ -284,8 +284,8 @@ fn heartbeats_and_granted_votes_reset_the_election_timer_but_refusals_do_not() {
 #[test]
 fn a_candidate_votes_for_itself_and_asks_all_others() {
     let played = play_script(FIVE_SERVERS, "expect leader n1");
-    let (step, _) = played.first("n1", "start_election");
-    assert_eq!(sends(step, "RequestVote"), ["n2", "n3", "n4", "n5"]);
+    let (step, _) = played.first_firing("n1", "start_election");
+    assert_eq!(recipients(step, "RequestVote"), ["n2", "n3", "n4", "n5"]);
     assert!(step.saved && sets_timer(step, "election"));
     let change = |field| step.changes.iter().find(|it| it.field == field).unwrap().new.to_string();
     assert_eq!((change("term"), change("voted for")), ("1".into(), "n1".into()));
@@ -293,14 +293,14 @@ fn a_candidate_votes_for_itself_and_asks_all_others() {
 
 /// "If votes received from majority of servers: become leader." This means all servers, not just the live ones.
 #[test]
-fn a_minority_elects_nobody_however_few_are_alive() {
+fn no_leader_is_elected_while_only_a_minority_is_alive() {
     let played = play_script(
         FIVE_SERVERS,
         "crash n1; +0ms crash n3; +0ms crash n4; +3s expect no-leader; +0ms restart n3; \
          +1s expect agreed",
     );
     let restart = Input::Restart("n3".parse().unwrap());
-    let back = played.after(&restart.to_string())[0].time;
+    let back = played.steps_from(&restart.to_string())[0].time;
     let elected: Vec<&Step> = played
         .steps
         .iter()
@@ -312,7 +312,7 @@ fn a_minority_elects_nobody_however_few_are_alive() {
 
 /// "If AppendEntries RPC received from new leader: convert to follower."
 #[test]
-fn a_candidate_gives_way_to_the_leader_of_its_term() {
+fn a_candidate_steps_down_for_the_leader_of_its_term() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=0\n1ms fire n1 election\n",
         "+0ms fire n3 election; +200ms expect one-leader",
@@ -343,7 +343,7 @@ fn a_late_vote_of_an_earlier_term_does_not_count() {
         "1ms fire n1 election; when sent RequestVoteReply n2 n1: delay it 100ms; +0ms cut n1 n2; \
          +1ms fire n1 election; +150ms expect not leader n1; +0ms stop",
     );
-    let (_, because) = played.first("n1", "ignore_vote");
+    let (_, because) = played.first_firing("n1", "ignore_vote");
     assert_eq!(because, "it is from term 1, and n1 is candidate in term 2");
 }
 
@@ -354,8 +354,8 @@ fn a_late_vote_of_an_earlier_term_does_not_count() {
 #[test]
 fn a_leader_sends_heartbeats_immediately_and_then_periodically() {
     let played = play_script(FIVE_SERVERS, "expect leader n1; +5s expect leader n1");
-    let (elected, _) = played.first("n1", "become_leader");
-    assert_eq!(sends(elected, "AppendEntries"), ["n2", "n3", "n4", "n5"]);
+    let (elected, _) = played.first_firing("n1", "become_leader");
+    assert_eq!(recipients(elected, "AppendEntries"), ["n2", "n3", "n4", "n5"]);
     let beats = played.firings("n1", "send_heartbeats");
     assert!(beats.windows(2).all(|two| two[1].0.time.since(two[0].0.time) == Span::from_ms(50)));
     assert_eq!(played.field("n5", "term"), Value::Number(1));
@@ -370,9 +370,9 @@ fn a_client_is_answered_when_its_command_is_applied_and_not_before() {
         "partition n1 c1 | n2 n3; +0ms command c1 put x 1; +100ms expect not nobody-waits; \
          +0ms heal all; +500ms expect nobody-waits",
     );
-    let (accepted, _) = played.first("n1", "accept_command");
-    assert!(sends(accepted, "ClientReply").is_empty());
-    let (answered, _) = played.first("n1", "answer_client");
+    let (accepted, _) = played.first_firing("n1", "accept_command");
+    assert!(recipients(accepted, "ClientReply").is_empty());
+    let (answered, _) = played.first_firing("n1", "answer_client");
     let rules: Vec<&str> = answered.fired.iter().map(|firing| firing.rule).collect();
     let slot = |rule| rules.iter().position(|fired| *fired == rule).unwrap();
     assert!(slot("commit") < slot("apply") && slot("apply") < slot("answer_client"));
@@ -381,7 +381,7 @@ fn a_client_is_answered_when_its_command_is_applied_and_not_before() {
 /// "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at
 /// nextIndex."
 #[test]
-fn a_follower_is_sent_all_that_it_lacks() {
+fn a_follower_is_sent_all_missing_entries() {
     let played = play_script(
         THREE_SERVERS,
         "partition n3 | n1 n2; +0ms command n1 put x 1; +0ms command n1 put x 2; +100ms heal all",
@@ -389,7 +389,7 @@ fn a_follower_is_sent_all_that_it_lacks() {
     let (_, because) = played
         .firings("n3", "append_entries")
         .into_iter()
-        .find(|(step, _)| step.time.since(played.after("heal all")[0].time) > Span::ZERO)
+        .find(|(step, _)| step.time.since(played.steps_from("heal all")[0].time) > Span::ZERO)
         .unwrap();
     assert_eq!(because, "entries 2 to 3 are new to its log");
 }
@@ -397,7 +397,7 @@ fn a_follower_is_sent_all_that_it_lacks() {
 /// "If successful: update nextIndex and matchIndex for follower. If AppendEntries fails because of log
 /// inconsistency: decrement nextIndex and retry (§5.3)."
 #[test]
-fn a_leader_goes_back_until_the_logs_agree() {
+fn a_leader_decrements_next_index_until_the_logs_match() {
     let played = play_script(
         THREE_SERVERS,
         "partition n1 | n2 n3; +0ms command n1 put x 1; +0ms command n1 put x 2; \
@@ -416,7 +416,7 @@ fn a_leader_goes_back_until_the_logs_agree() {
 /// "If there exists an N such that N > commitIndex, a majority of `matchIndex[i]` ≥ N, and `log[N].term` ==
 /// currentTerm: set commitIndex = N (§5.3, §5.4)."
 #[test]
-fn a_leader_commits_what_a_majority_holds_and_no_more() {
+fn a_leader_commits_only_entries_stored_on_a_majority() {
     let played = play_script(
         FIVE_SERVERS,
         "partition n1 n2 | n3 n4 n5; +0ms command n1 put x 1; +60ms stop",
@@ -428,15 +428,15 @@ fn a_leader_commits_what_a_majority_holds_and_no_more() {
 
 /// "Raft never commits log entries from previous terms by counting replicas" (§5.4.2).
 #[test]
-fn an_entry_of_an_earlier_term_is_committed_only_with_one_of_the_leaders_own() {
+fn an_old_term_entry_is_committed_only_with_a_current_term_entry() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=0 batch_max=1\n1ms fire n1 election\n150ms expect leader n1\n+0ms ",
         "partition n1 n2 | n3; +0ms command n1 put x 1; +20ms crash n1; +0ms heal all; \
          +0ms fire n2 election; +1s expect agreed; +0ms expect leader n2",
     );
-    let (held, because) = played.first("n2", "hold_old_term");
+    let (held, because) = played.first_firing("n2", "hold_old_term");
     assert_eq!(because, "entry 2 is on a majority, but of term 1, and this is term 2");
-    let (committed, _) = played.first("n2", "commit");
+    let (committed, _) = played.first_firing("n2", "commit");
     assert!(held.index < committed.index);
     assert_eq!(played.field("n2", "committed"), Value::Number(3));
 }
@@ -446,13 +446,16 @@ fn an_entry_of_an_earlier_term_is_committed_only_with_one_of_the_leaders_own() {
 /// "If the client's first choice is not the leader, that server will reject the client's request and
 /// supply information about the most recent leader it has heard from."
 #[test]
-fn a_client_is_sent_to_the_leader() {
+fn a_client_is_redirected_to_the_leader() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=1 load=0\n1ms fire n3 election\n150ms expect leader n3\n+0ms ",
         "command c1 put x 1; +200ms expect nobody-waits",
     );
-    assert_eq!(played.first("n1", "refuse_not_leader").1, "it is follower in term 1, and n3 leads");
-    assert_eq!(played.first("c1", "client_follow_hint").1, "n1 says that n3 is the leader");
+    assert_eq!(
+        played.first_firing("n1", "refuse_not_leader").1,
+        "it is follower in term 1, and n3 leads"
+    );
+    assert_eq!(played.first_firing("c1", "client_follow_hint").1, "n1 says that n3 is the leader");
     assert_eq!(played.field("c1", "leader"), Value::Node("n3".parse().unwrap()));
 }
 
@@ -464,7 +467,7 @@ fn a_client_asks_another_server_when_the_leader_is_silent() {
         "crash n1; +0ms command c1 put x 1; +2s expect nobody-waits",
     );
     assert_eq!(
-        played.first("c1", "client_retry").1,
+        played.first_firing("c1", "client_retry").1,
         "n1 did not answer; after 1 try, #1 goes to n2"
     );
 }
@@ -477,7 +480,7 @@ fn a_repeated_request_takes_effect_once() {
         "lab raft seed=1 nodes=3 clients=1 load=0\n1ms fire n1 election\n150ms expect leader n1\n+0ms ",
         "command c1 put x 1; when sent ClientReply n1 c1: drop it; +1s expect nobody-waits",
     );
-    assert_eq!(played.first("n1", "answer_repeat").1, "c1#1 has already taken effect");
+    assert_eq!(played.first_firing("n1", "answer_repeat").1, "c1#1 has already taken effect");
     let puts = played.firings("n2", "apply").into_iter().filter(|(_, why)| why.contains("put x 1"));
     assert_eq!(puts.count(), 1);
 }

@@ -5,7 +5,7 @@ use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::{Panel, Scene, Step};
 
 /// Returns the term of each entry in a server's log.
-fn terms(scene: &Scene, node: &str) -> Vec<u64> {
+fn log_terms(scene: &Scene, node: &str) -> Vec<u64> {
     let node = scene.nodes.iter().find(|it| it.id.to_string() == node).unwrap();
     let log = node.panels.iter().find_map(|panel| match panel {
         Panel::Log { first: 1, entries, .. } => Some(entries.iter().map(|it| it.term).collect()),
@@ -30,26 +30,27 @@ fn play(text: &str) -> (Vec<Step>, Scene) {
 }
 
 /// Returns a scenario's script, stopped just before the text `line`.
-fn until(id: &str, line: &str) -> String {
+fn scenario_until(id: &str, line: &str) -> String {
     let script = scenario(id);
     let end = script.find(line).unwrap_or_else(|| panic!("{id} has a line {line}"));
     format!("{}+0ms stop\n", &script[..end])
 }
 
-const LEADER: [u64; 10] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
+const FIGURE_7_LEADER_TERMS: [u64; 10] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 
 /// Figure 7: "When the leader at the top comes to power, it is possible that any of scenarios (a–f) could
 /// occur in follower logs."
 #[test]
 fn the_seven_logs_of_figure_7_are_reproduced() {
-    let (_, scene) = play(&until("figure-7", "# The leader makes every log equal to its own"));
-    assert_eq!(terms(&scene, "n1")[..10], LEADER);
-    assert_eq!(terms(&scene, "n2"), [1, 1, 1, 4, 4, 5, 5, 6, 6], "(a)");
-    assert_eq!(terms(&scene, "n3"), [1, 1, 1, 4], "(b)");
-    assert_eq!(terms(&scene, "n4"), [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6], "(c)");
-    assert_eq!(terms(&scene, "n5"), [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], "(d)");
-    assert_eq!(terms(&scene, "n6"), [1, 1, 1, 4, 4, 4, 4], "(e)");
-    assert_eq!(terms(&scene, "n7"), [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], "(f)");
+    let (_, scene) =
+        play(&scenario_until("figure-7", "# The leader makes every log equal to its own"));
+    assert_eq!(log_terms(&scene, "n1")[..10], FIGURE_7_LEADER_TERMS);
+    assert_eq!(log_terms(&scene, "n2"), [1, 1, 1, 4, 4, 5, 5, 6, 6], "(a)");
+    assert_eq!(log_terms(&scene, "n3"), [1, 1, 1, 4], "(b)");
+    assert_eq!(log_terms(&scene, "n4"), [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6], "(c)");
+    assert_eq!(log_terms(&scene, "n5"), [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], "(d)");
+    assert_eq!(log_terms(&scene, "n6"), [1, 1, 1, 4, 4, 4, 4], "(e)");
+    assert_eq!(log_terms(&scene, "n7"), [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], "(f)");
     // The panel shows the logs side by side, as in the figure.
     let logs = scene.panels.iter().find(|panel| panel.title() == "logs").unwrap().table().rows;
     let shown: Vec<String> = logs.iter().map(|row| row[1].to_string()).collect();
@@ -62,7 +63,7 @@ fn the_seven_logs_of_figure_7_are_reproduced() {
 /// each.
 #[test]
 fn the_logs_of_figure_7_show_who_can_win() {
-    let (_, scene) = play(&until("figure-7", "+0ms fire n1 election\nwhen leader n1"));
+    let (_, scene) = play(&scenario_until("figure-7", "+0ms fire n1 election\nwhen leader n1"));
     let logs = scene.panels.iter().find(|panel| panel.title() == "logs").unwrap().table().rows;
     let votes: Vec<String> = logs.iter().map(|row| row[2].to_string()).collect();
     let (leader, a) = ("n1, n2, n3, n6, n7", "n2, n3, n6, n7");
@@ -93,10 +94,10 @@ fn the_leader_of_figure_7_gets_the_votes_of_a_b_e_and_f() {
 #[test]
 fn every_log_of_figure_7_is_repaired() {
     let (steps, scene) = play(&scenario("figure-7"));
-    let mut whole = LEADER.to_vec();
+    let mut whole = FIGURE_7_LEADER_TERMS.to_vec();
     whole.push(8);
     for node in ["n1", "n2", "n3", "n4", "n5", "n6", "n7"] {
-        assert_eq!(terms(&scene, node), whole, "{node}");
+        assert_eq!(log_terms(&scene, node), whole, "{node}");
     }
     // The extra entries of (c), (d), (e) and (f) were deleted; (a) and (b) only lacked entries.
     let mut truncated: Vec<String> = steps
@@ -111,32 +112,32 @@ fn every_log_of_figure_7_is_repaired() {
 
 /// Figure 8 (a) to (c): entry 2 of term 1 reaches a majority in term 3, but is not committed.
 #[test]
-fn figure_8_brings_an_old_entry_to_a_majority_without_committing_it() {
-    let (steps, scene) = play(&until("figure-8", "# But it is not committed"));
-    assert!(terms(&scene, "n1").starts_with(&[1, 1, 3]));
+fn figure_8_replicates_an_old_entry_to_a_majority_without_committing_it() {
+    let (steps, scene) = play(&scenario_until("figure-8", "# But it is not committed"));
+    assert!(log_terms(&scene, "n1").starts_with(&[1, 1, 3]));
     for node in ["n2", "n3"] {
-        assert!(terms(&scene, node).starts_with(&[1, 1]), "{node}");
+        assert!(log_terms(&scene, node).starts_with(&[1, 1]), "{node}");
     }
-    assert_eq!(terms(&scene, "n4"), [1]);
+    assert_eq!(log_terms(&scene, "n4"), [1]);
     assert!(steps.iter().any(|step| step.fired.iter().any(|it| it.rule == "hold_old_term")));
 }
 
 /// Figure 8 (d): "S5 … could … overwrite the entry with its own entry from term" 2 (3 in the paper).
 #[test]
-fn figure_8_d_overwrites_it() {
+fn figure_8_d_overwrites_the_uncommitted_entry() {
     let (_, scene) = play(&scenario("figure-8"));
     for node in ["n1", "n2", "n3", "n4", "n5"] {
-        assert_eq!(terms(&scene, node)[..2], [1, 2], "{node}");
+        assert_eq!(log_terms(&scene, node)[..2], [1, 2], "{node}");
     }
 }
 
 /// Figure 8 (e): "if S1 replicates an entry from its current term on a majority of the servers before
 /// crashing, … S5 cannot win an election."
 #[test]
-fn figure_8_e_makes_it_safe() {
+fn figure_8_e_commits_the_old_entry_with_a_current_term_entry() {
     let (steps, scene) = play(&scenario("figure-8-e"));
     for node in ["n1", "n2", "n3", "n4", "n5"] {
-        assert_eq!(terms(&scene, node)[..3], [1, 1, 3], "{node}");
+        assert_eq!(log_terms(&scene, node)[..3], [1, 1, 3], "{node}");
     }
     let refused = |step: &&Step| step.fired.iter().any(|it| it.rule == "refuse_vote_log_behind");
     assert!(steps.iter().filter(refused).count() >= 3);
@@ -144,7 +145,7 @@ fn figure_8_e_makes_it_safe() {
 
 /// Without the rule of §5.4.2 the entry of Figure 8 is committed in (c), and lost in (d).
 #[test]
-fn figure_8_without_the_rule_loses_a_committed_entry() {
+fn figure_8_loses_a_committed_entry_if_old_terms_commit_by_counting() {
     let script: Script = scenario("figure-8-lost").parse().unwrap();
     let mut committed = false;
     let outcome = watch_script(&script, Limits::default(), &mut |step, _| {
@@ -154,6 +155,6 @@ fn figure_8_without_the_rule_loses_a_committed_entry() {
     .unwrap();
     assert!(committed && outcome.has_broken("leader-completeness"));
     for node in ["n1", "n2", "n3", "n4", "n5"] {
-        assert_eq!(terms(&outcome.scene(), node)[..2], [1, 2], "{node}");
+        assert_eq!(log_terms(&outcome.scene(), node)[..2], [1, 2], "{node}");
     }
 }

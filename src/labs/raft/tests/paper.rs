@@ -9,25 +9,30 @@ use std::collections::{BTreeMap, BTreeSet};
 use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Cause, Condition, Panel, Span, Step, Value};
-use faultline_testkit::story::{PlayedScript, play_script, sends, sets_timer, text};
+use faultline_testkit::played_script::{
+    PlayedScript, message_text, play_script, recipients, sets_timer,
+};
 
 use super::{FIVE_SERVERS, THREE_SERVERS};
 
 /// The paper's sentences, each with the tests that cover it.
 const SENTENCES: &str = include_str!("sentences.txt");
-const TESTS: [&str; 2] = [include_str!("figure2.rs"), include_str!("paper.rs")];
-const TESTS_OF_EXTENSIONS: [&str; 2] = [include_str!("extensions.rs"), include_str!("cluster.rs")];
+const CORE_TEST_SOURCES: [&str; 2] = [include_str!("figure2.rs"), include_str!("paper.rs")];
+const EXTENSION_TEST_SOURCES: [&str; 2] =
+    [include_str!("extensions.rs"), include_str!("cluster.rs")];
 
 /// Returns the names of the tests in a source file.
-fn tests_of(source: &str) -> Vec<&str> {
+fn test_names(source: &str) -> Vec<&str> {
     let after = source.split("#[test]\nfn ").skip(1);
     after.map(|rest| rest.split('(').next().unwrap()).collect()
 }
 
 #[test]
 fn every_sentence_has_its_test_and_every_test_its_sentence() {
-    let there: BTreeSet<&str> = TESTS.iter().flat_map(|source| tests_of(source)).collect();
-    let lists: BTreeSet<&str> = TESTS_OF_EXTENSIONS.iter().flat_map(|it| tests_of(it)).collect();
+    let there: BTreeSet<&str> =
+        CORE_TEST_SOURCES.iter().flat_map(|source| test_names(source)).collect();
+    let lists: BTreeSet<&str> =
+        EXTENSION_TEST_SOURCES.iter().flat_map(|it| test_names(it)).collect();
     let mut named = BTreeSet::new();
     let (mut sentence, mut left) = ("", 0);
     for line in SENTENCES.lines().map(str::trim).filter(|line| !line.is_empty()) {
@@ -60,25 +65,25 @@ fn every_rule_of_an_extension_is_in_a_test() {
     let untested: Vec<&str> = rules
         .filter(|rule| {
             let quoted = format!("\"{rule}\"");
-            !TESTS_OF_EXTENSIONS.iter().any(|source| source.contains(&quoted))
+            !EXTENSION_TEST_SOURCES.iter().any(|source| source.contains(&quoted))
         })
         .collect();
     assert!(untested.is_empty(), "{untested:?}");
 }
 
 /// Returns the successive values of a field in a node's view.
-fn values(played: &PlayedScript, node: &str, field: &str) -> Vec<Value> {
+fn field_values(played: &PlayedScript, node: &str, field: &str) -> Vec<Value> {
     let own = played.steps.iter().filter(|step| step.node.is_some_and(|id| id.to_string() == node));
     let changes = own.flat_map(|step| &step.changes).filter(|change| change.field == field);
     changes.map(|change| change.new.clone()).collect()
 }
 
-fn numbers(played: &PlayedScript, node: &str, field: &str) -> Vec<u64> {
+fn field_numbers(played: &PlayedScript, node: &str, field: &str) -> Vec<u64> {
     let number = |value: Value| match value {
         Value::Number(number) => number,
         other => panic!("{field} of {node} is {other}"),
     };
-    values(played, node, field).into_iter().map(number).collect()
+    field_values(played, node, field).into_iter().map(number).collect()
 }
 
 /// Returns the term and the text of each entry in a server's log.
@@ -105,7 +110,7 @@ fn followers(played: &PlayedScript, leader: &str) -> Vec<(String, u64, u64)> {
 }
 
 /// Returns the kind and the sender of the message that a step delivers.
-fn delivered(step: &Step) -> Option<(&'static str, String)> {
+fn delivered_message(step: &Step) -> Option<(&'static str, String)> {
     match &step.cause {
         Cause::Deliver(message) => Some((message.kind, message.from.to_string())),
         _ => None,
@@ -124,9 +129,9 @@ const EVENTFUL_SCRIPT: &str = "partition n1 | n2 n3; +0ms command n1 put x 1; +0
 fn a_term_begins_at_0_and_only_grows() {
     let played = play_script(THREE_SERVERS, EVENTFUL_SCRIPT);
     for node in ["n1", "n2", "n3"] {
-        let (_, because) = played.first(node, "begin_as_follower");
+        let (_, because) = played.first_firing(node, "begin_as_follower");
         assert_eq!(because, "its disk holds term 0, no vote and 0 log entries");
-        let terms = numbers(&played, node, "term");
+        let terms = field_numbers(&played, node, "term");
         assert!(terms.len() >= 3 && terms.is_sorted(), "{node}: {terms:?}");
     }
 }
@@ -139,7 +144,7 @@ fn a_new_term_begins_without_a_vote() {
         "partition n1 n2 | n3; +0ms command n1 put x 1; +100ms heal all; +0ms fire n3 election; \
          when sent RequestVoteReply n2 n3: stop",
     );
-    let (refused, _) = played.first("n2", "refuse_vote_log_behind");
+    let (refused, _) = played.first_firing("n2", "refuse_vote_log_behind");
     let change = |field| refused.changes.iter().find(|it| it.field == field).unwrap();
     assert_eq!((&change("term").new, &change("voted for").new), (&2_u64.into(), &Value::None));
 }
@@ -172,7 +177,7 @@ fn the_commit_and_applied_indexes_only_increase() {
     let late = played.firings("n2", "already_there");
     assert!(!late.is_empty(), "the delayed message arrives after its entries are stored");
     for field in ["committed", "applied"] {
-        let marks = numbers(&played, "n2", field);
+        let marks = field_numbers(&played, "n2", field);
         assert!(marks.is_sorted() && marks.last() == Some(&3), "{field}: {marks:?}");
     }
 }
@@ -192,7 +197,7 @@ fn a_new_leader_initializes_next_index_and_match_index() {
 /// "matchIndex[] … increases monotonically"; and "if successful: update nextIndex and matchIndex for
 /// follower."
 #[test]
-fn an_answer_moves_next_and_match_and_a_late_one_does_not_move_them_back() {
+fn a_reply_advances_next_and_match_index_and_a_late_reply_does_not_lower_them() {
     let played = play_script(
         THREE_SERVERS,
         "command n1 put x 1; when sent AppendEntriesReply n2 n1: delay it 90ms; \
@@ -220,15 +225,15 @@ fn a_heartbeat_carries_no_entries() {
     let beats = played.firings("n1", "send_heartbeats");
     let quiet = &beats[beats.len() - 5..];
     for (step, _) in quiet {
-        assert_eq!(sends(step, "Heartbeat"), ["n2", "n3"]);
-        let said = text(step, "Heartbeat");
-        assert_eq!(said, "term 1, after 2 of term 1: no new entries; committed up to 2");
+        assert_eq!(recipients(step, "Heartbeat"), ["n2", "n3"]);
+        let heartbeat_text = message_text(step, "Heartbeat");
+        assert_eq!(heartbeat_text, "term 1, after 2 of term 1: no new entries; committed up to 2");
     }
 }
 
 /// "leaderCommit: leader's commitIndex": an uncommitted entry is stored, but not applied.
 #[test]
-fn a_follower_applies_nothing_before_the_leader_says_that_it_is_committed() {
+fn a_follower_applies_an_entry_only_after_the_leader_commits_it() {
     let played = play_script(THREE_SERVERS, "command n1 put x 1; +100ms stop");
     let (_, because) = played.firings("n2", "append_entries")[1];
     assert_eq!(because, "entry 2 is new to its log");
@@ -248,7 +253,7 @@ fn a_candidate_learns_of_a_later_term_from_a_refusal() {
          +0ms fire n3 election; +0ms expect leader n2; +100ms stop",
     );
     let (step, because) = played.firings("n3", "adopt_term")[1];
-    assert_eq!(delivered(step), Some(("RequestVoteReply", "n1".into())));
+    assert_eq!(delivered_message(step), Some(("RequestVoteReply", "n1".into())));
     assert_eq!(because, "n1 is in term 3, so n3 is no longer candidate of term 2");
 }
 
@@ -260,8 +265,8 @@ fn request_vote_carries_the_term_the_candidate_and_its_last_entry() {
         THREE_SERVERS,
         "command n1 put x 1; +100ms fire n2 election; +100ms expect leader n2",
     );
-    let (asks, _) = played.first("n2", "start_election");
-    assert_eq!(text(asks, "RequestVote"), "term 2, and my log ends with entry 2 of term 1");
+    let (asks, _) = played.first_firing("n2", "start_election");
+    assert_eq!(message_text(asks, "RequestVote"), "term 2, and my log ends with entry 2 of term 1");
     assert_eq!(played.field("n3", "voted for"), Value::Node("n2".parse().unwrap()));
 }
 
@@ -276,14 +281,15 @@ fn a_follower_answers_every_request_and_makes_none() {
     let requests = ["RequestVote", "AppendEntries", "Heartbeat"];
     let (mut answered, mut role) = (0, Value::from("follower"));
     for step in played.steps.iter().filter(|step| step.node.is_some_and(|id| id.number() == 2)) {
-        let asked = delivered(step).filter(|(kind, _)| requests.contains(kind));
-        let told = sends(step, "RequestVoteReply").into_iter();
-        let told: Vec<String> = told.chain(sends(step, "AppendEntriesReply")).collect();
-        assert_eq!(told, asked.map(|(_, from)| from).into_iter().collect::<Vec<_>>());
-        answered += told.len();
+        let asked = delivered_message(step).filter(|(kind, _)| requests.contains(kind));
+        let replied_to = recipients(step, "RequestVoteReply").into_iter();
+        let replied_to: Vec<String> =
+            replied_to.chain(recipients(step, "AppendEntriesReply")).collect();
+        assert_eq!(replied_to, asked.map(|(_, from)| from).into_iter().collect::<Vec<_>>());
+        answered += replied_to.len();
         let change = step.changes.iter().find(|change| change.field == "role");
         role = change.map_or(role, |change| change.new.clone());
-        let asks = requests.iter().any(|kind| !sends(step, kind).is_empty());
+        let asks = requests.iter().any(|kind| !recipients(step, kind).is_empty());
         assert!(!asks || role != "follower".into(), "{step:#?}");
     }
     assert!(answered > 40, "{answered}");
@@ -338,13 +344,13 @@ fn a_leader_leads_for_the_rest_of_its_term() {
         THREE_SERVERS,
         "partition n1 | n2 n3; +2s expect old-leader n1; +0ms heal all; +1s expect agreed",
     );
-    let (_, because) = played.first("n1", "adopt_term");
+    let (_, because) = played.first_firing("n1", "adopt_term");
     assert_eq!(because, "n2 is in term 2, so n1 is no longer leader of term 1");
 }
 
 /// "Servers retry RPCs if they do not receive a response in a timely manner."
 #[test]
-fn an_entry_that_nobody_acknowledges_is_sent_again() {
+fn an_unacknowledged_entry_is_resent() {
     let played = play_script(
         THREE_SERVERS,
         "command n1 put x 0; when sent AppendEntries n1 n2: drop it; +100ms expect all-committed",
@@ -358,11 +364,11 @@ fn an_entry_that_nobody_acknowledges_is_sent_again() {
 /// "… and they issue RPCs in parallel for best performance"; "the leader appends the command to its log as
 /// a new entry, then issues AppendEntries RPCs in parallel to each of the other servers" (§5.3).
 #[test]
-fn a_new_entry_goes_to_all_others_at_once() {
+fn a_new_entry_is_sent_to_all_followers_in_parallel() {
     let played = play_script(FIVE_SERVERS, "command n1 put x 1");
-    let (accepted, _) = played.first("n1", "accept_command");
+    let (accepted, _) = played.first_firing("n1", "accept_command");
     assert!(accepted.saved);
-    assert_eq!(sends(accepted, "AppendEntries"), ["n2", "n3", "n4", "n5"]);
+    assert_eq!(recipients(accepted, "AppendEntries"), ["n2", "n3", "n4", "n5"]);
 }
 
 /// "In some situations an election will result in a split vote. In this case the term will end with no
@@ -391,7 +397,7 @@ fn a_split_vote_ends_its_term_and_the_next_begins() {
 
 /// "When servers start up, they begin as followers". This includes a server that was the leader when it crashed.
 #[test]
-fn a_server_starts_as_a_follower_whatever_it_was() {
+fn a_restarted_leader_starts_as_a_follower() {
     let played = play_script(THREE_SERVERS, "crash n1; +50ms restart n1; +0ms stop");
     let (_, because) = played.firings("n1", "begin_as_follower")[1];
     assert_eq!(because, "its disk holds term 1, a vote for n1 and 1 log entries");
@@ -407,10 +413,10 @@ fn a_candidate_rejects_a_stale_leader_and_stays_a_candidate() {
         THREE_SERVERS,
         "cut n2 n1; +0ms cut n2 n3; +0ms fire n2 election; +70ms expect candidate n2; +0ms stop",
     );
-    let (step, because) = played.first("n2", "refuse_append_stale_term");
+    let (step, because) = played.first_firing("n2", "refuse_append_stale_term");
     assert_eq!(because, "n1 is in term 1, this is term 2");
     assert!(step.changes.is_empty() && !sets_timer(step, "election"), "{step:#?}");
-    assert_eq!(text(step, "AppendEntriesReply"), "term 2, your term is over");
+    assert_eq!(message_text(step, "AppendEntriesReply"), "term 2, your term is over");
 }
 
 /// "A candidate continues in this state until one of three things happens: (a) it wins the election, (b) another server
@@ -458,8 +464,8 @@ fn a_leader_retries_until_every_follower_has_all_entries() {
         "crash n3; +0ms command c1 put x 1; +5s expect nobody-waits; +0ms restart n3; \
          +100ms expect all-committed",
     );
-    let (answered, _) = played.first("n1", "answer_client");
-    let sent = |step: &&Step| sends(step, "AppendEntries").contains(&"n3".to_string());
+    let (answered, _) = played.first_firing("n1", "answer_client");
+    let sent = |step: &&Step| recipients(step, "AppendEntries").contains(&"n3".to_string());
     let after = played.steps.iter().filter(|step| step.index > answered.index).filter(sent);
     assert!(after.count() > 50, "one for each heartbeat of five seconds");
     assert_eq!(played.field("n3", "last index"), Value::Number(2));
@@ -472,11 +478,11 @@ fn a_leader_retries_until_every_follower_has_all_entries() {
 fn a_heartbeat_carries_the_commit_index() {
     let played =
         play_script(THREE_SERVERS, "expect leader n1; +20ms command n1 put x 1; +100ms stop");
-    let (told, because) = played.firings("n3", "follow_commit")[1];
-    assert_eq!(delivered(told), Some(("Heartbeat", "n1".into())));
+    let (step, because) = played.firings("n3", "follow_commit")[1];
+    assert_eq!(delivered_message(step), Some(("Heartbeat", "n1".into())));
     assert_eq!(because, "the leader has committed up to entry 2, and the logs match up to entry 2");
     assert!(
-        told.fired.iter().any(|firing| firing.because == "entry 2 is committed: put x 1 → done")
+        step.fired.iter().any(|firing| firing.because == "entry 2 is committed: put x 1 → done")
     );
 }
 
@@ -490,8 +496,8 @@ fn committed_entries_survive_a_power_failure_and_are_applied_by_all() {
          +0ms restart n2; +0ms restart n3; +3s expect all-committed",
     );
     let (committed, _) = played.firings("n1", "commit")[1];
-    assert!(committed.index < played.after("crash n1")[0].index);
-    let back = played.after("restart n3")[0].index;
+    assert!(committed.index < played.steps_from("crash n1")[0].index);
+    let back = played.steps_from("restart n3")[0].index;
     for node in ["n1", "n2", "n3"] {
         let applied = played.firings(node, "apply");
         let again = applied.iter().filter(|(step, _)| step.index > back).nth(1);
@@ -546,14 +552,14 @@ fn a_leader_only_appends() {
         "it repaired a conflicting log that was longer than its own"
     );
     assert_eq!(played.firings("n1", "truncate_conflict").len(), 1);
-    assert!(numbers(&played, "n3", "last index").is_sorted());
+    assert!(field_numbers(&played, "n3", "last index").is_sorted());
     assert_eq!(log(&played, "n3"), log(&played, "n1"));
 }
 
 /// "In the normal case a new entry can be replicated with a single round of RPCs to a majority of the
 /// cluster; and a single slow follower will not impact performance."
 #[test]
-fn one_slow_follower_holds_nobody_up() {
+fn one_slow_follower_does_not_delay_commits() {
     let played = play_script(
         FIVE_SERVERS,
         "link n1 n5 latency=120ms; +100ms command n1 put x 1; +50ms command n1 put x 2; +1s expect leader n1",
@@ -580,7 +586,10 @@ fn a_new_leader_has_all_committed_entries() {
          +0ms fire n3 election; when agreed: expect leader n2; +100ms expect all-committed",
     );
     assert!(!played.firings("n3", "start_election").is_empty());
-    assert_eq!(played.first("n2", "append_no_op").1, "term 3 has no entry yet; this is entry 3");
+    assert_eq!(
+        played.first_firing("n2", "append_no_op").1,
+        "term 3 has no entry yet; this is entry 3"
+    );
     assert_eq!(log(&played, "n3")[1], (1, "put x 1".to_string()));
 }
 
@@ -612,7 +621,7 @@ fn repeating_an_unanswered_rpc_is_harmless() {
     );
     let (_, because) = played.firings("n2", "begin_as_follower")[1];
     assert!(because.ends_with("2 log entries"), "{because}");
-    let (again, _) = played.first("n2", "already_there");
+    let (again, _) = played.first_firing("n2", "already_there");
     assert!(!again.saved);
     assert_eq!(played.field("n2", "last index"), Value::Number(2));
 }
@@ -629,7 +638,7 @@ fn timeouts_shorter_than_a_round_trip_prevent_progress_but_stay_safe() {
         "3s expect no-leader; +0ms set election_ms_max 400; +0ms set election_ms_min 250; \
          +3s expect agreed; +1s expect agreed",
     );
-    let healed = played.after("set election_ms_min 250")[0].time;
+    let healed = played.steps_from("set election_ms_min 250")[0].time;
     let first = played
         .steps
         .iter()

@@ -1,9 +1,8 @@
 //! The array controller, which stripes records across the disks and reconstructs missing chunks.
 //!
-//! It runs at most one task per stripe at a time. `gather.rs` reads and reconstructs chunks, and `write.rs` writes
-//! them.
+//! It runs at most one task per stripe at a time. `read.rs` reads and reconstructs chunks, and `write.rs` writes them.
 
-mod gather;
+mod read;
 mod write;
 
 use std::collections::VecDeque;
@@ -15,21 +14,21 @@ use faultline_sim::{Cx, NodeId, Span, exactly};
 use super::message::{Msg, Stripe, Timer};
 use super::node::{Durable, Node};
 use super::rules::Rule;
-use super::task::{Entry, Job, Task};
+use super::task::{Job, JournalEntry, Task};
 use super::variants::Flaw;
 
-pub use gather::Reconstruction;
+pub use read::Reconstruction;
 
 /// Array state that survives a crash.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ArrayDurable {
     pub disks: Vec<DiskState>,
     /// Request number of each record's latest write.
-    written: Vec<Number>,
+    last_write_numbers: Vec<Number>,
     /// For each record, whether it is lost. A new write clears the flag.
     pub lost: Vec<bool>,
     /// Writes in progress. They are replayed after a crash, because only some of their chunks may be on disk.
-    journal: Vec<Entry>,
+    journal: Vec<JournalEntry>,
 }
 
 /// The array's view of one disk.
@@ -40,19 +39,19 @@ pub struct DiskState {
     /// For each stripe, whether the disk has missed a write.
     pub stale: Vec<bool>,
     /// For each stripe, the version of the disk's newest chunk. Older chunks are rejected.
-    pub newest: Vec<u64>,
+    pub newest_versions: Vec<u64>,
 }
 
 /// An operation on a record, reported to the observer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordEvent {
     /// The array has started to write this value.
-    Writes(u8, u64),
-    Wrote(u8, u64),
+    WriteStarted(u8, u64),
+    WriteCompleted(u8, u64),
     /// The array answered a read with this value, or with `None` if the record is lost.
-    Answered(u8, Option<u64>),
+    ReadAnswered(u8, Option<u64>),
     /// The array has overwritten a record that could no longer be reconstructed.
-    GaveUp(u8),
+    Lost(u8),
 }
 
 #[derive(Clone, Debug)]
@@ -61,17 +60,17 @@ pub struct Array {
     /// The running task of each stripe.
     tasks: Vec<Option<Task>>,
     /// Jobs that are waiting for their stripe to become free, oldest first.
-    waiting: VecDeque<(Stripe, Job)>,
+    queued_jobs: VecDeque<(Stripe, Job)>,
     /// The events of the array's latest step.
     pub events: Vec<RecordEvent>,
     /// The latest reconstruction.
-    pub solved: Option<Reconstruction>,
+    pub last_reconstruction: Option<Reconstruction>,
     /// Number of chunks reconstructed so far.
-    pub computed: u64,
+    pub reconstruction_count: u64,
 }
 
 /// Maximum number of waiting jobs. Further requests are dropped, and the client retries them.
-const WAITING_MAX: usize = 64;
+const QUEUED_JOBS_MAX: usize = 64;
 
 /// Interval at which the array pings failed disks.
 const PING_INTERVAL: Span = Span::from_secs(1);
@@ -79,17 +78,17 @@ const PING_INTERVAL: Span = Span::from_secs(1);
 impl Array {
     pub fn start(saved: Option<Rc<ArrayDurable>>, cx: &mut Cx<'_, Node>) -> Array {
         let config = cx.config();
-        let (stripes, records) = (usize::from(config.stripes), usize::from(config.records()));
+        let (stripes, records) = (usize::from(config.stripes), usize::from(config.record_count()));
         let fresh = || ArrayDurable {
             disks: vec![
                 DiskState {
                     up: true,
                     stale: vec![false; stripes],
-                    newest: vec![0; stripes]
+                    newest_versions: vec![0; stripes]
                 };
-                config.disks().into()
+                config.disk_count().into()
             ],
-            written: vec![0; records],
+            last_write_numbers: vec![0; records],
             lost: vec![false; records],
             journal: Vec::new(),
         };
@@ -97,10 +96,10 @@ impl Array {
         let mut array = Array {
             durable,
             tasks: vec![None; stripes],
-            waiting: VecDeque::new(),
+            queued_jobs: VecDeque::new(),
             events: Vec::new(),
-            solved: None,
-            computed: 0,
+            last_reconstruction: None,
+            reconstruction_count: 0,
         };
         array.save(cx);
         cx.set_timer(Timer::Rebuild, exactly(cx.config().rebuild));
@@ -115,12 +114,12 @@ impl Array {
             cx.fire(Rule::ReplayJournal, || {
                 format!("the write of stripe {} was interrupted", stripe + 1)
             });
-            array.submit(stripe, Job::Finish(entry), cx);
+            array.submit(stripe, Job::Replay(entry), cx);
         }
         array
     }
 
-    fn edit(&mut self) -> &mut ArrayDurable {
+    fn durable_mut(&mut self) -> &mut ArrayDurable {
         Rc::make_mut(&mut self.durable)
     }
 
@@ -128,8 +127,8 @@ impl Array {
         cx.save(Durable::Array(self.durable.clone()));
     }
 
-    fn disk_state(&mut self, disk: NodeId) -> &mut DiskState {
-        &mut self.edit().disks[usize::from(disk.number()) - 1]
+    fn disk_state_mut(&mut self, disk: NodeId) -> &mut DiskState {
+        &mut self.durable_mut().disks[usize::from(disk.number()) - 1]
     }
 
     fn is_up(&self, disk: NodeId) -> bool {
@@ -161,15 +160,15 @@ impl Array {
         self.submit(stripe, job, cx);
     }
 
-    pub fn on_disk(&mut self, disk: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+    pub fn on_disk_message(&mut self, disk: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         match msg {
             Msg::Chunk { stripe, task, sector, version } => {
-                let newest = self.disk_state(disk).newest[usize::from(stripe)];
+                let newest = self.disk_state_mut(disk).newest_versions[usize::from(stripe)];
                 let old = version < newest && !cx.config().has(Flaw::TrustsReturned);
                 self.on_chunk(disk, stripe, task, sector.filter(|_| !old), old, cx);
             }
-            Msg::Done { stripe, task } => self.on_done(disk, stripe, task, cx),
+            Msg::Done { stripe, task } => self.on_chunk_written(disk, stripe, task, cx),
             Msg::Hello { whole } => self.on_hello(disk, whole, cx),
             Msg::Ask(_) | Msg::Answer(_) | Msg::Get { .. } | Msg::Put { .. } | Msg::Ping => {
                 panic!("no disk sends this")
@@ -184,7 +183,7 @@ impl Array {
             // Tasks that have retried without this disk must retry again before they give up.
             self.tasks.iter_mut().flatten().for_each(|task| task.is_retried = false);
         }
-        let known = self.disk_state(disk);
+        let known = self.disk_state_mut(disk);
         known.up = true;
         if !whole {
             known.stale.fill(true);
@@ -214,13 +213,13 @@ impl Array {
     pub fn rebuild(&mut self, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         cx.set_timer(Timer::Rebuild, exactly(cx.config().rebuild));
-        let is_free = |entry: &&Entry| self.tasks[usize::from(entry.stripe)].is_none();
+        let is_free = |entry: &&JournalEntry| self.tasks[usize::from(entry.stripe)].is_none();
         if let Some(entry) = self.durable.journal.iter().find(is_free).cloned() {
             let stripe = entry.stripe;
             cx.fire(Rule::ReplayJournal, || {
                 format!("stripe {} is not completely on disk yet", stripe + 1)
             });
-            return self.submit(stripe, Job::Finish(entry), cx);
+            return self.submit(stripe, Job::Replay(entry), cx);
         }
         let missing = self.durable.disks.iter().zip(1..).filter(|(known, _)| known.up);
         let next = missing
@@ -239,60 +238,60 @@ impl Array {
 
     fn submit(&mut self, stripe: Stripe, job: Job, cx: &mut Cx<'_, Node>) {
         if self.tasks[usize::from(stripe)].is_some() {
-            if self.waiting.len() < WAITING_MAX {
-                self.waiting.push_back((stripe, job));
+            if self.queued_jobs.len() < QUEUED_JOBS_MAX {
+                self.queued_jobs.push_back((stripe, job));
             }
             return cx.fire(Rule::OneAtATime, || {
                 format!("another request is using stripe {}", stripe + 1)
             });
         }
-        self.begin(stripe, job, cx);
+        self.start_job(stripe, job, cx);
     }
 
-    fn begin(&mut self, stripe: Stripe, job: Job, cx: &mut Cx<'_, Node>) {
+    fn start_job(&mut self, stripe: Stripe, job: Job, cx: &mut Cx<'_, Node>) {
         if let Job::Write { client, record, number, .. } = job
-            && number <= self.durable.written[usize::from(record) - 1]
+            && number <= self.durable.last_write_numbers[usize::from(record) - 1]
         {
             cx.fire(Rule::WrittenAlready, || {
                 format!("write {number} of record {record} was already done")
             });
             cx.send(client, Msg::Answer(Answer::Written { record, number }));
-            return self.next(stripe, cx);
+            return self.start_next_job(stripe, cx);
         }
         let unfinished = self.durable.journal.iter().any(|entry| entry.stripe == stripe);
         if unfinished && matches!(job, Job::Write { .. } | Job::Rebuild(_)) {
             cx.fire(Rule::CannotWrite, || "the last write of the stripe is not on disk yet".into());
-            return self.next(stripe, cx);
+            return self.start_next_job(stripe, cx);
         }
-        let chunks = cx.config().code().chunks();
+        let chunks = cx.config().code().chunk_count();
         let mut task = Task::new(cx.unique(), job, chunks);
         let (own, entry) = match &task.job {
             Job::Read { record, .. } => {
                 let (_, block) = cx.config().locate(*record);
-                let available = self.is_current(stripe, cx.config().disk(stripe, block));
+                let available = self.is_current(stripe, cx.config().disk_for_chunk(stripe, block));
                 (available.then_some(block), None)
             }
-            Job::Finish(entry) => (None, Some(entry.clone())),
+            Job::Replay(entry) => (None, Some(entry.clone())),
             Job::Write { .. } | Job::Rebuild(_) => (None, None),
         };
         if let Some(entry) = entry {
             self.tasks[usize::from(stripe)] = Some(task);
-            return self.put(stripe, &entry.chunks, Some(entry.version), cx);
+            return self.write_chunks(stripe, &entry.chunks, Some(entry.version), cx);
         }
         let wanted: Vec<usize> = match own {
             Some(chunk) => vec![chunk],
             None => (0..chunks).collect(),
         };
-        self.get(stripe, &mut task, &wanted, cx);
+        self.request_chunks(stripe, &mut task, &wanted, cx);
         self.advance(stripe, task, cx);
     }
 
     /// Ends a stripe's task and starts the next job that is waiting for the stripe.
-    fn next(&mut self, stripe: Stripe, cx: &mut Cx<'_, Node>) {
+    fn start_next_job(&mut self, stripe: Stripe, cx: &mut Cx<'_, Node>) {
         self.tasks[usize::from(stripe)] = None;
-        let next = self.waiting.iter().position(|(waits_for, _)| *waits_for == stripe);
-        if let Some((_, job)) = next.and_then(|index| self.waiting.remove(index)) {
-            self.begin(stripe, job, cx);
+        let next = self.queued_jobs.iter().position(|(waits_for, _)| *waits_for == stripe);
+        if let Some((_, job)) = next.and_then(|index| self.queued_jobs.remove(index)) {
+            self.start_job(stripe, job, cx);
         }
     }
 }

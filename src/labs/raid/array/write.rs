@@ -7,7 +7,7 @@ use super::super::code::Chunk;
 use super::super::message::{Msg, Stripe, Timer};
 use super::super::node::Node;
 use super::super::rules::Rule;
-use super::super::task::{Entry, Found, Job, Task};
+use super::super::task::{ChunkStatus, Job, JournalEntry, Task};
 use super::super::variants::Flaw;
 use super::{Array, RecordEvent};
 
@@ -21,16 +21,16 @@ impl Array {
         cx: &mut Cx<'_, Node>,
     ) {
         let code = cx.config().code().clone();
-        let all = 0..code.chunks();
-        // Only the blocks that share a chunk with this one are needed to encode it.
+        let all = 0..code.chunk_count();
+        // Re-encoding needs only the data blocks that contribute to the same chunks as the written block.
         let shared = |other: &usize| {
             *other != block
-                && all.clone().any(|it| code.depends(it, block) && code.depends(it, *other))
+                && all.clone().any(|it| code.depends_on(it, block) && code.depends_on(it, *other))
         };
-        let mut data = vec![[0; 2]; code.data()];
+        let mut data = vec![[0; 2]; code.data_blocks()];
         let mut unknown = Vec::new();
-        for other in (0..code.data()).filter(shared) {
-            match self.solve(stripe, &task, other, cx) {
+        for other in (0..code.data_blocks()).filter(shared) {
+            match self.get_or_reconstruct(stripe, &task, other, cx) {
                 Some(chunk) => data[other] = chunk,
                 None => unknown.push(other),
             }
@@ -40,80 +40,88 @@ impl Array {
         }
         data[block] = (value as u16).to_be_bytes();
         let changes = |chunk: &usize| {
-            code.depends(*chunk, block) || unknown.iter().any(|&other| code.depends(*chunk, other))
+            code.depends_on(*chunk, block)
+                || unknown.iter().any(|&other| code.depends_on(*chunk, other))
         };
-        let missing = |chunk: &usize| task.found[*chunk] == Found::Missing;
+        let missing = |chunk: &usize| task.chunk_status[*chunk] == ChunkStatus::Missing;
         let known = |chunk: &usize| {
-            (0..code.data()).all(|it| !code.depends(*chunk, it) || it == block || shared(&it))
+            (0..code.data_blocks())
+                .all(|it| !code.depends_on(*chunk, it) || it == block || shared(&it))
         };
         let touched = all.clone().filter(|it| changes(it) || missing(it) && known(it));
-        let chunks: Vec<(usize, Chunk)> = touched.map(|it| (it, code.chunk(it, &data))).collect();
+        let chunks: Vec<(usize, Chunk)> =
+            touched.map(|it| (it, code.encode_chunk(it, &data))).collect();
         let left: Vec<usize> = all
             .filter(|&it| {
-                let disk = cx.config().disk(stripe, it);
+                let disk = cx.config().disk_for_chunk(stripe, it);
                 let written = chunks.iter().any(|(chunk, _)| *chunk == it);
-                if written { self.is_up(disk) } else { matches!(task.found[it], Found::Here(_)) }
+                if written {
+                    self.is_up(disk)
+                } else {
+                    matches!(task.chunk_status[it], ChunkStatus::Received(_))
+                }
             })
             .collect();
         let waits = !self.all_up() && !cx.config().has(Flaw::GivesUpEarly);
         let out = !unknown.is_empty() && waits;
         if out || code.equation(block, &left).is_none() {
             cx.fire(Rule::CannotWrite, || "too many disks have failed".into());
-            return self.next(stripe, cx);
+            return self.start_next_job(stripe, cx);
         }
-        self.give_up(stripe, &unknown, cx);
+        self.mark_lost(stripe, &unknown, cx);
         let version = cx.unique();
-        let entry = Entry { stripe, record, number, value, version, chunks };
-        self.events.push(RecordEvent::Writes(record, value));
+        let entry = JournalEntry { stripe, record, number, value, version, chunks };
+        self.events.push(RecordEvent::WriteStarted(record, value));
         if !cx.config().has(Flaw::NoJournal) {
-            self.edit().journal.push(entry.clone());
+            self.durable_mut().journal.push(entry.clone());
         }
         cx.fire(Rule::WriteJournal, || {
             format!("the {} new chunks must be written together", entry.chunks.len())
         });
         self.tasks[usize::from(stripe)] = Some(task);
-        self.put(stripe, &entry.chunks, Some(version), cx);
+        self.write_chunks(stripe, &entry.chunks, Some(version), cx);
     }
 
     /// Reconstructs and writes a chunk that a disk has missed.
-    pub(super) fn restore(
+    pub(super) fn rebuild_chunk(
         &mut self,
         stripe: Stripe,
         task: Task,
         chunk: usize,
         cx: &mut Cx<'_, Node>,
     ) {
-        if let Some(found) = self.solve(stripe, &task, chunk, cx) {
+        if let Some(found) = self.get_or_reconstruct(stripe, &task, chunk, cx) {
             self.tasks[usize::from(stripe)] = Some(task);
-            return self.put(stripe, &[(chunk, found)], None, cx);
+            return self.write_chunks(stripe, &[(chunk, found)], None, cx);
         }
         if !task.is_retried {
             return self.retry_missing(stripe, task, cx);
         }
         if !self.all_up() {
             cx.fire(Rule::RebuildLater, || "other disks have failed and may come back".into());
-            return self.next(stripe, cx);
+            return self.start_next_job(stripe, cx);
         }
         // All disks are up, but the chunk still cannot be reconstructed. Reset the unknown blocks to 0.
         let code = cx.config().code().clone();
-        let blocks: Vec<Option<Chunk>> =
-            (0..code.data()).map(|block| self.solve(stripe, &task, block, cx)).collect();
+        let blocks: Vec<Option<Chunk>> = (0..code.data_blocks())
+            .map(|block| self.get_or_reconstruct(stripe, &task, block, cx))
+            .collect();
         let unknown: Vec<usize> =
             (0..blocks.len()).filter(|&block| blocks[block].is_none()).collect();
-        self.give_up(stripe, &unknown, cx);
+        self.mark_lost(stripe, &unknown, cx);
         let data: Vec<Chunk> = blocks.into_iter().map(Option::unwrap_or_default).collect();
         let chunks: Vec<(usize, Chunk)> =
-            (0..code.chunks()).map(|chunk| (chunk, code.chunk(chunk, &data))).collect();
+            (0..code.chunk_count()).map(|chunk| (chunk, code.encode_chunk(chunk, &data))).collect();
         self.tasks[usize::from(stripe)] = Some(task);
-        self.put(stripe, &chunks, Some(cx.unique()), cx);
+        self.write_chunks(stripe, &chunks, Some(cx.unique()), cx);
     }
 
     /// Marks the records in these blocks as lost until they are written again.
-    pub(super) fn give_up(&mut self, stripe: Stripe, blocks: &[usize], cx: &mut Cx<'_, Node>) {
+    pub(super) fn mark_lost(&mut self, stripe: Stripe, blocks: &[usize], cx: &mut Cx<'_, Node>) {
         for &block in blocks {
-            let record = cx.config().record(stripe, block);
-            if !std::mem::replace(&mut self.edit().lost[usize::from(record) - 1], true) {
-                self.events.push(RecordEvent::GaveUp(record));
+            let record = cx.config().record_at(stripe, block);
+            if !std::mem::replace(&mut self.durable_mut().lost[usize::from(record) - 1], true) {
+                self.events.push(RecordEvent::Lost(record));
                 cx.fire(Rule::GiveUpRecord, || {
                     format!("all disks are up, but record {record} cannot be computed")
                 });
@@ -123,7 +131,7 @@ impl Array {
 
     /// Writes chunks to the disks that are up, and marks them as stale on the others. A `version` of `None` means a
     /// repair, which keeps each chunk's current version.
-    pub(super) fn put(
+    pub(super) fn write_chunks(
         &mut self,
         stripe: Stripe,
         chunks: &[(usize, Chunk)],
@@ -133,48 +141,48 @@ impl Array {
         let number = cx.unique();
         let mut writing = Vec::new();
         for &(chunk, content) in chunks {
-            let disk = cx.config().disk(stripe, chunk);
-            let newest = self.disk_state(disk).newest[usize::from(stripe)];
+            let disk = cx.config().disk_for_chunk(stripe, chunk);
+            let newest = self.disk_state_mut(disk).newest_versions[usize::from(stripe)];
             let version = version.unwrap_or(newest);
             if !cx.config().has(Flaw::NoJournal) {
-                self.disk_state(disk).newest[usize::from(stripe)] = version;
+                self.disk_state_mut(disk).newest_versions[usize::from(stripe)] = version;
             }
             if self.is_up(disk) {
                 writing.push(chunk);
                 let sector = cx.config().sector(stripe, disk, content);
                 cx.send(disk, Msg::Put { stripe, task: number, sector, version });
             } else {
-                self.disk_state(disk).stale[usize::from(stripe)] = true;
+                self.disk_state_mut(disk).stale[usize::from(stripe)] = true;
             }
         }
         self.save(cx);
         let waits = !writing.is_empty();
         if let Some(task) = &mut self.tasks[usize::from(stripe)] {
-            (task.number, task.writing) = (number, writing);
+            (task.number, task.unconfirmed_writes) = (number, writing);
         }
         match waits {
             true => cx.set_timer(Timer::DiskTimeout(stripe), exactly(cx.config().disk_timeout)),
-            false => self.on_written(stripe, cx),
+            false => self.on_stripe_written(stripe, cx),
         }
     }
 
-    pub(super) fn on_done(
+    pub(super) fn on_chunk_written(
         &mut self,
         disk: NodeId,
         stripe: Stripe,
         number: u64,
         cx: &mut Cx<'_, Node>,
     ) {
-        let chunk = cx.config().chunk(stripe, disk);
+        let chunk = cx.config().chunk_index(stripe, disk);
         let slot = &mut self.tasks[usize::from(stripe)];
         let Some(task) = slot.as_mut().filter(|task| task.number == number) else {
             return cx.fire(Rule::IgnoreOldChunk, || {
                 format!("the request to {disk} is already complete")
             });
         };
-        task.writing.retain(|writing| *writing != chunk);
-        let left = task.writing.len();
-        let known = self.disk_state(disk);
+        task.unconfirmed_writes.retain(|writing| *writing != chunk);
+        let left = task.unconfirmed_writes.len();
+        let known = self.disk_state_mut(disk);
         known.stale[usize::from(stripe)] = false;
         let whole = !known.stale.contains(&true);
         cx.fire(Rule::ChunkIsWritten, || {
@@ -186,35 +194,35 @@ impl Array {
         self.save(cx);
         if left == 0 {
             cx.cancel_timer(Timer::DiskTimeout(stripe));
-            self.on_written(stripe, cx);
+            self.on_stripe_written(stripe, cx);
         }
     }
 
     /// Completes a task once every disk that is up has confirmed its chunk.
-    pub(super) fn on_written(&mut self, stripe: Stripe, cx: &mut Cx<'_, Node>) {
+    pub(super) fn on_stripe_written(&mut self, stripe: Stripe, cx: &mut Cx<'_, Node>) {
         let task = self.tasks[usize::from(stripe)].take();
         let done = match task.map(|task| task.job) {
             Some(Job::Write { client, record, number, value }) => {
                 Some((Some(client), record, number, value))
             }
-            Some(Job::Finish(Entry { record, number, value, .. })) => {
+            Some(Job::Replay(JournalEntry { record, number, value, .. })) => {
                 Some((None, record, number, value))
             }
             Some(Job::Read { .. } | Job::Rebuild(_)) | None => None,
         };
         if let Some((client, record, number, value)) = done {
             let (_, block) = cx.config().locate(record);
-            if cx.config().code().equation(block, &self.current(stripe, cx)).is_none() {
+            if cx.config().code().equation(block, &self.up_to_date_chunks(stripe, cx)).is_none() {
                 // The entry stays in the journal and will be replayed.
                 cx.fire(Rule::CannotWrite, || "too few disks have confirmed it".into());
-                return self.next(stripe, cx);
+                return self.start_next_job(stripe, cx);
             }
-            let durable = self.edit();
+            let durable = self.durable_mut();
             durable.journal.retain(|entry| entry.stripe != stripe);
-            durable.written[usize::from(record) - 1] = number;
+            durable.last_write_numbers[usize::from(record) - 1] = number;
             durable.lost[usize::from(record) - 1] = false;
             self.save(cx);
-            self.events.push(RecordEvent::Wrote(record, value));
+            self.events.push(RecordEvent::WriteCompleted(record, value));
             cx.fire(Rule::StripeIsWritten, || {
                 format!("all available disks have written record {record} = {value}")
             });
@@ -222,15 +230,15 @@ impl Array {
                 cx.send(client, Msg::Answer(Answer::Written { record, number }));
             }
         }
-        self.next(stripe, cx);
+        self.start_next_job(stripe, cx);
     }
 
     /// Returns the indices of the stripe's chunks that are not marked as stale.
-    pub(super) fn current(&self, stripe: Stripe, cx: &Cx<'_, Node>) -> Vec<usize> {
+    pub(super) fn up_to_date_chunks(&self, stripe: Stripe, cx: &Cx<'_, Node>) -> Vec<usize> {
         let is_stale = |chunk: &usize| {
-            let disk = cx.config().disk(stripe, *chunk);
+            let disk = cx.config().disk_for_chunk(stripe, *chunk);
             self.durable.disks[usize::from(disk.number()) - 1].stale[usize::from(stripe)]
         };
-        (0..cx.config().code().chunks()).filter(|chunk| !is_stale(chunk)).collect()
+        (0..cx.config().code().chunk_count()).filter(|chunk| !is_stale(chunk)).collect()
     }
 }

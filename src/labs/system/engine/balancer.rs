@@ -4,13 +4,13 @@ use faultline_sim::{NodeId, Span, exactly};
 
 use super::message::{Attempt, Msg, Purpose, Timer};
 use super::route::Route;
-use super::{Base, Context};
+use super::{BaseState, Context};
 use crate::language::settings::{Value, Values};
 use crate::rules::Rule;
 
 /// The checks of one replica.
 #[derive(Clone, Copy, Debug, Default)]
-struct Checks {
+struct CheckState {
     /// The number of the check that has not been answered yet.
     pending: Option<u64>,
     /// The number of consecutive results that contradict the replica's current state.
@@ -21,27 +21,28 @@ struct Checks {
 #[derive(Clone, Debug, Default)]
 pub struct Balancer {
     probe: Option<Purpose>,
-    every: Span,
-    down: u64,
-    up: u64,
-    checks: Vec<Checks>,
+    check_interval: Span,
+    unhealthy_threshold: u64,
+    healthy_threshold: u64,
+    checks: Vec<CheckState>,
 }
 
 impl Balancer {
     /// Applies the settings, and schedules the next round of checks.
     pub fn configure(&mut self, values: &Values, route: &mut Route, cx: &mut Context<'_>) {
         self.probe = match values.get("probe") {
-            Some(Value::Word("ping")) => Some(Purpose::Ping),
-            Some(Value::Word("work")) => Some(Purpose::Work),
-            Some(Value::Word("deep")) => Some(Purpose::Deep),
+            Some(Value::Keyword("ping")) => Some(Purpose::Ping),
+            Some(Value::Keyword("work")) => Some(Purpose::Work),
+            Some(Value::Keyword("deep")) => Some(Purpose::Deep),
             _ => None,
         };
-        (self.every, self.down, self.up) =
+        (self.check_interval, self.unhealthy_threshold, self.healthy_threshold) =
             (values.span("every"), values.count("down"), values.count("up"));
-        (route.picks_least, route.panic) = (values.is("pick", "least"), values.share("panic"));
-        self.checks = vec![Checks::default(); route.targets.len()];
+        (route.picks_least_busy, route.panic_threshold) =
+            (values.has_keyword("pick", "least"), values.share("panic"));
+        self.checks = vec![CheckState::default(); route.targets.len()];
         if self.probe.is_some() {
-            cx.set_timer(Timer::Check, exactly(self.every));
+            cx.set_timer(Timer::Check, exactly(self.check_interval));
         } else {
             cx.cancel_timer(Timer::Check);
             route.targets.iter_mut().for_each(|target| target.is_healthy = true);
@@ -49,13 +50,13 @@ impl Balancer {
     }
 
     /// Fails the unanswered checks, and sends new ones.
-    pub fn on_check(&mut self, base: &mut Base, cx: &mut Context<'_>) {
+    pub fn on_check(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
         let Some(purpose) = self.probe else { return };
         for index in 0..self.checks.len() {
             let call = base.caller.next_id();
             let route = &mut base.caller.routes[0];
             if self.checks[index].pending.replace(call).is_some() {
-                self.record(index, false, route, cx);
+                self.record_check(index, false, route, cx);
             }
             let item = cx.pick(u32::MAX.into()) as u32;
             cx.send(
@@ -64,12 +65,12 @@ impl Balancer {
                     attempt: Attempt { call, number: 1 },
                     purpose,
                     item,
-                    left: self.every,
+                    left: self.check_interval,
                 },
             );
         }
-        cx.fire(Rule::CheckHealth, || format!("it checks every {}", self.every));
-        cx.set_timer(Timer::Check, exactly(self.every));
+        cx.fire(Rule::CheckHealth, || format!("it checks every {}", self.check_interval));
+        cx.set_timer(Timer::Check, exactly(self.check_interval));
     }
 
     /// Handles an answer if it belongs to a pending check. Returns whether it does.
@@ -86,15 +87,21 @@ impl Balancer {
         };
         let is_check = self.checks[index].pending.take_if(|pending| *pending == call).is_some();
         if is_check {
-            self.record(index, passed, route, cx);
+            self.record_check(index, passed, route, cx);
         }
         is_check
     }
 
-    fn record(&mut self, index: usize, passed: bool, route: &mut Route, cx: &mut Context<'_>) {
+    fn record_check(
+        &mut self,
+        index: usize,
+        passed: bool,
+        route: &mut Route,
+        cx: &mut Context<'_>,
+    ) {
         let (target, streak) = (&mut route.targets[index], &mut self.checks[index].streak);
         *streak = if passed == target.is_healthy { 0 } else { *streak + 1 };
-        if *streak < if passed { self.up } else { self.down } {
+        if *streak < if passed { self.healthy_threshold } else { self.unhealthy_threshold } {
             return;
         }
         let (node, count) = (target.node, std::mem::take(streak));

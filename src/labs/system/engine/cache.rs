@@ -11,7 +11,7 @@ pub struct Cache {
     pub ttl: Span,
     /// When each key was stored, in microseconds. The initial entries were stored before the run, at negative times.
     stored_at: Vec<Option<i64>>,
-    /// The age of the entry of the latest hit.
+    /// Age of the entry that was served by the latest hit.
     pub last_hit_age: Span,
 }
 
@@ -24,7 +24,7 @@ impl Cache {
         Cache { ttl, stored_at, last_hit_age: Span::ZERO }
     }
 
-    /// Applies changed settings. Another number of keys empties the cache.
+    /// Applies changed settings. Changing the number of keys empties the cache.
     pub fn configure(&mut self, values: &Values) {
         self.ttl = values.span("ttl");
         if values.count("keys") != self.stored_at.len() as u64 {
@@ -54,7 +54,7 @@ impl Cache {
     }
 
     /// Returns the number of fresh entries, and the number of keys.
-    pub fn fill(&self, now: Time) -> (usize, usize) {
+    pub fn occupancy(&self, now: Time) -> (usize, usize) {
         let is_fresh = |key: &usize| self.age(*key, now).is_some_and(|age| age < self.ttl);
         ((0..self.stored_at.len()).filter(is_fresh).count(), self.stored_at.len())
     }

@@ -6,13 +6,13 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use faultline_kit::breaker::{self, Admission, Decision, State, Ticket};
-use faultline_kit::budget::Entry;
-use faultline_kit::path::load::Agenda;
+use faultline_kit::budget::BudgetEvent;
+use faultline_kit::path::load::DeadlineQueue;
 use faultline_sim::{Span, Time};
 
 use super::message::{Attempt, Msg, Outcome, Purpose};
 use super::route::{LAYERS_MAX, Layer, Route};
-use super::{Context, Request, unit};
+use super::{Context, Request, draw_uniform};
 use crate::language::Clauses;
 use crate::rules::Rule;
 use crate::variants::Flaw;
@@ -32,12 +32,12 @@ struct Call {
     deadlines: [Time; LAYERS_MAX],
     ticket: Ticket,
     attempt: u8,
-    wait: Wait,
+    wait: WaitingFor,
 }
 
 /// The event that a call is waiting for.
 #[derive(Clone, Copy, Debug)]
-enum Wait {
+enum WaitingFor {
     Nothing,
     /// The answer of the replica with this index, to an attempt that was sent at this time.
     Answer(usize, Time),
@@ -45,31 +45,32 @@ enum Wait {
     Retry(Time),
 }
 
-/// A call that has left all of its policies.
+/// A call that has completed and unwound through all of its policies.
 #[derive(Clone, Copy, Debug)]
-pub struct Finished {
+pub struct FinishedCall {
     /// The number of the call.
     pub call: u64,
     /// The request that it was made for.
     pub request: Request,
-    /// How it ended.
+    /// The outcome of the call.
     pub outcome: Outcome,
-    /// Whether the request can do without it.
+    /// Whether the request can still be served if this call fails.
     pub is_optional: bool,
 }
 
 /// All outgoing calls of a node.
 #[derive(Clone, Debug, Default)]
 pub struct Caller {
-    /// The connections, in the order of the text.
+    /// The outgoing connections, in the order in which the design declares them.
     pub routes: Vec<Route>,
-    /// The calls that the node has yet to react to.
-    pub finished: VecDeque<Finished>,
+    /// Finished calls that the node has not handled yet.
+    pub finished: VecDeque<FinishedCall>,
     /// The deadlines of timeouts. An entry is the number of the call times [`LAYERS_MAX`], plus the layer.
-    pub timeouts: Agenda,
-    /// The ends of backoffs.
-    pub retries: Agenda,
-    /// Stacks of layers. Replaced ones are kept for the calls that are still inside them.
+    pub timeouts: DeadlineQueue,
+    /// The times at which backoffs end, by call number.
+    pub retries: DeadlineQueue,
+    /// Stacks of policy layers. A stack that a configuration change has replaced is kept for the calls that still use
+    /// it.
     stacks: Vec<Vec<Layer>>,
     calls: BTreeMap<u64, Call>,
     last_id: u64,
@@ -90,7 +91,7 @@ impl Caller {
         let route = &mut self.routes[index];
         (route.clauses, route.first_stack) = (clauses, self.stacks.len());
         let stack: Vec<Layer> = route.clauses.policies.iter().map(Layer::new).collect();
-        self.stacks.extend(std::iter::repeat_n(stack, route.copies()));
+        self.stacks.extend(std::iter::repeat_n(stack, route.fan_out()));
     }
 
     /// Returns an unused number for a call, a job or a check.
@@ -106,7 +107,7 @@ impl Caller {
 
     /// Iterates over the current layers of a route.
     pub fn layers(&self, route: &Route) -> impl Iterator<Item = &Layer> {
-        self.stacks[route.first_stack..][..route.copies()].iter().flatten()
+        self.stacks[route.first_stack..][..route.fan_out()].iter().flatten()
     }
 
     /// Returns whether a breaker of this route is not closed.
@@ -149,12 +150,12 @@ impl Caller {
             route,
             stack: first_stack + copy,
             is_optional: clauses.is_optional,
-            fixed_target: clauses.is_each.then_some(copy),
+            fixed_target: clauses.calls_each_replica.then_some(copy),
             depth: 0,
             deadlines: [Time(u64::MAX); LAYERS_MAX],
             ticket: Ticket { generation: 0 },
             attempt: 1,
-            wait: Wait::Nothing,
+            wait: WaitingFor::Nothing,
         };
         self.enter(id, call, cx);
         id
@@ -162,8 +163,9 @@ impl Caller {
 
     /// Handles an answer. Late and duplicate answers are ignored.
     pub fn on_reply(&mut self, attempt: Attempt, outcome: Outcome, cx: &mut Context<'_>) {
-        let is_awaited =
-            |call: &Call| call.attempt == attempt.number && matches!(call.wait, Wait::Answer(..));
+        let is_awaited = |call: &Call| {
+            call.attempt == attempt.number && matches!(call.wait, WaitingFor::Answer(..))
+        };
         if !self.calls.get(&attempt.call).is_some_and(is_awaited) {
             return cx.fire(Rule::IgnoreLateAnswer, || {
                 format!("nobody waits for call {} any more", attempt.call)
@@ -196,7 +198,7 @@ impl Caller {
     pub fn on_retry(&mut self, cx: &mut Context<'_>) {
         let Some(id) = self.retries.take(cx.now(), true) else { return };
         let Some(call) = self.calls.remove(&id) else { return };
-        self.enter(id, Call { attempt: call.attempt + 1, wait: Wait::Nothing, ..call }, cx);
+        self.enter(id, Call { attempt: call.attempt + 1, wait: WaitingFor::Nothing, ..call }, cx);
     }
 
     /// Cancels a call, if it is still in progress. The callee is not told.
@@ -214,7 +216,7 @@ impl Caller {
                     call.deadlines[call.depth] = now + *time;
                     self.timeouts.add(now + *time, id * LAYERS_MAX as u64 + call.depth as u64);
                 }
-                Layer::Retry { budget, .. } => _ = budget.book(Entry::Request),
+                Layer::Retry { budget, .. } => _ = budget.apply(BudgetEvent::Request),
                 Layer::Breaker(breaker, settings) => {
                     let Admission::Admitted(ticket) = breaker.admit(now, settings) else {
                         cx.fire(Rule::BreakerRejects, || {
@@ -242,7 +244,7 @@ impl Caller {
             cx.fire(Rule::NoReplica, || format!("no replica of {} is in rotation", route.callee));
             return self.unwind(id, call, Outcome::Refused, cx);
         };
-        route.targets[target].open += 1;
+        route.targets[target].in_flight += 1;
         route.meter.count(now, |counts| counts.calls += 1);
         let (node, attempt) =
             (route.targets[target].node, Attempt { call: id, number: call.attempt });
@@ -253,12 +255,15 @@ impl Caller {
             node,
             Msg::Request { attempt, purpose: Purpose::Request, item: call.request.item, left },
         );
-        self.calls.insert(id, Call { wait: Wait::Answer(target, now), ..call });
+        self.calls.insert(id, Call { wait: WaitingFor::Answer(target, now), ..call });
     }
 
     fn unwind(&mut self, id: u64, mut call: Call, outcome: Outcome, cx: &mut Context<'_>) {
-        let result =
-            if outcome.is_served() { breaker::Result::Success } else { breaker::Result::Failure };
+        let result = if outcome.is_served() {
+            breaker::CallOutcome::Success
+        } else {
+            breaker::CallOutcome::Failure
+        };
         while call.depth > 0 {
             if let Layer::Retry { attempts, waits, budget } =
                 &mut self.stacks[call.stack][call.depth - 1]
@@ -267,26 +272,28 @@ impl Caller {
                 let attempt = call.attempt;
                 if attempt >= *attempts {
                     cx.fire(Rule::GiveUp, || {
-                        format!("attempt {attempt} of {attempts} {}", outcome.word())
+                        format!("attempt {attempt} of {attempts} {}", outcome.label())
                     });
                 } else if budget
-                    .book(Entry::Retry { after_timeout: outcome == Outcome::TimedOut })
+                    .apply(BudgetEvent::Retry { after_timeout: outcome == Outcome::TimedOut })
                     .is_none()
                 {
                     cx.fire(Rule::GiveUp, || "the retry budget is spent".into());
                 } else {
-                    let wait = waits.draw(u32::from(attempt - 1), Span::ZERO, unit(cx));
+                    let wait =
+                        waits.sample_delay(u32::from(attempt - 1), Span::ZERO, draw_uniform(cx));
                     cx.fire(Rule::Retry, || {
                         format!("attempt {} of {attempts} follows in {wait}", attempt + 1)
                     });
                     self.retries.add(cx.now() + wait, id);
-                    self.calls.insert(id, Call { wait: Wait::Retry(cx.now() + wait), ..call });
+                    self.calls
+                        .insert(id, Call { wait: WaitingFor::Retry(cx.now() + wait), ..call });
                     return;
                 }
             }
             self.leave_layer(id, &mut call, result, cx);
         }
-        self.finished.push_back(Finished {
+        self.finished.push_back(FinishedCall {
             call: id,
             request: call.request,
             outcome,
@@ -298,19 +305,19 @@ impl Caller {
     fn abandon(&mut self, id: u64, call: &mut Call, depth: usize, cx: &mut Context<'_>) {
         self.stop_waiting(id, call, false, cx.now());
         while call.depth > depth {
-            self.leave_layer(id, call, breaker::Result::Ignored, cx);
+            self.leave_layer(id, call, breaker::CallOutcome::Ignored, cx);
         }
     }
 
     fn stop_waiting(&mut self, id: u64, call: &mut Call, is_served: bool, now: Time) {
-        match std::mem::replace(&mut call.wait, Wait::Nothing) {
-            Wait::Answer(target, sent) => {
+        match std::mem::replace(&mut call.wait, WaitingFor::Nothing) {
+            WaitingFor::Answer(target, sent) => {
                 let route = &mut self.routes[call.route];
-                route.targets[target].open -= 1;
-                route.meter.count_end(now, sent, is_served);
+                route.targets[target].in_flight -= 1;
+                route.meter.count_completion(now, sent, is_served);
             }
-            Wait::Retry(due) => self.retries.remove(due, id),
-            Wait::Nothing => {}
+            WaitingFor::Retry(due) => self.retries.remove(due, id),
+            WaitingFor::Nothing => {}
         }
     }
 
@@ -318,7 +325,7 @@ impl Caller {
         &mut self,
         id: u64,
         call: &mut Call,
-        result: breaker::Result,
+        result: breaker::CallOutcome,
         cx: &mut Context<'_>,
     ) {
         call.depth -= 1;

@@ -1,10 +1,10 @@
 //! The `change` command, which alters a part while it runs.
 
 use crate::language::settings::RATE_MAX;
-use crate::language::syntax::{self, Located, unknown};
+use crate::language::syntax::{self, ColumnError, unknown_word_message};
 use crate::language::{Clauses, Design, Part, apply_settings, read_clauses};
 
-/// A part as an operator has left it. Changes are configuration, so they survive a crash.
+/// A part's current configuration, including an operator's changes, which survive a crash.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Deployment {
     /// The part, with its current settings.
@@ -14,21 +14,21 @@ pub struct Deployment {
 }
 
 impl Deployment {
-    /// Returns a part as the design has it.
+    /// Returns the part's initial deployment, as declared in the design.
     pub fn new(design: &Design, index: usize) -> Deployment {
         let calls = design.calls_from(index).map(|call| (call.to, call.clauses.clone())).collect();
         Deployment { part: design.parts[index].clone(), calls }
     }
 
-    /// Returns the deployment after `threads=16` or `db: timeout 200ms`.
-    pub fn changed(&self, design: &Design, change: &str) -> Result<Deployment, String> {
+    /// Returns a copy of the deployment with `change` applied, such as `threads=16` or `db: timeout 200ms`.
+    pub fn with_change(&self, design: &Design, change: &str) -> Result<Deployment, String> {
         let mut changed = self.clone();
         changed.apply(design, change).map_err(|(_, message)| message)?;
         Ok(changed)
     }
 
-    fn apply(&mut self, design: &Design, change: &str) -> Result<(), Located> {
-        let (words, part) = (syntax::words(change), &mut self.part);
+    fn apply(&mut self, design: &Design, change: &str) -> Result<(), ColumnError> {
+        let (words, part) = (syntax::tokenize(change), &mut self.part);
         if let [callee, colon, clauses @ ..] = &words[..]
             && colon.text == ":"
         {
@@ -38,7 +38,7 @@ impl Deployment {
             }
             if self.calls.iter().all(|(to, _)| name(*to) != callee.text) {
                 let known = self.calls.iter().map(|(to, _)| name(*to));
-                return callee.error(unknown(
+                return callee.error(unknown_word_message(
                     &callee.text,
                     &format!("called by {}", part.name),
                     known,
@@ -52,7 +52,7 @@ impl Deployment {
             return Ok(());
         }
         let replicas = part.replicas();
-        apply_settings(&mut part.values, part.kind.word(), &syntax::settings(&words)?)?;
+        apply_settings(&mut part.values, part.kind.keyword(), &syntax::settings(&words)?)?;
         if part.replicas() != replicas {
             return Err((
                 1,

@@ -28,8 +28,8 @@ impl Outcome {
         matches!(self, Outcome::Good | Outcome::Degraded)
     }
 
-    /// Returns its name in narration.
-    pub fn word(self) -> &'static str {
+    /// Returns the outcome's name, as shown in step explanations.
+    pub fn label(self) -> &'static str {
         ["good", "degraded", "failed", "refused", "timed out"][self as usize]
     }
 }
@@ -59,7 +59,7 @@ pub struct Attempt {
 /// A message between two nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Msg {
-    /// A request for `item`. The caller waits for `left` more.
+    /// A request for `item`. `left` is the time until the caller stops waiting.
     Request { attempt: Attempt, purpose: Purpose, item: u32, left: Span },
     /// An answer. `threads` tells a queue how many jobs the sender takes at once.
     Reply { attempt: Attempt, outcome: Outcome, threads: u16 },
@@ -93,13 +93,13 @@ impl fmt::Display for Msg {
                 )
             }
             Msg::Reply { attempt, outcome, .. } => {
-                write!(f, "call {}: {}", attempt.call, outcome.word())
+                write!(f, "call {}: {}", attempt.call, outcome.label())
             }
         }
     }
 }
 
-/// A timer of a node. Each stands for the earliest of many deadlines.
+/// A node's timers. Where many deadlines of one kind are pending, the timer is set for the earliest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// A call times out.
@@ -140,7 +140,7 @@ pub enum Command {
 /// Splits a command or a fault into its verb and its argument, which may be typed like a value in a design.
 fn verb_and_argument(text: &str) -> (&str, String) {
     let (verb, rest) = text.split_once(' ').unwrap_or((text, ""));
-    (verb, syntax::words(rest).into_iter().map(|word| word.text).collect::<Vec<_>>().join(" "))
+    (verb, syntax::tokenize(rest).into_iter().map(|word| word.text).collect::<Vec<_>>().join(" "))
 }
 
 impl FromStr for Command {

@@ -2,14 +2,14 @@
 
 use faultline_sim::{Span, Time};
 
-/// Counts of some period.
+/// Request counters for one period of time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
     /// Requests received. Users and connections count the requests sent.
     pub calls: u64,
     /// Requests that were served.
     pub served: u64,
-    /// Requests that ended badly.
+    /// Requests that failed, were refused or timed out.
     pub errors: u64,
     /// The summed duration of the served requests, in microseconds.
     pub latency_us: u64,
@@ -28,7 +28,7 @@ impl Counts {
     }
 }
 
-/// Keeps the counts of the current second, the previous second and the node's whole life.
+/// Counters for the current second, the previous second, and the whole time since the node started.
 #[derive(Clone, Debug, Default)]
 pub struct Meter {
     second: u64,
@@ -50,7 +50,7 @@ impl Meter {
     }
 
     /// Counts the end of a request that began at `began`.
-    pub fn count_end(&mut self, now: Time, began: Time, is_served: bool) {
+    pub fn count_completion(&mut self, now: Time, began: Time, is_served: bool) {
         self.count(now, |counts| {
             if is_served {
                 counts.served += 1;

@@ -1,4 +1,4 @@
-//! The nodes that run a design. Each has a [`Role`], and a [`Base`] with what all roles share.
+//! The nodes that run a design. Each has a [`Role`], and a [`BaseState`] that is the same for all roles.
 
 mod balancer;
 mod cache;
@@ -22,7 +22,7 @@ use crate::rules::Rule;
 use crate::variants::Flaw;
 use balancer::Balancer;
 use cache::Cache;
-use caller::{Caller, Finished};
+use caller::{Caller, FinishedCall};
 use change::Deployment;
 use message::{Attempt, Purpose, Timer};
 pub use message::{Msg, Outcome};
@@ -35,7 +35,7 @@ use users::Users;
 /// Maximum number of open requests at a balancer or a cache. They have no threads, so nothing else bounds their memory.
 const CONNECTIONS_MAX: usize = 20_000;
 
-/// The range of the integer draw behind [`unit`].
+/// The range of the random integer that [`draw_uniform`] maps to (0, 1).
 const UNIT_DRAWS: u64 = 1 << 52;
 
 type Context<'a> = Cx<'a, Node>;
@@ -45,52 +45,52 @@ type Context<'a> = Cx<'a, Node>;
 pub struct Config {
     /// The design that runs.
     pub design: Rc<Design>,
-    /// The bug that the simulator has on purpose, if any.
+    /// The bug that is deliberately injected into the engine, if any.
     pub flaw: Option<Flaw>,
 }
 
 /// A request that a node has received, or that one of its users has made.
 #[derive(Clone, Copy, Debug)]
 pub struct Request {
-    /// The node's own number for it, where it needs one.
+    /// The id that this node has assigned to the request, or 0 if it needs none.
     id: u64,
     from: NodeId,
     attempt: Attempt,
     purpose: Purpose,
     item: u32,
-    came: Time,
+    arrived_at: Time,
     /// When the caller stops waiting.
     deadline: Time,
 }
 
 /// The beginning or the end of a user's request or of a job. The ids of a node increase.
 #[derive(Clone, Copy, Debug)]
-pub enum Event {
-    /// It was sent, or stored.
+pub enum RequestEvent {
+    /// The request was sent, or the job was stored.
     Began(u64),
-    /// It ended, after this long.
+    /// The request or job ended, with its outcome and duration.
     Ended(u64, Outcome, Span),
 }
 
 /// The state that every node has.
 #[derive(Clone, Debug)]
-pub struct Base {
+pub struct BaseState {
     /// The outgoing calls.
     pub caller: Caller,
     /// Counts the requests, but not the health checks.
     pub meter: Meter,
     /// The events of the node's latest step.
-    pub events: Vec<Event>,
+    pub events: Vec<RequestEvent>,
     /// The number of requests and health checks received.
     pub received: u64,
-    /// The number of threads that answers advertise.
+    /// The thread count that this node reports in its replies.
     threads: u16,
 }
 
-impl Base {
+impl BaseState {
     fn answer(&mut self, request: Request, outcome: Outcome, cx: &mut Context<'_>) {
         if request.purpose == Purpose::Request {
-            self.meter.count_end(cx.now(), request.came, outcome.is_served());
+            self.meter.count_completion(cx.now(), request.arrived_at, outcome.is_served());
         }
         cx.send(
             request.from,
@@ -135,26 +135,26 @@ pub struct Disk {
 #[derive(Clone, Debug)]
 pub struct Node {
     /// The state that every node has.
-    pub base: Base,
-    /// The state of its kind.
+    pub base: BaseState,
+    /// The state that depends on the node's kind.
     pub role: Role,
     design: Rc<Design>,
     deployment: Rc<Deployment>,
     /// The times that the first five [`Timer`]s are set to.
-    armed: [Option<Time>; 5],
+    armed_timers: [Option<Time>; 5],
 }
 
-fn unit_of(draw: u64) -> f64 {
+fn to_unit_interval(draw: u64) -> f64 {
     (draw as f64 + 0.5) / UNIT_DRAWS as f64
 }
 
 /// Draws from the open interval (0, 1).
-fn unit(cx: &mut Context<'_>) -> f64 {
-    unit_of(cx.pick(UNIT_DRAWS))
+fn draw_uniform(cx: &mut Context<'_>) -> f64 {
+    to_unit_interval(cx.pick(UNIT_DRAWS))
 }
 
-/// Returns true with this probability. Certainty takes no draw.
-fn chance(share: Ppm, cx: &mut Context<'_>) -> bool {
+/// Returns true with probability `share`. A probability of 100 % consumes no random number.
+fn draw_bool(share: Ppm, cx: &mut Context<'_>) -> bool {
     share == Ppm::ALWAYS || cx.pick(1_000_000) < u64::from(share.0)
 }
 
@@ -167,7 +167,7 @@ impl Node {
     /// Returns the number of received requests that it has yet to answer.
     pub fn unanswered(&self) -> usize {
         match &self.role {
-            Role::Server(server) => server.busy() + server.waiting.len(),
+            Role::Server(server) => server.busy_threads() + server.waiting.len(),
             Role::Balancer(_) | Role::Cache(_) => self.base.caller.open_calls(),
             Role::Users(_) | Role::Queue(_) => 0,
         }
@@ -201,8 +201,8 @@ impl Node {
         }
     }
 
-    fn on_finished(&mut self, finished: Finished, cx: &mut Context<'_>) {
-        let Finished { request, outcome, .. } = finished;
+    fn on_finished(&mut self, finished: FinishedCall, cx: &mut Context<'_>) {
+        let FinishedCall { request, outcome, .. } = finished;
         match &mut self.role {
             Role::Server(server) => return server.on_finished(finished, &mut self.base, cx),
             Role::Users(_) => return Users::on_finished(request, outcome, &mut self.base, cx),
@@ -211,9 +211,9 @@ impl Node {
         }
         let (outcome, took) = (
             if outcome == Outcome::TimedOut { Outcome::Failed } else { outcome },
-            cx.now().since(request.came),
+            cx.now().since(request.arrived_at),
         );
-        cx.fire(Rule::Answer, || format!("{}, after {took}", outcome.word()));
+        cx.fire(Rule::Answer, || format!("{}, after {took}", outcome.label()));
         self.base.answer(request, outcome, cx);
     }
 
@@ -225,7 +225,7 @@ impl Node {
             self.on_finished(finished, cx);
         }
         let (work, shed, redeliver) = match &mut self.role {
-            Role::Server(server) => (server.working.earliest(), server.shed_at(), None),
+            Role::Server(server) => (server.work_deadlines.earliest(), server.shed_at(), None),
             Role::Queue(queue) => {
                 queue.deliver(&mut self.base, cx);
                 if std::mem::take(&mut queue.is_dirty) {
@@ -248,7 +248,7 @@ impl Node {
             (Timer::Redeliver, redeliver),
         ];
         for (timer, due) in wanted {
-            if std::mem::replace(&mut self.armed[timer as usize], due) != due {
+            if std::mem::replace(&mut self.armed_timers[timer as usize], due) != due {
                 match due {
                     Some(due) => cx.set_timer(timer, exactly(due.since(cx.now()))),
                     None => cx.cancel_timer(timer),

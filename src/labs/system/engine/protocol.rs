@@ -15,7 +15,7 @@ use super::queue::Queue;
 use super::route::Route;
 use super::server::Server;
 use super::users::Users;
-use super::{Base, Config, Disk, Node, Request, Role, view};
+use super::{BaseState, Config, Disk, Node, Request, Role, view};
 use crate::language::Kind;
 use crate::rules::Rule;
 
@@ -60,14 +60,14 @@ impl Protocol for Node {
                 ))
             }
         };
-        let base = Base {
+        let base = BaseState {
             caller,
             meter: Meter::default(),
             events: Vec::new(),
             received: 0,
             threads: values.count("threads") as u16,
         };
-        let mut node = Node { base, role, design, deployment, armed: [None; 5] };
+        let mut node = Node { base, role, design, deployment, armed_timers: [None; 5] };
         node.handle(cx, |_, _| {});
         node
     }
@@ -82,7 +82,7 @@ impl Protocol for Node {
                         attempt,
                         purpose,
                         item,
-                        came: cx.now(),
+                        arrived_at: cx.now(),
                         deadline: cx.now() + left,
                     },
                     cx,
@@ -111,13 +111,13 @@ impl Protocol for Node {
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        if let Some(armed) = self.armed.get_mut(timer as usize) {
+        if let Some(armed) = self.armed_timers.get_mut(timer as usize) {
             *armed = None;
         }
         self.handle(cx, |Node { base, role, .. }, cx| match (timer, role) {
             (Timer::Timeout, _) => base.caller.on_timeout(cx),
             (Timer::Retry, _) => base.caller.on_retry(cx),
-            (Timer::Work, Role::Server(server)) => server.on_work(base, cx),
+            (Timer::Work, Role::Server(server)) => server.on_work_done(base, cx),
             (Timer::Shed, Role::Server(server)) => server.on_shed(base, cx),
             (Timer::Redeliver, Role::Queue(queue)) => queue.on_redeliver(base, cx),
             (Timer::Arrival, Role::Users(users)) => users.on_arrival(base, cx),
@@ -133,11 +133,11 @@ impl Protocol for Node {
                 server.fill_threads(&mut node.base, cx);
             }
             (Command::Mend, Role::Users(users)) => {
-                (users.surge, users.admitted) = (100, Ppm::ALWAYS)
+                (users.surge_percent, users.admitted_share) = (100, Ppm::ALWAYS)
             }
-            (Command::Admit(share), Role::Users(users)) => users.admitted = share,
+            (Command::Admit(share), Role::Users(users)) => users.admitted_share = share,
             (Command::Change(change), _) => {
-                if let Ok(deployment) = node.deployment.changed(&node.design, &change) {
+                if let Ok(deployment) = node.deployment.with_change(&node.design, &change) {
                     node.redeploy(deployment, cx);
                 }
             }
@@ -155,7 +155,7 @@ impl Protocol for Node {
             }
             (Fault::Refusing, Role::Server(server)) => server.is_refusing = true,
             (Fault::Flush, Role::Cache(cache)) => cache.flush(),
-            (Fault::Surge(percent), Role::Users(users)) => users.surge = percent,
+            (Fault::Surge(percent), Role::Users(users)) => users.surge_percent = percent,
             _ => {}
         });
     }
@@ -166,7 +166,7 @@ impl Protocol for Node {
                 "`admit` applies to users, and {} is not users",
                 self.deployment.part.name
             )),
-            Command::Change(change) => self.deployment.changed(&self.design, change).map(drop),
+            Command::Change(change) => self.deployment.with_change(&self.design, change).map(drop),
             Command::Admit(_) | Command::Mend => Ok(()),
         }
     }
@@ -183,15 +183,15 @@ impl Protocol for Node {
         } else {
             Err(format!(
                 "this fault applies to {owner}, but {name} is declared as `{}`",
-                self.kind().word()
+                self.kind().keyword()
             ))
         }
     }
 
     fn has_active_fault(&self) -> bool {
         match &self.role {
-            Role::Server(server) => server.is_refusing || !server.health.is_well(),
-            Role::Users(users) => users.surge != 100,
+            Role::Server(server) => server.is_refusing || !server.health.is_healthy(),
+            Role::Users(users) => users.surge_percent != 100,
             Role::Balancer(_) | Role::Cache(_) | Role::Queue(_) => false,
         }
     }

@@ -3,18 +3,18 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-use faultline_kit::path::load::Agenda;
+use faultline_kit::path::load::DeadlineQueue;
 use faultline_sim::{Span, Time};
 
 use super::message::{Attempt, Msg, Outcome, Purpose};
 use super::route::Route;
-use super::{Base, Context, Event, Request};
+use super::{BaseState, Context, Request, RequestEvent};
 use crate::language::settings::Values;
 use crate::rules::Rule;
 use crate::variants::Flaw;
 
 /// The number of jobs in one chunk of a [`JobStore`].
-const CHUNK: usize = 64;
+const JOBS_PER_CHUNK: usize = 64;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Job {
@@ -39,7 +39,7 @@ pub struct JobStore {
 impl JobStore {
     fn push(&mut self, job: Job) {
         self.stored += 1;
-        match self.chunks.last_mut().filter(|chunk| chunk.len() < CHUNK) {
+        match self.chunks.last_mut().filter(|chunk| chunk.len() < JOBS_PER_CHUNK) {
             Some(chunk) => Rc::make_mut(chunk).push(job),
             None => self.chunks.push(Rc::new(vec![job])),
         }
@@ -72,12 +72,12 @@ impl JobStore {
     }
 }
 
-/// A job that is with a worker.
+/// A job that has been delivered to a worker and not yet answered.
 #[derive(Clone, Copy, Debug)]
 struct Delivery {
     job: u64,
     target: usize,
-    sent: Time,
+    sent_at: Time,
     due: Time,
 }
 
@@ -86,22 +86,22 @@ struct Delivery {
 pub struct Queue {
     /// Maximum number of jobs, waiting or delivered.
     pub limit: usize,
-    redeliver: Span,
+    redelivery_timeout: Span,
     deliveries_max: u64,
     is_newest_first: bool,
     /// The jobs that are neither done nor dead.
     pub store: JobStore,
     /// Whether `store` has changed since it was last saved.
     pub is_dirty: bool,
-    /// When each delivery is given up.
-    pub deadlines: Agenda,
-    /// When a job last came back.
+    /// The time at which each delivery times out.
+    pub deadlines: DeadlineQueue,
+    /// The last time that a failed job was requeued.
     pub redelivered_at: Option<Time>,
     /// The ids of the waiting jobs, oldest first.
     waiting: VecDeque<u64>,
     deliveries: BTreeMap<u64, Delivery>,
     /// The number of threads of each worker, as far as the queue knows.
-    threads: Vec<u64>,
+    worker_threads: Vec<u64>,
 }
 
 impl Queue {
@@ -109,16 +109,17 @@ impl Queue {
     pub fn new(values: &Values, store: JobStore, threads: Vec<u64>) -> Queue {
         let waiting =
             store.chunks.iter().flat_map(|chunk| chunk.iter().map(|job| job.id)).collect();
-        let mut queue = Queue { store, waiting, threads, ..Queue::default() };
+        let mut queue = Queue { store, waiting, worker_threads: threads, ..Queue::default() };
         queue.configure(values);
         queue
     }
 
     /// Applies changed settings.
     pub fn configure(&mut self, values: &Values) {
-        (self.limit, self.redeliver) = (values.count("limit") as usize, values.span("redeliver"));
+        (self.limit, self.redelivery_timeout) =
+            (values.count("limit") as usize, values.span("redeliver"));
         (self.deliveries_max, self.is_newest_first) =
-            (values.count("deliveries"), values.is("order", "newest"));
+            (values.count("deliveries"), values.has_keyword("order", "newest"));
     }
 
     /// Returns the number of jobs that are waiting or delivered.
@@ -127,7 +128,7 @@ impl Queue {
     }
 
     /// Stores a job, or refuses it.
-    pub fn on_request(&mut self, request: Request, base: &mut Base, cx: &mut Context<'_>) {
+    pub fn on_request(&mut self, request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
         if self.backlog() >= self.limit {
             cx.fire(Rule::Refuse, || format!("it already holds {} jobs", self.backlog()));
             cx.report_overload();
@@ -138,7 +139,7 @@ impl Queue {
         self.is_dirty = true;
         self.waiting.push_back(id);
         cx.fire(Rule::StoreJob, || format!("it holds {} jobs", self.backlog()));
-        base.events.push(Event::Began(id));
+        base.events.push(RequestEvent::Began(id));
         base.answer(request, Outcome::Good, cx);
     }
 
@@ -148,20 +149,20 @@ impl Queue {
         call: u64,
         outcome: Outcome,
         threads: u16,
-        base: &mut Base,
+        base: &mut BaseState,
         cx: &mut Context<'_>,
     ) {
         match self.deliveries.get(&call) {
             Some(delivery) => {
-                self.threads[delivery.target] = u64::from(threads).max(1);
+                self.worker_threads[delivery.target] = u64::from(threads).max(1);
                 self.end_delivery(call, outcome, base, cx);
             }
             None => cx.fire(Rule::IgnoreLateAnswer, || format!("delivery {call} was given up")),
         }
     }
 
-    /// Gives up the oldest delivery.
-    pub fn on_redeliver(&mut self, base: &mut Base, cx: &mut Context<'_>) {
+    /// Times out the oldest delivery.
+    pub fn on_redeliver(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
         if let Some(call) = self.deadlines.take(cx.now(), true) {
             self.end_delivery(call, Outcome::TimedOut, base, cx);
         }
@@ -169,12 +170,14 @@ impl Queue {
 
     /// Returns the worker with the fewest outstanding jobs, if one has a free thread. Ties go to the first.
     fn least_busy(&self, route: &Route) -> Option<usize> {
-        let open = |index: &usize| route.targets[*index].open;
-        (0..route.targets.len()).filter(|index| open(index) < self.threads[*index]).min_by_key(open)
+        let open = |index: &usize| route.targets[*index].in_flight;
+        (0..route.targets.len())
+            .filter(|index| open(index) < self.worker_threads[*index])
+            .min_by_key(open)
     }
 
     /// Hands waiting jobs to workers that have a free thread.
-    pub fn deliver(&mut self, base: &mut Base, cx: &mut Context<'_>) {
+    pub fn deliver(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
         while !self.waiting.is_empty()
             && let Some(target) = self.least_busy(&base.caller.routes[0])
             && let Some(id) = if self.is_newest_first {
@@ -185,11 +188,13 @@ impl Queue {
         {
             let (job, call, now) = (self.store.get(id), base.caller.next_id(), cx.now());
             let route = &mut base.caller.routes[0];
-            route.targets[target].open += 1;
+            route.targets[target].in_flight += 1;
             route.meter.count(now, |counts| counts.calls += 1);
-            self.deliveries
-                .insert(call, Delivery { job: id, target, sent: now, due: now + self.redeliver });
-            self.deadlines.add(now + self.redeliver, call);
+            self.deliveries.insert(
+                call,
+                Delivery { job: id, target, sent_at: now, due: now + self.redelivery_timeout },
+            );
+            self.deadlines.add(now + self.redelivery_timeout, call);
             let (node, attempt) = (
                 route.targets[target].node,
                 Attempt { call, number: job.failed_deliveries as u8 + 1 },
@@ -201,20 +206,27 @@ impl Queue {
                     attempt,
                     purpose: Purpose::Request,
                     item: job.item,
-                    left: self.redeliver,
+                    left: self.redelivery_timeout,
                 },
             );
         }
     }
 
-    fn end_delivery(&mut self, call: u64, outcome: Outcome, base: &mut Base, cx: &mut Context<'_>) {
-        let Some(Delivery { job: id, target, sent, due }) = self.deliveries.remove(&call) else {
+    fn end_delivery(
+        &mut self,
+        call: u64,
+        outcome: Outcome,
+        base: &mut BaseState,
+        cx: &mut Context<'_>,
+    ) {
+        let Some(Delivery { job: id, target, sent_at: sent, due }) = self.deliveries.remove(&call)
+        else {
             return;
         };
         let (now, route) = (cx.now(), &mut base.caller.routes[0]);
         self.deadlines.remove(due, call);
-        route.targets[target].open -= 1;
-        route.meter.count_end(now, sent, outcome.is_served());
+        route.targets[target].in_flight -= 1;
+        route.meter.count_completion(now, sent, outcome.is_served());
         self.is_dirty = true;
         if outcome.is_served() {
             self.store.done += 1;
@@ -223,7 +235,7 @@ impl Queue {
             && failures < self.deliveries_max
         {
             cx.fire(Rule::ReturnJob, || {
-                format!("delivery {failures} of job {id} {}", outcome.word())
+                format!("delivery {failures} of job {id} {}", outcome.label())
             });
             self.redelivered_at = Some(now);
             if cx.config().flaw != Some(Flaw::LosesFailedJobs) {
@@ -236,6 +248,10 @@ impl Queue {
                 format!("all {} deliveries of job {id} failed", self.deliveries_max)
             });
         }
-        base.events.push(Event::Ended(id, outcome, now.since(self.store.remove(id).stored_at)));
+        base.events.push(RequestEvent::Ended(
+            id,
+            outcome,
+            now.since(self.store.remove(id).stored_at),
+        ));
     }
 }

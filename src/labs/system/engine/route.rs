@@ -1,6 +1,6 @@
 //! A node's view of one of its connections: the replicas that it can call, and the state of the policies.
 
-use faultline_kit::backoff::{Backoff, Jitter, Waits};
+use faultline_kit::backoff::{Backoff, BackoffPolicy, Jitter};
 use faultline_kit::breaker::{self, Breaker};
 use faultline_kit::budget::{self, Budget};
 use faultline_sim::{NodeId, Ppm, Span};
@@ -17,7 +17,7 @@ pub enum Layer {
     /// A timeout.
     Timeout(Span),
     /// A retry with its budget.
-    Retry { attempts: u8, waits: Waits, budget: Budget },
+    Retry { attempts: u8, waits: BackoffPolicy, budget: Budget },
     /// A circuit breaker.
     Breaker(Box<Breaker>, breaker::Settings),
     /// A bulkhead, and how many of its permits are taken.
@@ -31,15 +31,16 @@ impl Layer {
             Policy::Timeout(time) => Layer::Timeout(*time),
             Policy::Bulkhead(permits) => Layer::Bulkhead { permits: *permits, taken: 0 },
             Policy::Retry(values) => {
-                let jitter = if values.is("jitter", "full") { Jitter::Full } else { Jitter::None };
-                let kind = if values.is("budget", "none") {
+                let jitter =
+                    if values.has_keyword("jitter", "full") { Jitter::Full } else { Jitter::None };
+                let kind = if values.has_keyword("budget", "none") {
                     budget::Kind::None
                 } else {
                     budget::Kind::Ratio
                 };
                 Layer::Retry {
                     attempts: values.count("attempts") as u8,
-                    waits: Waits {
+                    waits: BackoffPolicy {
                         backoff: Backoff::Capped,
                         jitter,
                         base: values.span("backoff"),
@@ -54,7 +55,8 @@ impl Layer {
                 let settings = breaker::Settings {
                     window: breaker::Kind::Count,
                     size,
-                    // The window is judged only when it is full, and the probes only when all have returned.
+                    // The breaker evaluates its window only when it is full, and its probes only when all have
+                    // returned.
                     minimum: size.max(permits),
                     failure_percent: values.share("failures").0 / 10_000,
                     slow_percent: 100,
@@ -75,8 +77,8 @@ pub struct Target {
     /// The replica.
     pub node: NodeId,
     /// The number of attempts that wait for its answer.
-    pub open: u64,
-    /// Whether it passes a balancer's health checks. Other callers never clear it.
+    pub in_flight: u64,
+    /// Whether the replica passes its health checks. Only a balancer ever sets this to false.
     pub is_healthy: bool,
 }
 
@@ -85,64 +87,67 @@ pub struct Target {
 pub struct Route {
     /// The part that is called.
     pub callee: NodeId,
-    /// How it is called now. An operator may replace the clauses during a run.
+    /// The current clauses of the call. An operator may replace them during a run.
     pub clauses: Clauses,
     /// The replicas.
     pub targets: Vec<Target>,
-    /// The index of its first stack of layers in the caller. With `each`, every replica has a stack.
+    /// Index of the route's first stack of layers in the caller. With `each`, every replica has its own stack.
     pub first_stack: usize,
     /// Whether the replica with the fewest open attempts is preferred.
-    pub picks_least: bool,
-    /// While a smaller share of the replicas is healthy, all of them are used.
-    pub panic: Ppm,
+    pub picks_least_busy: bool,
+    /// Panic threshold: while the share of healthy replicas is below it, health checks are ignored and all replicas are
+    /// used.
+    pub panic_threshold: Ppm,
     /// Counts the attempts.
     pub meter: Meter,
-    turn: usize,
+    next_target: usize,
 }
 
 impl Route {
     /// Returns a route to a part.
     pub fn new(callee: &Part, clauses: Clauses) -> Route {
         let targets =
-            callee.nodes().map(|node| Target { node, open: 0, is_healthy: true }).collect();
+            callee.nodes().map(|node| Target { node, in_flight: 0, is_healthy: true }).collect();
         let meter = Meter::default();
         Route {
             callee: callee.id,
             clauses,
             targets,
             first_stack: 0,
-            picks_least: false,
-            panic: Ppm::NEVER,
+            picks_least_busy: false,
+            panic_threshold: Ppm::NEVER,
             meter,
-            turn: 0,
+            next_target: 0,
         }
     }
 
-    /// Returns the number of calls that one request makes here.
-    pub fn copies(&self) -> usize {
-        if self.clauses.is_each { self.targets.len() } else { 1 }
+    /// Returns the number of calls that one request makes on this route: one per replica with `each`, and otherwise
+    /// one.
+    pub fn fan_out(&self) -> usize {
+        if self.clauses.calls_each_replica { self.targets.len() } else { 1 }
     }
 
     /// Returns the number of replicas that pass their health checks.
-    pub fn healthy(&self) -> usize {
+    pub fn healthy_count(&self) -> usize {
         self.targets.iter().filter(|target| target.is_healthy).count()
     }
 
     /// Returns whether too few replicas are healthy for the checks to be trusted.
     pub fn is_panicking(&self) -> bool {
-        (self.healthy() as u64) * 1_000_000 < u64::from(self.panic.0) * self.targets.len() as u64
+        (self.healthy_count() as u64) * 1_000_000
+            < u64::from(self.panic_threshold.0) * self.targets.len() as u64
     }
 
     /// Picks the next replica among those that `is_eligible` accepts, and returns its index.
     pub fn pick(&mut self, is_eligible: impl Fn(usize, &Target) -> bool) -> Option<usize> {
-        let in_turn = (self.turn..self.targets.len()).chain(0..self.turn);
+        let in_turn = (self.next_target..self.targets.len()).chain(0..self.next_target);
         let mut eligible = in_turn.filter(|index| is_eligible(*index, &self.targets[*index]));
-        let picked = if self.picks_least {
-            eligible.min_by_key(|index| self.targets[*index].open)
+        let picked = if self.picks_least_busy {
+            eligible.min_by_key(|index| self.targets[*index].in_flight)
         } else {
             eligible.next()
         }?;
-        self.turn = (picked + 1) % self.targets.len();
+        self.next_target = (picked + 1) % self.targets.len();
         Some(picked)
     }
 }

@@ -3,27 +3,27 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use faultline_kit::path::health::Health;
-use faultline_kit::path::load::Agenda;
+use faultline_kit::path::load::DeadlineQueue;
 use faultline_kit::path::{Work, is_too_late};
 use faultline_sim::{Ppm, Span, Time};
 
-use super::caller::Finished;
+use super::caller::FinishedCall;
 use super::message::{Outcome, Purpose};
-use super::{Base, Context, Request, chance, unit};
+use super::{BaseState, Context, Request, draw_bool, draw_uniform};
 use crate::language::settings::{Value, Values};
 use crate::rules::Rule;
 use crate::variants::Flaw;
 
-/// The most that a long queue can slow work down, in parts per million.
+/// Maximum factor by which a long queue slows work down, in parts per million.
 const SLOWDOWN_MAX: u64 = 10_000_000;
 
 /// When waiting requests are dropped.
 #[derive(Clone, Copy, Debug, Default)]
-enum Shed {
+enum ShedPolicy {
     #[default]
     Never,
     After(Span),
-    Late,
+    IfTooLate,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -31,11 +31,11 @@ struct Settings {
     threads: u32,
     queue: usize,
     work: Span,
-    spread: Work,
+    work_distribution: Work,
     slowdown: Ppm,
-    shed: Shed,
+    shed: ShedPolicy,
     is_newest_first: bool,
-    calls_together: bool,
+    calls_in_parallel: bool,
 }
 
 impl Settings {
@@ -44,19 +44,19 @@ impl Settings {
             threads: values.count("threads") as u32,
             queue: values.count("queue") as usize,
             work: values.span("work"),
-            spread: match values.get("spread") {
-                Some(Value::Word("constant")) => Work::Constant,
-                Some(Value::Word("lognormal")) => Work::LogNormal,
+            work_distribution: match values.get("spread") {
+                Some(Value::Keyword("constant")) => Work::Constant,
+                Some(Value::Keyword("lognormal")) => Work::LogNormal,
                 _ => Work::Exponential,
             },
             slowdown: values.share("slowdown"),
             shed: match values.get("shed") {
-                Some(Value::Number(us)) => Shed::After(Span(us)),
-                Some(Value::Word("late")) => Shed::Late,
-                _ => Shed::Never,
+                Some(Value::Number(us)) => ShedPolicy::After(Span(us)),
+                Some(Value::Keyword("late")) => ShedPolicy::IfTooLate,
+                _ => ShedPolicy::Never,
             },
-            is_newest_first: values.is("order", "newest"),
-            calls_together: values.is("calls", "together"),
+            is_newest_first: values.has_keyword("order", "newest"),
+            calls_in_parallel: values.has_keyword("calls", "together"),
         }
     }
 }
@@ -81,9 +81,9 @@ pub struct Server {
     /// The requests that wait for a thread, oldest first.
     pub waiting: VecDeque<Request>,
     /// When each thread finishes its own work.
-    pub working: Agenda,
-    /// When an optional call last ended badly.
-    pub fell_back_at: Option<Time>,
+    pub work_deadlines: DeadlineQueue,
+    /// The last time that an optional call failed.
+    pub last_fallback_at: Option<Time>,
     jobs: BTreeMap<u64, Job>,
 }
 
@@ -95,8 +95,8 @@ impl Server {
             health: Health::default(),
             is_refusing: false,
             waiting: VecDeque::new(),
-            working: Agenda::default(),
-            fell_back_at: None,
+            work_deadlines: DeadlineQueue::default(),
+            last_fallback_at: None,
             jobs: BTreeMap::new(),
         }
     }
@@ -112,7 +112,7 @@ impl Server {
     }
 
     /// Returns the number of busy threads.
-    pub fn busy(&self) -> usize {
+    pub fn busy_threads(&self) -> usize {
         self.jobs.len()
     }
 
@@ -122,27 +122,29 @@ impl Server {
     }
 
     /// Returns whether the caller of the oldest waiting request has stopped waiting.
-    pub fn has_abandoned(&self, now: Time) -> bool {
+    pub fn has_abandoned_request(&self, now: Time) -> bool {
         self.waiting.front().is_some_and(|request| request.deadline < now)
     }
 
     /// Returns when the oldest waiting request is to be dropped.
     pub fn shed_at(&self) -> Option<Time> {
         match self.settings.shed {
-            Shed::After(limit) => self.waiting.front().map(|request| request.came + limit),
-            Shed::Never | Shed::Late => None,
+            ShedPolicy::After(limit) => {
+                self.waiting.front().map(|request| request.arrived_at + limit)
+            }
+            ShedPolicy::Never | ShedPolicy::IfTooLate => None,
         }
     }
 
     /// Gives a request a thread or a place in the queue, or refuses it.
-    pub fn on_request(&mut self, request: Request, base: &mut Base, cx: &mut Context<'_>) {
+    pub fn on_request(&mut self, request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
         let extra = usize::from(cx.config().flaw == Some(Flaw::OneThreadTooMany));
         if request.purpose == Purpose::Ping {
             base.answer(request, Outcome::Good, cx);
         } else if self.is_refusing {
             cx.fire(Rule::Refuse, || "it is faulty".into());
             base.answer(request, Outcome::Refused, cx);
-        } else if self.busy() < self.threads() + extra {
+        } else if self.busy_threads() < self.threads() + extra {
             self.start(request, base, cx);
         } else if self.waiting.len() < self.settings.queue {
             self.waiting.push_back(request);
@@ -160,15 +162,15 @@ impl Server {
     }
 
     /// Drops the oldest waiting request.
-    pub fn on_shed(&mut self, base: &mut Base, cx: &mut Context<'_>) {
+    pub fn on_shed(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
         if let Some(request) = self.waiting.pop_front() {
             shed(request, base, cx);
         }
     }
 
     /// Finishes the earliest piece of work, and starts that request's calls.
-    pub fn on_work(&mut self, base: &mut Base, cx: &mut Context<'_>) {
-        let Some(id) = self.working.take(cx.now(), true) else { return };
+    pub fn on_work_done(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
+        let Some(id) = self.work_deadlines.take(cx.now(), true) else { return };
         if self.health.fails(&mut || cx.pick(1_000_000)) {
             self.finish(id, Outcome::Failed, base, cx);
         } else {
@@ -177,7 +179,12 @@ impl Server {
     }
 
     /// Reacts to the end of one of a request's calls.
-    pub fn on_finished(&mut self, finished: Finished, base: &mut Base, cx: &mut Context<'_>) {
+    pub fn on_finished(
+        &mut self,
+        finished: FinishedCall,
+        base: &mut BaseState,
+        cx: &mut Context<'_>,
+    ) {
         let id = finished.request.id;
         let Some(job) = self.jobs.get_mut(&id) else { return };
         job.open_calls.retain(|call| *call != finished.call);
@@ -185,9 +192,9 @@ impl Server {
             Outcome::Good => {}
             Outcome::Degraded => job.outcome = Outcome::Degraded,
             outcome if finished.is_optional => {
-                (job.outcome, self.fell_back_at) = (Outcome::Degraded, Some(cx.now()));
+                (job.outcome, self.last_fallback_at) = (Outcome::Degraded, Some(cx.now()));
                 cx.fire(Rule::FallBack, || {
-                    format!("optional call {} {}", finished.call, outcome.word())
+                    format!("optional call {} {}", finished.call, outcome.label())
                 });
             }
             _ => return self.finish(id, Outcome::Failed, base, cx),
@@ -198,8 +205,8 @@ impl Server {
     }
 
     /// Gives free threads to waiting requests.
-    pub fn fill_threads(&mut self, base: &mut Base, cx: &mut Context<'_>) {
-        while self.busy() < self.threads() {
+    pub fn fill_threads(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
+        while self.busy_threads() < self.threads() {
             let next = if self.settings.is_newest_first {
                 self.waiting.pop_back()
             } else {
@@ -207,9 +214,9 @@ impl Server {
             };
             let Some(request) = next else { return };
             let (left, limit) =
-                (request.deadline.since(cx.now()), request.deadline.since(request.came));
+                (request.deadline.since(cx.now()), request.deadline.since(request.arrived_at));
             match self.settings.shed {
-                Shed::Late if is_too_late(left, limit, self.settings.work) => {
+                ShedPolicy::IfTooLate if is_too_late(left, limit, self.settings.work) => {
                     shed(request, base, cx)
                 }
                 _ => self.start(request, base, cx),
@@ -217,34 +224,39 @@ impl Server {
         }
     }
 
-    fn start(&mut self, request: Request, base: &mut Base, cx: &mut Context<'_>) {
+    fn start(&mut self, request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
         let (now, id) = (cx.now(), base.caller.next_id());
-        let drawn = self.settings.spread.draw(self.settings.work, &mut || unit(cx));
+        let drawn =
+            self.settings.work_distribution.draw(self.settings.work, &mut || draw_uniform(cx));
         let factor = (1_000_000 + u64::from(self.settings.slowdown.0) * self.waiting.len() as u64)
             .min(SLOWDOWN_MAX);
         let work = Span(drawn.us().saturating_mul(factor) / 1_000_000) + self.health.slow;
-        self.working.add(now + work, id);
+        self.work_deadlines.add(now + work, id);
         let request = Request { id, ..request };
         self.jobs.insert(
             id,
             Job { request, next_route: 0, open_calls: Vec::new(), outcome: Outcome::Good },
         );
-        base.meter.count(now, |counts| counts.queued_us += now.since(request.came).us());
+        base.meter.count(now, |counts| counts.queued_us += now.since(request.arrived_at).us());
         cx.fire(Rule::StartWork, || {
-            format!("it takes {work}; {} of {} threads are busy", self.busy(), self.threads())
+            format!(
+                "it takes {work}; {} of {} threads are busy",
+                self.busy_threads(),
+                self.threads()
+            )
         });
     }
 
     /// Makes a job's next calls, or answers if none is left.
-    fn advance(&mut self, id: u64, base: &mut Base, cx: &mut Context<'_>) {
+    fn advance(&mut self, id: u64, base: &mut BaseState, cx: &mut Context<'_>) {
         let Some(job) = self.jobs.get_mut(&id) else { return };
         let purpose = job.request.purpose;
         while let Some(route) = base.caller.routes.get(job.next_route)
             && purpose != Purpose::Work
-            && (job.open_calls.is_empty() || self.settings.calls_together)
+            && (job.open_calls.is_empty() || self.settings.calls_in_parallel)
         {
-            let copies = if purpose == Purpose::Deep || chance(route.clauses.share, cx) {
-                route.copies()
+            let copies = if purpose == Purpose::Deep || draw_bool(route.clauses.share, cx) {
+                route.fan_out()
             } else {
                 0
             };
@@ -259,18 +271,18 @@ impl Server {
         }
     }
 
-    fn finish(&mut self, id: u64, outcome: Outcome, base: &mut Base, cx: &mut Context<'_>) {
+    fn finish(&mut self, id: u64, outcome: Outcome, base: &mut BaseState, cx: &mut Context<'_>) {
         let Some(job) = self.jobs.remove(&id) else { return };
         job.open_calls.into_iter().for_each(|call| base.caller.cancel(call, cx));
-        let took = cx.now().since(job.request.came);
-        cx.fire(Rule::Answer, || format!("{}, after {took}", outcome.word()));
+        let took = cx.now().since(job.request.arrived_at);
+        cx.fire(Rule::Answer, || format!("{}, after {took}", outcome.label()));
         base.answer(job.request, outcome, cx);
         self.fill_threads(base, cx);
     }
 }
 
-fn shed(request: Request, base: &mut Base, cx: &mut Context<'_>) {
-    let waited = cx.now().since(request.came);
+fn shed(request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
+    let waited = cx.now().since(request.arrived_at);
     cx.fire(Rule::Shed, || format!("it has waited for {waited}"));
     cx.report_overload();
     base.answer(request, Outcome::Refused, cx);

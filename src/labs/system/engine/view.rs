@@ -12,14 +12,16 @@ pub fn view(node: &Node) -> NodeView {
     let mut fields = match &node.role {
         Role::Users(users) => vec![Field::new("rate", users.rate())],
         Role::Server(server) => vec![
-            count("busy", server.busy()),
+            count("busy", server.busy_threads()),
             count("waiting", server.waiting.len()),
             Field::notable(
                 "health",
                 if server.is_refusing { "refusing" } else { server.health.word() },
             ),
         ],
-        Role::Balancer(_) => vec![Field::notable("healthy", caller.routes[0].healthy() as u64)],
+        Role::Balancer(_) => {
+            vec![Field::notable("healthy", caller.routes[0].healthy_count() as u64)]
+        }
         Role::Cache(_) => vec![Field::new("hits", node.base.meter.total.hits)],
         Role::Queue(queue) => {
             vec![count("backlog", queue.backlog()), Field::new("dead", queue.store.dead)]
@@ -38,5 +40,5 @@ pub fn view(node: &Node) -> NodeView {
         Kind::Service => Look::Server,
         Kind::Cache | Kind::Queue | Kind::Database => Look::Store,
     };
-    NodeView { role: node.kind().word(), look, badge: fields[0].name, fields }
+    NodeView { role: node.kind().keyword(), look, badge: fields[0].name, fields }
 }

@@ -37,7 +37,7 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
     let written = Document::new(text).clauses(call.line);
     let has = |word: &str| written.iter().any(|clause| clause.keyword.text == word);
     let timeouts = policies.iter().filter(|policy| matches!(policy, Policy::Timeout(_))).count();
-    form.sections.push(Section::new("", vec![worst_case(design, policies)]));
+    form.sections.push(Section::new("", vec![worst_case_attempts(design, policies)]));
     for (index, policy) in policies.iter().enumerate() {
         let setting = |(setting, value): (&'static settings::Setting, Value)| {
             control(format!("policy {index} {}", setting.name), setting, value)
@@ -56,12 +56,12 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
                 )
             }
             Policy::Retry(values) => {
-                let (attempts, rate) = (values.count("attempts"), design.usual_call_rate(call));
+                let (attempts, rate) = (values.count("attempts"), design.baseline_call_rate(call));
                 let warning = format!(
                     "If every attempt fails, {rate:.0} calls a second become {:.0}.",
                     rate * attempts as f64
                 );
-                let warning = (attempts > 1 && values.is("budget", "none"))
+                let warning = (attempts > 1 && values.has_keyword("budget", "none"))
                     .then_some(Control::Warning(warning));
                 (
                     [on(0)]
@@ -81,16 +81,16 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
                 Vec::new(),
             ),
         };
-        if let Some(outer) = index.checked_sub(1).map(|outer| name(&policies[outer])) {
+        if let Some(outer) = index.checked_sub(1).map(|outer| policy_name(&policies[outer])) {
             controls.push(button(
                 format!("policy {index} outward"),
-                format!("Move the {} outside the {outer}", name(policy)),
+                format!("Move the {} outside the {outer}", policy_name(policy)),
             ));
         }
         form.sections.push(Section::new("", controls));
         form.sections.push(Section {
             is_folded: true,
-            ..Section::new(format!("More {} settings", name(policy)), more)
+            ..Section::new(format!("More {} settings", policy_name(policy)), more)
         });
     }
     let mut absent: Vec<Control> = SWITCHES
@@ -106,8 +106,8 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
         let mut flags =
             vec![switch("optional", "Answer without it if it fails", call.clauses.is_optional)];
         flags.extend(
-            (to.replicas() > 1 || call.clauses.is_each)
-                .then(|| switch("each", "Call every replica", call.clauses.is_each)),
+            (to.replicas() > 1 || call.clauses.calls_each_replica)
+                .then(|| switch("each", "Call every replica", call.clauses.calls_each_replica)),
         );
         flags.push(control(
             "share".into(),
@@ -120,7 +120,7 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
     form
 }
 
-fn name(policy: &Policy) -> &'static str {
+fn policy_name(policy: &Policy) -> &'static str {
     match policy {
         Policy::Timeout(_) => "timeout",
         Policy::Retry(_) => "retry",
@@ -129,9 +129,9 @@ fn name(policy: &Policy) -> &'static str {
     }
 }
 
-/// Returns the attempts of a call that is never answered, beside the first goal's time limit.
-fn worst_case(design: &Design, policies: &[Policy]) -> Control {
-    // From the inside out: the start and the end of each attempt.
+/// Returns a diagram of the attempts of a call that is never answered, compared with the first goal's time limit.
+fn worst_case_attempts(design: &Design, policies: &[Policy]) -> Control {
+    // Compute the start and end time of each attempt, applying the policies from the innermost to the outermost.
     let mut attempts = vec![(Span::ZERO, Span(u64::MAX))];
     for policy in policies.iter().rev() {
         match policy {

@@ -2,7 +2,7 @@
 
 use faultline_sim::NodeId;
 
-use crate::language::syntax::{self, Assignment, Clause, Statement, Word, split_comment};
+use crate::language::syntax::{self, Assignment, Clause, Statement, Token, split_comment};
 use crate::language::{Call, Design};
 
 /// A text that is being edited. Line numbers are those of the original text, counted from 1.
@@ -20,8 +20,8 @@ pub fn call_between(design: &Design, from: NodeId, to: NodeId) -> Option<&Call> 
 /// Sets the value of a setting in place, or appends it.
 pub fn assign(settings: &mut Vec<Assignment>, name: &str, value: &str) {
     match settings.iter_mut().find(|(known, _)| known.text == name) {
-        Some((_, old)) => *old = Word::new(value),
-        None => settings.push((Word::new(name), Word::new(value))),
+        Some((_, old)) => *old = Token::new(value),
+        None => settings.push((Token::new(name), Token::new(value))),
     }
 }
 
@@ -32,7 +32,7 @@ impl Document {
     }
 
     fn statement(&self, line: usize) -> Option<Statement> {
-        syntax::statement(self.lines[line - 1].first()?).ok()?
+        syntax::parse_statement(self.lines[line - 1].first()?).ok()?
     }
 
     /// Returns the clauses of the call in a line, as they are written.
@@ -76,7 +76,7 @@ impl Document {
     pub fn redirect(&mut self, line: usize, target: &str) {
         self.change(line, |statement| {
             if let Statement::Call { to, .. } = statement {
-                *to = Word::new(target);
+                *to = Token::new(target);
             }
         });
     }

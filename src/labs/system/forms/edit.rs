@@ -1,23 +1,23 @@
 //! Applies the change of one control to the text.
 
-use faultline_kit::design::{Edited, Subject};
+use faultline_kit::design::{FormEdit, Subject};
 use faultline_sim::NodeId;
 
 use super::document::{Document, assign, call_between};
 use super::{BLANK_DESIGN, structure};
 use crate::language::settings::TIMEOUT;
-use crate::language::syntax::{self, Clause, Statement, Word};
+use crate::language::syntax::{self, Clause, Statement, Token};
 use crate::language::{Call, Design, Kind};
 
-/// The error for a control that the form of the present text does not have.
+/// The error for a control that no longer exists in the form for the current text.
 const OUTDATED_CONTROL_ERROR: &str = "the design has changed; select the part or the call again";
 
-/// Returns the text after the control with this `key` in the form of `subject` got this `value`.
+/// Returns the design's text after setting the control `key`, in the form of `subject`, to `value`.
 ///
-/// The result is always a valid design. Otherwise the error says why the change is refused.
-pub fn edit(text: &str, subject: Subject, key: &str, value: &str) -> Result<Edited, String> {
+/// The returned text is always a valid design. A change that would make it invalid is rejected with an error.
+pub fn edit(text: &str, subject: Subject, key: &str, value: &str) -> Result<FormEdit, String> {
     let design = Design::parse(text).map_err(|error| error.to_string())?;
-    let value = match &syntax::words(value)[..] {
+    let value = match &syntax::tokenize(value)[..] {
         _ if value.contains('#') => return Err("a value cannot contain `#`".into()),
         [] if key.starts_with("set ") || key == "rename" => return Err("the field is empty".into()),
         [] => String::new(),
@@ -38,13 +38,13 @@ pub fn edit(text: &str, subject: Subject, key: &str, value: &str) -> Result<Edit
     let mut subject = subject;
     match (&words[..], part, call) {
         (["blank"], ..) => {
-            return Ok(Edited { text: BLANK_DESIGN.into(), subject: Subject::Whole });
+            return Ok(FormEdit { text: BLANK_DESIGN.into(), subject: Subject::Whole });
         }
         (["add", kind], ..) => {
             subject = structure::add(
                 &design,
                 &mut document,
-                Kind::named(kind).ok_or(OUTDATED_CONTROL_ERROR)?,
+                Kind::from_keyword(kind).ok_or(OUTDATED_CONTROL_ERROR)?,
                 part,
             )?
         }
@@ -54,7 +54,7 @@ pub fn edit(text: &str, subject: Subject, key: &str, value: &str) -> Result<Edit
                 .iter()
                 .find(|part| part.kind == Kind::Users)
                 .ok_or(OUTDATED_CONTROL_ERROR)?;
-            set(&mut document, users.line, "rate", &value);
+            set_part_setting(&mut document, users.line, "rate", &value);
         }
         (["goal", index, name], ..) => edit_goal(
             &design,
@@ -63,7 +63,9 @@ pub fn edit(text: &str, subject: Subject, key: &str, value: &str) -> Result<Edit
             name,
             &value,
         )?,
-        (["set", name], Some(part), _) => set(&mut document, design.parts[part].line, name, &value),
+        (["set", name], Some(part), _) => {
+            set_part_setting(&mut document, design.parts[part].line, name, &value)
+        }
         (["add-goal"], Some(part), _) => {
             write_default_goal(&design, &mut document);
             document.append(format!("goal {} 95% within 1s", design.parts[part].name));
@@ -89,10 +91,10 @@ pub fn edit(text: &str, subject: Subject, key: &str, value: &str) -> Result<Edit
     }
     let text = document.text();
     Design::parse(&text).map_err(|error| error.message)?;
-    Ok(Edited { text, subject })
+    Ok(FormEdit { text, subject })
 }
 
-fn set(document: &mut Document, line: usize, name: &str, value: &str) {
+fn set_part_setting(document: &mut Document, line: usize, name: &str, value: &str) {
     document.change(line, |statement| {
         if let Statement::Part { settings, .. } = statement {
             assign(settings, name, value);
@@ -123,7 +125,7 @@ fn edit_goal(
         "remove" => document.remove(line),
         _ => document.change(line, |statement| {
             if let Statement::Goal { share, within, .. } = statement {
-                *(if name == "goal" { share } else { within }) = Word::new(value);
+                *(if name == "goal" { share } else { within }) = Token::new(value);
             }
         }),
     }
@@ -131,7 +133,11 @@ fn edit_goal(
 }
 
 fn clause(keyword: &str, argument: Option<&str>) -> Clause {
-    Clause { keyword: Word::new(keyword), argument: argument.map(Word::new), settings: Vec::new() }
+    Clause {
+        keyword: Token::new(keyword),
+        argument: argument.map(Token::new),
+        settings: Vec::new(),
+    }
 }
 
 fn edit_call(
@@ -154,7 +160,8 @@ fn edit_call(
     match *key {
         ["switch", word] if value == "off" => clauses.retain(|clause| clause.keyword.text != word),
         ["switch", word] if find(&clauses, word).is_none() => {
-            // The usual order is retry, breaker, bulkhead, timeout. A new policy goes outside the first that follows it.
+            // The usual order is retry, breaker, bulkhead, timeout. Insert the new policy before the first existing
+            // one that comes later in that order.
             let inner: &[&str] = match word {
                 "retry" => &["breaker", "bulkhead", "timeout"],
                 "breaker" => &["bulkhead", "timeout"],
@@ -168,7 +175,7 @@ fn edit_call(
         }
         ["switch", _] => {}
         ["share"] => match find(&clauses, "share") {
-            Some(index) => clauses[index].argument = Some(Word::new(value)),
+            Some(index) => clauses[index].argument = Some(Token::new(value)),
             None => clauses.insert(0, clause("share", Some(value))),
         },
         ["add-deadline"] => {
@@ -188,7 +195,7 @@ fn edit_call(
                 "remove" => drop(clauses.remove(policies[index])),
                 "outward" => clauses.swap(policies[index.saturating_sub(1)], policies[index]),
                 "timeout" | "bulkhead" => {
-                    clauses[policies[index]].argument = Some(Word::new(value))
+                    clauses[policies[index]].argument = Some(Token::new(value))
                 }
                 _ => assign(&mut clauses[policies[index]].settings, name, value),
             }

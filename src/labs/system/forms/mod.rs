@@ -1,6 +1,6 @@
-//! The forms over a design's text. They hold no state: [`form`] reads the text, and [`edit`] rewrites it.
+//! The forms that edit a design's text. They hold no state: [`form`] reads the text, and [`edit`] rewrites it.
 //!
-//! The key of a control is a verb and its argument, such as `set threads` or `clause 0 attempts`.
+//! The key of a control is an action and its arguments, such as `set threads` or `policy 0 attempts`.
 
 mod call;
 mod document;
@@ -20,7 +20,7 @@ pub use edit::edit;
 pub const BLANK_DESIGN: &str =
     "users people rate=50\nservice web\npeople -> web: timeout 2s\ngoal 99% within 500ms\n";
 
-/// Returns the form for a subject. One that is not in the design gets the form of the whole.
+/// Returns the form for `subject`, or the overview form if the subject is not in the design.
 pub fn form(text: &str, subject: Subject) -> Form {
     let Ok(design) = Design::parse(text) else { return Form::default() };
     let own = match subject {
@@ -30,16 +30,16 @@ pub fn form(text: &str, subject: Subject) -> Form {
             document::call_between(&design, from, to).map(|call| call::form(&design, text, call))
         }
     };
-    let form = own.unwrap_or_else(|| overview(&design));
+    let form = own.unwrap_or_else(|| overview_form(&design));
     let users = design.parts.iter().find(|part| part.kind == Kind::Users);
     let load = users.map(|part| Slider {
         label: "Load",
         ..slider("load".into(), &settings::USERS[0], Value::Number(part.values.count("rate")))
     });
-    Form { load, additions: additions(), ..form }
+    Form { load, additions: add_part_buttons(), ..form }
 }
 
-fn additions() -> Vec<Control> {
+fn add_part_buttons() -> Vec<Control> {
     let kinds = [
         (Kind::Balancer, "Balancer", "Spreads requests over healthy servers"),
         (Kind::Service, "Service", "Does work, and calls other parts"),
@@ -50,7 +50,7 @@ fn additions() -> Vec<Control> {
     ];
     kinds
         .map(|(kind, label, about)| Control::Button {
-            key: format!("add {}", kind.word()),
+            key: format!("add {}", kind.keyword()),
             label: label.into(),
             about,
         })
@@ -88,15 +88,15 @@ fn slider(key: String, setting: &'static Setting, value: Value) -> Slider {
     numbers.sort_unstable();
     numbers.dedup();
     let values: Vec<Value> = setting
-        .words
+        .keywords
         .iter()
-        .map(|(word, _)| Value::Word(word))
+        .map(|(word, _)| Value::Keyword(word))
         .chain(numbers.into_iter().map(Value::Number))
         .collect();
     let step = |value: &Value| {
-        let text = setting.write(*value);
+        let text = setting.format(*value);
         let label =
-            match (setting.words.iter().find(|(word, _)| *word == text), value, setting.range) {
+            match (setting.keywords.iter().find(|(word, _)| *word == text), value, setting.range) {
                 (Some((_, label)), ..) => label.to_string(),
                 (None, Value::Number(us @ 1..), Range::Time(..)) => {
                     faultline_sim::Span(*us).to_string()
@@ -115,8 +115,8 @@ fn slider(key: String, setting: &'static Setting, value: Value) -> Slider {
 
 fn control(key: String, setting: &'static Setting, value: Value) -> Control {
     match (setting.range, value) {
-        (Range::None, Value::Word(chosen)) => {
-            Control::Choice { key, label: setting.label, options: setting.words, chosen }
+        (Range::None, Value::Keyword(chosen)) => {
+            Control::Choice { key, label: setting.label, options: setting.keywords, chosen }
         }
         _ => Control::Slider(slider(key, setting, value)),
     }
@@ -124,8 +124,8 @@ fn control(key: String, setting: &'static Setting, value: Value) -> Control {
 
 fn part_link(part: &Part) -> Control {
     let detail = match part.replicas() {
-        1 => part.kind.word().into(),
-        replicas => format!("{} × {replicas}", part.kind.word()),
+        1 => part.kind.keyword().into(),
+        replicas => format!("{} × {replicas}", part.kind.keyword()),
     };
     Control::Link { label: part.name.clone(), detail, subject: Subject::Part(part.id) }
 }
@@ -141,7 +141,7 @@ fn call_link(design: &Design, call: &crate::language::Call) -> Control {
     }
 }
 
-fn overview(design: &Design) -> Form {
+fn overview_form(design: &Design) -> Form {
     let mut sections = vec![
         Section::new("Parts", design.parts.iter().map(part_link).collect()),
         Section::new("Calls", design.calls.iter().map(|call| call_link(design, call)).collect()),
@@ -183,7 +183,7 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
         let capacity = part.threads() * 1_000_000 / part.values.count("work");
         main.push(Control::Note(format!(
             "It can serve about {capacity} requests a second, and usually gets {:.0}.",
-            design.usual_rate(index)
+            design.baseline_rate(index)
         )));
     }
     let mut calls: Vec<Control> = design
@@ -193,7 +193,7 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
         .collect();
     let verb = if part.kind == Kind::Service { "Connect to" } else { "Redirect to" };
     calls.extend(
-        structure::targets(design, index)
+        structure::connectable_targets(design, index)
             .map(|to| button(format!("connect {}", to.name), format!("{verb} {}", to.name))),
     );
     let has_goal = design.goals.iter().any(|goal| goal.part == index);
@@ -208,11 +208,11 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
     let sections = vec![
         Section::new("", main),
         Section { is_folded: true, ..Section::new("More settings", more) },
-        faults(part, node),
+        fault_section(part, node),
         Section::new("Calls", calls),
     ];
     Form {
-        eyebrow: format!("Selected {}", part.kind.word()),
+        eyebrow: format!("Selected {}", part.kind.keyword()),
         title: part.name.clone(),
         line: Some(part.line),
         header,
@@ -221,7 +221,7 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
     }
 }
 
-fn faults(part: &Part, node: faultline_sim::NodeId) -> Section {
+fn fault_section(part: &Part, node: faultline_sim::NodeId) -> Section {
     let faults: &[(&str, &str)] = match part.kind {
         Kind::Service | Kind::Database => &[
             ("200 ms slower", "slow 200ms"),

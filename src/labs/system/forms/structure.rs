@@ -4,11 +4,11 @@ use faultline_kit::design::Subject;
 use faultline_sim::NodeId;
 
 use super::document::Document;
-use crate::language::syntax::{Statement, Word};
+use crate::language::syntax::{Statement, Token};
 use crate::language::{CALLS_MAX, Design, Kind, NODES_MAX, Part};
 
 /// Returns the names for new parts of a kind, in order. A name cannot end in a digit, which would denote a replica.
-fn usual_names(kind: Kind) -> &'static [&'static str] {
+fn default_names(kind: Kind) -> &'static [&'static str] {
     match kind {
         Kind::Users => &["people", "guests", "admins", "bots"],
         Kind::Balancer => &["lb", "proxy", "router", "gateway"],
@@ -20,9 +20,9 @@ fn usual_names(kind: Kind) -> &'static [&'static str] {
 }
 
 /// Returns an unused name for a new part.
-fn fresh_name(design: &Design, kind: Kind, usual: &[&str]) -> String {
-    let lettered = ('b'..='z').map(|letter| format!("{}{letter}", kind.usual_name()));
-    let mut names = usual.iter().map(|name| name.to_string()).chain(lettered);
+fn fresh_name(design: &Design, kind: Kind, preferred: &[&str]) -> String {
+    let lettered = ('b'..='z').map(|letter| format!("{}{letter}", kind.default_name()));
+    let mut names = preferred.iter().map(|name| name.to_string()).chain(lettered);
     names
         .find(|name| design.parts.iter().all(|part| part.name != *name))
         .expect("there are more names than parts")
@@ -56,9 +56,9 @@ pub fn add(
             .map(|index| &parts[index].name)
             .ok_or("add a service first")
     };
-    let name = fresh_name(design, kind, usual_names(kind));
-    let (mut declarations, mut calls) = (vec![format!("{} {name}", kind.word())], Vec::new());
-    // Moves all calls of a part to the new one, which then calls that part.
+    let name = fresh_name(design, kind, default_names(kind));
+    let (mut declarations, mut calls) = (vec![format!("{} {name}", kind.keyword())], Vec::new());
+    // Redirects all calls to a part to the new part, which then calls the original one.
     let mut intercept = |index: usize| {
         design.calls_to(index).for_each(|call| document.redirect(call.line, &name));
         format!("{name} -> {}: timeout 1s", parts[index].name)
@@ -87,7 +87,7 @@ pub fn add(
         }) {
             Some(database) => calls.push(intercept(database)),
             None => {
-                let database = fresh_name(design, Kind::Database, usual_names(Kind::Database));
+                let database = fresh_name(design, Kind::Database, default_names(Kind::Database));
                 declarations.push(format!("database {database}"));
                 calls.extend([
                     format!("{} -> {name}: timeout 1s", service()?),
@@ -114,7 +114,7 @@ pub fn add(
 }
 
 /// Iterates over the parts that a part does not call yet, and may call.
-pub fn targets(design: &Design, from: usize) -> impl Iterator<Item = &Part> {
+pub fn connectable_targets(design: &Design, from: usize) -> impl Iterator<Item = &Part> {
     let kind = design.parts[from].kind;
     let is_allowed = move |(index, part): &(usize, &Part)| {
         let fits = match kind {
@@ -137,7 +137,7 @@ pub fn connect(
     name: &str,
 ) -> Result<Subject, String> {
     let part = &design.parts[from];
-    let to = targets(design, from)
+    let to = connectable_targets(design, from)
         .find(|to| to.name == name)
         .ok_or_else(|| format!("{} cannot call {name}", part.name))?;
     match design.calls_from(from).next().filter(|_| part.kind != Kind::Service) {
@@ -156,11 +156,12 @@ pub fn rename(document: &mut Document, old: &str, new: &str) {
             Statement::Call { from, to, .. } => vec![from, to],
             Statement::Goal { part, .. } => part.iter_mut().collect(),
         };
-        names.into_iter().filter(|name| name.text == old).for_each(|name| *name = Word::new(new));
+        names.into_iter().filter(|name| name.text == old).for_each(|name| *name = Token::new(new));
     });
 }
 
-/// Removes a part with its calls and goals. Its callers call what it called first, where that is possible.
+/// Removes a part with its calls and goals. Where possible, its callers are redirected to the first of its callees that
+/// they may call.
 pub fn remove(design: &Design, document: &mut Document, index: usize) -> Result<(), String> {
     let part = &design.parts[index];
     if part.kind == Kind::Users
@@ -170,8 +171,9 @@ pub fn remove(design: &Design, document: &mut Document, index: usize) -> Result<
     }
     for call in design.calls_to(index) {
         let caller = &design.parts[call.from];
-        let is_reachable =
-            |next: &&Part| targets(design, call.from).any(|target| target.id == next.id);
+        let is_reachable = |next: &&Part| {
+            connectable_targets(design, call.from).any(|target| target.id == next.id)
+        };
         match design.calls_from(index).map(|next| &design.parts[next.to]).find(is_reachable) {
             Some(next) => document.redirect(call.line, &next.name),
             None if caller.kind == Kind::Service => document.remove(call.line),

@@ -1,10 +1,12 @@
-//! Turns a text into a [`Design`], or finds its first mistake.
+//! Parses and validates a text as a [`Design`], or reports its first error.
 
 use faultline_kit::design::TextError;
 use faultline_sim::{NodeId, Ppm};
 
 use super::settings::{self, RATE_MAX, Setting, Values, truncate_word};
-use super::syntax::{self, Assignment, Clause, Located, Statement, Word, unknown};
+use super::syntax::{
+    self, Assignment, Clause, ColumnError, Statement, Token, unknown_word_message,
+};
 use super::{Call, Clauses, Design, Goal, Kind, Part, Policy};
 
 /// Maximum number of nodes, counting replicas.
@@ -14,10 +16,10 @@ pub const CALLS_MAX: usize = 20;
 /// Maximum number of goals.
 pub const GOALS_MAX: usize = 3;
 
-/// Words that have a meaning of their own where a script expects a node.
-const RESERVED: [&str; 8] = ["all", "down", "ejected", "it", "not", "say", "sent", "the"];
+/// Names that a part cannot have, because scripts use them as keywords or selectors.
+const RESERVED_NAMES: [&str; 8] = ["all", "down", "ejected", "it", "not", "say", "sent", "the"];
 
-fn on(line: usize) -> impl Fn(Located) -> TextError {
+fn error_on_line(line: usize) -> impl Fn(ColumnError) -> TextError {
     move |(column, message)| TextError { line, column, message }
 }
 
@@ -27,16 +29,16 @@ impl Design {
         let mut design = Design { parts: Vec::new(), calls: Vec::new(), goals: Vec::new() };
         let mut others = Vec::new();
         for (line, code) in (1..).zip(text.lines()) {
-            match syntax::statement(code).map_err(on(line))? {
+            match syntax::parse_statement(code).map_err(error_on_line(line))? {
                 Some(Statement::Part { kind, name, settings }) => {
-                    design.add_part(kind, &name, &settings, line).map_err(on(line))?
+                    design.add_part(kind, &name, &settings, line).map_err(error_on_line(line))?
                 }
                 Some(other) => others.push((line, other)),
                 None => {}
             }
         }
         let Some(users) = design.parts.iter().position(|part| part.kind == Kind::Users) else {
-            return Err(on(1)((
+            return Err(error_on_line(1)((
                 1,
                 "a design needs users; add a line such as `users people rate=50`".into(),
             )));
@@ -51,7 +53,7 @@ impl Design {
                 }
                 Statement::Part { .. } => Ok(()),
             }
-            .map_err(on(line))?;
+            .map_err(error_on_line(line))?;
         }
         for (index, part) in design.parts.iter().enumerate() {
             if !part.kind.is_server() && design.calls_from(index).next().is_none() {
@@ -68,7 +70,7 @@ impl Design {
                     "`{0}` needs exactly one call; add a line such as `{0} -> {target}`",
                     part.name
                 );
-                return Err(on(part.line)((1, message)));
+                return Err(error_on_line(part.line)((1, message)));
             }
         }
         if design.goals.is_empty() {
@@ -86,10 +88,10 @@ impl Design {
     fn add_part(
         &mut self,
         kind: Kind,
-        name: &Word,
+        name: &Token,
         settings: &[Assignment],
         line: usize,
-    ) -> Result<(), Located> {
+    ) -> Result<(), ColumnError> {
         let id = read_name(name)?;
         if let Some(other) = self.parts.iter().find(|part| part.id == id) {
             return name.error(format!(
@@ -98,7 +100,7 @@ impl Design {
             ));
         }
         let mut values = Values::new(kind.settings());
-        apply_settings(&mut values, kind.word(), settings)?;
+        apply_settings(&mut values, kind.keyword(), settings)?;
         self.parts.push(Part { kind, name: name.text.clone(), id, values, line });
         let value_of = |wanted: &str| {
             settings.iter().find(|(name, _)| name.text == wanted).map_or(name, |(_, value)| value)
@@ -119,7 +121,7 @@ impl Design {
         Ok(())
     }
 
-    fn find(&self, name: &Word) -> Result<usize, Located> {
+    fn find(&self, name: &Token) -> Result<usize, ColumnError> {
         let index = |text: &str| self.parts.iter().position(|part| part.name == text);
         if let Some(index) = index(&name.text) {
             return Ok(index);
@@ -128,7 +130,7 @@ impl Design {
         match index(bare) {
             Some(_) => name
                 .error(format!("name the part, not one of its replicas; did you mean `{bare}`?")),
-            None => name.error(unknown(
+            None => name.error(unknown_word_message(
                 &name.text,
                 "a declared part",
                 self.parts.iter().map(|part| part.name.as_str()),
@@ -138,11 +140,11 @@ impl Design {
 
     fn add_call(
         &mut self,
-        from: &Word,
-        to: &Word,
+        from: &Token,
+        to: &Token,
         clauses: &[Clause],
         line: usize,
-    ) -> Result<(), Located> {
+    ) -> Result<(), ColumnError> {
         let (caller, callee) = (self.find(from)?, self.find(to)?);
         let (kind, target) = (self.parts[caller].kind, self.parts[callee].kind);
         let (name, other) = (&from.text, &to.text);
@@ -155,8 +157,8 @@ impl Design {
         if matches!(kind, Kind::Balancer | Kind::Queue) && !target.is_server() {
             return to.error(format!(
                 "a {} calls a service or a database, but `{other}` is a {}",
-                kind.word(),
-                target.word()
+                kind.keyword(),
+                target.keyword()
             ));
         }
         if let Some(earlier) = self.calls_from(caller).find(|_| kind != Kind::Service) {
@@ -186,18 +188,18 @@ impl Design {
 
     fn add_goal(
         &mut self,
-        name: Option<&Word>,
+        name: Option<&Token>,
         users: usize,
-        [share, within]: [&Word; 2],
+        [share, within]: [&Token; 2],
         line: usize,
-    ) -> Result<(), Located> {
+    ) -> Result<(), ColumnError> {
         let part = name.map_or(Ok(users), |name| self.find(name))?;
         let kind = self.parts[part].kind;
         if let Some(name) = name.filter(|_| !matches!(kind, Kind::Users | Kind::Queue)) {
             return name.error(format!(
                 "a goal applies to users or a queue, but `{}` is a {}",
                 name.text,
-                kind.word()
+                kind.keyword()
             ));
         }
         if self.goals.len() == GOALS_MAX {
@@ -214,10 +216,10 @@ impl Design {
     }
 }
 
-fn read_name(name: &Word) -> Result<NodeId, Located> {
+fn read_name(name: &Token) -> Result<NodeId, ColumnError> {
     let (text, shown) = (name.text.as_str(), truncate_word(&name.text));
     let letters: String = text.chars().filter(|letter| letter.is_alphabetic()).collect();
-    if RESERVED.contains(&text) {
+    if RESERVED_NAMES.contains(&text) {
         return name.error(format!("`{text}` has a meaning in scripts; choose another name"));
     }
     match NodeId::named(&letters) {
@@ -237,11 +239,11 @@ pub fn apply_settings(
     values: &mut Values,
     owner: &str,
     settings: &[Assignment],
-) -> Result<(), Located> {
+) -> Result<(), ColumnError> {
     let table: Vec<&Setting> = values.iter().map(|(setting, _)| setting).collect();
     for (position, (name, value)) in settings.iter().enumerate() {
         let Some(index) = table.iter().position(|setting| setting.name == name.text) else {
-            return name.error(unknown(
+            return name.error(unknown_word_message(
                 &name.text,
                 &format!("a setting of `{owner}`"),
                 table.iter().map(|setting| setting.name),
@@ -250,23 +252,27 @@ pub fn apply_settings(
         if settings[..position].iter().any(|(earlier, _)| earlier.text == name.text) {
             return name.error(format!("`{}` is set twice; remove one", name.text));
         }
-        values.set(index, table[index].read(&value.text).or_else(|message| value.error(message))?);
+        values.set(index, table[index].parse(&value.text).or_else(|message| value.error(message))?);
     }
     Ok(())
 }
 
-fn read_arguments(table: &'static [Setting], arguments: &[&Word]) -> Result<Values, Located> {
+fn read_arguments(table: &'static [Setting], arguments: &[&Token]) -> Result<Values, ColumnError> {
     let mut values = Values::new(table);
     for (index, (setting, word)) in table.iter().zip(arguments).enumerate() {
-        values.set(index, setting.read(&word.text).or_else(|message| word.error(message))?);
+        values.set(index, setting.parse(&word.text).or_else(|message| word.error(message))?);
     }
     Ok(values)
 }
 
 /// Checks the clauses of a call that a part of this kind makes, and adds the default timeout.
-pub fn read_clauses(caller: Kind, written: &[Clause]) -> Result<Clauses, Located> {
-    let mut clauses =
-        Clauses { policies: Vec::new(), is_optional: false, is_each: false, share: Ppm::ALWAYS };
+pub fn read_clauses(caller: Kind, written: &[Clause]) -> Result<Clauses, ColumnError> {
+    let mut clauses = Clauses {
+        policies: Vec::new(),
+        is_optional: false,
+        calls_each_replica: false,
+        share: Ppm::ALWAYS,
+    };
     for (index, Clause { keyword, argument, settings }) in written.iter().enumerate() {
         let word = keyword.text.as_str();
         if caller == Kind::Queue {
@@ -294,7 +300,7 @@ pub fn read_clauses(caller: Kind, written: &[Clause]) -> Result<Clauses, Located
             "breaker" => clauses.policies.push(Policy::Breaker(read(&settings::BREAKER)?)),
             "share" => clauses.share = read(&settings::SHARE)?.share(word),
             "optional" => clauses.is_optional = true,
-            _ => clauses.is_each = true,
+            _ => clauses.calls_each_replica = true,
         }
     }
     if !clauses.policies.iter().any(|policy| matches!(policy, Policy::Timeout(_))) {

@@ -4,15 +4,16 @@ use super::{Call, Design, Kind};
 
 impl Design {
     /// Returns the requests per second that a part receives while nothing fails.
-    pub fn usual_rate(&self, part: usize) -> f64 {
+    pub fn baseline_rate(&self, part: usize) -> f64 {
         let own = self.parts[part].values.count("rate") as f64;
-        own + self.calls_to(part).map(|call| self.usual_call_rate(call)).sum::<f64>()
+        own + self.calls_to(part).map(|call| self.baseline_call_rate(call)).sum::<f64>()
     }
 
     /// Returns the calls per second on a connection while nothing fails.
-    pub fn usual_call_rate(&self, call: &Call) -> f64 {
-        let copies = if call.clauses.is_each { self.parts[call.to].replicas() } else { 1 };
-        let rate = self.usual_rate(call.from);
+    pub fn baseline_call_rate(&self, call: &Call) -> f64 {
+        let copies =
+            if call.clauses.calls_each_replica { self.parts[call.to].replicas() } else { 1 };
+        let rate = self.baseline_rate(call.from);
         rate * self.call_share(call, rate) * copies as f64
     }
 
@@ -27,39 +28,42 @@ impl Design {
     }
 
     /// Returns the share of the first goal's requests that cannot be served without a part.
-    pub fn need(&self, part: usize) -> f64 {
-        self.need_with(part, |_| 1.0)
+    pub fn dependent_share(&self, part: usize) -> f64 {
+        self.weighted_dependent_share(part, |_| 1.0)
     }
 
     /// Returns the share of the first goal's requests that go to one given replica of a part and need it.
-    pub fn replica_need(&self, part: usize) -> f64 {
+    pub fn replica_dependent_share(&self, part: usize) -> f64 {
         let replicas = self.parts[part].replicas() as f64;
-        self.need_with(part, |call| if call.clauses.is_each { 1.0 } else { 1.0 / replicas })
+        self.weighted_dependent_share(part, |call| {
+            if call.clauses.calls_each_replica { 1.0 } else { 1.0 / replicas }
+        })
     }
 
-    fn need_with(&self, part: usize, weight: impl Fn(&Call) -> f64) -> f64 {
+    fn weighted_dependent_share(&self, part: usize, weight: impl Fn(&Call) -> f64) -> f64 {
         let source = self.goals[0].part;
         if part == source {
             return 1.0;
         }
-        // Users do not wait for what is behind a queue.
+        // Users do not wait for the parts behind a queue.
         let is_awaited = |call: &&Call| {
             !call.clauses.is_optional
                 && (call.from == source || self.parts[call.from].kind != Kind::Queue)
         };
         let spared = |call: &Call| {
-            1.0 - self.need(call.from)
-                * self.call_share(call, self.usual_rate(call.from))
+            1.0 - self.dependent_share(call.from)
+                * self.call_share(call, self.baseline_rate(call.from))
                 * weight(call)
         };
         1.0 - self.calls_to(part).filter(is_awaited).map(spared).product::<f64>()
     }
 
-    /// Returns the names of the parts in which one node is needed by every request of the first goal.
+    /// Returns the names of the parts that have a node on which every request of the first goal depends.
     pub fn single_points_of_failure(&self) -> Vec<String> {
         let parts = self.parts.iter().enumerate();
-        let needed = parts
-            .filter(|(index, part)| part.kind != Kind::Users && self.replica_need(*index) >= 1.0);
+        let needed = parts.filter(|(index, part)| {
+            part.kind != Kind::Users && self.replica_dependent_share(*index) >= 1.0
+        });
         needed
             .map(|(_, part)| {
                 if part.replicas() == 1 {

@@ -35,21 +35,21 @@ impl Kind {
         [Kind::Users, Kind::Balancer, Kind::Service, Kind::Cache, Kind::Queue, Kind::Database];
 
     /// Returns the kind with this keyword.
-    pub fn named(word: &str) -> Option<Kind> {
-        Kind::ALL.into_iter().find(|kind| kind.word() == word)
+    pub fn from_keyword(word: &str) -> Option<Kind> {
+        Kind::ALL.into_iter().find(|kind| kind.keyword() == word)
     }
 
     /// Returns the keyword.
-    pub fn word(self) -> &'static str {
+    pub fn keyword(self) -> &'static str {
         ["users", "balancer", "service", "cache", "queue", "database"][self as usize]
     }
 
     /// Returns the name that a new part of this kind gets.
-    pub fn usual_name(self) -> &'static str {
+    pub fn default_name(self) -> &'static str {
         ["people", "lb", "web", "cache", "jobs", "db"][self as usize]
     }
 
-    /// Returns the settings that it has.
+    /// Returns the settings that a part of this kind has.
     pub fn settings(self) -> &'static [Setting] {
         match self {
             Kind::Users => &settings::USERS,
@@ -61,7 +61,7 @@ impl Kind {
         }
     }
 
-    /// Returns whether it has threads and replicas.
+    /// Returns whether a part of this kind has threads and replicas.
     pub fn is_server(self) -> bool {
         matches!(self, Kind::Service | Kind::Database)
     }
@@ -103,9 +103,9 @@ impl Part {
 /// A mechanism that wraps a call.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Policy {
-    /// Fails the call after this time, and cancels what is inside.
+    /// Fails the call after this time, and cancels the inner policies.
     Timeout(Span),
-    /// Repeats what is inside after a bad outcome.
+    /// Repeats the call through the inner policies after a failure.
     Retry(Values),
     /// Rejects calls while too many of them fail.
     Breaker(Values),
@@ -121,7 +121,7 @@ pub struct Clauses {
     /// Whether a bad outcome only degrades the caller's answer.
     pub is_optional: bool,
     /// Whether all replicas are called at once.
-    pub is_each: bool,
+    pub calls_each_replica: bool,
     /// The share of requests that make the call.
     pub share: Ppm,
 }

@@ -8,7 +8,7 @@ pub enum Value {
     /// A count, a time in microseconds, or a share in parts per million.
     Number(u64),
     /// One of the setting's keywords.
-    Word(&'static str),
+    Keyword(&'static str),
 }
 
 /// The numbers that a setting accepts. Both bounds are inclusive.
@@ -38,7 +38,7 @@ pub struct Setting {
     /// The numbers that it accepts.
     pub range: Range,
     /// The keywords that it accepts, each with its name in a form.
-    pub words: &'static [(&'static str, &'static str)],
+    pub keywords: &'static [(&'static str, &'static str)],
 }
 
 const fn number(
@@ -47,7 +47,7 @@ const fn number(
     default: &'static str,
     range: Range,
 ) -> Setting {
-    Setting { name, label, default, range, words: &[] }
+    Setting { name, label, default, range, keywords: &[] }
 }
 
 /// Declares a choice. The first keyword is the default.
@@ -56,7 +56,7 @@ const fn choice(
     label: &'static str,
     words: &'static [(&'static str, &'static str)],
 ) -> Setting {
-    Setting { name, label, default: words[0].0, range: Range::None, words }
+    Setting { name, label, default: words[0].0, range: Range::None, keywords: words }
 }
 
 /// Maximum number of requests per second of all users together.
@@ -72,14 +72,14 @@ pub static USERS: [Setting; 2] = [
     choice("arrivals", "Arrivals", &[("poisson", "Random"), ("constant", "Evenly spaced")]),
 ];
 
-const fn server(threads: &'static str, work: &'static str) -> [Setting; 9] {
+const fn server_settings(threads: &'static str, work: &'static str) -> [Setting; 9] {
     [
         number("replicas", "Servers (replicas)", "1", Range::Count(1, 10)),
         number("threads", "Threads per server", threads, Range::Count(1, 200)),
         number("queue", "Queue length", "100", Range::Count(0, 1_000)),
         number("work", "Work per request", work, Range::Time(1, 10_000)),
         Setting {
-            words: &[("none", "Never"), ("late", "If too late")],
+            keywords: &[("none", "Never"), ("late", "If too late")],
             ..number("shed", "Drop waiting requests", "none", UP_TO_A_MINUTE)
         },
         choice(
@@ -94,10 +94,10 @@ const fn server(threads: &'static str, work: &'static str) -> [Setting; 9] {
 }
 
 /// The settings of a `service`.
-pub static SERVICE: [Setting; 9] = server("8", "10ms");
+pub static SERVICE: [Setting; 9] = server_settings("8", "10ms");
 
 /// The settings of a `database`.
-pub static DATABASE: [Setting; 9] = server("4", "20ms");
+pub static DATABASE: [Setting; 9] = server_settings("4", "20ms");
 
 /// The settings of a `balancer`.
 pub static BALANCER: [Setting; 6] = [
@@ -132,7 +132,7 @@ pub static RETRY: [Setting; 5] = [
     number("attempts", "Attempts", "3", Range::Count(1, 10)),
     number("backoff", "First wait", "100ms", Range::Time(0, 10_000)),
     Setting {
-        words: &[("none", "No limit")],
+        keywords: &[("none", "No limit")],
         ..number("budget", "Retry budget", "none", Range::Percent(0))
     },
     number("cap", "Longest wait", "2s", Range::Time(0, 60_000)),
@@ -166,18 +166,18 @@ pub static GOAL: [Setting; 2] = [
 
 impl Setting {
     /// Parses a value. The error says what is allowed, or what was probably meant.
-    pub fn read(&self, text: &str) -> Result<Value, String> {
-        let keywords = || self.words.iter().map(|(word, _)| *word);
+    pub fn parse(&self, text: &str) -> Result<Value, String> {
+        let keywords = || self.keywords.iter().map(|(word, _)| *word);
         if let Some(word) = keywords().find(|word| *word == text) {
-            return Ok(Value::Word(word));
+            return Ok(Value::Keyword(word));
         }
-        if let Some(number) = self.range.read(text) {
+        if let Some(number) = self.range.parse(text) {
             return Ok(Value::Number(number));
         }
         let with_unit = ["ms", "%"].map(|unit| format!("{text}{unit}"));
-        let with_unit = with_unit.into_iter().find(|text| self.range.read(text).is_some());
-        let meant = with_unit.or_else(|| nearest(text, keywords()).map(String::from));
-        let (name, allowed, text) = (self.name, self.allowed(), truncate_word(text));
+        let with_unit = with_unit.into_iter().find(|text| self.range.parse(text).is_some());
+        let meant = with_unit.or_else(|| closest_match(text, keywords()).map(String::from));
+        let (name, allowed, text) = (self.name, self.describe_allowed(), truncate_word(text));
         Err(match meant {
             Some(meant) => format!("`{name}` cannot be `{text}`; did you mean `{meant}`?"),
             None => format!("`{name}` cannot be `{text}`; it must be {allowed}"),
@@ -186,13 +186,13 @@ impl Setting {
 
     /// Returns the default value.
     pub fn default_value(&self) -> Value {
-        self.read(self.default).expect("defaults are within their range")
+        self.parse(self.default).expect("defaults are within their range")
     }
 
-    /// Formats a value so that [`Setting::read`] accepts it.
-    pub fn write(&self, value: Value) -> String {
+    /// Formats a value so that [`Setting::parse`] accepts it.
+    pub fn format(&self, value: Value) -> String {
         match (value, self.range) {
-            (Value::Word(word), _) => word.into(),
+            (Value::Keyword(word), _) => word.into(),
             (Value::Number(us), Range::Time(..)) if us > 0 => Span(us).to_script(),
             (Value::Number(_), Range::Time(..)) => "0ms".into(),
             (Value::Number(ppm), Range::Share | Range::Percent(_)) => Ppm(ppm as u32).to_string(),
@@ -200,8 +200,8 @@ impl Setting {
         }
     }
 
-    fn allowed(&self) -> String {
-        let time = |ms| self.write(Value::Number(ms * 1_000));
+    fn describe_allowed(&self) -> String {
+        let time = |ms| self.format(Value::Number(ms * 1_000));
         let numbers = match self.range {
             Range::None => None,
             Range::Count(least, most) => Some(format!("a whole number from {least} to {most}")),
@@ -211,7 +211,7 @@ impl Setting {
             Range::Share => Some("a share from 0% to 100%".into()),
             Range::Percent(least) => Some(format!("a whole percentage from {least}% to 100%")),
         };
-        let words = self.words.iter().map(|(word, _)| format!("`{word}`"));
+        let words = self.keywords.iter().map(|(word, _)| format!("`{word}`"));
         words.chain(numbers).collect::<Vec<_>>().join(" or ")
     }
 }
@@ -228,7 +228,7 @@ impl Range {
         }
     }
 
-    fn read(self, text: &str) -> Option<u64> {
+    fn parse(self, text: &str) -> Option<u64> {
         let share = || text.parse::<Ppm>().ok().map(|share| u64::from(share.0));
         let number = match self {
             Range::None => return None,
@@ -279,7 +279,7 @@ impl Values {
     pub fn count(&self, name: &str) -> u64 {
         match self.get(name) {
             Some(Value::Number(number)) => number,
-            Some(Value::Word(_)) | None => 0,
+            Some(Value::Keyword(_)) | None => 0,
         }
     }
 
@@ -294,13 +294,13 @@ impl Values {
     }
 
     /// Returns whether a setting is this keyword.
-    pub fn is(&self, name: &str, word: &'static str) -> bool {
-        self.get(name) == Some(Value::Word(word))
+    pub fn has_keyword(&self, name: &str, word: &'static str) -> bool {
+        self.get(name) == Some(Value::Keyword(word))
     }
 }
 
 /// Returns the known word that `word` is most likely a misspelling of.
-pub fn nearest<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+pub fn closest_match<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let tolerance = match word.chars().count() {
         0..=5 => 1,
         6..=40 => 2,

@@ -3,30 +3,30 @@
 use std::fmt;
 
 use super::Kind;
-use super::settings::{nearest, truncate_word};
+use super::settings::{closest_match, truncate_word};
 
 /// An error message, with its column counted from 1.
-pub type Located = (usize, String);
+pub type ColumnError = (usize, String);
 
-/// A word in lower case, with its column counted from 1.
+/// A token in lower case, with its column counted from 1.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Word {
-    /// The word.
+pub struct Token {
+    /// The text of the token.
     pub text: String,
     /// The column of its first character.
     pub column: usize,
 }
 
 /// A setting as it was written: its name and its value.
-pub type Assignment = (Word, Word);
+pub type Assignment = (Token, Token);
 
 /// A clause of a call, such as `retry attempts=3` or `timeout 1s`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Clause {
     /// The first word.
-    pub keyword: Word,
+    pub keyword: Token,
     /// The value after `timeout`, `bulkhead` or `share`.
-    pub argument: Option<Word>,
+    pub argument: Option<Token>,
     /// The settings after `retry` or `breaker`.
     pub settings: Vec<Assignment>,
 }
@@ -35,14 +35,15 @@ pub struct Clause {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Statement {
     /// `service web threads=16`
-    Part { kind: Kind, name: Word, settings: Vec<Assignment> },
+    Part { kind: Kind, name: Token, settings: Vec<Assignment> },
     /// `web -> db: timeout 1s`
-    Call { from: Word, to: Word, clauses: Vec<Clause> },
+    Call { from: Token, to: Token, clauses: Vec<Clause> },
     /// `goal people 99% within 500ms`
-    Goal { part: Option<Word>, share: Word, within: Word },
+    Goal { part: Option<Token>, share: Token, within: Token },
 }
 
-const CLAUSES: [&str; 7] = ["timeout", "retry", "breaker", "bulkhead", "optional", "each", "share"];
+const CLAUSE_KEYWORDS: [&str; 7] =
+    ["timeout", "retry", "breaker", "bulkhead", "optional", "each", "share"];
 
 /// Spellings of units, each with the canonical one.
 const UNITS: [(&str, &str); 13] = [
@@ -61,18 +62,18 @@ const UNITS: [(&str, &str); 13] = [
     ("/s", "/s"),
 ];
 
-impl Word {
-    /// Returns a word that is not from the text.
-    pub fn new(text: impl Into<String>) -> Word {
-        Word { text: text.into(), column: 0 }
+impl Token {
+    /// Returns a token without a position, for text that a form generates.
+    pub fn new(text: impl Into<String>) -> Token {
+        Token { text: text.into(), column: 0 }
     }
 
-    /// Returns an error at this word.
-    pub fn error<T>(&self, message: impl Into<String>) -> Result<T, Located> {
+    /// Returns an error at this token.
+    pub fn error<T>(&self, message: impl Into<String>) -> Result<T, ColumnError> {
         Err((self.column, message.into()))
     }
 
-    fn is_sign(&self) -> bool {
+    fn is_punctuation(&self) -> bool {
         matches!(self.text.as_str(), "->" | ":" | "," | "=")
     }
 }
@@ -82,8 +83,8 @@ pub fn split_comment(line: &str) -> (&str, &str) {
     line.split_at(line[..line.find('#').unwrap_or(line.len())].trim_end().len())
 }
 
-/// Splits code into words and signs. A number and its unit become one word.
-pub fn words(code: &str) -> Vec<Word> {
+/// Splits code into words and punctuation. A number and its unit become one token.
+pub fn tokenize(code: &str) -> Vec<Token> {
     let plain = |letter: char| match letter {
         '\u{2010}'..='\u{2015}' | '\u{2212}' => '-',
         '\u{200b}'..='\u{200f}' | '\u{feff}' => ' ',
@@ -92,7 +93,7 @@ pub fn words(code: &str) -> Vec<Word> {
     };
     let letters: Vec<char> = code.chars().map(plain).collect();
     let is_digit = |index: usize| letters.get(index).is_some_and(char::is_ascii_digit);
-    let (mut words, mut index, mut is_open) = (Vec::<Word>::new(), 0, false);
+    let (mut words, mut index, mut is_open) = (Vec::<Token>::new(), 0, false);
     while index < letters.len() {
         let (sign, length) = match letters[index..] {
             ['-', '-', '>', ..] => (Some("->"), 3),
@@ -105,10 +106,10 @@ pub fn words(code: &str) -> Vec<Word> {
         };
         let (letter, column) = (letters[index], index + 1);
         match (sign, words.last_mut()) {
-            (Some(sign), _) => words.push(Word { text: sign.into(), column }),
+            (Some(sign), _) => words.push(Token { text: sign.into(), column }),
             _ if letter.is_whitespace() => {}
             (None, Some(word)) if is_open => word.text.extend(letter.to_lowercase()),
-            (None, _) => words.push(Word { text: letter.to_lowercase().collect(), column }),
+            (None, _) => words.push(Token { text: letter.to_lowercase().collect(), column }),
         }
         is_open = sign.is_none() && !letter.is_whitespace();
         index += length;
@@ -116,8 +117,9 @@ pub fn words(code: &str) -> Vec<Word> {
     words.dedup_by(|next, number| {
         let is_number =
             number.text.chars().all(|letter| letter.is_ascii_digit() || ".,".contains(letter));
-        let joins =
-            is_number && !number.is_sign() && UNITS.iter().any(|(unit, _)| *unit == next.text);
+        let joins = is_number
+            && !number.is_punctuation()
+            && UNITS.iter().any(|(unit, _)| *unit == next.text);
         if joins {
             number.text.push_str(&next.text);
         }
@@ -145,16 +147,16 @@ fn normalize_number(text: &mut String) {
     *text = number + unit;
 }
 
-/// Reads words from left to right.
-struct Reader<'a> {
-    rest: &'a [Word],
-    /// The column after the last word.
+/// Parses tokens from left to right.
+struct Parser<'a> {
+    rest: &'a [Token],
+    /// The column after the last token.
     end: usize,
 }
 
-impl<'a> Reader<'a> {
-    fn new(words: &'a [Word]) -> Reader<'a> {
-        Reader {
+impl<'a> Parser<'a> {
+    fn new(words: &'a [Token]) -> Parser<'a> {
+        Parser {
             rest: words,
             end: words.last().map_or(1, |word| word.column + word.text.chars().count()),
         }
@@ -170,9 +172,9 @@ impl<'a> Reader<'a> {
         is_next
     }
 
-    fn word(&mut self, expected: &str) -> Result<Word, Located> {
+    fn word(&mut self, expected: &str) -> Result<Token, ColumnError> {
         match self.rest.split_first() {
-            Some((word, _)) if word.is_sign() => {
+            Some((word, _)) if word.is_punctuation() => {
                 word.error(format!("expected {expected}, not `{}`", word.text))
             }
             Some((word, rest)) => {
@@ -183,8 +185,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Reads `NAME=VALUE`. The sign may be left out if a value follows.
-    fn assignment(&mut self) -> Result<Assignment, Located> {
+    /// Reads `NAME=VALUE`. The `=` may be omitted if a value follows.
+    fn assignment(&mut self) -> Result<Assignment, ColumnError> {
         let name = self.word("a setting such as `threads=8`")?;
         let has_sign = self.skip("=") || self.skip(":");
         if !has_sign && (self.rest.is_empty() || self.peek(0) == "," || self.peek(1) == "=") {
@@ -197,7 +199,7 @@ impl<'a> Reader<'a> {
         Ok((name, value))
     }
 
-    fn settings(mut self) -> Result<Vec<Assignment>, Located> {
+    fn settings(mut self) -> Result<Vec<Assignment>, ColumnError> {
         let mut settings = Vec::new();
         self.skip(":");
         while !self.rest.is_empty() {
@@ -207,7 +209,7 @@ impl<'a> Reader<'a> {
         Ok(settings)
     }
 
-    fn clauses(mut self) -> Result<Vec<Clause>, Located> {
+    fn clauses(mut self) -> Result<Vec<Clause>, ColumnError> {
         let mut clauses = Vec::new();
         self.skip(":");
         while !self.rest.is_empty() {
@@ -217,7 +219,7 @@ impl<'a> Reader<'a> {
         Ok(clauses)
     }
 
-    fn clause(&mut self) -> Result<Clause, Located> {
+    fn clause(&mut self) -> Result<Clause, ColumnError> {
         if self.peek(0) == "->" {
             return self.rest[0]
                 .error("a line has one call; write the next call on a line of its own");
@@ -235,10 +237,13 @@ impl<'a> Reader<'a> {
                 clause.argument = Some(self.word(example)?);
             }
             "retry" | "breaker" => loop {
-                // A comma may also stand between two settings.
+                // Two settings may also be separated by a comma.
                 let ahead = usize::from(self.peek(0) == ",");
                 let next = self.peek(ahead);
-                if next.is_empty() || CLAUSES.contains(&next) || ahead == 1 && self.peek(2) != "=" {
+                if next.is_empty()
+                    || CLAUSE_KEYWORDS.contains(&next)
+                    || ahead == 1 && self.peek(2) != "="
+                {
                     break;
                 }
                 if keyword.text == "retry" && next.parse::<u64>().is_ok() {
@@ -250,12 +255,18 @@ impl<'a> Reader<'a> {
                 clause.settings.push(self.assignment()?);
             },
             "optional" | "each" => {}
-            other => return keyword.error(unknown(other, "a policy", CLAUSES.into_iter())),
+            other => {
+                return keyword.error(unknown_word_message(
+                    other,
+                    "a policy",
+                    CLAUSE_KEYWORDS.into_iter(),
+                ));
+            }
         }
         Ok(Clause { keyword, ..clause })
     }
 
-    fn goal(mut self) -> Result<Statement, Located> {
+    fn goal(mut self) -> Result<Statement, ColumnError> {
         const EXAMPLE: &str = "as in `goal 99% within 500ms`";
         self.skip(":");
         let has_part = self.peek(0).starts_with(char::is_alphabetic) && self.peek(1) != "within";
@@ -278,30 +289,37 @@ impl<'a> Reader<'a> {
 }
 
 /// Returns the message for an unknown word: one suggestion, or else all choices.
-pub fn unknown<'a>(word: &str, what: &str, known: impl Iterator<Item = &'a str> + Clone) -> String {
+pub fn unknown_word_message<'a>(
+    word: &str,
+    expected: &str,
+    known: impl Iterator<Item = &'a str> + Clone,
+) -> String {
     let text = truncate_word(word);
-    match nearest(word, known.clone()) {
-        Some(meant) => format!("`{text}` is not {what}; did you mean `{meant}`?"),
+    match closest_match(word, known.clone()) {
+        Some(meant) => format!("`{text}` is not {expected}; did you mean `{meant}`?"),
         None => {
-            format!("`{text}` is not {what}; use one of: {}", known.collect::<Vec<_>>().join(", "))
+            format!(
+                "`{text}` is not {expected}; use one of: {}",
+                known.collect::<Vec<_>>().join(", ")
+            )
         }
     }
 }
 
 /// Parses a list of settings.
-pub fn settings(words: &[Word]) -> Result<Vec<Assignment>, Located> {
-    Reader::new(words).settings()
+pub fn settings(words: &[Token]) -> Result<Vec<Assignment>, ColumnError> {
+    Parser::new(words).settings()
 }
 
 /// Parses the clauses of a call.
-pub fn clauses(words: &[Word]) -> Result<Vec<Clause>, Located> {
-    Reader::new(words).clauses()
+pub fn clauses(words: &[Token]) -> Result<Vec<Clause>, ColumnError> {
+    Parser::new(words).clauses()
 }
 
 /// Parses a line. Returns `None` if it is empty or only a comment.
-pub fn statement(line: &str) -> Result<Option<Statement>, Located> {
-    let words = words(split_comment(line).0);
-    let mut reader = Reader::new(&words);
+pub fn parse_statement(line: &str) -> Result<Option<Statement>, ColumnError> {
+    let words = tokenize(split_comment(line).0);
+    let mut reader = Parser::new(&words);
     if words.is_empty() {
         return Ok(None);
     }
@@ -313,7 +331,7 @@ pub fn statement(line: &str) -> Result<Option<Statement>, Located> {
     if first.text == "goal" {
         return reader.goal().map(Some);
     }
-    let Some(kind) = Kind::named(&first.text) else {
+    let Some(kind) = Kind::from_keyword(&first.text) else {
         let meant = match (first.text.as_str(), reader.peek(0)) {
             (from, ">" | "-" | "to" | "calls") => {
                 format!("{} -> {}", truncate_word(from), truncate_word(reader.peek(1)))
@@ -323,13 +341,13 @@ pub fn statement(line: &str) -> Result<Option<Statement>, Located> {
             ("lb" | "loadbalancer" | "load-balancer", _) => "balancer".into(),
             ("client" | "clients", _) => "users".into(),
             (other, _) => {
-                let known = Kind::ALL.into_iter().map(Kind::word).chain(["goal"]);
-                return first.error(unknown(other, "a kind of part", known));
+                let known = Kind::ALL.into_iter().map(Kind::keyword).chain(["goal"]);
+                return first.error(unknown_word_message(other, "a kind of part", known));
             }
         };
         return first.error(format!("expected a part, a call or a goal; did you mean `{meant}`?"));
     };
-    let expected = format!("a name, as in `{} {}`", kind.word(), kind.usual_name());
+    let expected = format!("a name, as in `{} {}`", kind.keyword(), kind.default_name());
     if reader.peek(1) == "=" {
         return reader.rest[0].error(format!("expected {expected}"));
     }
@@ -348,7 +366,7 @@ impl fmt::Display for Statement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Statement::Part { kind, name, settings } => {
-                write!(f, "{} {}", kind.word(), name.text)?;
+                write!(f, "{} {}", kind.keyword(), name.text)?;
                 write_settings(f, settings)
             }
             Statement::Call { from, to, clauses } => {

@@ -6,7 +6,7 @@ use crate::language::{Design, Kind};
 
 /// The kind and strength of a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Harm {
+pub enum FaultKind {
     /// Each request takes this many milliseconds longer.
     Slow(u64),
     /// This percentage of requests fails.
@@ -21,16 +21,16 @@ pub enum Harm {
     Flush,
 }
 
-/// The harms that are tried on servers, with their weights.
-const SERVER_HARMS: [(Harm, f64); 8] = [
-    (Harm::Slow(50), 0.125),
-    (Harm::Slow(200), 0.25),
-    (Harm::Slow(800), 0.5),
-    (Harm::Slow(3_200), 1.0),
-    (Harm::Failing(25), 0.25),
-    (Harm::Failing(50), 0.5),
-    (Harm::Failing(100), 1.0),
-    (Harm::Crash, 1.0),
+/// The faults that are tried on servers, with their weights.
+const SERVER_FAULTS: [(FaultKind, f64); 8] = [
+    (FaultKind::Slow(50), 0.125),
+    (FaultKind::Slow(200), 0.25),
+    (FaultKind::Slow(800), 0.5),
+    (FaultKind::Slow(3_200), 1.0),
+    (FaultKind::Failing(25), 0.25),
+    (FaultKind::Failing(50), 0.5),
+    (FaultKind::Failing(100), 1.0),
+    (FaultKind::Crash, 1.0),
 ];
 
 /// The surges that are tried, with their weights.
@@ -42,10 +42,10 @@ pub struct Candidate {
     /// A part, or one of its replicas.
     pub target: NodeId,
     /// The kind and strength of the fault.
-    pub harm: Harm,
-    /// The dose of one second: the harm's weight times the affected share of the part's replicas.
+    pub kind: FaultKind,
+    /// Severity per second: the weight of the fault's kind times the affected share of the part's replicas.
     pub weight: f64,
-    /// The share of requests that is lost by the text alone, before any knock-on effect.
+    /// The share of requests that the fault loses directly, estimated from the design without any knock-on effect.
     pub direct_loss: f64,
 }
 
@@ -53,30 +53,31 @@ pub struct Candidate {
 pub fn candidates(design: &Design) -> Vec<Candidate> {
     let mut all = Vec::new();
     for (index, part) in design.parts.iter().enumerate() {
-        let on_server = |target, share: f64, need: f64, (harm, weight): (Harm, f64)| {
+        let on_server = |target, share: f64, need: f64, (harm, weight): (FaultKind, f64)| {
             let failing =
-                if let Harm::Failing(percent) = harm { percent as f64 / 100.0 } else { 1.0 };
-            Candidate { target, harm, weight: weight * share, direct_loss: need * failing }
+                if let FaultKind::Failing(percent) = harm { percent as f64 / 100.0 } else { 1.0 };
+            Candidate { target, kind: harm, weight: weight * share, direct_loss: need * failing }
         };
         match part.kind {
             Kind::Service | Kind::Database => {
-                let need = design.need(index);
-                all.extend(SERVER_HARMS.map(|harm| on_server(part.id, 1.0, need, harm)));
+                let need = design.dependent_share(index);
+                all.extend(SERVER_FAULTS.map(|harm| on_server(part.id, 1.0, need, harm)));
                 if part.replicas() > 1 {
-                    let (share, need) = (1.0 / part.replicas() as f64, design.replica_need(index));
-                    let harms = SERVER_HARMS.into_iter().chain([(Harm::Refusing, 1.0)]);
+                    let (share, need) =
+                        (1.0 / part.replicas() as f64, design.replica_dependent_share(index));
+                    let harms = SERVER_FAULTS.into_iter().chain([(FaultKind::Refusing, 1.0)]);
                     all.extend(harms.map(|harm| on_server(part.id.replica(1), share, need, harm)));
                 }
             }
             Kind::Users => all.extend(SURGES.map(|(percent, weight)| Candidate {
                 target: part.id,
-                harm: Harm::Surge(percent),
+                kind: FaultKind::Surge(percent),
                 weight,
                 direct_loss: 1.0 - 100.0 / percent as f64,
             })),
             Kind::Cache => all.push(Candidate {
                 target: part.id,
-                harm: Harm::Flush,
+                kind: FaultKind::Flush,
                 weight: 1.0,
                 direct_loss: 0.0,
             }),
@@ -89,50 +90,51 @@ pub fn candidates(design: &Design) -> Vec<Candidate> {
 impl Candidate {
     /// Returns the durations to try, in seconds, shortest first. A flush counts as one second.
     pub fn durations(&self) -> &'static [u64] {
-        if self.harm == Harm::Flush { &[1] } else { &[1, 2, 4, 8] }
+        if self.kind == FaultKind::Flush { &[1] } else { &[1, 2, 4, 8] }
     }
 
-    /// Returns whether it completely stops something that every request needs. No design meets its goal then.
-    pub fn is_total(&self) -> bool {
-        self.direct_loss >= 1.0 && !matches!(self.harm, Harm::Slow(_))
+    /// Returns whether the fault completely stops a part that every request needs. No design can meet its goal under
+    /// such a fault.
+    pub fn is_total_outage(&self) -> bool {
+        self.direct_loss >= 1.0 && !matches!(self.kind, FaultKind::Slow(_))
     }
 
-    /// Returns the action that injects it.
-    pub fn begin(&self) -> Input {
-        let words = match self.harm {
-            Harm::Crash => return Input::Crash(self.target),
-            Harm::Slow(ms) => format!("slow {ms}ms"),
-            Harm::Failing(percent) => format!("failing {percent}%"),
-            Harm::Refusing => "refusing".into(),
-            Harm::Surge(percent) => format!("surge {percent}%"),
-            Harm::Flush => "flush".into(),
+    /// Returns the input that injects the fault.
+    pub fn start_input(&self) -> Input {
+        let words = match self.kind {
+            FaultKind::Crash => return Input::Crash(self.target),
+            FaultKind::Slow(ms) => format!("slow {ms}ms"),
+            FaultKind::Failing(percent) => format!("failing {percent}%"),
+            FaultKind::Refusing => "refusing".into(),
+            FaultKind::Surge(percent) => format!("surge {percent}%"),
+            FaultKind::Flush => "flush".into(),
         };
         Input::Fault(self.target, words)
     }
 
-    /// Returns the action that ends it, if it needs one.
-    pub fn end(&self) -> Option<Input> {
-        match self.harm {
-            Harm::Flush => None,
-            Harm::Crash => Some(Input::Restart(self.target)),
+    /// Returns the input that ends the fault, if it needs one.
+    pub fn end_input(&self) -> Option<Input> {
+        match self.kind {
+            FaultKind::Flush => None,
+            FaultKind::Crash => Some(Input::Restart(self.target)),
             _ => Some(Input::Command(self.target, "mend".into())),
         }
     }
 
-    /// Describes it as a clause: "db is 50 ms slower for 2 s".
+    /// Describes the fault as a clause: "db is 50 ms slower for 2 s".
     pub fn describe(&self, seconds: u64) -> String {
         let target = self.target;
-        match self.harm {
-            Harm::Slow(ms) => format!("{target} is {ms} ms slower for {seconds} s"),
-            Harm::Failing(percent) => {
+        match self.kind {
+            FaultKind::Slow(ms) => format!("{target} is {ms} ms slower for {seconds} s"),
+            FaultKind::Failing(percent) => {
                 format!("{target} fails {percent}% of its requests for {seconds} s")
             }
-            Harm::Crash => format!("{target} is down for {seconds} s"),
-            Harm::Refusing => format!("{target} refuses all requests for {seconds} s"),
-            Harm::Surge(percent) => {
+            FaultKind::Crash => format!("{target} is down for {seconds} s"),
+            FaultKind::Refusing => format!("{target} refuses all requests for {seconds} s"),
+            FaultKind::Surge(percent) => {
                 format!("the load from {target} surges to {percent}% for {seconds} s")
             }
-            Harm::Flush => format!("{target} is flushed once"),
+            FaultKind::Flush => format!("{target} is flushed once"),
         }
     }
 }

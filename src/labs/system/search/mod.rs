@@ -1,9 +1,9 @@
-//! "Break it for me": the search for the mildest fault that ends, and does the most harm.
+//! "Break it for me": searches for the mildest temporary fault that causes the worst verdict.
 //!
-//! 1. Play the design without a fault.
+//! 1. Run the design without a fault.
 //! 2. Try every candidate at its longest duration.
 //! 3. Find the worst verdict that repeats on four of five seeds.
-//! 4. Find the smallest dose that has this verdict on four of five seeds.
+//! 4. Find the least severe fault that has this verdict on four of five seeds.
 
 mod faults;
 mod report;
@@ -21,15 +21,15 @@ use crate::running;
 use faults::Candidate;
 use runs::RunKey;
 pub use trial::Verdict;
-use trial::{FAULT_AT, Measured};
+use trial::{FAULT_AT, TrialResult};
 #[cfg(test)]
 pub use trial::{play_until, recovery};
 
 /// The search stops after this many runs.
 const RUNS_MAX: u64 = 200;
 
-/// It also stops after the run in which it has reached this many events, because retries in a deep design can multiply
-/// them without limit.
+/// The search also stops once its runs have processed this many events, because retries in a deep design can multiply
+/// events without limit.
 const EVENTS_MAX: u64 = 60_000_000;
 
 /// The number of seeds on which a finding is checked. It must repeat on the first, and on all but one of the others.
@@ -40,35 +40,35 @@ const BASELINE_SECONDS: u64 = 40;
 
 /// A fault with its duration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Dose {
+struct TimedFault {
     /// The index of the candidate.
     candidate: usize,
     seconds: u64,
 }
 
-/// A run that the search needs: a dose, and the offset of the seed.
-type Needed = (Dose, u64);
+/// Identifies a trial: a fault with its duration, and the offset of the seed.
+type TrialKey = (TimedFault, u64);
 
-/// A search in progress. Its result does not depend on where its runs are played, or how they are cut into slices.
+/// A search in progress. Its result does not depend on which worker executes its runs, or on how they are sliced.
 pub struct Search {
     setup: Setup,
     design: Rc<Design>,
     candidates: Vec<Candidate>,
-    /// Milder verdicts than this are not looked for.
-    mildest: Verdict,
-    /// Whether the smallest dose is wanted, or only the verdict.
+    /// The mildest verdict that the search looks for.
+    mildest_verdict: Verdict,
+    /// Whether to find the least severe fault, or only the verdict.
     minimizes: bool,
     /// The run that is needed next, or `None` once the search is over.
-    next: Option<RunKey>,
-    /// That run, if [`DesignSearch::advance`] has started it.
-    playing: Option<DesignRun>,
+    next_run: Option<RunKey>,
+    /// The next run, if [`DesignSearch::advance`] has started it.
+    current_run: Option<DesignRun>,
     /// The share served in time without a fault, once it is known.
     baseline: Option<f64>,
-    results: BTreeMap<Needed, Measured>,
-    /// The doses among which the smallest is sought, in ascending order.
-    doses: Vec<Dose>,
+    results: BTreeMap<TrialKey, TrialResult>,
+    /// The faults among which the least severe one is sought, in ascending order of severity.
+    faults_by_severity: Vec<TimedFault>,
     /// The best confirmed finding so far.
-    found: Option<(Verdict, Dose)>,
+    best_finding: Option<(Verdict, TimedFault)>,
     is_complete: bool,
     events: u64,
 }
@@ -82,14 +82,14 @@ impl Search {
             setup: setup.clone(),
             candidates: faults::candidates(&design),
             design,
-            mildest: Verdict::MissesGoal,
+            mildest_verdict: Verdict::MissesGoal,
             minimizes: true,
-            next: Some(RunKey::Baseline),
-            playing: None,
+            next_run: Some(RunKey::Baseline),
+            current_run: None,
             baseline: None,
             results: BTreeMap::new(),
-            doses: Vec::new(),
-            found: None,
+            faults_by_severity: Vec::new(),
+            best_finding: None,
             is_complete: false,
             events: 0,
         })
@@ -97,16 +97,16 @@ impl Search {
 
     /// Returns a quicker search that only finds out whether some fault has this verdict or a worse one.
     pub fn for_verdict(setup: &Setup, mildest: Verdict) -> Result<Search, String> {
-        Ok(Search { mildest, minimizes: false, ..Search::new(setup)? })
+        Ok(Search { mildest_verdict: mildest, minimizes: false, ..Search::new(setup)? })
     }
 
     /// Returns the worst verdict that has been confirmed.
     pub fn verdict(&self) -> Verdict {
         match self.baseline {
             Some(share) if share * 1e6 < f64::from(self.design.goals[0].share.0) => {
-                Verdict::MissesUnprovoked
+                Verdict::MissesWithoutFault
             }
-            _ => self.found.map_or(Verdict::Withstands, |(verdict, _)| verdict),
+            _ => self.best_finding.map_or(Verdict::Withstands, |(verdict, _)| verdict),
         }
     }
 
@@ -115,15 +115,15 @@ impl Search {
         self.is_complete
     }
 
-    fn result(&self, needed: Needed) -> Result<Verdict, Needed> {
+    fn result(&self, needed: TrialKey) -> Result<Verdict, TrialKey> {
         self.results.get(&needed).map(|measured| measured.verdict).ok_or(needed)
     }
 
-    /// Returns whether a dose repeatably has this verdict or a worse one.
-    fn is_confirmed(&self, dose: Dose, verdict: Verdict) -> Result<bool, Needed> {
+    /// Returns whether a fault reproducibly has this verdict or a worse one.
+    fn is_confirmed(&self, fault: TimedFault, verdict: Verdict) -> Result<bool, TrialKey> {
         let mut misses = 0;
         for seed in 0..SEEDS {
-            misses += u64::from(self.result((dose, seed))? > verdict);
+            misses += u64::from(self.result((fault, seed))? > verdict);
             if misses > seed.min(1) {
                 return Ok(false);
             }
@@ -134,33 +134,37 @@ impl Search {
         Ok(true)
     }
 
-    fn longest_doses(&self) -> impl Iterator<Item = Dose> {
-        self.candidates.iter().enumerate().map(|(candidate, it)| Dose {
+    fn longest_faults(&self) -> impl Iterator<Item = TimedFault> {
+        self.candidates.iter().enumerate().map(|(candidate, it)| TimedFault {
             candidate,
             seconds: it.durations().iter().copied().max().unwrap_or(1),
         })
     }
 
-    /// Draws all conclusions from the results so far. Fails with the next run that it needs.
-    fn conclude(&mut self) -> Result<(), Needed> {
-        let screened = self.longest_doses().map(|dose| Ok((dose, self.result((dose, 0))?)));
-        let mut screened: Vec<(Dose, Verdict)> = screened.collect::<Result<_, Needed>>()?;
+    /// Updates the best finding from the results so far. Returns the next trial as an error if a result is still
+    /// missing.
+    fn evaluate_results(&mut self) -> Result<(), TrialKey> {
+        let screened = self.longest_faults().map(|fault| Ok((fault, self.result((fault, 0))?)));
+        let mut screened: Vec<(TimedFault, Verdict)> = screened.collect::<Result<_, TrialKey>>()?;
         // The strongest faults are the most likely to repeat.
-        screened.sort_by(|(one, _), (other, _)| self.size(*other).total_cmp(&self.size(*one)));
+        screened
+            .sort_by(|(one, _), (other, _)| self.severity(*other).total_cmp(&self.severity(*one)));
         let verdicts =
             [Verdict::StaysDown, Verdict::SlowToRecover, Verdict::Spreads, Verdict::MissesGoal];
-        for verdict in verdicts.into_iter().filter(|verdict| *verdict <= self.mildest) {
-            let suspects: Vec<Dose> = screened
+        for verdict in verdicts.into_iter().filter(|verdict| *verdict <= self.mildest_verdict) {
+            let suspects: Vec<TimedFault> = screened
                 .iter()
                 .filter(|(_, seen)| *seen <= verdict)
-                .map(|(dose, _)| *dose)
+                .map(|(fault, _)| *fault)
                 .collect();
-            for &dose in &suspects {
-                if self.is_confirmed(dose, verdict)? {
-                    self.found = Some((verdict, dose));
+            for &fault in &suspects {
+                if self.is_confirmed(fault, verdict)? {
+                    self.best_finding = Some((verdict, fault));
                     if self.minimizes {
-                        self.found =
-                            Some((verdict, self.smallest(&suspects, verdict)?.unwrap_or(dose)));
+                        self.best_finding = Some((
+                            verdict,
+                            self.mildest_confirmed_fault(&suspects, verdict)?.unwrap_or(fault),
+                        ));
                     }
                     return Ok(());
                 }
@@ -169,52 +173,62 @@ impl Search {
         Ok(())
     }
 
-    fn smallest(&mut self, suspects: &[Dose], verdict: Verdict) -> Result<Option<Dose>, Needed> {
-        let durations = |dose: &Dose| {
-            let candidate = dose.candidate;
+    fn mildest_confirmed_fault(
+        &mut self,
+        suspects: &[TimedFault],
+        verdict: Verdict,
+    ) -> Result<Option<TimedFault>, TrialKey> {
+        let durations = |fault: &TimedFault| {
+            let candidate = fault.candidate;
             self.candidates[candidate]
                 .durations()
                 .iter()
-                .map(move |&seconds| Dose { candidate, seconds })
+                .map(move |&seconds| TimedFault { candidate, seconds })
         };
-        let mut doses: Vec<Dose> = suspects.iter().flat_map(durations).collect();
+        let mut doses: Vec<TimedFault> = suspects.iter().flat_map(durations).collect();
         doses.sort_by(|one, other| {
-            self.size(*one)
-                .total_cmp(&self.size(*other))
+            self.severity(*one)
+                .total_cmp(&self.severity(*other))
                 .then(other.seconds.cmp(&one.seconds))
                 .then(one.cmp(other))
         });
-        self.doses.clone_from(&doses);
-        for dose in doses {
-            if self.is_confirmed(dose, verdict)? {
-                return Ok(Some(dose));
+        self.faults_by_severity.clone_from(&doses);
+        for fault in doses {
+            if self.is_confirmed(fault, verdict)? {
+                return Ok(Some(fault));
             }
         }
         Ok(None)
     }
 
-    fn size(&self, dose: Dose) -> f64 {
-        self.candidates[dose.candidate].weight * dose.seconds as f64
+    fn severity(&self, fault: TimedFault) -> f64 {
+        self.candidates[fault.candidate].weight * fault.seconds as f64
     }
 
-    fn key(&self, needed: Needed) -> RunKey {
-        RunKey::Trial { needed, is_lenient: self.baseline.is_some_and(|share| share < 0.95) }
+    fn key(&self, needed: TrialKey) -> RunKey {
+        RunKey::Trial {
+            trial_key: needed,
+            is_lenient: self.baseline.is_some_and(|share| share < 0.95),
+        }
     }
 }
 
 impl DesignSearch for Search {
     fn upcoming(&self) -> Vec<u64> {
-        let Some(next) = self.next else { return Vec::new() };
-        let mut guesses: Vec<Needed> = self.longest_doses().map(|dose| (dose, 0)).collect();
+        let Some(next) = self.next_run else { return Vec::new() };
+        let mut guesses: Vec<TrialKey> = self.longest_faults().map(|fault| (fault, 0)).collect();
         match next {
             // A verdict that has appeared once is usually repeated with the other seeds.
-            RunKey::Trial { needed: (dose, seed @ 1..), .. } => {
-                guesses.extend((seed..SEEDS).map(|seed| (dose, seed)))
+            RunKey::Trial { trial_key: (fault, seed @ 1..), .. } => {
+                guesses.extend((seed..SEEDS).map(|seed| (fault, seed)))
             }
-            // Most doses are too small, so the next larger ones follow.
-            RunKey::Trial { needed: (dose, 0), .. } => {
+            // Most faults are too mild, so the next more severe ones are likely to be needed.
+            RunKey::Trial { trial_key: (fault, 0), .. } => {
                 guesses.extend(
-                    self.doses.iter().skip_while(|other| **other != dose).map(|dose| (*dose, 0)),
+                    self.faults_by_severity
+                        .iter()
+                        .skip_while(|other| **other != fault)
+                        .map(|fault| (*fault, 0)),
                 );
             }
             RunKey::Baseline => {}
@@ -231,33 +245,36 @@ impl DesignSearch for Search {
     }
 
     fn accept(&mut self, result: &[u64]) {
-        let (Some(key), [events, result @ ..]) = (self.next.take(), result) else { return };
-        self.playing = None;
+        let (Some(key), [events, result @ ..]) = (self.next_run.take(), result) else { return };
+        self.current_run = None;
         self.events += events;
         match (key, result) {
             (_, []) => return,
             (RunKey::Baseline, _) => self.baseline = Some(f64::from_bits(result[0])),
-            (RunKey::Trial { needed, .. }, _) => {
-                self.results.extend(Measured::decode(result).map(|it| (needed, it)))
+            (RunKey::Trial { trial_key: needed, .. }, _) => {
+                self.results.extend(TrialResult::decode(result).map(|it| (needed, it)))
             }
         }
-        let needed =
-            if self.verdict() == Verdict::MissesUnprovoked { None } else { self.conclude().err() };
+        let needed = if self.verdict() == Verdict::MissesWithoutFault {
+            None
+        } else {
+            self.evaluate_results().err()
+        };
         self.is_complete = needed.is_none();
-        self.next = needed
+        self.next_run = needed
             .filter(|_| self.runs() < RUNS_MAX && self.events < EVENTS_MAX)
             .map(|it| self.key(it));
     }
 
     fn advance(&mut self, events: u64) -> bool {
-        if let Some(next) = self.next {
-            let mut run = self.playing.take().unwrap_or_else(|| next.start(self));
+        if let Some(next) = self.next_run {
+            let mut run = self.current_run.take().unwrap_or_else(|| next.start(self));
             match run(events) {
                 Some(result) => self.accept(&result),
-                None => self.playing = Some(run),
+                None => self.current_run = Some(run),
             }
         }
-        self.next.is_some()
+        self.next_run.is_some()
     }
 
     fn runs(&self) -> u64 {

@@ -1,13 +1,13 @@
-//! Puts the result of a search into words and into a script.
+//! Turns the result of a search into a description and a script that reproduces it.
 
 use faultline_kit::design::{DesignSearch, SearchReport};
 
-use super::faults::{Candidate, Harm};
-use super::trial::{Measured, STAYS_DOWN_AFTER, at};
+use super::faults::{Candidate, FaultKind};
+use super::trial::{STAYS_DOWN_AFTER, TrialResult, start_of_second};
 use super::{BASELINE_SECONDS, FAULT_AT, Search, Verdict};
 
-/// Formats a share, rounded down so that a miss never looks like the goal.
-fn percent(share: f64) -> String {
+/// Formats a share as a percentage, rounded down so that a missed goal never looks met.
+fn format_percent(share: f64) -> String {
     let permille = (share * 1_000.0 + 1e-6) as u64;
     if permille > 900 && !permille.is_multiple_of(10) {
         format!("{}.{}%", permille / 10, permille % 10)
@@ -25,25 +25,25 @@ pub fn report(search: &Search) -> SearchReport {
         title: "No fault that was tried breaks it".into(),
         sentence: "It met its goal under every fault that was tried, apart from total faults of parts that every request needs.".into(),
         advice: "",
-        tried: tried(search),
+        tried: describe_tried_faults(search),
         single_points: search.design.single_points_of_failure(),
         script: None,
         runs: search.runs(),
         events: search.events,
     };
-    if let (Verdict::MissesUnprovoked, Some(share)) = (verdict, search.baseline) {
+    if let (Verdict::MissesWithoutFault, Some(share)) = (verdict, search.baseline) {
         report.title = "Misses its goal without a fault".into();
         report.sentence = format!(
             "It misses its goal without a fault: {} of the requests are served in time, and the goal is {goal}.",
-            percent(share)
+            format_percent(share)
         );
         report.advice = "Look for a part whose threads are all busy, or for a call whose slowest answers exceed the goal.";
         report.script = Some(format!("{}\n{BASELINE_SECONDS}s stop\n", search.setup));
-    } else if let Some((_, dose)) = search.found {
+    } else if let Some((_, dose)) = search.best_finding {
         let (candidate, measured) = (search.candidates[dose.candidate], search.results[&(dose, 0)]);
         let fault = candidate.describe(dose.seconds);
         let (lost, recovery) =
-            (percent(measured.loss), measured.recovery.unwrap_or(STAYS_DOWN_AFTER));
+            (format_percent(measured.loss), measured.recovery.unwrap_or(STAYS_DOWN_AFTER));
         (report.title, report.sentence, report.advice) = match verdict {
             Verdict::StaysDown => (
                 "Stays down".into(),
@@ -63,7 +63,7 @@ pub fn report(search: &Search) -> SearchReport {
                 "Spreads".into(),
                 format!(
                     "The fault spreads: {fault}, and {lost} of the requests are lost, where {} would be lost directly.",
-                    percent(candidate.direct_loss)
+                    format_percent(candidate.direct_loss)
                 ),
                 "Contain the fault: shorten the timeout of the call, limit its calls in flight, or leave more spare capacity.",
             ),
@@ -75,7 +75,7 @@ pub fn report(search: &Search) -> SearchReport {
                 "To find its limit, raise the load or give a call retries, and search again.",
             ),
         };
-        report.script = Some(script(search, candidate, dose.seconds, measured));
+        report.script = Some(replay_script(search, candidate, dose.seconds, measured));
     } else if !search.is_complete {
         (report.verdict, report.title) = ("incomplete", "Nothing found so far".into());
         report.sentence = "The search stopped before it had a result.".into();
@@ -86,30 +86,30 @@ pub fn report(search: &Search) -> SearchReport {
 fn recovery_advice(search: &Search, candidate: Candidate) -> &'static str {
     if search.design.parts[search.design.goals[0].part].kind == crate::language::Kind::Queue {
         "Only spare capacity works off a backlog. Add workers, or serve the newest jobs first."
-    } else if candidate.harm == Harm::Flush {
+    } else if candidate.kind == FaultKind::Flush {
         "The misses overload the part behind the cache. Limit the calls in flight from the cache, so that some answers come in time."
     } else {
         "Something keeps the load high after the fault. Shorten a queue, drop requests that wait too long, or give retries a budget."
     }
 }
 
-fn tried(search: &Search) -> String {
+fn describe_tried_faults(search: &Search) -> String {
     let screened =
         search.results.keys().map(|(dose, _)| dose.candidate).max().map_or(0, |last| last + 1);
     if screened == 0 {
         return "No fault was tried.".into();
     }
-    type Test = fn(Harm) -> bool;
+    type Test = fn(FaultKind) -> bool;
     let kinds: [(&str, Test); 6] = [
-        ("servers 50 to 3,200 ms slower", |harm| matches!(harm, Harm::Slow(_))),
-        ("25 to 100% of requests failing", |harm| matches!(harm, Harm::Failing(_))),
-        ("crashes", |harm| harm == Harm::Crash),
-        ("a replica that refuses", |harm| harm == Harm::Refusing),
-        ("surges up to 400%", |harm| matches!(harm, Harm::Surge(_))),
-        ("cache flushes", |harm| harm == Harm::Flush),
+        ("servers 50 to 3,200 ms slower", |harm| matches!(harm, FaultKind::Slow(_))),
+        ("25 to 100% of requests failing", |harm| matches!(harm, FaultKind::Failing(_))),
+        ("crashes", |harm| harm == FaultKind::Crash),
+        ("a replica that refuses", |harm| harm == FaultKind::Refusing),
+        ("surges up to 400%", |harm| matches!(harm, FaultKind::Surge(_))),
+        ("cache flushes", |harm| harm == FaultKind::Flush),
     ];
-    let is_tried = |(_, is_it): &(&str, fn(Harm) -> bool)| {
-        search.candidates[..screened].iter().any(|candidate| is_it(candidate.harm))
+    let is_tried = |(_, is_it): &(&str, fn(FaultKind) -> bool)| {
+        search.candidates[..screened].iter().any(|candidate| is_it(candidate.kind))
     };
     let kinds: Vec<&str> = kinds.into_iter().filter(is_tried).map(|(words, _)| words).collect();
     let limit = if search.is_complete {
@@ -124,9 +124,14 @@ fn tried(search: &Search) -> String {
     )
 }
 
-fn script(search: &Search, candidate: Candidate, seconds: u64, measured: Measured) -> String {
-    let mut lines = vec![(FAULT_AT, candidate.begin().to_string())];
-    lines.extend(candidate.end().map(|action| (FAULT_AT + seconds, action.to_string())));
+fn replay_script(
+    search: &Search,
+    candidate: Candidate,
+    seconds: u64,
+    measured: TrialResult,
+) -> String {
+    let mut lines = vec![(FAULT_AT, candidate.start_input().to_string())];
+    lines.extend(candidate.end_input().map(|action| (FAULT_AT + seconds, action.to_string())));
     let end = lines[lines.len() - 1].0;
     let judged = search.design.goals[0].within.us().div_ceil(1_000_000);
     let stop = end + measured.recovery.map_or(STAYS_DOWN_AFTER, |seconds| seconds + 12) + judged;
@@ -139,6 +144,6 @@ fn script(search: &Search, candidate: Candidate, seconds: u64, measured: Measure
     lines.push((stop, "stop".into()));
     lines.sort_by_key(|(second, _)| *second);
     lines.into_iter().fold(format!("{}\n", search.setup), |script, (second, action)| {
-        format!("{script}{} {action}\n", at(second).to_script())
+        format!("{script}{} {action}\n", start_of_second(second).to_script())
     })
 }

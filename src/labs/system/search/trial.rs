@@ -5,7 +5,7 @@ use faultline_sim::Time;
 
 use super::faults::Candidate;
 use crate::SystemRun;
-use crate::goals::Tracker;
+use crate::goals::GoalTracker;
 
 /// The second at which every fault begins.
 pub const FAULT_AT: u64 = 5;
@@ -14,28 +14,28 @@ pub const FAULT_AT: u64 = 5;
 pub const STAYS_DOWN_AFTER: u64 = 30;
 
 /// A recovery that takes more seconds than this is slow.
-const SLOW_AFTER: u64 = 8;
+const SLOW_RECOVERY_SECONDS: u64 = 8;
 
 /// The number of good seconds in a row that make a recovery.
-const STREAK: u64 = 3;
+const RECOVERY_STREAK_SECONDS: u64 = 3;
 
-/// A fault spreads if its loss exceeds the direct loss by this share of all requests.
+/// A fault counts as spreading if the share of lost requests exceeds the direct loss by this margin.
 const SPREAD_MARGIN: f64 = 0.25;
 
 /// The possible results of a search, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Verdict {
-    /// It misses its goal without a fault.
-    MissesUnprovoked,
-    /// It has not recovered 30 s after the fault.
+    /// The design misses its goal without a fault.
+    MissesWithoutFault,
+    /// The system has not recovered 30 s after the fault.
     StaysDown,
-    /// It takes more than 8 s to recover.
+    /// The system takes more than 8 s to recover.
     SlowToRecover,
     /// The fault harms far more requests than those that need the faulty part.
     Spreads,
-    /// It misses its goal for a while, and recovers.
+    /// The system misses its goal for a while, and recovers.
     MissesGoal,
-    /// It meets its goal throughout.
+    /// The system meets its goal throughout.
     Withstands,
 }
 
@@ -55,7 +55,7 @@ impl Verdict {
 
 /// The result of a [`Trial`].
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Measured {
+pub struct TrialResult {
     /// The verdict.
     pub verdict: Verdict,
     /// The share of requests that were lost during the fault.
@@ -67,27 +67,29 @@ pub struct Measured {
 }
 
 /// Returns the beginning of a second.
-pub fn at(second: u64) -> Time {
+pub fn start_of_second(second: u64) -> Time {
     Time(second * 1_000_000)
 }
 
-/// Plays a run up to a second, using up `events`. Returns whether it got there.
+/// Advances a run to `second`, subtracting each event from the budget `events`. Returns `false` if the budget runs out
+/// first.
 pub fn play_until(run: &mut SystemRun, second: u64, events: &mut u64) -> bool {
-    while run.next_at().is_some_and(|next| next <= at(second)) {
+    while run.next_at().is_some_and(|next| next <= start_of_second(second)) {
         if *events == 0 {
             return false;
         }
         *events -= 1;
         run.skip();
     }
-    run.wait_until(at(second));
+    run.wait_until(start_of_second(second));
     true
 }
 
 /// Returns the first second of a recovery that begins at or after `from`, among the seconds before `judged`.
-pub fn recovery(tracker: &Tracker, from: u64, judged: u64, threshold: f64) -> Option<u64> {
+pub fn recovery(tracker: &GoalTracker, from: u64, judged: u64, threshold: f64) -> Option<u64> {
     let is_good = |second: u64| tracker.tally(second..second + 1).share() >= threshold;
-    (from..(judged + 1).saturating_sub(STREAK)).find(|first| (*first..first + STREAK).all(is_good))
+    (from..(judged + 1).saturating_sub(RECOVERY_STREAK_SECONDS))
+        .find(|first| (*first..first + RECOVERY_STREAK_SECONDS).all(is_good))
 }
 
 /// A run in progress.
@@ -95,58 +97,61 @@ pub struct Trial {
     run: SystemRun,
     candidate: Candidate,
     seconds: u64,
-    /// The share that must be in time for a second to count as good.
+    /// The share of requests that must be served in time for a second to count as good.
     threshold: f64,
-    /// The second that is being played towards.
-    next: u64,
+    /// The second that the run is being advanced to.
+    next_second: u64,
     missed_at: Option<u64>,
 }
 
 impl Trial {
     /// Returns a trial that continues `run`, which must not be past [`FAULT_AT`].
     pub fn new(run: SystemRun, candidate: Candidate, seconds: u64, threshold: f64) -> Trial {
-        Trial { run, candidate, seconds, threshold, next: FAULT_AT, missed_at: None }
+        Trial { run, candidate, seconds, threshold, next_second: FAULT_AT, missed_at: None }
     }
 
-    /// Plays on, using up `events`. Returns the result as soon as it is known.
-    pub fn advance(&mut self, events: &mut u64) -> Option<Measured> {
-        let end = FAULT_AT + if self.candidate.end().is_some() { self.seconds } else { 0 };
-        while play_until(&mut self.run, self.next, events) {
-            let action = if self.next == FAULT_AT {
-                Some(self.candidate.begin())
+    /// Continues the trial, subtracting each event from the budget `events`. Returns the result as soon as it is known.
+    pub fn advance(&mut self, events: &mut u64) -> Option<TrialResult> {
+        let end = FAULT_AT + if self.candidate.end_input().is_some() { self.seconds } else { 0 };
+        while play_until(&mut self.run, self.next_second, events) {
+            let action = if self.next_second == FAULT_AT {
+                Some(self.candidate.start_input())
             } else {
-                self.candidate.end().filter(|_| self.next == end)
+                self.candidate.end_input().filter(|_| self.next_second == end)
             };
             if let Some(action) = action {
                 self.run.apply(&action).expect("candidates are made for this design");
             }
             let tracker = &self.run.spec().trackers[0];
-            if self.next > FAULT_AT && !tracker.is_met() {
-                self.missed_at.get_or_insert(self.next);
+            if self.next_second > FAULT_AT && !tracker.is_met() {
+                self.missed_at.get_or_insert(self.next_second);
             }
-            let judged =
-                tracker.judged_seconds(self.run.world().last().time.max(at(self.next - 1)));
+            let judged = tracker.evaluated_seconds(
+                self.run.world().last().time.max(start_of_second(self.next_second - 1)),
+            );
             let recovered = recovery(tracker, end, judged, self.threshold);
-            if recovered.is_some() || judged >= end + STAYS_DOWN_AFTER + STREAK {
+            if recovered.is_some() || judged >= end + STAYS_DOWN_AFTER + RECOVERY_STREAK_SECONDS {
                 return Some(self.measure(
                     tracker,
                     recovered.map(|second| second - end).filter(|took| *took <= STAYS_DOWN_AFTER),
                 ));
             }
-            self.next += 1;
+            self.next_second += 1;
         }
         None
     }
 
-    fn measure(&self, tracker: &Tracker, recovery: Option<u64>) -> Measured {
+    fn measure(&self, tracker: &GoalTracker, recovery: Option<u64>) -> TrialResult {
         let loss = 1.0 - tracker.tally(FAULT_AT..FAULT_AT + self.seconds.max(2)).share();
         let verdict = match recovery {
             None => Verdict::StaysDown,
-            Some(seconds) if seconds > SLOW_AFTER => Verdict::SlowToRecover,
+            Some(seconds) if seconds > SLOW_RECOVERY_SECONDS => Verdict::SlowToRecover,
             _ if loss > self.candidate.direct_loss + SPREAD_MARGIN => Verdict::Spreads,
-            _ if self.missed_at.is_some() && !self.candidate.is_total() => Verdict::MissesGoal,
+            _ if self.missed_at.is_some() && !self.candidate.is_total_outage() => {
+                Verdict::MissesGoal
+            }
             _ => Verdict::Withstands,
         };
-        Measured { verdict, loss, recovery, missed_at: self.missed_at }
+        TrialResult { verdict, loss, recovery, missed_at: self.missed_at }
     }
 }

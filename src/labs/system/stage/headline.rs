@@ -1,4 +1,4 @@
-//! The sentence above the picture, and the suggested actions.
+//! The stage's headline, and the suggested actions.
 
 use faultline_sim::stage::{Headline, Priority, SuggestedAction};
 use faultline_sim::{Condition, Input, Protocol, Span, World};
@@ -10,9 +10,9 @@ use crate::spec::{Symptom, SystemSpec};
 /// A failure has outlasted its fault if requests that were sent this long after the fault's end still fail.
 const GRACE: Span = Span::from_secs(3);
 
-/// Returns what matters most now.
+/// Returns the headline: whether the goal is met, and the most informative symptom.
 pub fn headline(world: &World<Node>, spec: &SystemSpec) -> Headline {
-    let (tracker, now) = (spec.focus(), world.now());
+    let (tracker, now) = (spec.displayed_tracker(), world.now());
     let symptom = spec.symptom(world).map(|(symptom, node)| match symptom {
         Symptom::Ejected => format!("{node} has taken a replica out of rotation"),
         Symptom::OpenBreaker => format!("{node} has opened its breaker"),
@@ -45,7 +45,7 @@ pub fn headline(world: &World<Node>, spec: &SystemSpec) -> Headline {
         .filter_map(|fault| fault.ended)
         .max()
         .filter(|_| injected().all(|fault| !fault.present));
-    let second = tracker.judged_seconds(now);
+    let second = tracker.evaluated_seconds(now);
     let latest = tracker.tally(second.saturating_sub(1)..second);
     let is_failing_now = !tracker.goal.is_met_by(latest.in_time, latest.total);
     let symptom = symptom.unwrap_or_else(|| "requests are late or fail".into());

@@ -1,4 +1,4 @@
-//! The picture of a running design.
+//! The stage: a diagram of the running design.
 
 mod headline;
 mod layout;
@@ -9,17 +9,17 @@ use faultline_sim::stage::{
 use faultline_sim::{NodeId, Ppm, World};
 
 use crate::engine::{Node, Role};
-use crate::figures::last_second;
 use crate::language::{Call, Clauses, Kind, Part, Policy};
+use crate::metrics::last_second;
 use crate::spec::SystemSpec;
-use layout::Place;
+use layout::Slot;
 
-/// Returns the picture, the sentence and the suggested actions.
+/// Returns the diagram, the headline and the suggested actions.
 pub fn stage(world: &World<Node>, spec: &SystemSpec) -> Stage {
     let design = &world.config().design;
     let slot = |place| match place {
-        Place::Part(index) => GraphSlot::Group(group(world, &design.parts[index])),
-        Place::Lane(call) => GraphSlot::Lane(call),
+        Slot::Part(index) => GraphSlot::Group(group(world, &design.parts[index])),
+        Slot::Lane(call) => GraphSlot::Lane(call),
     };
     let graph = Graph {
         columns: layout::columns(design)
@@ -39,7 +39,7 @@ fn group(world: &World<Node>, part: &Part) -> NodeGroup {
     let cards = part.nodes().map(|id| card(world, id)).collect();
     NodeGroup {
         id: part.id,
-        kind: part.kind.word(),
+        kind: part.kind.keyword(),
         is_crowd: part.kind == Kind::Users,
         has_gauge: !matches!(part.kind, Kind::Users | Kind::Balancer),
         cards,
@@ -67,11 +67,13 @@ fn card(world: &World<Node>, id: NodeId) -> NodeCard {
         Role::Users(users) => {
             card.notes = vec![format!("{} req/s", users.rate())];
             card.details.extend(
-                (users.admitted != Ppm::ALWAYS).then(|| format!("{} admitted", users.admitted)),
+                (users.admitted_share != Ppm::ALWAYS)
+                    .then(|| format!("{} admitted", users.admitted_share)),
             );
         }
         Role::Server(server) => {
-            let (busy, threads, waiting) = (server.busy(), server.threads(), server.waiting.len());
+            let (busy, threads, waiting) =
+                (server.busy_threads(), server.threads(), server.waiting.len());
             (card.notes, card.details, card.gauge) =
                 (ratio(busy, threads, "threads"), rate, Some((busy as u64, threads as u64)));
             if waiting > 0 {
@@ -81,7 +83,7 @@ fn card(world: &World<Node>, id: NodeId) -> NodeCard {
                     format!("{waiting} wait"),
                 ];
             }
-            if server.has_abandoned(world.clock(id).unwrap_or_default()) {
+            if server.has_abandoned_request(world.clock(id).unwrap_or_default()) {
                 (card.tone, card.sign) = (Tone::Bad, Some(Sign::Alert));
             } else if waiting > threads || busy >= threads && threads > 8 {
                 card.tone = Tone::Doubt;
@@ -90,13 +92,13 @@ fn card(world: &World<Node>, id: NodeId) -> NodeCard {
         Role::Balancer(_) => {
             let route = &node.base.caller.routes[0];
             (card.notes, card.details) =
-                (ratio(route.healthy(), route.targets.len(), "healthy"), rate);
-            if route.healthy() < route.targets.len() {
+                (ratio(route.healthy_count(), route.targets.len(), "healthy"), rate);
+            if route.healthy_count() < route.targets.len() {
                 card.tone = Tone::Doubt;
             }
         }
         Role::Cache(cache) => {
-            let (fresh, keys) = cache.fill(world.clock(id).unwrap_or_default());
+            let (fresh, keys) = cache.occupancy(world.clock(id).unwrap_or_default());
             let hits = (counts.hits * 100).checked_div(counts.calls);
             card.notes = vec![
                 hits.map_or("no requests".into(), |percent| format!("{percent}% hits")),
@@ -170,7 +172,7 @@ pub fn labels(clauses: &Clauses) -> Vec<String> {
     });
     let flags = [
         clauses.is_optional.then(|| "optional".into()),
-        clauses.is_each.then(|| "each replica".into()),
+        clauses.calls_each_replica.then(|| "each replica".into()),
         (clauses.share != Ppm::ALWAYS).then(|| format!("share {}", clauses.share)),
     ];
     policies.chain(flags.into_iter().flatten()).collect()

@@ -9,14 +9,15 @@ use faultline_play::{Limits, watch_script};
 use faultline_testkit::effort;
 
 use super::{Example, example, node, play};
-use crate::figures::last_second;
+use crate::metrics::last_second;
 use crate::search::recovery;
 
 /// The recovery time of a run that has not recovered at its end.
 const NEVER: u64 = 99;
 
-/// The percentages served in time before, during and after the fault and at the end, and the seconds to recovery.
-type Ranges = [(u64, u64); 5];
+/// Expected ranges of the percentage served in time before, during and after the fault and at the end of the run, and
+/// of the seconds to recovery.
+type ExpectedRanges = [(u64, u64); 5];
 
 fn median(mut values: Vec<f64>) -> f64 {
     values.sort_by(f64::total_cmp);
@@ -24,7 +25,7 @@ fn median(mut values: Vec<f64>) -> f64 {
 }
 
 /// Checks an example whose fault lasts from 10 s to `end`. A flush ends at once, and is observed for five seconds.
-fn check(example: Example, end: u64, expected: [Ranges; 2]) {
+fn assert_matches_model(example: Example, end: u64, expected: [ExpectedRanges; 2]) {
     for (is_cured, ranges) in [false, true].into_iter().zip(expected) {
         let measure = |seed| {
             let script = example.script(is_cured, seed);
@@ -33,7 +34,7 @@ fn check(example: Example, end: u64, expected: [Ranges; 2]) {
             let windows = [2..8, 10..if end == 10 { 15 } else { end }, end..end + 10, 48..58];
             let [before, during, after, last] =
                 windows.map(|seconds| tracker.tally(seconds).share() * 100.0);
-            let recovered = recovery(tracker, end, tracker.judged_seconds(run.now()), 0.9);
+            let recovered = recovery(tracker, end, tracker.evaluated_seconds(run.now()), 0.9);
             [before, during, after, last, recovered.map_or(NEVER, |second| second - end) as f64]
         };
         let runs: Vec<[f64; 5]> = (1..=20).map(measure).collect();
@@ -65,50 +66,62 @@ fn check(example: Example, end: u64, expected: [Ranges; 2]) {
     });
 }
 
-const ALL: (u64, u64) = (100, 100);
-const NONE: (u64, u64) = (0, 0);
-const DOWN: (u64, u64) = (NEVER, NEVER);
+const ALL_SERVED: (u64, u64) = (100, 100);
+const ZERO_RANGE: (u64, u64) = (0, 0);
+const NEVER_RECOVERS: (u64, u64) = (NEVER, NEVER);
 
 #[test]
-fn retry_storm() {
-    check(
+fn retry_storm_matches_the_model() {
+    assert_matches_model(
         example!("retry-storm"),
         13,
-        [[ALL, (0, 6), NONE, NONE, DOWN], [ALL, (1, 9), (98, 100), (98, 100), (0, 1)]],
+        [
+            [ALL_SERVED, (0, 6), ZERO_RANGE, ZERO_RANGE, NEVER_RECOVERS],
+            [ALL_SERVED, (1, 9), (98, 100), (98, 100), (0, 1)],
+        ],
     );
 }
 
 #[test]
-fn cold_cache() {
-    check(
+fn cold_cache_matches_the_model() {
+    assert_matches_model(
         example!("cold-cache"),
         10,
-        [[ALL, (6, 16), (6, 13), NONE, DOWN], [ALL, (54, 69), (77, 84), (99, 100), (4, 6)]],
+        [
+            [ALL_SERVED, (6, 16), (6, 13), ZERO_RANGE, NEVER_RECOVERS],
+            [ALL_SERVED, (54, 69), (77, 84), (99, 100), (4, 6)],
+        ],
     );
 }
 
 #[test]
-fn cascade() {
-    check(
+fn cascade_matches_the_model() {
+    assert_matches_model(
         example!("cascade"),
         20,
-        [[ALL, (20, 25), (9, 18), (7, 17), DOWN], [ALL, (42, 63), (75, 99), (99, 100), (0, 10)]],
+        [
+            [ALL_SERVED, (20, 25), (9, 18), (7, 17), NEVER_RECOVERS],
+            [ALL_SERVED, (42, 63), (75, 99), (99, 100), (0, 10)],
+        ],
     );
 }
 
 #[test]
-fn three_layers() {
-    check(
+fn three_layers_matches_the_model() {
+    assert_matches_model(
         example!("three-layers"),
         15,
-        [[ALL, NONE, NONE, NONE, DOWN], [ALL, (0, 2), (78, 93), ALL, (1, 2)]],
+        [
+            [ALL_SERVED, ZERO_RANGE, ZERO_RANGE, ZERO_RANGE, NEVER_RECOVERS],
+            [ALL_SERVED, (0, 2), (78, 93), ALL_SERVED, (1, 2)],
+        ],
     );
 }
 
 #[test]
-fn fan_out() {
+fn fan_out_matches_the_model() {
     let no_fault = (0, NEVER);
-    check(
+    assert_matches_model(
         example!("fan-out"),
         10,
         [
@@ -119,38 +132,50 @@ fn fan_out() {
 }
 
 #[test]
-fn backlog() {
-    check(
+fn backlog_matches_the_model() {
+    assert_matches_model(
         example!("backlog"),
         16,
-        [[ALL, NONE, NONE, (70, 100), (20, 35)], [ALL, NONE, (48, 79), ALL, (3, 5)]],
+        [
+            [ALL_SERVED, ZERO_RANGE, ZERO_RANGE, (70, 100), (20, 35)],
+            [ALL_SERVED, ZERO_RANGE, (48, 79), ALL_SERVED, (3, 5)],
+        ],
     );
 }
 
 #[test]
-fn deep_check() {
-    check(
+fn deep_check_matches_the_model() {
+    assert_matches_model(
         example!("deep-check"),
         25,
-        [[ALL, (4, 6), (93, 96), ALL, (1, 1)], [ALL, (76, 84), ALL, ALL, NONE]],
+        [
+            [ALL_SERVED, (4, 6), (93, 96), ALL_SERVED, (1, 1)],
+            [ALL_SERVED, (76, 84), ALL_SERVED, ALL_SERVED, ZERO_RANGE],
+        ],
     );
 }
 
 #[test]
-fn breaker_order() {
-    check(
+fn breaker_order_matches_the_model() {
+    assert_matches_model(
         example!("breaker-order"),
         30,
-        [[ALL, (2, 10), (79, 100), ALL, (0, 2)], [ALL, (93, 95), ALL, ALL, NONE]],
+        [
+            [ALL_SERVED, (2, 10), (79, 100), ALL_SERVED, (0, 2)],
+            [ALL_SERVED, (93, 95), ALL_SERVED, ALL_SERVED, ZERO_RANGE],
+        ],
     );
 }
 
 #[test]
-fn optional() {
-    check(
+fn optional_call_matches_the_model() {
+    assert_matches_model(
         example!("optional"),
         25,
-        [[ALL, NONE, (91, 96), ALL, (1, 1)], [ALL, ALL, ALL, ALL, NONE]],
+        [
+            [ALL_SERVED, ZERO_RANGE, (91, 96), ALL_SERVED, (1, 1)],
+            [ALL_SERVED, ALL_SERVED, ALL_SERVED, ALL_SERVED, ZERO_RANGE],
+        ],
     );
 }
 

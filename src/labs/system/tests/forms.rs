@@ -9,7 +9,7 @@ use crate::forms::{BLANK_DESIGN, edit, form};
 use crate::language::Design;
 use crate::running;
 
-/// Returns the blank design after these changes, each with the part that is selected.
+/// Returns the blank design after these changes, each given as (selected part, control key, value).
 fn design_after(changes: &[(&str, &str, &str)]) -> String {
     changes.iter().fold(BLANK_DESIGN.into(), |text, (part, key, value)| {
         edit(&text, Subject::Part(id(part)), key, value).expect("the change is valid").text
@@ -17,7 +17,7 @@ fn design_after(changes: &[(&str, &str, &str)]) -> String {
 }
 
 /// Returns the input of the button with this label in a node's form.
-fn action(text: &str, node: &str, label: &str) -> Input {
+fn button_input(text: &str, node: &str, label: &str) -> Input {
     let sections = form(text, Subject::Part(id(node))).sections;
     let mut controls = sections.into_iter().flat_map(|section| section.controls);
     let input = controls.find_map(|control| match control {
@@ -57,7 +57,7 @@ fn the_form_crashes_and_restarts_every_kind_of_machine() {
         ("db", "db"),
     ] {
         for (label, expected) in [("Crash", Condition::Down), ("Restart", Condition::Up)] {
-            run.apply(&action(&text, selected, label)).expect("the action is accepted");
+            run.apply(&button_input(&text, selected, label)).expect("the action is accepted");
             assert_eq!(run.world().condition(id(node)), Some(expected), "{label} {selected}");
         }
     }

@@ -13,14 +13,19 @@ fn script(design: &str, actions: &str, seed: u64) -> faultline_play::Script {
 }
 
 /// Returns the mean of a measure over runs of this many seconds.
-fn mean(design: &str, actions: &str, seconds: u64, measure: impl Fn(&SystemRun) -> f64) -> f64 {
+fn mean_over_seeds(
+    design: &str,
+    actions: &str,
+    seconds: u64,
+    measure: impl Fn(&SystemRun) -> f64,
+) -> f64 {
     (1..=SEEDS)
         .map(|seed| measure(&play(&script(design, actions, seed), seconds, |_, _| {})))
         .sum::<f64>()
         / SEEDS as f64
 }
 
-fn total(run: &SystemRun, name: &str) -> Counts {
+fn total_counts(run: &SystemRun, name: &str) -> Counts {
     node(run, name).base.meter.total
 }
 
@@ -37,12 +42,16 @@ fn assert_near(measured: f64, formula: f64, tolerance: f64) {
 fn waiting_with_four_threads_matches_erlang_c() {
     let design = "users people rate=60; database db threads=4 work=50ms queue=1000; people -> db";
     assert_near(
-        mean(design, "", 60, |run| ratio(total(run, "db").queued, total(run, "db").calls)),
+        mean_over_seeds(design, "", 60, |run| {
+            ratio(total_counts(run, "db").queued, total_counts(run, "db").calls)
+        }),
         0.509,
         0.025,
     );
     assert_near(
-        mean(design, "", 60, |run| ratio(total(run, "db").queued_us, total(run, "db").calls)),
+        mean_over_seeds(design, "", 60, |run| {
+            ratio(total_counts(run, "db").queued_us, total_counts(run, "db").calls)
+        }),
         25_500.0,
         4_000.0,
     );
@@ -52,7 +61,9 @@ fn waiting_with_four_threads_matches_erlang_c() {
 fn rejections_with_four_threads_and_no_queue_match_erlang_b() {
     let design = "users people rate=60; database db threads=4 work=50ms queue=0; people -> db";
     assert_near(
-        mean(design, "", 60, |run| ratio(total(run, "db").errors, total(run, "db").calls)),
+        mean_over_seeds(design, "", 60, |run| {
+            ratio(total_counts(run, "db").errors, total_counts(run, "db").calls)
+        }),
         0.206,
         0.01,
     );
@@ -65,7 +76,7 @@ fn busy_threads_follow_littles_law() {
     for seed in 1..=SEEDS {
         play(&script(design, "", seed), 60, |_, run| {
             if let Role::Server(server) = &node(run, "web").role {
-                busy += server.busy() as u64;
+                busy += server.busy_threads() as u64;
             }
         });
     }
@@ -73,7 +84,7 @@ fn busy_threads_follow_littles_law() {
 }
 
 #[test]
-fn a_fan_out_is_late_if_any_shard_is() {
+fn a_fan_out_is_late_if_any_shard_is_late() {
     let late = |seed| {
         1.0 - play(&example!("fan-out").script(false, seed), 60, |_, _| {}).spec().trackers[0]
             .tally(0..60)
@@ -83,15 +94,19 @@ fn a_fan_out_is_late_if_any_shard_is() {
 }
 
 #[test]
-fn three_attempts_serve_all_but_p_cubed() {
+fn three_attempts_fail_with_probability_p_cubed() {
     let (design, fault) = (
         "users people; database db; people -> db: retry attempts=3 backoff=0ms",
         "0s fault db failing 50%",
     );
-    let served = |run: &SystemRun| ratio(total(run, "people").served, total(run, "people").calls);
-    assert_near(mean(design, fault, 60, served), 0.875, 0.006);
+    let served = |run: &SystemRun| {
+        ratio(total_counts(run, "people").served, total_counts(run, "people").calls)
+    };
+    assert_near(mean_over_seeds(design, fault, 60, served), 0.875, 0.006);
     assert_near(
-        mean(design, fault, 60, |run| ratio(total(run, "db").calls, total(run, "people").calls)),
+        mean_over_seeds(design, fault, 60, |run| {
+            ratio(total_counts(run, "db").calls, total_counts(run, "people").calls)
+        }),
         1.75,
         0.012,
     );
@@ -101,9 +116,10 @@ fn three_attempts_serve_all_but_p_cubed() {
 fn three_layers_of_three_attempts_make_27_calls() {
     let design = "users people rate=1 arrivals=constant; service web work=1ms; service api work=1ms; database db work=1ms; \
                   people -> web: retry backoff=0ms; web -> api: retry backoff=0ms; api -> db: retry backoff=0ms";
-    let calls = |run: &SystemRun| ratio(total(run, "db").calls, total(run, "web").calls / 3);
+    let calls =
+        |run: &SystemRun| ratio(total_counts(run, "db").calls, total_counts(run, "web").calls / 3);
     assert_near(
-        mean(design, "0s fault db failing 100%\n9s command people admit 0%", 11, calls),
+        mean_over_seeds(design, "0s fault db failing 100%\n9s command people admit 0%", 11, calls),
         27.0,
         0.0,
     );
@@ -113,8 +129,8 @@ fn three_layers_of_three_attempts_make_27_calls() {
 fn a_cache_misses_once_per_key_and_time_to_live() {
     let design = "users people; cache items keys=50 ttl=5s; database db work=1ms; people -> items; items -> db";
     assert_near(
-        mean(design, "", 60, |run| {
-            1.0 - ratio(total(run, "items").hits, total(run, "items").calls)
+        mean_over_seeds(design, "", 60, |run| {
+            1.0 - ratio(total_counts(run, "items").hits, total_counts(run, "items").calls)
         }),
         0.167,
         0.005,
@@ -125,7 +141,7 @@ fn a_cache_misses_once_per_key_and_time_to_live() {
 fn two_designs_receive_the_same_requests() {
     let sent = |design| {
         let mut sent = Vec::new();
-        play(&script(design, "", 7), 10, |_, run| sent.push(total(run, "people").calls));
+        play(&script(design, "", 7), 10, |_, run| sent.push(total_counts(run, "people").calls));
         sent
     };
     let plain = sent("users people; database db; people -> db");
@@ -136,16 +152,16 @@ fn two_designs_receive_the_same_requests() {
 }
 
 #[test]
-fn a_dead_part_has_no_metrics() {
+fn a_crashed_replica_has_no_row_in_the_metrics_table() {
     let run = play(
         &script("users people; service web replicas=2; people -> web", "1s crash web1", 1),
         3,
         |_, _| {},
     );
     let nodes =
-        crate::figures::panels(run.world(), run.spec()).into_iter().find_map(|panel| match panel {
+        crate::metrics::panels(run.world(), run.spec()).into_iter().find_map(|panel| match panel {
             faultline_sim::Panel::Table {
-                title: faultline_kit::design::PART_FIGURES,
+                title: faultline_kit::design::PART_METRICS_TITLE,
                 rows,
                 ..
             } => Some(rows.iter().map(|row| row[0].clone()).collect::<Vec<_>>()),

@@ -23,8 +23,8 @@ fn config(cases: u32) -> ProptestConfig {
     }
 }
 
-/// Draws some of a kind's settings, at their limits and in between.
-fn settings(kind: Kind) -> impl Strategy<Value = String> {
+/// Generates a random subset of a kind's settings, with values at and between their limits.
+fn arb_settings(kind: Kind) -> impl Strategy<Value = String> {
     let choices: &[&[&str]] = match kind {
         Kind::Users => &[&["rate=1", "rate=30", "rate=100"], &["arrivals=constant"]],
         Kind::Balancer => &[
@@ -53,7 +53,7 @@ fn settings(kind: Kind) -> impl Strategy<Value = String> {
     each.prop_map(|chosen| chosen.into_iter().flatten().collect::<Vec<_>>().join(" "))
 }
 
-fn clauses() -> impl Strategy<Value = Vec<&'static str>> {
+fn arb_clauses() -> impl Strategy<Value = Vec<&'static str>> {
     let all = vec![
         "timeout 30ms",
         "timeout 1s",
@@ -70,7 +70,7 @@ fn clauses() -> impl Strategy<Value = Vec<&'static str>> {
 
 /// Generates valid designs. Parts are added from the last callee to the users, and lines that would break a rule are
 /// left out.
-fn design() -> impl Strategy<Value = String> {
+fn arb_design() -> impl Strategy<Value = String> {
     const NAMES: [&str; 11] = [
         "store",
         "a",
@@ -88,9 +88,9 @@ fn design() -> impl Strategy<Value = String> {
     let part = kind.prop_flat_map(|kind| {
         (
             Just(kind),
-            settings(kind),
+            arb_settings(kind),
             any::<bool>(),
-            prop::collection::vec((any::<Index>(), clauses()), 1..4),
+            prop::collection::vec((any::<Index>(), arb_clauses()), 1..4),
         )
     });
     prop::collection::vec(part, 0..=NAMES.len() - 1).prop_map(|parts| {
@@ -102,7 +102,7 @@ fn design() -> impl Strategy<Value = String> {
             let last = if kind == Kind::Users { names[names.len() - 1] } else { name };
             let together =
                 if is_together && kind == Kind::Service { " calls=together" } else { "" };
-            let mut longer = format!("{lines}{} {name} {settings}{together}\n", kind.word());
+            let mut longer = format!("{lines}{} {name} {settings}{together}\n", kind.keyword());
             for (callee, clauses) in calls {
                 let call = |count: usize| {
                     format!(
@@ -148,7 +148,7 @@ fn controls(form: Form) -> Vec<Control> {
 }
 
 /// Returns a control's key, its present value, and all of its values. A button has no present value.
-fn values(control: Control) -> Option<(String, Option<String>, Vec<String>)> {
+fn control_values(control: Control) -> Option<(String, Option<String>, Vec<String>)> {
     Some(match control {
         Control::Slider(slider) => (
             slider.key,
@@ -177,18 +177,18 @@ proptest! {
     #![proptest_config(config(effort(24, 200)))]
 
     #[test]
-    fn a_valid_design_keeps_the_invariants_and_its_picture_under_attack(text in design(), seed in 0..1_000_u64) {
+    fn a_valid_design_keeps_its_invariants_and_a_valid_stage_under_random_faults(text in arb_design(), seed in 0..1_000_u64) {
         let setup = setup_of(&text, seed);
         let attacked = attack(&setup, seed, Attack { time: Span::from_secs(4), pace: Span::from_ms(300), wipe: false }).unwrap();
         prop_assert_eq!(attacked.run.violations(), []);
-        prop_assert_eq!(pictures::check(&attacked.run.scene(), false), [""; 0]);
+        prop_assert_eq!(pictures::picture_problems(&attacked.run.scene(), false), [""; 0]);
     }
 
     #[test]
-    fn writing_back_what_the_forms_show_changes_nothing(text in design()) {
+    fn writing_back_what_the_forms_show_changes_nothing(text in arb_design()) {
         let mut written = text.clone();
         for subject in subjects(&text) {
-            for (key, value, _) in controls(form(&text, subject)).into_iter().filter_map(values) {
+            for (key, value, _) in controls(form(&text, subject)).into_iter().filter_map(control_values) {
                 if let Some(value) = value {
                     written = edit(&written, subject, &key, &value).unwrap_or_else(|why| panic!("{key}={value}: {why}")).text;
                 }
@@ -199,14 +199,14 @@ proptest! {
     }
 
     #[test]
-    fn an_edit_is_refused_or_shown_by_the_form(mut text in design(), edits in prop::collection::vec(any::<[Index; 3]>(), 30)) {
+    fn an_edit_is_either_rejected_or_reflected_in_the_form(mut text in arb_design(), edits in prop::collection::vec(any::<[Index; 3]>(), 30)) {
         for [subject, control, value] in edits {
             let subject = *subject.get(&subjects(&text));
-            let all: Vec<_> = controls(form(&text, subject)).into_iter().filter_map(values).collect();
+            let all: Vec<_> = controls(form(&text, subject)).into_iter().filter_map(control_values).collect();
             let (key, present, choices) = control.get(&all);
             let Ok(edited) = edit(&text, subject, key, &choices[value.index(choices.len())]) else { continue };
             prop_assert!(Design::parse(&edited.text).is_ok());
-            let shown = controls(form(&edited.text, edited.subject)).into_iter().filter_map(values).find(|(other, ..)| other == key);
+            let shown = controls(form(&edited.text, edited.subject)).into_iter().filter_map(control_values).find(|(other, ..)| other == key);
             // The switch for `each` disappears when it is turned off for a single replica.
  if present.is_some() && (shown.is_some() || key != "switch each") {
                 prop_assert_eq!(shown.and_then(|(_, value, _)| value), Some(value.get(choices).clone()), "{}: {}", key, edited.text);
@@ -220,7 +220,7 @@ proptest! {
     #![proptest_config(config(effort(500, 5_000)))]
 
     #[test]
-    fn invalid_text_gets_an_error_with_its_position(text in design(), place in any::<Index>(), removed in 0..12_usize, inserted in "[ -~\n→é\u{200b}]{0,6}|\\PC{0,4}|[0-9]{1,24}(ms|s|%|min)?") {
+    fn invalid_text_gets_an_error_with_its_position(text in arb_design(), place in any::<Index>(), removed in 0..12_usize, inserted in "[ -~\n→é\u{200b}]{0,6}|\\PC{0,4}|[0-9]{1,24}(ms|s|%|min)?") {
         let at = place.index(text.len());
         let text = format!("{}{inserted}{}", &text[..at], &text[text.len().min(at + removed)..]);
         match Design::parse(&text) {

@@ -1,4 +1,4 @@
-//! Designs in scripts: the names of parts, groups of replicas, and messages for mistakes.
+//! Tests of designs in scripts: the names of parts, groups of replicas, and error messages.
 
 use faultline_kit::Run;
 use faultline_play::script::{read_with, review};
@@ -9,10 +9,10 @@ use super::{parse, play};
 use crate::LAB;
 use crate::language::Design;
 
-const HEAD: &str = "lab system seed=1\n| users people\n| service a replicas=2\n| database db\n| people -> a\n| a -> db\n";
+const SCRIPT_HEADER: &str = "lab system seed=1\n| users people\n| service a replicas=2\n| database db\n| people -> a\n| a -> db\n";
 
 fn problems(lines: &str) -> Vec<String> {
-    let script = parse(&format!("{HEAD}{lines}"));
+    let script = parse(&format!("{SCRIPT_HEADER}{lines}"));
     assert_eq!(parse(&script.to_string()).to_string(), script.to_string());
     watch_script(&script, Limits::default(), &mut |_, _| {})
         .unwrap()
@@ -23,8 +23,8 @@ fn problems(lines: &str) -> Vec<String> {
 }
 
 #[test]
-fn an_action_on_a_name_affects_all_replicas_as_one_fault() {
-    let script = parse(&format!("{HEAD}1s crash a\n2s restart a1\n3s restart a\n"));
+fn an_action_on_a_part_affects_all_replicas_as_one_fault() {
+    let script = parse(&format!("{SCRIPT_HEADER}1s crash a\n2s restart a1\n3s restart a\n"));
     let mut states = Vec::new();
     play(&script, 3, |_, run| {
         let scene = run.scene();
@@ -44,17 +44,17 @@ fn an_action_on_a_name_affects_all_replicas_as_one_fault() {
 }
 
 #[test]
-fn every_action_takes_names() {
+fn every_script_action_accepts_part_names() {
     let lines = "1s cut a db\n+1s heal a db\n+0s slow A2 5ms\n+0s pause db1\n+1s resume db\n+0s partition people | a db\n+1s heal all\n\
                  +0s link a db loss=5%\n+0s crash a2\n+0s expect down a2\n+0s restart down\n+0s command a change db: timeout 200ms\n\
                  +0s command db change threads=16\n+0s expect people rate 50\n+0s fault people surge 200%\n+0s fault a1 refusing\n\
                  when sent Request a db: drop it\n+1s stop\n";
     assert_eq!(problems(lines), [""; 0]);
-    assert_eq!(review(&format!("{HEAD}{lines}"), &[&LAB]).unwrap().findings, []);
+    assert_eq!(review(&format!("{SCRIPT_HEADER}{lines}"), &[&LAB]).unwrap().findings, []);
 }
 
 #[test]
-fn an_input_that_does_not_fit_its_part_is_refused() {
+fn an_input_that_does_not_apply_to_its_part_is_rejected() {
     for line in [
         "fault db flush",
         "fault db surge 200%",
@@ -70,7 +70,7 @@ fn an_input_that_does_not_fit_its_part_is_refused() {
 
 #[test]
 fn an_unknown_part_gets_a_suggestion() {
-    let findings = review(&format!("{HEAD}1s crash peple\n"), &[&LAB]).unwrap().findings;
+    let findings = review(&format!("{SCRIPT_HEADER}1s crash peple\n"), &[&LAB]).unwrap().findings;
     assert_eq!(
         findings[0].error.to_string(),
         "line 7, column 10: there is no peple here; did you mean people?"
@@ -79,9 +79,11 @@ fn an_unknown_part_gets_a_suggestion() {
 
 #[test]
 fn an_error_in_the_design_has_its_position_in_the_script() {
-    let error =
-        read_with(&format!("# A comment\n{}", HEAD.replace("replicas", "replica")), &[&LAB])
-            .unwrap_err();
+    let error = read_with(
+        &format!("# A comment\n{}", SCRIPT_HEADER.replace("replicas", "replica")),
+        &[&LAB],
+    )
+    .unwrap_err();
     assert_eq!((error.line, error.column), (4, 13));
     assert!(error.message.contains("did you mean `replicas`?"), "{error}");
 }

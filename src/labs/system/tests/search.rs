@@ -1,4 +1,4 @@
-//! The search's verdicts on the examples, and the lessons that it judges.
+//! Tests of the search's verdicts on the examples, and of the lessons that depend on them.
 
 use faultline_kit::design::DesignSearch;
 use faultline_play::{Limits, watch_script};
@@ -8,7 +8,7 @@ use crate::LAB;
 use crate::audit::audit;
 use crate::search::{Search, Verdict};
 
-fn check(example: Example, expected: [Verdict; 2]) {
+fn assert_verdicts(example: Example, expected: [Verdict; 2]) {
     for (is_cured, verdict) in [false, true].into_iter().zip(expected) {
         let mut search = Search::new(&example.script(is_cured, 1).setup).unwrap();
         while search.advance(u64::MAX) {}
@@ -34,7 +34,7 @@ macro_rules! verdicts {
     ($($test:ident: $name:literal, $written:ident, $cured:ident;)*) => {
         $(#[test]
         fn $test() {
-            check(example!($name), [Verdict::$written, Verdict::$cured]);
+            assert_verdicts(example!($name), [Verdict::$written, Verdict::$cured]);
         })*
     };
 }
@@ -44,7 +44,7 @@ verdicts! {
     cold_cache: "cold-cache", StaysDown, Spreads;
     cascade: "cascade", StaysDown, MissesGoal;
     three_layers: "three-layers", StaysDown, MissesGoal;
-    fan_out: "fan-out", MissesUnprovoked, Spreads;
+    fan_out: "fan-out", MissesWithoutFault, Spreads;
     backlog: "backlog", StaysDown, Spreads;
     deep_check: "deep-check", Spreads, MissesGoal;
     breaker_order: "breaker-order", Spreads, MissesGoal;
@@ -52,13 +52,13 @@ verdicts! {
 }
 
 #[test]
-fn the_lesson_gives_no_answer_away() {
+fn the_lesson_does_not_reveal_its_answers() {
     let lesson = faultline_play::lesson::read(LAB.lessons[0].text, &[&LAB]).unwrap();
     assert_eq!(faultline_play::lesson::giveaway_warnings(&lesson), []);
 }
 
 #[test]
-fn the_result_does_not_depend_on_the_slices() {
+fn the_result_does_not_depend_on_the_event_budget_per_call() {
     let report = |events| {
         let mut search =
             Search::new(&setup_of("users people rate=10\ndatabase db\npeople -> db", 1)).unwrap();
@@ -95,7 +95,8 @@ fn a_budget_allows_only_changes_of_policy() {
     }
 }
 
-/// The whole course is checked by the tests of the `faultline` crate. This finds a mistake without building it.
+/// The tests of the `faultline` crate check all lessons. This test finds an error in this lab's without building that
+/// crate.
 #[test]
 fn lessons_and_challenges_behave_as_described() {
     let all = LAB.lessons.iter().chain(LAB.challenges);

@@ -17,12 +17,12 @@ use crate::database::{Database, Log};
 use crate::message::{Data, Error, Msg};
 use crate::names::Names;
 use crate::node::{COMPUTERS, Context, Disk, Timer, USERS};
-use crate::python::{self, Budget, Inputs, Program, Turn};
+use crate::python::{self, Budget, Inputs, Program, RunResult};
+use crate::reported_state::ReportedState;
 use crate::rules::Rule;
-use crate::shown::Shown;
-use output::{Output, Services};
+use output::{HostServices, Output};
 
-/// A computer with a program on it.
+/// A simulated computer that runs a learner's program.
 #[derive(Clone, Debug)]
 pub struct Computer {
     me: NodeId,
@@ -32,14 +32,14 @@ pub struct Computer {
     pub budget: Budget,
     /// The calls that have no answer yet, by the step that made them.
     calls: BTreeMap<StepIndex, Call>,
-    /// Answers that arrived while a handler was waiting on top of their call.
-    answers: BTreeMap<StepIndex, MontyObject>,
+    /// Answers that arrived while their caller was suspended beneath another handler, by call.
+    buffered_answers: BTreeMap<StepIndex, MontyObject>,
     /// Whether the last call timed out, or found the service unavailable.
     pub has_failed_call: bool,
     /// How far `time.time()` has been set back.
-    pub clock_back: Span,
+    pub clock_offset: Span,
     /// The latest result of `show()`.
-    pub shown: Shown,
+    pub shown: ReportedState,
     /// A probable mistake in the program that does not stop it.
     pub warning: Option<ProgramError>,
     pub output: Output,
@@ -78,8 +78,8 @@ impl Computer {
     pub fn start(disk: Disk, cx: Context<'_, '_>) -> Computer {
         let text = cx.config().text.clone();
         let inputs = Inputs {
-            me: number(cx.me()),
-            nodes: cx.all(COMPUTERS).iter().map(|node| number(*node)).collect(),
+            me: node_to_python(cx.me()),
+            nodes: cx.all(COMPUTERS).iter().map(|node| node_to_python(*node)).collect(),
             saved: disk.saved.as_ref().map_or(MontyObject::None, Data::to_python),
             is_checker: false,
         };
@@ -90,10 +90,10 @@ impl Computer {
             state: State::Failed(ProgramError::default()),
             budget: Budget::new(cx.now(), 1),
             calls: BTreeMap::new(),
-            answers: BTreeMap::new(),
+            buffered_answers: BTreeMap::new(),
             has_failed_call: false,
-            clock_back: Span::ZERO,
-            shown: Shown::default(),
+            clock_offset: Span::ZERO,
+            shown: ReportedState::default(),
             warning: None,
             output: Output::default(),
             names: Names::default(),
@@ -120,7 +120,10 @@ impl Computer {
             }
             Msg::Word { word, value, call } => {
                 cx.fire(Rule::Receive, || format!("{word} from {from}"));
-                self.resume(message(number(from), &word.text, value.to_python(), call), cx);
+                self.resume(
+                    message_event(node_to_python(from), &word.text, value.to_python(), call),
+                    cx,
+                );
             }
             Msg::Answer { value, call } => self.on_answer(from, call, Ok(value), cx),
             Msg::Error { error, call } => self.on_answer(from, call, Err(error), cx),
@@ -160,17 +163,17 @@ impl Computer {
         }
         let event = match answer {
             Ok(value) => event("answer", vec![value.to_python()]),
-            Err(error) => event(error.word(), vec![MontyObject::String(error.to_string())]),
+            Err(error) => event(error.event_name(), vec![MontyObject::String(error.to_string())]),
         };
-        if self.wait() == Some(Wait::Answer(call)) {
+        if self.waiting_for() == Some(Wait::Answer(call)) {
             self.resume(event, cx);
         } else {
-            self.answers.insert(call, event);
+            self.buffered_answers.insert(call, event);
         }
     }
 
     pub fn on_timer(&mut self, timer: Timer, cx: Context<'_, '_>) {
-        let Some(wait) = self.wait() else { return };
+        let Some(wait) = self.waiting_for() else { return };
         let event = match (timer, wait) {
             (Timer::Alarm, _) => event("alarm", Vec::new()),
             (Timer::Named(name), _) => {
@@ -184,11 +187,11 @@ impl Computer {
         self.resume(event, cx);
     }
 
-    /// Passes the word of `command NODE ask WORD` to `receive`.
-    pub fn ask(&mut self, word: &str, cx: Context<'_, '_>) {
+    /// Handles `command NODE ask WORD` by passing WORD to the program's `receive` function.
+    pub fn on_ask_command(&mut self, word: &str, cx: Context<'_, '_>) {
         cx.fire(Rule::Asked, || format!("\"{word}\""));
         if self.is_running() {
-            self.resume(message(MontyObject::None, word, MontyObject::None, None), cx);
+            self.resume(message_event(MontyObject::None, word, MontyObject::None, None), cx);
         }
     }
 
@@ -203,18 +206,18 @@ impl Computer {
     }
 
     pub fn is_running(&self) -> bool {
-        self.wait().is_some()
+        self.waiting_for().is_some()
     }
 
-    fn wait(&self) -> Option<Wait> {
+    fn waiting_for(&self) -> Option<Wait> {
         match &self.state {
             State::Waiting(_, wait, _) => Some(*wait),
             State::Failed(_) => None,
         }
     }
 
-    fn services<'a, 'b>(&'a mut self, cx: Context<'a, 'b>) -> Services<'a, 'b> {
-        Services { budget: &mut self.budget, output: &mut self.output, cx }
+    fn services<'a, 'b>(&'a mut self, cx: Context<'a, 'b>) -> HostServices<'a, 'b> {
+        HostServices { budget: &mut self.budget, output: &mut self.output, cx }
     }
 
     /// Hands an event to the program.
@@ -227,20 +230,20 @@ impl Computer {
         }
     }
 
-    /// Returns the answer to `__host_wait`.
+    /// Pairs an event with the current clock readings, as the return value of `__host_wait`.
     fn with_clocks(&self, event: MontyObject, cx: Context<'_, '_>) -> MontyObject {
-        let [now, wall] = python::clocks(cx.now(), self.clock_back);
+        let [now, wall] = python::clocks(cx.now(), self.clock_offset);
         MontyObject::Tuple(vec![event, now, wall])
     }
 
     /// Answers the program's requests until it waits for a future event, or ends.
-    fn run(&mut self, mut turn: Turn, cx: Context<'_, '_>) {
+    fn run(&mut self, mut turn: RunResult, cx: Context<'_, '_>) {
         self.state = loop {
             let (program, request) = match turn {
                 Ok(next) => next,
                 Err(error) => break State::Failed(error),
             };
-            match self.answer(request, &program, cx) {
+            match self.handle_host_request(request, &program, cx) {
                 Ok(answer) => turn = program.resume(answer, &mut self.services(cx)),
                 Err((wait, line)) => break State::Waiting(program, wait, line),
             }
@@ -257,7 +260,7 @@ impl Computer {
         }
     }
 
-    /// Gives up a call, and returns the event that raises its `TimeoutError`.
+    /// Times out a call, and returns the event that raises its `TimeoutError`.
     fn time_out(&mut self, call: u64, cx: Context<'_, '_>) -> MontyObject {
         if let Some(Call { to: node, timeout, .. }) = self.calls.remove(&call) {
             self.has_failed_call = true;
@@ -269,7 +272,7 @@ impl Computer {
 }
 
 /// Returns a node as programs name it: `n3` is 3, and nodes without a program are `"c1"` and `"s1"`.
-pub fn number(node: NodeId) -> MontyObject {
+pub fn node_to_python(node: NodeId) -> MontyObject {
     match node.letter() {
         COMPUTERS => MontyObject::Int(node.number().into()),
         _ => MontyObject::String(node.to_string()),
@@ -281,7 +284,12 @@ fn event(kind: &str, values: Vec<MontyObject>) -> MontyObject {
     MontyObject::Tuple([MontyObject::String(kind.into())].into_iter().chain(values).collect())
 }
 
-fn message(from: MontyObject, word: &str, value: MontyObject, call: Option<u64>) -> MontyObject {
+fn message_event(
+    from: MontyObject,
+    word: &str,
+    value: MontyObject,
+    call: Option<u64>,
+) -> MontyObject {
     let call = call.map_or(MontyObject::None, |call| MontyObject::Int(call as i64));
     event("message", vec![from, MontyObject::String(word.into()), value, call])
 }

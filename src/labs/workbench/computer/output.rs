@@ -16,19 +16,19 @@ const LINE_MAX: usize = 1_000;
 pub struct Output {
     /// The unfinished lines of `sys.stdout` and `sys.stderr`.
     partial: [String; 2],
-    /// The lines of the latest step that printed, and that step.
+    /// The lines printed by the latest step that printed anything. `step` is that step's index.
     lines: Rc<Vec<Rc<str>>>,
     step: StepIndex,
 }
 
 impl Output {
-    /// Returns the lines that were printed in a step, if it was the latest to print.
+    /// Returns the lines printed in `step`. Only those of the latest step that printed anything are retained.
     pub fn lines_of(&self, step: StepIndex) -> &[Rc<str>] {
         if step == self.step { &self.lines } else { &[] }
     }
 
     /// Returns the last line that was printed.
-    pub fn last(&self) -> Option<&str> {
+    pub fn last_line(&self) -> Option<&str> {
         self.lines.last().map(|line| &**line)
     }
 
@@ -67,13 +67,13 @@ impl Output {
 }
 
 /// The [`Host`] of a program on a node.
-pub struct Services<'a, 'b> {
+pub struct HostServices<'a, 'b> {
     pub budget: &'a mut Budget,
     pub output: &'a mut Output,
     pub cx: Context<'a, 'b>,
 }
 
-impl Host for Services<'_, '_> {
+impl Host for HostServices<'_, '_> {
     fn now(&self) -> Time {
         self.cx.now()
     }

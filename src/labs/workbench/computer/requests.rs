@@ -5,24 +5,25 @@ use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 use monty_types::MontyObject::{Float, Int, String as Text, Tuple};
 use monty_types::{ExcType, ExtFunctionResult, MontyException, MontyObject};
 
-use super::{Call, Computer, Wait, event, number};
+use super::{Call, Computer, Wait, event, node_to_python};
 use crate::config::Class;
 use crate::message::{Data, Msg, RECOVER, Word};
 use crate::node::{COMPUTERS, Context, Node, SERVICE, Timer, TimerName, USERS};
 use crate::python::{Program, Request, truncate_text};
+use crate::reported_state::ReportedState;
 use crate::rules::Rule;
-use crate::shown::Shown;
 
 /// The longest wait, in seconds: a year.
 const WAIT_MAX: f64 = 31_536_000.0;
 /// Maximum length of a message's kind, in bytes.
-const KIND_MAX: usize = 1_000;
+const KIND_BYTES_MAX: usize = 1_000;
 
-type Answer = Result<MontyObject, MontyException>;
+type HostResult = Result<MontyObject, MontyException>;
 
 impl Computer {
-    /// Returns the answer to a request, or the event that the program has to wait for and its line.
-    pub(super) fn answer(
+    /// Returns the result of a host request. If the program has to wait, the error holds the awaited event and the line
+    /// at which it waits.
+    pub(super) fn handle_host_request(
         &mut self,
         (name, mut values): Request,
         program: &Program,
@@ -31,7 +32,12 @@ impl Computer {
         let mut done = Ok(MontyObject::None);
         match (name.as_str(), &mut values[..]) {
             ("wait", [until, call, Int(line), shown, problem]) => {
-                self.publish(std::mem::replace(shown, MontyObject::None), problem, program, cx);
+                self.record_show_result(
+                    std::mem::replace(shown, MontyObject::None),
+                    problem,
+                    program,
+                    cx,
+                );
                 let line = usize::try_from(*line).ok().filter(|line| *line > 0);
                 let event = self.due_event(until, call, cx).map_err(|wait| (wait, line))?;
                 done = Ok(self.with_clocks(event, cx));
@@ -39,7 +45,7 @@ impl Computer {
             ("send", [to, word, value]) => done = self.send(to, word, value, None, cx),
             ("call", [to, word, value, timeout]) => {
                 let timeout = match timeout {
-                    Float(seconds) => span(*seconds).max(Span(1)),
+                    Float(seconds) => span_from_seconds(*seconds).max(Span(1)),
                     _ => cx.config().call_timeout,
                 };
                 done = self.send(to, word, value, Some(timeout), cx);
@@ -47,13 +53,15 @@ impl Computer {
             ("reply", [request, value]) => done = reply(request, value, cx),
             ("forget", [Int(call)]) => {
                 self.calls.remove(&(*call as u64));
-                self.answers.remove(&(*call as u64));
+                self.buffered_answers.remove(&(*call as u64));
             }
             ("save", [value]) => done = self.save(value, cx),
             ("alarm", [Int(..=0)]) => cx.cancel_timer(Timer::Alarm),
-            ("alarm", [Int(seconds)]) => cx.set_timer(Timer::Alarm, exactly(span(*seconds as f64))),
+            ("alarm", [Int(seconds)]) => {
+                cx.set_timer(Timer::Alarm, exactly(span_from_seconds(*seconds as f64)))
+            }
             ("set_timer", [Text(name), Float(seconds)]) => match TimerName::new(name) {
-                Ok(name) => cx.set_timer(Timer::Named(name), exactly(span(*seconds))),
+                Ok(name) => cx.set_timer(Timer::Named(name), exactly(span_from_seconds(*seconds))),
                 Err(why) => done = Err(value_error(why)),
             },
             ("cancel_timer", [Text(name)]) => {
@@ -67,8 +75,8 @@ impl Computer {
         Ok(done.map_or_else(ExtFunctionResult::Error, ExtFunctionResult::Return))
     }
 
-    /// Takes the result of `show()`, or the error that it raised.
-    fn publish(
+    /// Records the result of `show()`, or the error that it raised.
+    fn record_show_result(
         &mut self,
         shown: MontyObject,
         problem: &MontyObject,
@@ -76,7 +84,7 @@ impl Computer {
         cx: Context<'_, '_>,
     ) {
         let mistake;
-        (self.shown, mistake) = Shown::read(shown, cx.all(COMPUTERS), &mut self.names);
+        (self.shown, mistake) = ReportedState::parse(shown, cx.all(COMPUTERS), &mut self.names);
         self.warning = match problem {
             Tuple(parts) => match &parts[..] {
                 [Int(line), Text(error)] => {
@@ -90,10 +98,10 @@ impl Computer {
                 None => ProgramError { message, frames: Vec::new() },
             }),
         }
-        .or_else(|| program.compiled().warning.clone());
+        .or_else(|| program.compiled().hook_warning.clone());
     }
 
-    /// Returns the event that ends a wait at once, or what remains to be waited for.
+    /// Returns the event that ends the wait if it is already due. Otherwise the error holds the event to wait for.
     fn due_event(
         &mut self,
         until: &MontyObject,
@@ -103,7 +111,7 @@ impl Computer {
         match (until, call) {
             (_, Int(call)) => {
                 let call = *call as u64;
-                match self.answers.remove(&call) {
+                match self.buffered_answers.remove(&call) {
                     Some(answer) => Ok(answer),
                     None if self.calls.get(&call).is_some_and(|call| call.deadline <= cx.now()) => {
                         Ok(self.time_out(call, cx))
@@ -111,7 +119,7 @@ impl Computer {
                     None => Err(Wait::Answer(call)),
                 }
             }
-            (Float(until), _) => match Time::ZERO + span(*until) {
+            (Float(until), _) => match Time::ZERO + span_from_seconds(*until) {
                 until if until <= cx.now() => Ok(event("time", Vec::new())),
                 until => Err(Wait::Until(until)),
             },
@@ -126,17 +134,17 @@ impl Computer {
         value: &MontyObject,
         timeout: Option<Span>,
         cx: Context<'_, '_>,
-    ) -> Answer {
-        let (to, value) = (receiver(to, cx)?, Data::new(value)?);
+    ) -> HostResult {
+        let (to, value) = (resolve_receiver(to, cx)?, Data::new(value)?);
         let text = Data::new(word)?.value().to_string();
-        if text.len() > KIND_MAX {
+        if text.len() > KIND_BYTES_MAX {
             let why = format!(
-                "a message's kind has at most {KIND_MAX} bytes: put the data into its value"
+                "a message's kind has at most {KIND_BYTES_MAX} bytes: put the data into its value"
             );
             return Err(value_error(why));
         }
         let word = Word { kind: self.names.intern(&text), text: text.into() };
-        // A program makes one call in a step, so the step identifies it.
+        // A program makes at most one call per step, so the step index identifies the call.
         let call = timeout.map(|_| cx.unique());
         if let Some((call, timeout)) = call.zip(timeout) {
             self.calls.insert(call, Call { to, timeout, deadline: cx.now() + timeout });
@@ -151,7 +159,7 @@ impl Computer {
         Ok(call.map_or(MontyObject::None, |call| Int(call as i64)))
     }
 
-    fn save(&mut self, value: &MontyObject, cx: Context<'_, '_>) -> Answer {
+    fn save(&mut self, value: &MontyObject, cx: Context<'_, '_>) -> HostResult {
         let value = Data::new(value)?;
         cx.fire(Rule::Save, || value.to_string());
         self.disk.saved = Some(value);
@@ -177,7 +185,7 @@ impl Computer {
             ));
         }
         let (transaction, log) = (transaction as u64, &mut self.disk.transactions);
-        let is_refused = cx.config().refuses(self.me, transaction);
+        let is_refused = cx.config().votes_against(self.me, transaction);
         let status = self.database.apply(operation, transaction, is_refused, log)?;
         cx.fire(Rule::Database, || format!("transaction {transaction} is {status}"));
         cx.save(self.disk.clone());
@@ -186,10 +194,10 @@ impl Computer {
 }
 
 /// Sends the answer to a call. `request` is the caller and the number of the call.
-fn reply(request: &MontyObject, value: &MontyObject, cx: Context<'_, '_>) -> Answer {
+fn reply(request: &MontyObject, value: &MontyObject, cx: Context<'_, '_>) -> HostResult {
     let (Tuple(parts) | MontyObject::List(parts)) = request else { return Err(not_a_request()) };
     let [to, Int(call)] = &parts[..] else { return Err(not_a_request()) };
-    let (to, value) = (receiver(to, cx)?, Data::new(value)?);
+    let (to, value) = (resolve_receiver(to, cx)?, Data::new(value)?);
     cx.fire(Rule::Answer, || format!("its program returned {value}"));
     cx.send(to, Msg::Answer { value, call: *call as u64 });
     Ok(MontyObject::None)
@@ -199,11 +207,11 @@ fn not_a_request() -> MontyException {
     value_error("the first argument of reply() is the result of defer()".into())
 }
 
-/// Returns the node that a program names.
-fn receiver(name: &MontyObject, cx: &Cx<'_, Node>) -> Result<NodeId, MontyException> {
+/// Resolves a node name from the program to its id. Fails for an unknown node and for the node itself.
+fn resolve_receiver(name: &MontyObject, cx: &Cx<'_, Node>) -> Result<NodeId, MontyException> {
     let mut all =
         [COMPUTERS, USERS, SERVICE.letter()].into_iter().flat_map(|letter| cx.all(letter));
-    Err(value_error(match all.find(|node| number(**node) == *name) {
+    Err(value_error(match all.find(|node| node_to_python(**node) == *name) {
         Some(node) if *node == cx.me() => format!("{node} cannot send to itself: leave out `me`"),
         Some(node) => return Ok(*node),
         None => format!("there is no node {}; `nodes` has their numbers", Data::new(name)?),
@@ -214,6 +222,6 @@ fn value_error(message: String) -> MontyException {
     MontyException::new(ExcType::ValueError, Some(message))
 }
 
-fn span(seconds: f64) -> Span {
+fn span_from_seconds(seconds: f64) -> Span {
     Span((seconds.clamp(0.0, WAIT_MAX) * 1e6) as u64)
 }

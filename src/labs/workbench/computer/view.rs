@@ -14,7 +14,7 @@ const CAPTION_MAX: usize = 20;
 impl Computer {
     pub fn view(&self) -> NodeView {
         let shown = &self.shown;
-        let (activity, look) = match self.wait() {
+        let (activity, look) = match self.waiting_for() {
             None => ("stopped", Look::Follower),
             Some(_) if shown.leader == Some(self.me) => ("leader", Look::Leader),
             Some(Wait::Answer(_)) => ("calling", Look::Candidate),
@@ -26,7 +26,7 @@ impl Computer {
             Class::Bully | Class::Raft | Class::Custom | Class::Broadcast | Class::Store => {
                 (activity, look)
             }
-            Class::Breaker => (shown.breaker().unwrap_or_default().word(), Look::Relay),
+            Class::Breaker => (shown.breaker().unwrap_or_default().name(), Look::Relay),
             Class::Retry => (activity, Look::Relay),
             Class::Heartbeat if is_first => ("monitor", Look::Relay),
             Class::Heartbeat => ("worker", Look::Server),
@@ -35,37 +35,37 @@ impl Computer {
         };
         let role = if self.is_running() { duty } else { activity };
         let mut fields = Vec::new();
-        if self.class.elects() || shown.leader.is_some() {
+        if self.class.is_election() || shown.leader.is_some() {
             fields.push(Field::notable("leader", shown.leader));
         }
-        if self.class.elects() || shown.term.is_some() {
+        if self.class.is_election() || shown.term.is_some() {
             fields.push(Field::notable("term", shown.term.map_or(Value::None, Value::Number)));
         }
         let text = |text: Option<String>| text.map_or(Value::None, Value::Text);
         fields.push(Field::notable("error", text(self.error().map(ToString::to_string))));
         fields.push(Field::notable("state", text(shown.state.clone())));
-        fields.push(Field::new("printed", text(self.output.last().map(str::to_string))));
+        fields.push(Field::new("printed", text(self.output.last_line().map(str::to_string))));
         if self.warning.is_some() {
             fields.push(Field::notable(
                 "warning",
                 text(self.warning.as_ref().map(ToString::to_string)),
             ));
         }
-        fields.extend(shown.own_fields().map(|(name, value)| Field::new(name, value)));
-        NodeView { role, look, badge: if self.class.elects() { "leader" } else { "" }, fields }
+        fields.extend(shown.custom_fields().map(|(name, value)| Field::new(name, value)));
+        NodeView { role, look, badge: if self.class.is_election() { "leader" } else { "" }, fields }
     }
 
-    /// Returns the line under the node, unless the stage's own does better.
+    /// Returns the caption under the node, or `None` to use the stage's default caption.
     pub fn caption(&self) -> Option<NodeCaption> {
         if let Some(error) = self.error() {
             let text = error.line().map_or("error".into(), |line| format!("error in line {line}"));
             return Some(NodeCaption { is_trouble: true, ..NodeCaption::new(text) });
         }
-        if self.class.elects() || self.class == Class::Breaker {
+        if self.class.is_election() || self.class == Class::Breaker {
             return None;
         }
         let field =
-            || self.shown.own_fields().next().map(|(name, value)| format!("{name}: {value}"));
+            || self.shown.custom_fields().next().map(|(name, value)| format!("{name}: {value}"));
         let text = self.shown.state.clone().or_else(field)?;
         Some(NodeCaption::new(truncate_text(&text, CAPTION_MAX)))
     }
@@ -85,14 +85,14 @@ impl Computer {
         }
     }
 
-    /// Returns what the editor shows of this node.
-    pub fn program(&self) -> NodeProgram {
+    /// Returns this node's current line, error and warning, for the editor.
+    pub fn program_status(&self) -> NodeProgram {
         let (error, warning) = (self.error().cloned(), self.warning.clone());
         NodeProgram { node: self.me, line: self.line(), error, warning }
     }
 
     /// Returns the inspector's panel with the line in which the program waits or has stopped.
-    pub fn position(&self) -> Panel {
+    pub fn position_panel(&self) -> Panel {
         let row = |line: usize| {
             let text = self.text.lines().nth(line.saturating_sub(1)).unwrap_or_default();
             vec![Value::Number(line as u64), Value::Text(text.trim().to_string())]

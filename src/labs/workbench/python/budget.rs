@@ -13,29 +13,35 @@ const MEMORY_MAX: usize = 4_000_000;
 /// A token bucket for work, and the latest measurement of memory.
 #[derive(Clone, Copy, Debug)]
 pub struct Budget {
-    left: u64,
+    remaining: u64,
     /// The time up to which work has been earned.
     refilled_at: Time,
     /// The last time at which at least half of the budget was left.
-    was_rested: Time,
-    /// The number of programs whose share it earns.
-    shares: u64,
+    half_full_at: Time,
+    /// Multiplier of the refill rate: the number of programs that this budget covers.
+    program_count: u64,
     /// The program's memory at its last report, in bytes.
     pub memory: usize,
 }
 
 impl Budget {
     /// Returns a full budget for a program that starts now.
-    pub fn new(now: Time, shares: u64) -> Budget {
-        Budget { left: BURST_UNITS, refilled_at: now, was_rested: now, shares, memory: 0 }
+    pub fn new(now: Time, program_count: u64) -> Budget {
+        Budget {
+            remaining: BURST_UNITS,
+            refilled_at: now,
+            half_full_at: now,
+            program_count,
+            memory: 0,
+        }
     }
 
     /// Charges for work. Returns the error that stops the program if it has exceeded a limit.
     pub fn charge(&mut self, work: u64, memory: usize, now: Time) -> Result<(), String> {
-        let earned = now.since(self.refilled_at).us() / 1_000 * RATE_PER_MS * self.shares;
-        let available = BURST_UNITS.min(self.left + earned);
+        let earned = now.since(self.refilled_at).us() / 1_000 * RATE_PER_MS * self.program_count;
+        let available = BURST_UNITS.min(self.remaining + earned);
         if available >= BURST_UNITS / 2 {
-            self.was_rested = now;
+            self.half_full_at = now;
         }
         (self.refilled_at, self.memory) = (now, memory);
         if memory > MEMORY_MAX {
@@ -44,7 +50,7 @@ impl Budget {
                 "MemoryError: the program holds more than {limit} MB of data; remove what it no longer needs"
             ));
         }
-        self.left = available.checked_sub(work).ok_or(if now > self.was_rested {
+        self.remaining = available.checked_sub(work).ok_or(if now > self.half_full_at {
             "the program does too much work for the time that passes: wait longer, or send and copy less"
         } else {
             "the program computes without waiting: let time pass, as with `time.sleep(0.1)`"

@@ -12,8 +12,8 @@ use ruff_text_size::{Ranged, TextSize};
 
 use super::lower::facts::ProgramFacts;
 use super::lower::syntax::{Node, inspect_all, is_generated};
-use super::lower::{self, PRELOADED_MODULES, refusals};
-use super::source::{self, Lines};
+use super::lower::{self, PRELOADED_MODULES, unsupported};
+use super::source::{self, LineIndex};
 use super::{Failure, Frame, library};
 
 /// The variables that the host supplies, in order.
@@ -26,50 +26,52 @@ const CACHED_MAX: usize = 16;
 const FRAMES_MAX: usize = 10;
 
 /// A program that is ready to start.
-pub struct Compiled {
+pub struct CompiledProgram {
     pub(super) run: MontyRun,
     /// For each statement of the generated code, its line there and its line in the learner's text.
-    lines: Vec<(usize, usize)>,
+    line_map: Vec<(usize, usize)>,
     /// The first line of the generated code after the learner's text.
-    end: usize,
+    epilogue_line: usize,
     /// Whether the program defines invariants.
     pub has_invariants: bool,
     /// The line that defines `show`.
     pub show_line: Option<usize>,
     /// A probable mistake that does not keep the program from running.
-    pub warning: Option<Failure>,
+    pub hook_warning: Option<Failure>,
     /// The first snapshot that was taken. See [`Snapshot`](super::snapshot::Snapshot).
-    pub(super) reference: OnceCell<Vec<u8>>,
+    pub(super) reference_snapshot: OnceCell<Vec<u8>>,
 }
 
-type Outcome = Result<Rc<Compiled>, Failure>;
+type CompileResult = Result<Rc<CompiledProgram>, Failure>;
 
 thread_local! {
-    static CACHE: RefCell<VecDeque<(String, Outcome)>> = const { RefCell::new(VecDeque::new()) };
+    static CACHE: RefCell<VecDeque<(String, CompileResult)>> = const { RefCell::new(VecDeque::new()) };
 }
 
 /// Compiles a text, or returns the result of an earlier call.
-pub fn compile(text: &str) -> Outcome {
+pub fn compile(text: &str) -> CompileResult {
     CACHE.with_borrow_mut(|cache| {
         if let Some((_, outcome)) = cache.iter().find(|(known, _)| known == text) {
             return outcome.clone();
         }
-        let outcome = Compiled::new(text).map(Rc::new);
+        let outcome = CompiledProgram::new(text).map(Rc::new);
         cache.push_front((text.to_string(), outcome.clone()));
         cache.truncate(CACHED_MAX);
         outcome
     })
 }
 
-impl Compiled {
-    fn new(text: &str) -> Result<Compiled, Failure> {
+impl CompiledProgram {
+    fn new(text: &str) -> Result<CompiledProgram, Failure> {
         let (mut body, lines) = source::parse(text)?;
-        let refused = |it: refusals::Refusal| Failure::at(lines.number(it.at), it.message);
-        refusals::check(&body).map_err(refused)?;
+        let refused = |it: unsupported::UnsupportedConstruct| {
+            Failure::at(lines.line_number(it.offset), it.message)
+        };
+        unsupported::check(&body).map_err(refused)?;
         let functions = body.iter().filter_map(Stmt::as_function_def_stmt);
         let functions: Vec<(String, usize)> =
-            functions.map(|it| (it.name.to_string(), lines.number(it.name.start()))).collect();
-        let facts = lower::program(&mut body, &lines).map_err(refused)?;
+            functions.map(|it| (it.name.to_string(), lines.line_number(it.name.start()))).collect();
+        let facts = lower::lower_program(&mut body, &lines).map_err(refused)?;
 
         let own: String = body.iter().map(library::print).collect();
         let invariants = functions
@@ -78,18 +80,19 @@ impl Compiled {
         let invariants: String =
             invariants.map(|(name, line)| format!("('{name}', {line}, {name}), ")).collect();
         let (prologue, epilogue) = (prologue(&facts), format!("__main([{invariants}])\n"));
-        let is_wanted =
-            |name: &str| facts.attributes.contains(name) || facts.used.contains("getattr");
+        let is_wanted = |name: &str| {
+            facts.attributes.contains(name) || facts.read_variables.contains("getattr")
+        };
         let before = library::link(&[&*prologue, &own, &epilogue].concat(), &is_wanted) + &prologue;
 
-        let (offset, generated_lines) = (before.lines().count(), Lines::of(&own));
+        let (offset, generated_lines) = (before.lines().count(), LineIndex::new(&own));
         let reparsed = parse_module(&own).map_err(|error| Failure {
             message: format!("SyntaxError: {}", error.error),
             frames: Vec::new(),
         })?;
-        let pairs = starts(reparsed.suite()).into_iter().zip(starts(&body));
+        let pairs = statement_offsets(reparsed.suite()).into_iter().zip(statement_offsets(&body));
         let mut map: Vec<(usize, usize)> = pairs
-            .map(|(new, old)| (offset + generated_lines.number(new), lines.number(old)))
+            .map(|(new, old)| (offset + generated_lines.line_number(new), lines.line_number(old)))
             .collect();
         map.sort_unstable();
         let end = offset + own.lines().count() + 1;
@@ -97,23 +100,23 @@ impl Compiled {
         let options = CompileOptions { assert_message_annotations: AssertMessageAnnotations::Off };
         let inputs = INPUTS.map(str::to_string).to_vec();
         let run = MontyRun::new([before, own, epilogue].concat(), "program.py", inputs, options)
-            .map_err(|error| failure(&error, &map, end))?;
-        let (has_invariants, warning) = (!invariants.is_empty(), warning(&functions, &facts));
+            .map_err(|error| map_error(&error, &map, end))?;
+        let (has_invariants, warning) = (!invariants.is_empty(), hook_warning(&functions, &facts));
         let show_line = functions.iter().rfind(|(name, _)| name == "show").map(|(_, line)| *line);
-        Ok(Compiled {
+        Ok(CompiledProgram {
             run,
-            lines: map,
-            end,
+            line_map: map,
+            epilogue_line: end,
             has_invariants,
             show_line,
-            warning,
-            reference: OnceCell::new(),
+            hook_warning: warning,
+            reference_snapshot: OnceCell::new(),
         })
     }
 
     /// Describes an error in terms of the learner's text.
-    pub(super) fn failure(&self, error: &MontyException) -> Failure {
-        failure(error, &self.lines, self.end)
+    pub(super) fn map_error(&self, error: &MontyException) -> Failure {
+        map_error(error, &self.line_map, self.epilogue_line)
     }
 }
 
@@ -124,7 +127,7 @@ fn prologue(facts: &ProgramFacts) -> String {
     for name in facts.functions.iter().filter(|name| !is_generated(name)) {
         code += &format!("{name} = __undefined('{name}')\n");
     }
-    for name in facts.used.iter().map(String::as_str).chain(HOOKS) {
+    for name in facts.read_variables.iter().map(String::as_str).chain(HOOKS) {
         if library::has_builtin(name) {
             code += &format!("{name} = __builtin_{name}\n");
         } else if PRELOADED_MODULES.contains(&name) {
@@ -135,7 +138,7 @@ fn prologue(facts: &ProgramFacts) -> String {
 }
 
 /// Returns the offset of each statement and `elif`, in the order of the tree.
-fn starts(body: &[Stmt]) -> Vec<TextSize> {
+fn statement_offsets(body: &[Stmt]) -> Vec<TextSize> {
     let mut starts = Vec::new();
     inspect_all(body, &mut |node| {
         let Node::Stmt(stmt) = node else { return };
@@ -147,7 +150,7 @@ fn starts(body: &[Stmt]) -> Vec<TextSize> {
     starts
 }
 
-fn failure(error: &MontyException, lines: &[(usize, usize)], end: usize) -> Failure {
+fn map_error(error: &MontyException, lines: &[(usize, usize)], end: usize) -> Failure {
     let frame = |frame: &monty_types::StackFrame| {
         let generated = Some(frame.start.line as usize).filter(|line| *line < end)?;
         let index = lines.partition_point(|(line, _)| *line <= generated).checked_sub(1)?;
@@ -170,9 +173,10 @@ fn failure(error: &MontyException, lines: &[(usize, usize)], end: usize) -> Fail
 }
 
 /// Finds a function that is probably a misspelt hook.
-fn warning(functions: &[(String, usize)], facts: &ProgramFacts) -> Option<Failure> {
+fn hook_warning(functions: &[(String, usize)], facts: &ProgramFacts) -> Option<Failure> {
     functions.iter().find_map(|(name, line)| {
-        let is_missing = |hook: &&str| facts.is_builtin(hook) && !facts.used.contains(name);
+        let is_missing =
+            |hook: &&str| facts.is_builtin(hook) && !facts.read_variables.contains(name);
         let hook = HOOKS.into_iter().filter(is_missing).find(|hook| is_misspelling(name, hook))?;
         Some(Failure::at(*line, format!("{name}() is never called: did you mean {hook}()?")))
     })

@@ -112,7 +112,7 @@ impl Module {
     }
 
     /// Returns the global variable that holds the module itself.
-    pub fn object(&self) -> String {
+    pub fn object_name(&self) -> String {
         format!("__module_{}", self.name)
     }
 
@@ -123,14 +123,16 @@ impl Module {
     fn definitions(&self) -> &[Definition] {
         self.definitions.get_or_init(|| {
             let mut body = parse(self.source);
-            let facts = lower::library(&mut body);
-            let own: Vec<String> =
+            let facts = lower::lower_library(&mut body);
+            let defined_names: Vec<String> =
                 body.iter_mut().filter_map(defined_name).map(|it| it.to_string()).collect();
             let rename = |name: &str| match name {
-                _ if own.iter().any(|own| own == name) => Some(self.prefixed(name)),
+                _ if defined_names.iter().any(|defined_names| defined_names == name) => {
+                    Some(self.prefixed(name))
+                }
                 _ if facts.variables.contains(name) => None,
                 _ if has_builtin(name) => Some(format!("__builtin_{name}")),
-                _ => native(name),
+                _ => native_alias(name),
             };
             definitions(body, &rename)
         })
@@ -146,12 +148,12 @@ fn runtime() -> &'static [Definition] {
             for name in names.split(' ') {
                 methods += &format!("'{name}', ");
                 let arguments = match metering {
-                    Metering::Own => continue,
+                    Metering::Custom => continue,
                     Metering::Free => "args".to_string(),
-                    Metering::By(charge) => format!("{charge}(owner, args, kwargs)"),
+                    Metering::ChargedBy(charge) => format!("{charge}(owner, args, kwargs)"),
                 };
                 // `get`, `pop` and their like return a value that exists already.
-                let is_new = matches!(metering, Metering::By("__method_arguments" | "__deep_arguments"));
+                let is_new = matches!(metering, Metering::ChargedBy("__method_arguments" | "__deep_arguments"));
                 let check = if is_new { "__made" } else { "" };
                 source += &format!(
                     "def __invoke_{name}(owner, args, kwargs):\n args = {arguments}\n \
@@ -160,11 +162,11 @@ fn runtime() -> &'static [Definition] {
             }
         }
         source += &format!("__METHODS = {{{methods}}}\n");
-        definitions(parse(&source), &native)
+        definitions(parse(&source), &native_alias)
     })
 }
 
-fn native(name: &str) -> Option<String> {
+fn native_alias(name: &str) -> Option<String> {
     NATIVE_BUILTINS
         .split_whitespace()
         .any(|known| known == name)
@@ -231,7 +233,7 @@ pub fn link(program: &str, is_wanted: &dyn Fn(&str) -> bool) -> String {
     let mut linked: BTreeMap<(usize, &str, usize), String> = BTreeMap::new();
     let (mut seen, mut pending) = (BTreeSet::new(), vec![program.to_string()]);
     while let Some(code) = pending.pop() {
-        let words = code.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
+        let words = code.split(|character: char| !character.is_alphanumeric() && character != '_');
         for word in words.filter(|word| word.starts_with("__") && seen.insert(word.to_string())) {
             if let Some((order, code)) = resolve(word, is_wanted) {
                 pending.push(code.clone());

@@ -1,9 +1,9 @@
 //! The functions of Python's `math` whose last digit differs between machines, computed the same way everywhere.
 
 /// A name in `math`, and its implementation.
-type Unary = (&'static str, fn(f64) -> f64);
+type UnaryFunction = (&'static str, fn(f64) -> f64);
 
-const UNARY: [Unary; 20] = [
+const UNARY_FUNCTIONS: [UnaryFunction; 20] = [
     ("exp", libm::exp),
     ("exp2", libm::exp2),
     ("expm1", libm::expm1),
@@ -27,17 +27,18 @@ const UNARY: [Unary; 20] = [
 ];
 
 /// Answers a request such as `pow 2.0 0.5` with the result or a word for the error. See `__math` in the runtime.
-pub fn answer(request: &str) -> String {
+pub fn evaluate(request: &str) -> String {
     let mut words = request.split(' ');
     let name = words.next().unwrap_or_default();
     let arguments: Vec<f64> = words.filter_map(|word| word.parse().ok()).collect();
-    let result = match (name, &arguments[..], UNARY.iter().find(|(known, _)| *known == name)) {
-        ("pow", [x, y], _) => libm::pow(*x, *y),
-        ("atan2", [y, x], _) => libm::atan2(*y, *x),
-        ("log", [x, base], _) => libm::log(*x) / libm::log(*base),
-        (_, [x], Some((_, function))) => function(*x),
-        _ => return "arguments".into(),
-    };
+    let result =
+        match (name, &arguments[..], UNARY_FUNCTIONS.iter().find(|(known, _)| *known == name)) {
+            ("pow", [x, y], _) => libm::pow(*x, *y),
+            ("atan2", [y, x], _) => libm::atan2(*y, *x),
+            ("log", [x, base], _) => libm::log(*x) / libm::log(*base),
+            (_, [x], Some((_, function))) => function(*x),
+            _ => return "arguments".into(),
+        };
     if result.is_finite() || arguments.iter().any(|x| !x.is_finite()) {
         format!("{result:?}")
     } else if result.is_nan() || name.starts_with("log") {

@@ -26,12 +26,12 @@ use monty_types::{
 };
 
 pub use budget::Budget;
-pub use compile::{Compiled, compile};
+pub use compile::{CompiledProgram, compile};
 pub use size::size_of;
 use snapshot::Snapshot;
 
 /// Maximum size of the result of one built-in operation, in bytes. The interpreter checks it before allocating.
-const VALUE_MAX: usize = 4 << 20;
+const VALUE_BYTES_MAX: usize = 4 << 20;
 /// `time.time()` at the start of a run: 1 January 2025, in seconds.
 const EPOCH: f64 = 1_735_689_600.0;
 
@@ -39,7 +39,7 @@ const EPOCH: f64 = 1_735_689_600.0;
 pub type Request = (String, Vec<MontyObject>);
 
 /// A program that has stopped at a request, or the error that has ended it.
-pub type Turn = Result<(Program, Request), Failure>;
+pub type RunResult = Result<(Program, Request), Failure>;
 
 /// The services that a program uses without suspending.
 pub trait Host {
@@ -67,17 +67,17 @@ pub struct Inputs {
 
 /// A program that waits for the answer to a [`Request`].
 pub struct Program {
-    compiled: Rc<Compiled>,
+    compiled: Rc<CompiledProgram>,
     /// `None` in a clone, which is restored from the snapshot when it resumes.
     progress: Option<Box<RunProgress>>,
     snapshot: OnceCell<Rc<Snapshot>>,
-    origin: Origin,
+    origin: CaughtException,
 }
 
 /// The line and the message of the exception that was caught last. See `__caught` in the runtime.
-type Origin = Option<(usize, Rc<str>)>;
+type CaughtException = Option<(usize, Rc<str>)>;
 
-/// Returns the values of `time.monotonic()` and `time.time()`, given how far the latter was set back.
+/// Returns the values of `time.monotonic()` and `time.time()`. `set_back` is how far the wall clock has been set back.
 pub fn clocks(now: Time, set_back: faultline_sim::Span) -> [MontyObject; 2] {
     let wall = EPOCH + (now.0 as f64 - set_back.0 as f64) / 1e6;
     [MontyObject::Float(now.0 as f64 / 1e6), MontyObject::Float(wall)]
@@ -93,31 +93,31 @@ pub fn truncate_text(text: &str, limit: usize) -> String {
 
 impl Program {
     /// Runs a program up to its first request.
-    pub fn start(compiled: Rc<Compiled>, inputs: Inputs, host: &mut dyn Host) -> Turn {
+    pub fn start(compiled: Rc<CompiledProgram>, inputs: Inputs, host: &mut dyn Host) -> RunResult {
         let [now, wall] = clocks(host.now(), faultline_sim::Span::ZERO);
         let Inputs { me, nodes, saved, is_checker } = inputs;
         let inputs =
             vec![me, MontyObject::List(nodes), saved, now, wall, MontyObject::Bool(is_checker)];
-        let limits = ResourceLimits::default().max_memory(VALUE_MAX).gc_interval(20_000);
-        let mut channel = Channel { host, origin: None };
+        let limits = ResourceLimits::default().max_memory(VALUE_BYTES_MAX).gc_interval(20_000);
+        let mut channel = HostBridge { host, origin: None };
         let next =
             compiled.run.clone().start(inputs, ResourceTracker::new(limits), channel.writer());
         channel.next_request(next, compiled)
     }
 
     /// Returns the compiled text.
-    pub fn compiled(&self) -> &Compiled {
+    pub fn compiled(&self) -> &CompiledProgram {
         &self.compiled
     }
 
     /// Answers the request, and runs the program up to the next one.
-    pub fn resume(self, answer: impl Into<ExtFunctionResult>, host: &mut dyn Host) -> Turn {
+    pub fn resume(self, answer: impl Into<ExtFunctionResult>, host: &mut dyn Host) -> RunResult {
         let Program { compiled, progress, snapshot, origin } = self;
         let restore = || snapshot.get().expect("a clone has a snapshot").restore(&compiled);
         let RunProgress::FunctionCall(call) = progress.map_or_else(restore, |it| *it) else {
             unreachable!("a program is only suspended at a request")
         };
-        let mut channel = Channel { host, origin };
+        let mut channel = HostBridge { host, origin };
         let next = call.resume(answer, channel.writer());
         channel.next_request(next, compiled)
     }
@@ -127,7 +127,7 @@ impl Clone for Program {
     fn clone(&self) -> Program {
         let snapshot = self.snapshot.get_or_init(|| {
             let progress = self.progress.as_ref().expect("a clone has a snapshot");
-            Rc::new(Snapshot::of(progress, &self.compiled))
+            Rc::new(Snapshot::capture(progress, &self.compiled))
         });
         let (compiled, origin) = (self.compiled.clone(), self.origin.clone());
         Program { compiled, progress: None, snapshot: snapshot.clone().into(), origin }
@@ -141,19 +141,19 @@ impl fmt::Debug for Program {
 }
 
 /// Connects the interpreter to a [`Host`].
-struct Channel<'a> {
+struct HostBridge<'a> {
     host: &'a mut dyn Host,
-    origin: Origin,
+    origin: CaughtException,
 }
 
-impl Channel<'_> {
+impl HostBridge<'_> {
     fn writer(&mut self) -> PrintWriter<'_> {
         PrintWriter::Callback(self)
     }
 
-    /// Describes an uncaught error. If it was caught and raised again, its first line ends the traceback.
-    fn failure(&self, error: &MontyException, compiled: &Compiled) -> Failure {
-        let mut failure = compiled.failure(error);
+    /// Describes an uncaught error. For a re-raised error, the traceback ends at the line that first raised it.
+    fn failure(&self, error: &MontyException, compiled: &CompiledProgram) -> Failure {
+        let mut failure = compiled.map_error(error);
         if let Some((line, message)) = &self.origin
             && error.message().unwrap_or_default() == &**message
             && failure.line() != Some(*line)
@@ -168,8 +168,8 @@ impl Channel<'_> {
     fn next_request(
         &mut self,
         mut next: Result<RunProgress, MontyException>,
-        compiled: Rc<Compiled>,
-    ) -> Turn {
+        compiled: Rc<CompiledProgram>,
+    ) -> RunResult {
         loop {
             next = match next.map_err(|error| self.failure(&error, &compiled))? {
                 RunProgress::FunctionCall(call) if call.function_name == "__host_work" => {
@@ -180,11 +180,12 @@ impl Channel<'_> {
                     if let Err(message) =
                         self.host.budget().charge(work as u64, size_of(&call), now)
                     {
-                        // No handler of the program sees this error, and it has the traceback.
+                        // Abort instead of raising, so that the program cannot catch the error. Aborting still yields
+                        // a traceback.
                         let stop = MontyException::new(ExcType::SystemExit, None);
                         let error = call.abort(stop, PrintWriter::Disabled).err();
                         let frames =
-                            error.map(|it| compiled.failure(&it).frames).unwrap_or_default();
+                            error.map(|it| compiled.map_error(&it).frames).unwrap_or_default();
                         return Err(Failure { frames, message });
                     }
                     call.resume(MontyObject::None, self.writer())
@@ -224,11 +225,11 @@ impl Channel<'_> {
 
 /// The runtime's `print` is also its way to reach the host from code that cannot suspend, such as `__repr__`. The
 /// first character selects the service, and the answer comes back as a `ValueError`.
-impl PrintWriterCallback for Channel<'_> {
+impl PrintWriterCallback for HostBridge<'_> {
     fn stdout_write(&mut self, output: Cow<'_, str>) -> Result<(), MontyException> {
         let answer = match output.split_at_checked(1) {
             Some(("r", _)) => format!("{:?}", self.host.random()),
-            Some(("m", request)) => math::answer(request),
+            Some(("m", request)) => math::evaluate(request),
             Some(("l", origin)) => {
                 let (line, message) = origin.split_once(' ').unwrap_or_default();
                 self.origin = line.parse().ok().map(|line| (line, message.into()));

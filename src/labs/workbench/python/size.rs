@@ -9,12 +9,12 @@ use serde::ser::{self, Serialize};
 
 /// Returns the size of a value in bytes, leaving out a program's code.
 pub fn size_of(value: &impl Serialize) -> usize {
-    let mut counter = Counter(0);
+    let mut counter = SizeCounter(0);
     _ = value.serialize(&mut counter);
     counter.0
 }
 
-struct Counter(usize);
+struct SizeCounter(usize);
 
 type CountResult<T = ()> = Result<T, fmt::Error>;
 
@@ -35,7 +35,7 @@ macro_rules! compounds {
     )*};
 }
 
-impl ser::Serializer for &mut Counter {
+impl ser::Serializer for &mut SizeCounter {
     type Ok = ();
     type Error = fmt::Error;
     type SerializeSeq = Self;
@@ -104,7 +104,7 @@ impl ser::Serializer for &mut Counter {
 
 macro_rules! parts {
     ($($trait:ident { $($method:ident($($key:ident)?))* })*) => {$(
-        impl ser::$trait for &mut Counter {
+        impl ser::$trait for &mut SizeCounter {
             type Ok = ();
             type Error = fmt::Error;
 

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use monty::{Dump, RunProgress, Session, SessionRef, dump};
 
-use super::compile::Compiled;
+use super::compile::CompiledProgram;
 
 /// A text that occurs in the code of every program, and nowhere before it in a dump.
 const ANCHOR: &[u8] = b"\n__SLICE = ";
@@ -18,9 +18,9 @@ pub struct Snapshot {
 
 impl Snapshot {
     /// Serializes a suspended program.
-    pub fn of(progress: &RunProgress, compiled: &Compiled) -> Snapshot {
+    pub fn capture(progress: &RunProgress, compiled: &CompiledProgram) -> Snapshot {
         let bytes = dump("", None, SessionRef::Running(progress)).expect("a run can be serialized");
-        let reference = compiled.reference.get_or_init(|| bytes.clone());
+        let reference = compiled.reference_snapshot.get_or_init(|| bytes.clone());
         let anchor = |bytes: &[u8]| memchr::memmem::find(bytes, ANCHOR).unwrap_or_default();
         let (here, there) = (anchor(&bytes), anchor(reference));
         let same = |pair: &(&u8, &u8)| pair.0 == pair.1;
@@ -35,8 +35,8 @@ impl Snapshot {
     }
 
     /// Returns a copy of the program that can be resumed.
-    pub fn restore(&self, compiled: &Compiled) -> RunProgress {
-        let reference = compiled.reference.get().expect("taking a snapshot has set it");
+    pub fn restore(&self, compiled: &CompiledProgram) -> RunProgress {
+        let reference = compiled.reference_snapshot.get().expect("taking a snapshot has set it");
         let bytes = [&self.head, &reference[self.shared.clone()], &self.tail].concat();
         match Dump::load(&bytes).expect("a snapshot can be read").state {
             Session::Running(progress) => *progress,

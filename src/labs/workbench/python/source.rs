@@ -9,32 +9,32 @@ use super::Failure;
 use super::lower::syntax::{Node, inspect_all};
 
 /// Maximum number of operators along one path into an expression.
-const CHAIN_MAX: usize = 400;
+const OPERATOR_CHAIN_MAX: usize = 400;
 
 /// The offsets at which the lines of a text begin.
-pub struct Lines(Vec<usize>);
+pub struct LineIndex(Vec<usize>);
 
-impl Lines {
+impl LineIndex {
     /// Finds the lines of a text.
-    pub fn of(text: &str) -> Lines {
-        Lines([0].into_iter().chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect())
+    pub fn new(text: &str) -> LineIndex {
+        LineIndex([0].into_iter().chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect())
     }
 
     /// Returns the number of the line with this offset, starting at 1.
-    pub fn number(&self, offset: TextSize) -> usize {
+    pub fn line_number(&self, offset: TextSize) -> usize {
         self.0.partition_point(|start| *start <= offset.to_usize())
     }
 }
 
 /// Parses a program. Its private names are renamed as Python does it, so that none is a name of the runtime.
-pub fn parse(text: &str) -> Result<(Suite, Lines), Failure> {
+pub fn parse(text: &str) -> Result<(Suite, LineIndex), Failure> {
     if let Some(line) = overlong_expression(text) {
         let message = "SyntaxError: this expression is too long; split it into several statements";
         return Err(Failure::at(line, message.into()));
     }
     let read = |text: &str| {
         parse_module(text).map_err(|error| {
-            let line = Lines::of(text).number(error.location.start());
+            let line = LineIndex::new(text).line_number(error.location.start());
             let last = text.trim_end().lines().count().max(1);
             Failure::at(line.min(last), format!("SyntaxError: {}", error.error))
         })
@@ -49,7 +49,7 @@ pub fn parse(text: &str) -> Result<(Suite, Lines), Failure> {
     let (mut renamed, mut copied) = (String::new(), 0);
     for token in parsed.tokens().iter().filter(|token| token.kind() == TokenKind::Name) {
         let name = &text[token.range()];
-        // Some other letters are normalized to an underscore.
+        // Python normalizes some non-ASCII characters to an underscore.
         let is_private =
             |rest: &str| rest.starts_with(|next: char| next == '_' || !next.is_ascii());
         if name.strip_prefix('_').is_some_and(is_private) && !name.ends_with("__") {
@@ -62,10 +62,10 @@ pub fn parse(text: &str) -> Result<(Suite, Lines), Failure> {
         }
     }
     if renamed.is_empty() {
-        return Ok((parsed.into_suite(), Lines::of(text)));
+        return Ok((parsed.into_suite(), LineIndex::new(text)));
     }
     renamed += &text[copied..];
-    Ok((read(&renamed)?.into_suite(), Lines::of(&renamed)))
+    Ok((read(&renamed)?.into_suite(), LineIndex::new(&renamed)))
 }
 
 /// Returns the line of the first expression whose tree may be too deep. The parser limits only brackets.
@@ -92,7 +92,8 @@ fn overlong_expression(text: &str) -> Option<usize> {
             _ if token.is_operator() || token.is_keyword() => levels[depth].0 += 1,
             _ => {}
         }
-        if levels.len() > CHAIN_MAX || levels.iter().map(|level| level.0).sum::<usize>() > CHAIN_MAX
+        if levels.len() > OPERATOR_CHAIN_MAX
+            || levels.iter().map(|level| level.0).sum::<usize>() > OPERATOR_CHAIN_MAX
         {
             return Some(line);
         }

@@ -6,8 +6,8 @@ use std::rc::Rc;
 use faultline_sim::{Broken, NodeId, SharedVec, Span, Time, World};
 use monty_types::MontyObject;
 
-use super::up;
-use super::workload::Progress;
+use super::live_computers;
+use super::workload::RequestProgress;
 use crate::client::{Client, Operation};
 use crate::message::format_truncated;
 use crate::node::Node;
@@ -19,7 +19,7 @@ const DELAY_MAX: Span = Span::from_secs(2);
 const READ_AGE_MAX: Span = Span::from_secs(1);
 
 #[derive(Clone, Default)]
-pub struct Broadcast {
+pub struct BroadcastChecker {
     /// Every value that a client has sent.
     sent: Rc<BTreeSet<u64>>,
     /// The values that were acknowledged, with the time.
@@ -28,22 +28,22 @@ pub struct Broadcast {
     missing: BTreeMap<NodeId, (Time, Option<u64>)>,
 }
 
-impl Broadcast {
+impl BroadcastChecker {
     pub fn observe(
         &mut self,
         client: &Client,
-        progress: Progress,
+        progress: RequestProgress,
         world: &World<Node>,
     ) -> Result<(), Broken> {
         let Some(request) = client.request else { return Ok(()) };
         match (request.operation, progress) {
-            (Operation::Broadcast(value), Progress::Sent) => {
+            (Operation::Broadcast(value), RequestProgress::Sent) => {
                 _ = Rc::make_mut(&mut self.sent).insert(value)
             }
-            (Operation::Broadcast(value), Progress::Served) => {
+            (Operation::Broadcast(value), RequestProgress::Served) => {
                 self.acknowledged.push((world.now(), value))
             }
-            (Operation::Read, Progress::Served) => {
+            (Operation::Read, RequestProgress::Served) => {
                 let mut read = BTreeSet::new();
                 for item in client.answer.iter().flat_map(|answer| answer.items()).flatten() {
                     let problem = match item {
@@ -60,10 +60,10 @@ impl Broadcast {
                     return Err(Broken { invariant: "valid-reads", why });
                 }
                 let is_missing = |(time, value): &&(Time, u64)| {
-                    *time + DELAY_MAX <= request.sent && !read.contains(value)
+                    *time + DELAY_MAX <= request.sent_at && !read.contains(value)
                 };
                 let missing = self.acknowledged.iter().find(is_missing).map(|(_, value)| *value);
-                self.missing.insert(request.to, (request.sent, missing));
+                self.missing.insert(request.to, (request.sent_at, missing));
             }
             _ => {}
         }
@@ -71,18 +71,18 @@ impl Broadcast {
     }
 
     /// Describes a node that lacks a value.
-    pub fn lagging(&self, world: &World<Node>) -> Option<String> {
+    pub fn describe_lagging_node(&self, world: &World<Node>) -> Option<String> {
         let lacks = |(node, _)| {
             let (read, value) = self.missing.get(&node)?;
             let value = value.filter(|_| world.now() <= *read + READ_AGE_MAX)?;
             Some(format!("{node} lacks the value {value}"))
         };
-        up(world).find_map(lacks)
+        live_computers(world).find_map(lacks)
     }
 
     pub fn is_delivered(&self, world: &World<Node>) -> bool {
         !self.acknowledged.is_empty()
-            && up(world).all(|(node, _)| self.missing.contains_key(&node))
-            && self.lagging(world).is_none()
+            && live_computers(world).all(|(node, _)| self.missing.contains_key(&node))
+            && self.describe_lagging_node(world).is_none()
     }
 }

@@ -6,8 +6,8 @@ use std::collections::VecDeque;
 use crate::config::{Checks, Class};
 use crate::node::{COMPUTERS, Node, SERVICE};
 use crate::payments::Payments;
+use crate::reported_state::BreakerState;
 use crate::rules::Rule;
-use crate::shown::Breaker;
 use crate::user::User;
 use faultline_sim::stage::{Headline, Priority, Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
@@ -16,39 +16,39 @@ use faultline_sim::{
     SharedVec, Span, StepIndex, Time, World,
 };
 
-use super::{Judge, actor, up};
+use super::{Judge, last_step_computer, live_computers};
 
-/// The service is `spared` with at most this many calls in this time.
-const SPARED_CALLS_MAX: (usize, Span) = (3, Span::from_secs(3));
+/// The goal `spared` holds if the service has received at most this number of calls within this window.
+const QUIET_CALL_LIMIT: (usize, Span) = (3, Span::from_secs(3));
 
 #[derive(Clone, Default)]
-pub struct Calls {
-    /// The start of the service's present outage, and whether it has had a rest in the latest one.
-    outage: Option<Time>,
-    has_rested: bool,
+pub struct CallsJudge {
+    /// Start of the service's current outage, if any.
+    outage_start: Option<Time>,
+    had_quiet_period: bool,
     /// The number of calls that have reached the service, and the times of the latest.
-    count: u64,
-    latest: VecDeque<Time>,
+    call_count: u64,
+    recent_calls: VecDeque<Time>,
     served: u64,
     failed: u64,
     charged_twice: u64,
     /// The invalid orders that the service has refused.
-    refused: SharedVec<u64>,
+    refused_orders: SharedVec<u64>,
     has_refused_twice: bool,
     /// The breaker's state, and the step that led to it.
-    breaker: Breaker,
-    since: StepIndex,
+    breaker: BreakerState,
+    breaker_changed_at: StepIndex,
 }
 
-impl Calls {
+impl CallsJudge {
     fn observe_service(&mut self, payments: &Payments, world: &World<Node>) -> Result<(), Broken> {
-        self.count += 1;
-        self.latest.push_front(world.now());
-        self.latest.truncate(SPARED_CALLS_MAX.0 + 1);
+        self.call_count += 1;
+        self.recent_calls.push_front(world.now());
+        self.recent_calls.truncate(QUIET_CALL_LIMIT.0 + 1);
         let Some(order) = payments.last_order else { return Ok(()) };
         if world.fired().any(|rule| rule == Rule::RefuseInvalid) {
-            self.has_refused_twice |= self.refused.iter().any(|known| *known == order);
-            self.refused.push(order);
+            self.has_refused_twice |= self.refused_orders.iter().any(|known| *known == order);
+            self.refused_orders.push(order);
         }
         if world.config().class == Class::Retry
             && world.fired().any(|rule| rule == Rule::Charge)
@@ -62,19 +62,19 @@ impl Calls {
     }
 
     fn observe_breaker(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        let Some((me, computer)) = actor(world) else { return Ok(()) };
+        let Some((me, computer)) = last_step_computer(world) else { return Ok(()) };
         let state = computer.shown.breaker().unwrap_or_default();
         let before = std::mem::replace(&mut self.breaker, state);
         if before != state {
-            self.since = world.last().index;
+            self.breaker_changed_at = world.last().index;
         }
         let has_restarted = world.fired().any(|rule| rule == Rule::Begin);
-        if (before, state) == (Breaker::Open, Breaker::Closed) && !has_restarted {
+        if (before, state) == (BreakerState::Open, BreakerState::Closed) && !has_restarted {
             let why = format!("the breaker of {me} went from open to closed without a trial call");
             return Err(Broken { invariant: "closes-after-probe", why });
         }
-        let probes = computer.open_calls_since(self.since);
-        if state == Breaker::HalfOpen && probes > 1 {
+        let probes = computer.open_calls_since(self.breaker_changed_at);
+        if state == BreakerState::HalfOpen && probes > 1 {
             let why = format!("the half-open breaker of {me} has {probes} calls under way");
             return Err(Broken { invariant: "one-probe", why });
         }
@@ -83,8 +83,10 @@ impl Calls {
         let why = match computer.shown.breaker() {
             _ if !has_order || !computer.is_running() => return Ok(()),
             None => "has no \"state\" in show() that is \"closed\", \"open\" or \"half-open\"",
-            Some(Breaker::Open) if has_fired(Rule::Call) => "shows \"open\" but calls the service",
-            Some(Breaker::Closed) if has_fired(Rule::Answer) && !has_fired(Rule::Call) => {
+            Some(BreakerState::Open) if has_fired(Rule::Call) => {
+                "shows \"open\" but calls the service"
+            }
+            Some(BreakerState::Closed) if has_fired(Rule::Answer) && !has_fired(Rule::Call) => {
                 "shows \"closed\" but answers an order without calling the service"
             }
             Some(_) => return Ok(()),
@@ -92,27 +94,30 @@ impl Calls {
         Err(Broken { invariant: "true-state", why: format!("the breaker of {me} {why}") })
     }
 
-    fn is_spared(&self, now: Time) -> bool {
-        self.latest.get(SPARED_CALLS_MAX.0).is_none_or(|at| now.since(*at) > SPARED_CALLS_MAX.1)
+    fn is_service_quiet(&self, now: Time) -> bool {
+        self.recent_calls
+            .get(QUIET_CALL_LIMIT.0)
+            .is_none_or(|at| now.since(*at) > QUIET_CALL_LIMIT.1)
     }
 
     /// Returns the breaker's state; closed while its node is down.
-    fn breaker(&self, world: &World<Node>) -> Breaker {
-        if up(world).next().is_some() { self.breaker } else { Breaker::Closed }
+    fn breaker(&self, world: &World<Node>) -> BreakerState {
+        if live_computers(world).next().is_some() { self.breaker } else { BreakerState::Closed }
     }
 }
 
-impl Judge for Calls {
+impl Judge for CallsJudge {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.served += world.fired().filter(|rule| *rule == Rule::Served).count() as u64;
         self.failed += world.fired().filter(|rule| *rule == Rule::NotServed).count() as u64;
         let (last, now) = (world.last(), world.now());
         if !world.node(SERVICE).is_some_and(Node::has_active_fault) {
-            self.outage = None;
-        } else if let Some(start) = self.outage {
-            self.has_rested |= now.since(start) >= SPARED_CALLS_MAX.1 && self.is_spared(now);
+            self.outage_start = None;
+        } else if let Some(start) = self.outage_start {
+            self.had_quiet_period |=
+                now.since(start) >= QUIET_CALL_LIMIT.1 && self.is_service_quiet(now);
         } else {
-            (self.outage, self.has_rested) = (Some(now), false);
+            (self.outage_start, self.had_quiet_period) = (Some(now), false);
         }
         match (last.node.and_then(|node| world.node(node)), last.happening) {
             (Some(Node::Payments(payments)), StepKind::Deliver { .. }) => {
@@ -124,7 +129,7 @@ impl Judge for Calls {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let (node, _) = up(world).find(|(_, computer)| computer.has_failed_call)?;
+        let (node, _) = live_computers(world).find(|(_, computer)| computer.has_failed_call)?;
         Some(format!("the last call of {node} to the payment service failed").into())
     }
 
@@ -159,9 +164,9 @@ impl Judge for Calls {
     fn holds(&self, goal: &str, world: &World<Node>) -> bool {
         match goal {
             "served" => self.served > 0 && users(world).all(|user| user.was_served == Some(true)),
-            "open" => self.breaker(world) == Breaker::Open,
-            "spared" => self.is_spared(world.now()),
-            "rested" => self.has_rested,
+            "open" => self.breaker(world) == BreakerState::Open,
+            "spared" => self.is_service_quiet(world.now()),
+            "rested" => self.had_quiet_period,
             "invalid-once" => !self.has_refused_twice,
             _ => false,
         }
@@ -171,7 +176,7 @@ impl Judge for Calls {
         vec![
             Metric { name: "orders served", unit: "", value: self.served },
             Metric { name: "orders failed", unit: "", value: self.failed },
-            Metric { name: "calls to the service", unit: "", value: self.count },
+            Metric { name: "calls to the service", unit: "", value: self.call_count },
         ]
     }
 
@@ -179,18 +184,20 @@ impl Judge for Calls {
         let is_failing = world.node(SERVICE).is_some_and(Node::has_active_fault);
         let has_breaker = world.config().class == Class::Breaker;
         let (weight, text) = match self.breaker(world) {
-            Breaker::Open => (Priority::Failing, "The breaker is open"),
-            Breaker::HalfOpen => (Priority::Failing, "The breaker is half-open"),
-            Breaker::Closed if has_breaker && is_failing && up(world).next().is_some() => {
+            BreakerState::Open => (Priority::Failing, "The breaker is open"),
+            BreakerState::HalfOpen => (Priority::Failing, "The breaker is half-open"),
+            BreakerState::Closed
+                if has_breaker && is_failing && live_computers(world).next().is_some() =>
+            {
                 (Priority::Failing, "The payment service is failing, and the breaker is closed")
             }
-            Breaker::Closed => {
+            BreakerState::Closed => {
                 (Priority::Calm, "Users order, and the program calls the payment service")
             }
         };
         let more = format!(
             "Orders served: {}. Orders failed: {}. Calls to the service: {}.",
-            self.served, self.failed, self.count
+            self.served, self.failed, self.call_count
         );
         let shop = NodeId::new(COMPUTERS, 1);
         let mut acts = vec![

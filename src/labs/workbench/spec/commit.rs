@@ -5,46 +5,46 @@ use std::rc::Rc;
 
 use faultline_sim::{Broken, Condition, NodeId, Span, Time, World};
 
-use super::workload::Progress;
+use super::workload::RequestProgress;
 use crate::client::Client;
 use crate::database::Status;
 use crate::node::{COMPUTERS, Node};
 
 /// How long a transaction may stay in doubt.
-const DOUBT_MAX: Span = Span::from_secs(3);
+const IN_DOUBT_TIME_MAX: Span = Span::from_secs(3);
 
 #[derive(Clone, Default)]
-pub struct Commit {
+pub struct CommitChecker {
     transactions: Rc<BTreeMap<u64, Transaction>>,
     /// For each participant, the number of its log records that have been checked.
-    checked: BTreeMap<NodeId, usize>,
+    checked_records: BTreeMap<NodeId, usize>,
     /// The time since which each transaction has been in doubt at each participant.
-    in_doubt: BTreeMap<(u64, NodeId), Time>,
+    in_doubt_since: BTreeMap<(u64, NodeId), Time>,
 }
 
 #[derive(Clone, Copy, Default)]
 struct Transaction {
     /// The number of participants that have prepared it.
-    prepared: usize,
-    /// The first participant or client that saw it commit, and abort.
-    committed: Option<NodeId>,
-    aborted: Option<NodeId>,
+    prepared_count: usize,
+    /// The first participant or client that saw the transaction commit.
+    committed_by: Option<NodeId>,
+    aborted_by: Option<NodeId>,
 }
 
-impl Commit {
+impl CommitChecker {
     pub fn observe(
         &mut self,
-        progress: Option<(NodeId, &Client, Progress)>,
+        progress: Option<(NodeId, &Client, RequestProgress)>,
         world: &World<Node>,
     ) -> Result<(), Broken> {
         if let Some((id, Client { request: Some(request), answer: Some(answer), .. }, _)) = progress
         {
             return match () {
-                () if answer.is_word("committed") => {
-                    self.note(id, request.id, Status::Committed, world)
+                () if answer.eq_ignore_case("committed") => {
+                    self.record_status(id, request.id, Status::Committed, world)
                 }
-                () if answer.is_word("aborted") => {
-                    self.note(id, request.id, Status::Aborted, world)
+                () if answer.eq_ignore_case("aborted") => {
+                    self.record_status(id, request.id, Status::Aborted, world)
                 }
                 () => Ok(()),
             };
@@ -53,16 +53,17 @@ impl Commit {
         let Some(node) = world.last().node.filter(is_participant) else { return Ok(()) };
         let Some(Node::Computer(computer)) = world.node(node) else { return Ok(()) };
         let log = computer.transactions();
-        let checked = self.checked.insert(node, log.len()).unwrap_or_default().min(log.len());
+        let checked =
+            self.checked_records.insert(node, log.len()).unwrap_or_default().min(log.len());
         let mut judged = Ok(());
         for (transaction, status) in (checked..log.len()).filter_map(|index| log.get(index)) {
-            judged = judged.and(self.note(node, *transaction, *status, world));
+            judged = judged.and(self.record_status(node, *transaction, *status, world));
         }
         judged
     }
 
     /// Records that a participant or a client has seen a transaction in this state.
-    fn note(
+    fn record_status(
         &mut self,
         node: NodeId,
         id: u64,
@@ -70,21 +71,23 @@ impl Commit {
         world: &World<Node>,
     ) -> Result<(), Broken> {
         let transaction = Rc::make_mut(&mut self.transactions).entry(id).or_default();
-        self.in_doubt.remove(&(id, node));
+        self.in_doubt_since.remove(&(id, node));
         match status {
             Status::Prepared => {
-                transaction.prepared += 1;
-                self.in_doubt.insert((id, node), world.now());
+                transaction.prepared_count += 1;
+                self.in_doubt_since.insert((id, node), world.now());
             }
-            Status::Committed => _ = transaction.committed.get_or_insert(node),
-            Status::Aborted => _ = transaction.aborted.get_or_insert(node),
+            Status::Committed => _ = transaction.committed_by.get_or_insert(node),
+            Status::Aborted => _ = transaction.aborted_by.get_or_insert(node),
         }
         let participants = world.roster().all(COMPUTERS).len() - 1;
         let why = match *transaction {
-            Transaction { committed: Some(one), aborted: Some(other), .. } => {
+            Transaction { committed_by: Some(one), aborted_by: Some(other), .. } => {
                 format!("transaction {id} is committed for {one} and aborted for {other}")
             }
-            Transaction { committed: Some(one), prepared, .. } if prepared < participants => {
+            Transaction { committed_by: Some(one), prepared_count: prepared, .. }
+                if prepared < participants =>
+            {
                 format!(
                     "transaction {id} is committed for {one}, but only {prepared} of {participants} participants have prepared it"
                 )
@@ -95,9 +98,10 @@ impl Commit {
     }
 
     /// Describes a transaction that has been in doubt for too long at a participant that is up.
-    pub fn blocked(&self, world: &World<Node>) -> Option<String> {
-        let ((id, node), _) = self.in_doubt.iter().find(|((_, node), since)| {
-            world.now().since(**since) > DOUBT_MAX && world.condition(*node) == Some(Condition::Up)
+    pub fn describe_blocked_participant(&self, world: &World<Node>) -> Option<String> {
+        let ((id, node), _) = self.in_doubt_since.iter().find(|((_, node), since)| {
+            world.now().since(**since) > IN_DOUBT_TIME_MAX
+                && world.condition(*node) == Some(Condition::Up)
         })?;
         Some(format!("{node} is blocked: transaction {id} is still in doubt"))
     }

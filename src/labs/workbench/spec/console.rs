@@ -3,7 +3,7 @@
 use faultline_sim::program::{OutputLine, ProgramError};
 use faultline_sim::{SharedVec, World};
 
-use super::actor;
+use super::last_step_computer;
 use crate::node::Node;
 use crate::rules::Rule;
 
@@ -19,7 +19,7 @@ pub struct Console {
 
 impl Console {
     pub fn observe(&mut self, world: &World<Node>) {
-        let Some((node, computer)) = actor(world) else { return };
+        let Some((node, computer)) = last_step_computer(world) else { return };
         let line = |text, is_error| OutputLine { time: world.now(), node, text, is_error };
         for text in computer.output.lines_of(world.last().index) {
             self.push(line(text.clone(), false));

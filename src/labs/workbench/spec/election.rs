@@ -10,31 +10,31 @@ use crate::node::{COMPUTERS, Node};
 use faultline_sim::world::StepKind;
 use faultline_sim::{Belief, Broken, Condition, Metric, NodeId, Service, Time, Value, World};
 
-use super::{Judge, actor, up};
+use super::{Judge, last_step_computer, live_computers};
 
 /// By this time the first elections should be over.
 const STARTUP_DEADLINE: Time = Time(3_000_000);
 
 #[derive(Clone, Default)]
-pub struct Election {
+pub struct ElectionJudge {
     /// With Raft, the leader of each term.
     leaders: Rc<BTreeMap<u64, NodeId>>,
     /// With Raft, the term that each node shows, and the nodes that it has heard from in that term.
-    heard: BTreeMap<NodeId, (Option<u64>, BTreeSet<NodeId>)>,
+    senders_in_term: BTreeMap<NodeId, (Option<u64>, BTreeSet<NodeId>)>,
     /// The number of changes of the leader.
-    changes: u64,
-    last: Option<NodeId>,
+    leader_changes: u64,
+    last_leader: Option<NodeId>,
 }
 
-impl Judge for Election {
+impl Judge for ElectionJudge {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let leader = leader(world);
-        if leader.is_some() && leader != self.last {
-            self.changes += 1;
-            self.last = leader;
+        if leader.is_some() && leader != self.last_leader {
+            self.leader_changes += 1;
+            self.last_leader = leader;
         }
-        let Some((me, computer)) = actor(world) else { return Ok(()) };
-        let (term, heard) = self.heard.entry(me).or_default();
+        let Some((me, computer)) = last_step_computer(world) else { return Ok(()) };
+        let (term, heard) = self.senders_in_term.entry(me).or_default();
         if *term != computer.shown.term || world.last().happening == StepKind::Start {
             (*term, *heard) = (computer.shown.term, BTreeSet::new());
         }
@@ -71,21 +71,21 @@ impl Judge for Election {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        if self.last.is_none() || agreed(world) {
+        if self.last_leader.is_none() || all_agree_on_leader(world) {
             return None;
         }
         Some("the nodes do not agree on a leader that is up".into())
     }
 
     fn service(&self, world: &World<Node>) -> Service {
-        let total = up(world).count() as u32;
+        let total = live_computers(world).count() as u32;
         let is_awake = |node: &NodeId| world.condition(*node) == Some(Condition::Up);
         let mut leaders: Vec<NodeId> = leaders(world).filter(is_awake).collect();
-        // Raft's terms keep two leaders apart. Bully has nothing of the kind, so only one of them can be right.
+        // In Raft, terms distinguish two leaders. Bully has no terms, so only the highest leader counts.
         if world.config().class == Class::Bully {
             leaders.drain(..leaders.len().saturating_sub(1));
         }
-        let failing = total - followers(world, &leaders);
+        let failing = total - count_followers(world, &leaders);
         // Every node begins with an election of its own, even after it has heard of a leader.
         let is_starting =
             world.now() < STARTUP_DEADLINE && world.ledger().faults().next().is_none();
@@ -99,7 +99,7 @@ impl Judge for Election {
 
     fn holds(&self, goal: &str, world: &World<Node>) -> bool {
         match goal {
-            "agreed" => agreed(world),
+            "agreed" => all_agree_on_leader(world),
             "two-lead" => leaders(world).count() > 1,
             _ => false,
         }
@@ -123,8 +123,12 @@ impl Judge for Election {
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
         vec![
-            Metric { name: "leaders so far", unit: "", value: self.changes },
-            Metric { name: "nodes with a leader", unit: "", value: up_with_leader(world).into() },
+            Metric { name: "leaders so far", unit: "", value: self.leader_changes },
+            Metric {
+                name: "nodes with a leader",
+                unit: "",
+                value: count_nodes_with_leader(world).into(),
+            },
         ]
     }
 }
@@ -133,7 +137,7 @@ impl Judge for Election {
 fn leaders(world: &World<Node>) -> impl Iterator<Item = NodeId> {
     let leads =
         |(node, it): &(NodeId, &Computer)| it.is_running() && it.shown.leader == Some(*node);
-    up(world).filter(leads).map(|(node, _)| node)
+    live_computers(world).filter(leads).map(|(node, _)| node)
 }
 
 pub fn leader(world: &World<Node>) -> Option<NodeId> {
@@ -141,18 +145,19 @@ pub fn leader(world: &World<Node>) -> Option<NodeId> {
 }
 
 /// Returns the number of nodes that follow a running leader.
-fn up_with_leader(world: &World<Node>) -> u32 {
-    followers(world, &leaders(world).collect::<Vec<_>>())
+fn count_nodes_with_leader(world: &World<Node>) -> u32 {
+    count_followers(world, &leaders(world).collect::<Vec<_>>())
 }
 
-fn followers(world: &World<Node>, leaders: &[NodeId]) -> u32 {
+fn count_followers(world: &World<Node>, leaders: &[NodeId]) -> u32 {
     let follows = |(_, it): &(NodeId, &Computer)| {
         it.is_running() && it.shown.leader.is_some_and(|it| leaders.contains(&it))
     };
-    up(world).filter(follows).count() as u32
+    live_computers(world).filter(follows).count() as u32
 }
 
-fn agreed(world: &World<Node>) -> bool {
+fn all_agree_on_leader(world: &World<Node>) -> bool {
     let leader = leader(world);
-    leader.is_some() && up(world).all(|(_, it)| it.is_running() && it.shown.leader == leader)
+    leader.is_some()
+        && live_computers(world).all(|(_, it)| it.is_running() && it.shown.leader == leader)
 }

@@ -9,11 +9,11 @@ use faultline_sim::program::ProgramError;
 use faultline_sim::{Broken, NodeId, Span, Time, World};
 use monty_types::MontyObject;
 
-use super::up;
-use crate::computer::number;
+use super::live_computers;
+use crate::computer::node_to_python;
 use crate::node::{COMPUTERS, Node};
-use crate::python::{self, Budget, Host, Inputs, Program, Turn};
-use crate::shown::Shown;
+use crate::python::{self, Budget, Host, Inputs, Program, RunResult};
+use crate::reported_state::ReportedState;
 
 /// Watches a run with the program's own invariants.
 #[derive(Clone)]
@@ -22,7 +22,7 @@ pub struct Invariants {
     checker: Option<Program>,
     host: IsolatedHost,
     /// The fields of the running nodes at the last evaluation.
-    shown: BTreeMap<NodeId, Shown>,
+    last_states: BTreeMap<NodeId, ReportedState>,
     /// The failure that has ended the checks.
     pub failure: Option<ProgramError>,
 }
@@ -53,11 +53,11 @@ impl Host for IsolatedHost {
 impl Invariants {
     pub fn new(world: &World<Node>) -> Invariants {
         let nodes: Vec<MontyObject> =
-            world.roster().all(COMPUTERS).iter().map(|it| number(*it)).collect();
+            world.roster().all(COMPUTERS).iter().map(|it| node_to_python(*it)).collect();
         let host =
             IsolatedHost { now: Time::ZERO, budget: Budget::new(Time::ZERO, nodes.len() as u64) };
         let mut invariants =
-            Invariants { checker: None, host, shown: BTreeMap::new(), failure: None };
+            Invariants { checker: None, host, last_states: BTreeMap::new(), failure: None };
         if let Ok(compiled) = python::compile(&world.config().text)
             && compiled.has_invariants
         {
@@ -76,22 +76,25 @@ impl Invariants {
 
     /// Evaluates the invariants if a node shows something new.
     pub fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        let running = || up(world).filter(|(_, it)| it.is_running());
+        let running = || live_computers(world).filter(|(_, it)| it.is_running());
         // The nodes start one after the other.
         let is_starting = world.now() == Time::ZERO && world.next_at() == Some(Time::ZERO);
         let is_new = || {
             !running()
                 .map(|(node, it)| (node, &it.shown))
-                .eq(self.shown.iter().map(|(n, s)| (*n, s)))
+                .eq(self.last_states.iter().map(|(n, s)| (*n, s)))
         };
         if self.checker.is_some()
             && !is_starting
             && is_new()
             && let Some(checker) = self.checker.take()
         {
-            self.shown = running().map(|(node, it)| (node, it.shown.clone())).collect();
+            self.last_states = running().map(|(node, it)| (node, it.shown.clone())).collect();
             self.host.now = world.now();
-            let all = self.shown.iter().map(|(node, shown)| (number(*node), shown.to_python()));
+            let all = self
+                .last_states
+                .iter()
+                .map(|(node, shown)| (node_to_python(*node), shown.to_python()));
             let [now, wall] = python::clocks(world.now(), Span::ZERO);
             let answer = MontyObject::Tuple(vec![MontyObject::Dict(all.collect()), now, wall]);
             let turn = checker.resume(answer, &mut self.host);
@@ -104,7 +107,7 @@ impl Invariants {
     }
 
     /// Runs the copy until it asks for the next state.
-    fn run(&mut self, mut turn: Turn) {
+    fn run(&mut self, mut turn: RunResult) {
         self.failure = loop {
             let (program, (name, values)) = match turn {
                 Ok(next) => next,

@@ -26,15 +26,15 @@ use super::config::{Checks, Class};
 use super::message::Msg;
 use super::node::{COMPUTERS, Node};
 use super::python::truncate_text;
-use super::variants::is_from_the_course;
-use calls::Calls;
+use super::variants::is_course_program;
+use calls::CallsJudge;
 use console::Console;
-use election::Election;
+use election::ElectionJudge;
 use invariants::Invariants;
-use monitor::Monitor;
-use workload::Workload;
+use monitor::MonitorJudge;
+use workload::WorkloadJudge;
 
-/// The memory of a program that weighs as much in a snapshot as one message, in bytes.
+/// Bytes of program memory that count as one message in the weight of a snapshot.
 const BYTES_PER_MESSAGE: usize = 256;
 
 pub static INVARIANTS: &[Definition] = &[
@@ -185,12 +185,17 @@ impl Judge for CustomJudge {
     }
 
     fn service(&self, world: &World<Node>) -> Service {
-        let failing = up(world).filter(|(_, it)| !it.is_running()).count() as u32;
-        Service { users: "programs", failing, total: up(world).count() as u32, failed: failing > 0 }
+        let failing = live_computers(world).filter(|(_, it)| !it.is_running()).count() as u32;
+        Service {
+            users: "programs",
+            failing,
+            total: live_computers(world).count() as u32,
+            failed: failing > 0,
+        }
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> bool {
-        goal == "working" && up(world).all(|(_, it)| it.is_running())
+        goal == "working" && live_computers(world).all(|(_, it)| it.is_running())
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
@@ -198,7 +203,7 @@ impl Judge for CustomJudge {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        let (running, all) = (up(world).count(), world.roster().all(COMPUTERS).len());
+        let (running, all) = (live_computers(world).count(), world.roster().all(COMPUTERS).len());
         let text = format!("{running} of {all} nodes run the program");
         let more = format!("Messages so far: {}.", world.messages_sent());
         Stage { sayings: vec![Headline::new(Priority::Calm, text, more)], ..Stage::default() }
@@ -207,10 +212,10 @@ impl Judge for CustomJudge {
 
 #[derive(Clone)]
 enum ClassJudge {
-    Election(Election),
-    Calls(Calls),
-    Monitor(Monitor),
-    Workload(Workload),
+    Election(ElectionJudge),
+    Calls(CallsJudge),
+    Monitor(MonitorJudge),
+    Workload(WorkloadJudge),
     Custom(CustomJudge),
 }
 
@@ -240,11 +245,11 @@ impl WorkbenchSpec {
 impl Spec<Node> for WorkbenchSpec {
     fn new(world: &World<Node>) -> WorkbenchSpec {
         let judge = match world.config().class {
-            Class::Bully | Class::Raft => ClassJudge::Election(Election::default()),
-            Class::Breaker | Class::Retry => ClassJudge::Calls(Calls::default()),
-            Class::Heartbeat => ClassJudge::Monitor(Monitor::default()),
+            Class::Bully | Class::Raft => ClassJudge::Election(ElectionJudge::default()),
+            Class::Breaker | Class::Retry => ClassJudge::Calls(CallsJudge::default()),
+            Class::Heartbeat => ClassJudge::Monitor(MonitorJudge::default()),
             Class::Custom => ClassJudge::Custom(CustomJudge),
-            class => ClassJudge::Workload(Workload::new(class)),
+            class => ClassJudge::Workload(WorkloadJudge::new(class)),
         };
         let (invariants, console) = (Invariants::new(world), Console::default());
         WorkbenchSpec { judge, invariants, console, unreported: Vec::new(), reported: Vec::new() }
@@ -252,7 +257,7 @@ impl Spec<Node> for WorkbenchSpec {
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.console.observe(world);
-        let stopped = actor(world).and_then(|(me, computer)| {
+        let stopped = last_step_computer(world).and_then(|(me, computer)| {
             Some(Broken {
                 invariant: "runs-on",
                 why: format!("{me} stopped: {}", computer.error()?),
@@ -277,7 +282,7 @@ impl Spec<Node> for WorkbenchSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        match up(world).find(|(_, it)| !it.is_running()) {
+        match live_computers(world).find(|(_, it)| !it.is_running()) {
             Some((node, _)) => {
                 Some(format!("the program of {node} has ended with an error").into())
             }
@@ -341,7 +346,7 @@ impl Spec<Node> for WorkbenchSpec {
 
     fn stage(&self, world: &World<Node>) -> Stage {
         let mut stage = self.judge().stage(world);
-        stage.sayings.extend(up(world).find_map(|(node, computer)| {
+        stage.sayings.extend(live_computers(world).find_map(|(node, computer)| {
             let error = computer.error()?;
             let line = error.line().map_or(String::new(), |line| format!(" in line {line}"));
             let text = format!("The program of {node} has stopped{line}");
@@ -356,7 +361,7 @@ impl Spec<Node> for WorkbenchSpec {
 
     fn program(&self, world: &World<Node>) -> Option<ProgramState> {
         Some(ProgramState {
-            nodes: up(world).map(|(_, computer)| computer.program()).collect(),
+            nodes: live_computers(world).map(|(_, computer)| computer.program_status()).collect(),
             failed_invariant: self.invariants.failure.clone(),
             output: self.console.lines.clone(),
             omitted_lines: self.console.omitted,
@@ -364,7 +369,7 @@ impl Spec<Node> for WorkbenchSpec {
     }
 
     fn kinds(&self, world: &World<Node>) -> &'static [&'static str] {
-        if is_from_the_course(&world.config().text) { Msg::KINDS } else { &[] }
+        if is_course_program(&world.config().text) { Msg::KINDS } else { &[] }
     }
 
     fn is_kind(&self, kind: &str, name: &str) -> bool {
@@ -373,17 +378,17 @@ impl Spec<Node> for WorkbenchSpec {
     }
 
     fn snapshot_weight(&self, world: &World<Node>) -> usize {
-        up(world).map(|(_, computer)| computer.budget.memory / BYTES_PER_MESSAGE).sum()
+        live_computers(world).map(|(_, computer)| computer.budget.memory / BYTES_PER_MESSAGE).sum()
     }
 }
 
 /// Returns the nodes with a program that are not down.
-fn up(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Computer)> {
+fn live_computers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Computer)> {
     world.living().filter_map(|(id, node)| Some((id, node.computer()?)))
 }
 
 /// Returns the node of the last step, if it has a program and is not down.
-fn actor(world: &World<Node>) -> Option<(NodeId, &Computer)> {
+fn last_step_computer(world: &World<Node>) -> Option<(NodeId, &Computer)> {
     let me = world.last().node?;
     Some((me, world.node(me)?.computer()?))
 }

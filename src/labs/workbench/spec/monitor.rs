@@ -16,39 +16,40 @@ use super::Judge;
 const MONITOR: NodeId = NodeId::new(COMPUTERS, 1);
 
 #[derive(Clone, Default)]
-pub struct Monitor {
+pub struct MonitorJudge {
     /// The workers that the monitor has started a recovery for, and has not heard from since.
-    recovered: BTreeSet<NodeId>,
+    considered_dead: BTreeSet<NodeId>,
     recoveries: u64,
 }
 
-impl Monitor {
+impl MonitorJudge {
     /// Returns the workers that are not up and for which no recovery has begun.
-    fn unnoticed(&self, world: &World<Node>) -> impl Iterator<Item = NodeId> {
-        workers(world).filter(|worker| !is_up(*worker, world) && !self.recovered.contains(worker))
+    fn undetected_workers(&self, world: &World<Node>) -> impl Iterator<Item = NodeId> {
+        workers(world)
+            .filter(|worker| !is_up(*worker, world) && !self.considered_dead.contains(worker))
     }
 
     /// Returns the workers that are up but considered dead.
     fn falsely_suspected(&self, world: &World<Node>) -> impl Iterator<Item = NodeId> {
-        self.recovered.iter().copied().filter(|worker| is_up(*worker, world))
+        self.considered_dead.iter().copied().filter(|worker| is_up(*worker, world))
     }
 }
 
-impl Judge for Monitor {
+impl Judge for MonitorJudge {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         if world.last().node != Some(MONITOR) {
             return Ok(());
         }
         if world.fired().any(|rule| rule == Rule::Begin) {
-            self.recovered.clear();
+            self.considered_dead.clear();
         }
         if let StepKind::Deliver { from, .. } = world.last().happening {
-            self.recovered.remove(&from);
+            self.considered_dead.remove(&from);
         }
         let mut judged = Ok(());
         for (flight, _) in world.last_sent().filter(|(_, msg)| msg.kind() == RECOVER) {
             self.recoveries += 1;
-            if !self.recovered.insert(flight.to) {
+            if !self.considered_dead.insert(flight.to) {
                 let why =
                     format!("{MONITOR} starts another recovery for one silence of {}", flight.to);
                 judged = Err(Broken { invariant: "one-recovery", why });
@@ -58,7 +59,7 @@ impl Judge for Monitor {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        if let Some(worker) = self.unnoticed(world).next() {
+        if let Some(worker) = self.undetected_workers(world).next() {
             return Some(format!("{worker} has stopped, and no recovery has begun").into());
         }
         let worker = self.falsely_suspected(world).next()?;
@@ -67,13 +68,13 @@ impl Judge for Monitor {
 
     fn service(&self, world: &World<Node>) -> Service {
         let (failing, total) =
-            (self.unnoticed(world).count() as u32, workers(world).count() as u32);
+            (self.undetected_workers(world).count() as u32, workers(world).count() as u32);
         Service { users: "users of the nodes", failing, total, failed: failing > 0 }
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> bool {
         goal == "covered"
-            && self.unnoticed(world).chain(self.falsely_suspected(world)).next().is_none()
+            && self.undetected_workers(world).chain(self.falsely_suspected(world)).next().is_none()
     }
 
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
@@ -81,7 +82,7 @@ impl Judge for Monitor {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        let dead: Vec<NodeId> = self.recovered.iter().copied().collect();
+        let dead: Vec<NodeId> = self.considered_dead.iter().copied().collect();
         let more = format!("Recoveries started: {}.", self.recoveries);
         let saying = match dead.is_empty() {
             true => Headline::new(Priority::Calm, "The monitor n1 watches the workers", more),

@@ -10,17 +10,17 @@ use faultline_sim::linearizability::{Answer, OpId, RegisterOp, Store};
 use faultline_sim::{Broken, NodeId, SharedVec, Time, World};
 use monty_types::MontyObject;
 
-use super::workload::Progress;
+use super::workload::RequestProgress;
 use crate::client::{Client, Operation};
 use crate::node::Node;
 
 /// Feeds the clients' operations to the linearizability checker.
 #[derive(Clone, Default)]
-pub struct Register {
+pub struct StoreChecker {
     history: Store<char>,
     log: SharedVec<Entry>,
     /// The values of the writes that `history` leaves out.
-    omitted: Rc<BTreeSet<u64>>,
+    omitted_writes: Rc<BTreeSet<u64>>,
     /// The operation that each client has in flight, and its key.
     in_flight: BTreeMap<NodeId, (OpId, char)>,
 }
@@ -40,12 +40,12 @@ enum Event {
     Abandon,
 }
 
-impl Register {
+impl StoreChecker {
     pub fn observe(
         &mut self,
         id: NodeId,
         client: &Client,
-        progress: Progress,
+        progress: RequestProgress,
         world: &World<Node>,
     ) -> Result<(), Broken> {
         let Some(request) = client.request else { return Ok(()) };
@@ -56,13 +56,14 @@ impl Register {
         };
         let (time, op) = (world.now(), OpId { client: id, number: request.id });
         // A request that fails, or whose client crashes, may still take effect later.
-        if let Some((op, key)) = self.in_flight.remove(&id).filter(|_| progress != Progress::Served)
+        if let Some((op, key)) =
+            self.in_flight.remove(&id).filter(|_| progress != RequestProgress::Served)
         {
             self.record(Entry { time, op, key, event: Event::Abandon })?;
         }
         let event = match (progress, operation, client.answer.as_ref().map(|it| it.value())) {
-            (Progress::Failed, ..) => return Ok(()),
-            (Progress::Sent, ..) => {
+            (RequestProgress::Failed, ..) => return Ok(()),
+            (RequestProgress::Sent, ..) => {
                 self.in_flight.insert(id, (op, key));
                 Event::Invoke(operation)
             }
@@ -82,16 +83,20 @@ impl Register {
 
     fn record(&mut self, entry: Entry) -> Result<(), Broken> {
         self.log.push(entry);
-        if entry.value_read().is_some_and(|value| self.omitted.contains(&value)) {
-            return self.check_again();
+        if entry.value_read().is_some_and(|value| self.omitted_writes.contains(&value)) {
+            return self.recheck_without_unread_writes();
         }
         let was_complete = self.is_complete();
         entry.apply(&mut self.history)?;
-        if was_complete && !self.is_complete() { self.check_again() } else { Ok(()) }
+        if was_complete && !self.is_complete() {
+            self.recheck_without_unread_writes()
+        } else {
+            Ok(())
+        }
     }
 
     /// Checks the log without the abandoned writes that nobody has read, and returns the result of its last entry.
-    fn check_again(&mut self) -> Result<(), Broken> {
+    fn recheck_without_unread_writes(&mut self) -> Result<(), Broken> {
         let read: BTreeSet<u64> = self.log.iter().filter_map(Entry::value_read).collect();
         let abandoned = self.log.iter().filter(|entry| matches!(entry.event, Event::Abandon));
         let abandoned: BTreeSet<u64> = abandoned.map(|entry| entry.op.number).collect();
@@ -108,7 +113,7 @@ impl Register {
             result =
                 if omitted.contains_key(&number) { Ok(()) } else { entry.apply(&mut self.history) };
         }
-        self.omitted = Rc::new(omitted.into_values().collect());
+        self.omitted_writes = Rc::new(omitted.into_values().collect());
         result
     }
 }
@@ -138,7 +143,7 @@ mod tests {
 
     #[test]
     fn an_omitted_write_takes_effect_at_most_once() {
-        let mut register = Register::default();
+        let mut register = StoreChecker::default();
         let mut run = |number, operation, end| {
             let op = OpId { client: NodeId::client(1), number };
             let entry = |event| Entry { time: Time::ZERO, op, key: 'x', event };

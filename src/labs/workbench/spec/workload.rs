@@ -1,4 +1,5 @@
-//! Judges the classes with clients of their own: whether requests are served, and whether the answers are true.
+//! Judges the broadcast, commit and store classes: whether their clients' requests are served, and whether the answers
+//! are correct.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -10,10 +11,10 @@ use faultline_sim::{
     World,
 };
 
-use super::broadcast::Broadcast;
-use super::commit::Commit;
-use super::store::Register;
-use super::{Judge, up};
+use super::broadcast::BroadcastChecker;
+use super::commit::CommitChecker;
+use super::store::StoreChecker;
+use super::{Judge, live_computers};
 use crate::client::{Client, TIMEOUT};
 use crate::config::Class;
 use crate::node::{COMPUTERS, Node, USERS};
@@ -24,7 +25,7 @@ const GRACE_PERIOD: Span = Span::from_secs(2);
 
 /// The last step's effect on a client's request.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Progress {
+pub enum RequestProgress {
     Sent,
     Served,
     Failed,
@@ -33,36 +34,36 @@ pub enum Progress {
 /// The checker of one workload.
 #[derive(Clone)]
 enum Checker {
-    Broadcast(Broadcast),
-    Commit(Commit),
-    Store(Register),
+    Broadcast(BroadcastChecker),
+    Commit(CommitChecker),
+    Store(StoreChecker),
 }
 
 #[derive(Clone)]
-pub struct Workload {
+pub struct WorkloadJudge {
     checker: Checker,
     served: u64,
     failed: u64,
-    /// Whether the last step gave a client an answer that is not true.
-    is_wrong: bool,
+    /// Whether the last step gave a client an incorrect answer.
+    last_answer_is_wrong: bool,
     /// The time of the latest fault, repair or start.
     disturbed_at: Time,
-    /// The time at which a request last failed that had to be served.
+    /// The time of the latest failure of a request that the system was required to serve.
     unavailable_at: Option<Time>,
 }
 
-impl Workload {
-    pub fn new(class: Class) -> Workload {
+impl WorkloadJudge {
+    pub fn new(class: Class) -> WorkloadJudge {
         let checker = match class {
-            Class::Broadcast => Checker::Broadcast(Broadcast::default()),
-            Class::Commit => Checker::Commit(Commit::default()),
-            _ => Checker::Store(Register::default()),
+            Class::Broadcast => Checker::Broadcast(BroadcastChecker::default()),
+            Class::Commit => Checker::Commit(CommitChecker::default()),
+            _ => Checker::Store(StoreChecker::default()),
         };
-        Workload {
+        WorkloadJudge {
             checker,
             served: 0,
             failed: 0,
-            is_wrong: false,
+            last_answer_is_wrong: false,
             disturbed_at: Time::ZERO,
             unavailable_at: None,
         }
@@ -85,13 +86,13 @@ impl Workload {
 }
 
 /// Returns the client of the last step, if its request has begun or ended.
-fn progress(world: &World<Node>) -> Option<(NodeId, &Client, Progress)> {
+fn last_step_progress(world: &World<Node>) -> Option<(NodeId, &Client, RequestProgress)> {
     let id = world.last().node?;
     let Node::Client(client) = world.node(id)? else { return None };
     let progress = world.fired().find_map(|rule| match rule {
-        Rule::Request => Some(Progress::Sent),
-        Rule::Served => Some(Progress::Served),
-        Rule::NotServed => Some(Progress::Failed),
+        Rule::Request => Some(RequestProgress::Sent),
+        Rule::Served => Some(RequestProgress::Served),
+        Rule::NotServed => Some(RequestProgress::Failed),
         _ => None,
     })?;
     Some((id, client, progress))
@@ -101,18 +102,18 @@ fn clients(world: &World<Node>) -> impl Iterator<Item = &Client> {
     world.living().filter_map(|(_, node)| if let Node::Client(it) = node { Some(it) } else { None })
 }
 
-impl Judge for Workload {
+impl Judge for WorkloadJudge {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         if matches!(world.last().happening, StepKind::Disturbed | StepKind::Start) {
             self.disturbed_at = world.now();
         }
-        let progress = progress(world);
+        let progress = last_step_progress(world);
         if let Some((_, Client { request: Some(request), .. }, progress)) = progress {
-            self.served += u64::from(progress == Progress::Served);
-            self.failed += u64::from(progress == Progress::Failed);
-            let is_due = request.sent >= self.disturbed_at + GRACE_PERIOD
+            self.served += u64::from(progress == RequestProgress::Served);
+            self.failed += u64::from(progress == RequestProgress::Failed);
+            let is_due = request.sent_at >= self.disturbed_at + GRACE_PERIOD
                 && self.must_serve(request.to, world);
-            if progress == Progress::Failed && is_due {
+            if progress == RequestProgress::Failed && is_due {
                 self.unavailable_at = Some(world.now());
             }
         }
@@ -126,14 +127,14 @@ impl Judge for Workload {
             }
             (_, None) => Ok(()),
         };
-        self.is_wrong = judged.is_err();
+        self.last_answer_is_wrong = judged.is_err();
         judged
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let lagging = match &self.checker {
-            Checker::Broadcast(checker) => checker.lagging(world),
-            Checker::Commit(checker) => checker.blocked(world),
+            Checker::Broadcast(checker) => checker.describe_lagging_node(world),
+            Checker::Commit(checker) => checker.describe_blocked_participant(world),
             Checker::Store(_) => None,
         };
         let failed = || clients(world).any(|client| client.was_served == Some(false));
@@ -149,15 +150,15 @@ impl Judge for Workload {
     fn record(&self, world: &World<Node>, log: &mut RequestLog) {
         let Some(node) = world.last().node.filter(|node| node.letter() == USERS) else { return };
         let index = usize::from(node.number()) - 1;
-        match progress(world) {
+        match last_step_progress(world) {
             None if world.node(node).is_none() => log.withdraw_all(index),
             None => {}
-            Some((_, _, Progress::Sent)) => log.send(Request::of(index, TIMEOUT)),
+            Some((_, _, RequestProgress::Sent)) => log.send(Request::of(index, TIMEOUT)),
             Some((_, client, progress)) => log.answer(
                 index as u64,
                 match progress {
-                    _ if self.is_wrong => Outcome::Wrong,
-                    Progress::Served => Outcome::Correct,
+                    _ if self.last_answer_is_wrong => Outcome::Wrong,
+                    RequestProgress::Served => Outcome::Correct,
                     _ if client.answer.is_some() => Outcome::Refused,
                     _ => Outcome::Unanswered,
                 },
@@ -175,7 +176,9 @@ impl Judge for Workload {
             ("available", Checker::Store(checker)) if !checker.is_complete() => false,
             ("available", _) => self.served > 0 && is_available,
             ("delivered", Checker::Broadcast(checker)) => checker.is_delivered(world),
-            ("settled", Checker::Commit(checker)) => checker.blocked(world).is_none(),
+            ("settled", Checker::Commit(checker)) => {
+                checker.describe_blocked_participant(world).is_none()
+            }
             _ => false,
         }
     }
@@ -203,7 +206,7 @@ impl Judge for Workload {
         };
         let nodes = world.roster().all(COMPUTERS);
         let is_cut = |from: &NodeId| nodes.iter().any(|to| from != to && world.is_cut(*from, *to));
-        let running: BTreeSet<NodeId> = up(world).map(|(node, _)| node).collect();
+        let running: BTreeSet<NodeId> = live_computers(world).map(|(node, _)| node).collect();
         let mut acts = Vec::new();
         acts.extend(match (world.longest_down(), running.first()) {
             (Some(down), _) => {

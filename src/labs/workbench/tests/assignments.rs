@@ -10,16 +10,16 @@ use faultline_play::search::{Plan, Search, Target};
 use faultline_play::{Limits, Script, Session, run_script, watch_script};
 use faultline_sim::{Span, Step};
 
-static ALL: &[&Lab] = &[&crate::LAB];
+static LABS: &[&Lab] = &[&crate::LAB];
 
-fn printed(class: &str) -> Setup {
+fn as_printed_setup(class: &str) -> Setup {
     let mut setup = Setup::new(&crate::LAB, 1);
     change_setup(&mut setup, &format!("class={class} variant=as-printed")).unwrap();
     setup
 }
 
 /// Each case is `== TITLE`, a script whose program is added below the printed text, and lines `3 × TEXT` that say how
-/// many [`facts`] of the run contain that text.
+/// many [descriptions](describe_step) of the run contain that text.
 const FLAWS: [(&str, &str); 5] = [
     ("bully", include_str!("../flaws/bully.txt")),
     ("raft", include_str!("../flaws/raft.txt")),
@@ -28,7 +28,7 @@ const FLAWS: [(&str, &str); 5] = [
     ("heartbeat", include_str!("../flaws/heartbeat.txt")),
 ];
 
-fn facts(step: &Step) -> Vec<String> {
+fn describe_step(step: &Step) -> Vec<String> {
     let Some(node) = step.node else { return Vec::new() };
     let said = step.fired.iter().filter(|it| ["print", "fail"].contains(&it.rule));
     let states = step.changes.iter().filter(|it| it.field == "state");
@@ -49,13 +49,14 @@ fn the_printed_classes_show_their_known_flaws() {
                 rest.lines().partition(|line| line.contains('×'));
             let mut script: Script =
                 lines.join("\n").parse().unwrap_or_else(|why| panic!("{title}: {why}"));
-            let text = printed(class).program().unwrap().to_string()
+            let text = as_printed_setup(class).program().unwrap().to_string()
                 + script.setup.written_program().unwrap_or_default();
             script.setup.set_program(&text).unwrap();
             let mut all = Vec::new();
-            let outcome =
-                watch_script(&script, Limits::default(), &mut |step, _| all.extend(facts(step)))
-                    .unwrap();
+            let outcome = watch_script(&script, Limits::default(), &mut |step, _| {
+                all.extend(describe_step(step))
+            })
+            .unwrap();
             wrong.extend(outcome.problems.iter().map(|it| format!("{title} {}", it.message)));
             let may_stop = counts.iter().any(|line| line.contains("Error"));
             wrong.extend(
@@ -79,11 +80,11 @@ fn the_printed_classes_show_their_known_flaws() {
 #[test]
 fn the_search_offers_the_goals_of_the_class_and_compares_a_learners_program_with_the_corrected_one()
 {
-    let offered = Target::offered(&printed("heartbeat")).unwrap();
+    let offered = Target::offered(&as_printed_setup("heartbeat")).unwrap();
     let offered: Vec<String> = offered.iter().map(Target::to_string).collect();
     assert_eq!(offered, ["users", "invariants", "covered", "runs-on", "one-recovery"]);
-    let mut own = printed("bully").corrected();
-    own.set_program(&printed("bully").program().unwrap()).unwrap();
+    let mut own = as_printed_setup("bully").corrected();
+    own.set_program(&as_printed_setup("bully").program().unwrap()).unwrap();
     let mut hunt =
         Search::new(Plan { target: Target::Goal("agreed"), runs: 200, ..Plan::new(own) }).unwrap();
     while hunt.advance(10_000) {}
@@ -95,7 +96,7 @@ fn the_search_offers_the_goals_of_the_class_and_compares_a_learners_program_with
 const BULLY: &str = "survive-a-lost-coordinator";
 
 fn lesson(id: &str) -> Lesson {
-    read(text_of(id).unwrap(), ALL).unwrap()
+    read(text_of(id).unwrap(), LABS).unwrap()
 }
 
 /// Plays the run and all other seeds, and returns what the card then shows.
@@ -103,12 +104,13 @@ fn check_all_seeds(playing: &mut LessonPlayer, mut session: Session) -> (bool, T
     session.play_for(Span::from_secs(25), u64::MAX);
     playing.follow(&session);
     while playing.examine() {}
-    let shown = playing.shown(&session);
+    let shown = playing.card_view(&session);
     (shown.is_done, shown.task.unwrap())
 }
 
-/// A learner who has changed the program in these places, and run it.
-fn after(id: &str, changes: &[(&str, &str)]) -> (LessonPlayer, bool, TaskView) {
+/// Applies these text replacements to the assignment's program and runs it. Returns the player, whether the task is
+/// done, and the task's view.
+fn run_with_edits(id: &str, changes: &[(&str, &str)]) -> (LessonPlayer, bool, TaskView) {
     let (mut playing, session) = LessonPlayer::begin(lesson(id), 0).unwrap();
     let given = session.setup().program().unwrap().to_string();
     let text = changes.iter().fold(given, |text, (old, new)| text.replace(old, new));
@@ -117,36 +119,36 @@ fn after(id: &str, changes: &[(&str, &str)]) -> (LessonPlayer, bool, TaskView) {
     (playing, is_done, task)
 }
 
-const CLEAR_THE_FLAG: (&str, &str) =
+const CLEAR_ELECTION_FLAG_EDIT: (&str, &str) =
     ("# Timeout - start new election", "self.election_in_progress = False");
 
 #[test]
-fn a_small_repair_passes_as_the_shipped_solution_does() {
+fn a_minimal_fix_of_the_retry_program_passes() {
     let retry = [
         ("except Exception as e:", "except TimeoutError as e:"),
         ("\"charge\", order)", "\"charge\", {**order, \"key\": order[\"id\"]})"),
     ];
-    let (_, is_done, task) = after("retry-without-harm", &retry);
+    let (_, is_done, task) = run_with_edits("retry-without-harm", &retry);
     assert!(is_done, "{task:#?}");
 }
 
 #[test]
 fn a_failing_program_gets_a_report_with_the_goal_and_the_line() {
-    let (_, is_done, task) = after(BULLY, &[]);
+    let (_, is_done, task) = run_with_edits(BULLY, &[]);
     assert!(!is_done && task.checks.unwrap().failures[0].0 > 0);
-    for (change, told) in [
+    for (change, expected_message) in [
         (("def start_election(self):", "def start_election(self)"), "line 9: SyntaxError"),
         (("time.sleep(0.1)", "time.slep(0.1)"), "line 72: AttributeError"),
     ] {
-        let (_, _, task) = after(BULLY, &[change]);
+        let (_, _, task) = run_with_edits(BULLY, &[change]);
         let (_, event) = task.checks.unwrap().failures.pop().unwrap();
-        assert!(event.contains(told), "{event}");
+        assert!(event.contains(expected_message), "{event}");
     }
 }
 
 #[test]
 fn the_learners_program_is_restored_after_the_solution_was_shown() {
-    let (mut playing, ..) = after(BULLY, &[("# seconds", "# mine")]);
+    let (mut playing, ..) = run_with_edits(BULLY, &[("# seconds", "# mine")]);
     let mut is_own =
         |to| playing.go(to).unwrap().unwrap().setup().program().unwrap().contains("# mine");
     assert_eq!([is_own(Move::ShowHow), is_own(Move::Again)], [false, true]);
@@ -169,14 +171,14 @@ fn a_released_submission_keeps_its_marks() {
             "../../../../tests/released/523e26e/submissions/survive-a-lost-coordinator.txt"
         ),
     );
-    while grading.advance(ALL) {}
+    while grading.advance(LABS) {}
     let row = &grading.rows()[0];
     assert!(row.is_as_claimed && row.score.as_ref().unwrap().is_full(), "{}", row.note);
 }
 
 #[test]
 fn running_the_shown_solution_keeps_the_learners_program() {
-    let (mut playing, ..) = after(BULLY, &[("# seconds", "# mine")]);
+    let (mut playing, ..) = run_with_edits(BULLY, &[("# seconds", "# mine")]);
     let solution = playing.go(Move::ShowHow).unwrap().unwrap().setup().program().unwrap();
     let run = playing.run_program(&solution).unwrap();
     assert_eq!(run.setup().program().unwrap(), solution);
@@ -192,7 +194,7 @@ fn a_run_summary_has_the_goals_of_its_class_and_the_shared_goal() {
 
 #[test]
 fn a_program_is_submitted_and_graded_even_if_email_removed_its_indentation() {
-    let (mut playing, is_done, task) = after(BULLY, &[CLEAR_THE_FLAG]);
+    let (mut playing, is_done, task) = run_with_edits(BULLY, &[CLEAR_ELECTION_FLAG_EDIT]);
     assert!(is_done, "{task:#?}");
     let key =
         Rc::new(Key::new(LessonRef::new(Some(BULLY), text_of(BULLY).unwrap()), lesson(BULLY)));
@@ -205,7 +207,7 @@ fn a_program_is_submitted_and_graded_even_if_email_removed_its_indentation() {
     let mut grading = Grading::default();
     grading.add("mail", &mailed);
     grading.add("cut", &text.replace(last, ""));
-    while grading.advance(ALL) {}
+    while grading.advance(LABS) {}
     let rows = grading.rows();
     assert_eq!((&rows[0].score, rows[0].is_as_claimed), (&Some(score), true));
     assert!(rows[1].note.contains("its program is damaged"), "{}", rows[1].note);
@@ -225,7 +227,7 @@ fn a_runaway_submission_is_graded_like_the_others() {
         let score = Replay::new(key.clone(), work.clone()).finish().unwrap();
         grading.add(title, &write(title, &key, &work, &score));
     }
-    while grading.advance(ALL) {}
+    while grading.advance(LABS) {}
     assert_eq!(grading.rows().len(), 4 - first);
     for row in grading.rows() {
         assert!(row.score.is_some() && row.note.contains("its program stopped: "), "{}", row.note);
@@ -238,8 +240,8 @@ const CUSTOM_ASSIGNMENT: &str = "challenge Lead\nlab workbench nodes=1\n| def sh
 
 #[test]
 fn a_teachers_assignment_is_checked() {
-    assert_eq!(check(CUSTOM_ASSIGNMENT, ALL), []);
-    for (old, new, line, told) in [
+    assert_eq!(check(CUSTOM_ASSIGNMENT, LABS), []);
+    for (old, new, line, expected_message) in [
         ("'leader': 1", "", 8, "the solution does not reach the goals"),
         ("'term'", "'leader'", 11, "this attempt should fail"),
         ("goal agreed", "goal not two-lead", 5, "without any change"),
@@ -248,9 +250,11 @@ fn a_teachers_assignment_is_checked() {
         ("try Let", "when agreed: try Let", 6, "must begin at a time"),
         ("from 1s", "from 3s", 7, "before the first"),
     ] {
-        let errors = check(&CUSTOM_ASSIGNMENT.replace(old, new), ALL);
+        let errors = check(&CUSTOM_ASSIGNMENT.replace(old, new), LABS);
         assert!(
-            errors.first().is_some_and(|it| it.line == line && it.message.contains(told)),
+            errors
+                .first()
+                .is_some_and(|it| it.line == line && it.message.contains(expected_message)),
             "{new}: {errors:?}"
         );
     }

@@ -9,13 +9,13 @@ use super::cases;
 use crate::LAB;
 
 /// Returns an assignment's card, with further lines before its conclusion.
-fn card(id: &str, lines: &str) -> Card {
+fn assignment_card(id: &str, lines: &str) -> Card {
     let text = text_of(id).unwrap().replace("\nsay ", &format!("\n{lines}\nsay "));
     read(&text, &[&LAB]).unwrap_or_else(|why| panic!("{id}: {why}")).cards.remove(0)
 }
 
-fn failure(card: &Card, program: &str, seeds: u64) -> Option<Failure> {
-    Checks::new(&card.with_program(program).unwrap()).unwrap().quick(0..=seeds).first_failure()
+fn first_failure(card: &Card, program: &str, seeds: u64) -> Option<Failure> {
+    Checks::new(&card.with_program(program).unwrap()).unwrap().fail_fast(0..=seeds).first_failure()
 }
 
 fn check_programs(id: &str) {
@@ -24,7 +24,7 @@ fn check_programs(id: &str) {
     let is_right: Vec<bool> = kinds.map(|line| line.starts_with("right ")).collect();
     let lines =
         format!("\n{more}").replace("\nwrong ", "\nattempt ").replace("\nright ", "\nattempt ");
-    let card = card(id, &lines);
+    let card = assignment_card(id, &lines);
     let assignment = card.assignment().unwrap();
     let mut right = vec![assignment.solution.as_ref().unwrap()];
     let mut wrong = Vec::new();
@@ -34,12 +34,13 @@ fn check_programs(id: &str) {
     }
     assert!(right.len() >= 2 && wrong.len() >= 5);
     for version in right {
-        let failure = failure(&card, &version.text, effort(2, 20));
+        let failure = first_failure(&card, &version.text, effort(2, 20));
         assert_eq!(failure.map(|it| it.summary()), None, "line {}", version.line);
     }
     let initial = card.script.setup.program().unwrap();
     for text in wrong.iter().map(|version| &*version.text).chain([&*initial]) {
-        let failure = failure(&card, text, 20).unwrap_or_else(|| panic!("this passes:\n{text}"));
+        let failure =
+            first_failure(&card, text, 20).unwrap_or_else(|| panic!("this passes:\n{text}"));
         // A typing error in a wrong program would make it fail for the wrong reason.
         let error = failure.error.map(|it| it.to_string()).unwrap_or_default();
         assert!(!error.contains("SyntaxError") && !error.contains("NameError"), "{error}");
@@ -52,7 +53,7 @@ macro_rules! assignments {
 
         #[test]
         fn every_assignment_is_tested() {
-            let assignments = LAB.challenges.iter().filter(|it| card(it.id, "").assignment().is_some());
+            let assignments = LAB.challenges.iter().filter(|it| assignment_card(it.id, "").assignment().is_some());
             let names: Vec<String> = assignments.map(|it| it.id.replace('-', "_")).collect();
             assert_eq!(names, [$(stringify!($name)),*]);
         }
@@ -66,9 +67,10 @@ assignments! {
 
 #[test]
 fn the_seed_varies_the_times_and_the_victims() {
-    let card = card("one-recovery-per-crash", "").with_program("1 / 0").unwrap();
+    let card = assignment_card("one-recovery-per-crash", "").with_program("1 / 0").unwrap();
     let crash = |offset| {
-        let failure = Checks::new(&card).unwrap().quick(offset..=offset).first_failure().unwrap();
+        let failure =
+            Checks::new(&card).unwrap().fail_fast(offset..=offset).first_failure().unwrap();
         let line =
             failure.script.lines.iter().map(ToString::to_string).find(|it| it.contains("crash"));
         line.unwrap()
@@ -86,7 +88,7 @@ fn a_fault_that_cannot_happen_fails_the_run() {
     let text = "challenge Lead\nlab workbench nodes=1\ntry Lead.\nallow program\n1s crash leader\n\
         goal runs-on until 2s: No errors.\nsolution variant corrected\n";
     let card = read(text, &[&LAB]).unwrap().cards.remove(0);
-    let summary = failure(&card, "pass", 0).unwrap().summary();
+    let summary = first_failure(&card, "pass", 0).unwrap().summary();
     assert!(summary.contains("a scripted fault could not happen"), "{summary}");
-    assert_eq!(failure(&card, "def show():\n    return {'leader': 1}", 0), None);
+    assert_eq!(first_failure(&card, "def show():\n    return {'leader': 1}", 0), None);
 }

@@ -19,17 +19,17 @@ fn run(text: &str, nodes: u64, seconds: u64) -> ProgramState {
     run.program().unwrap()
 }
 
-fn error_in(state: &ProgramState) -> String {
+fn first_error(state: &ProgramState) -> String {
     let error = state.nodes.iter().find_map(|node| node.error.as_ref());
     error.map_or("none".into(), ToString::to_string)
 }
 
 /// Returns the first error on two nodes within a second.
-fn error(text: &str) -> String {
-    error_in(&run(text, 2, 1))
+fn error_of(text: &str) -> String {
+    first_error(&run(text, 2, 1))
 }
 
-fn output(text: &str) -> String {
+fn output_of(text: &str) -> String {
     let state = run(text, 1, 5);
     state.output.iter().map(|line| format!("{}\n", line.text)).collect()
 }
@@ -38,7 +38,7 @@ fn output(text: &str) -> String {
 fn idioms_print_what_cpython_prints() {
     for (title, case) in cases(include_str!("idioms.txt")) {
         let (text, expected) = case.split_once("-- output\n").unwrap();
-        assert_eq!(output(text).trim_end(), expected.trim_end(), "{title}");
+        assert_eq!(output_of(text).trim_end(), expected.trim_end(), "{title}");
     }
 }
 
@@ -47,7 +47,7 @@ fn runaway_programs_stop_with_a_message() {
     let mut wrong = Vec::new();
     for (title, text) in cases(include_str!("runaways.txt")).take(effort(8, usize::MAX)) {
         let (_, expected) = title.split_once(" => ").unwrap();
-        let error = error_in(&run(text, 2, 600));
+        let error = first_error(&run(text, 2, 600));
         if !error.contains(expected) {
             wrong.push(format!("{title}: {error}"));
         }
@@ -65,14 +65,14 @@ fn unsupported_python_is_refused_before_anything_runs() {
     ];
     for (text, advice) in programs {
         let state = run(&format!("print('ran')\n{text}"), 1, 1);
-        let error = error_in(&state);
+        let error = first_error(&state);
         assert!(error.starts_with("line ") && error.contains(advice), "{text}: {error}");
         assert!(state.output.iter().all(|line| &*line.text != "ran"), "{text}");
     }
 }
 
 #[test]
-fn every_mistake_is_reported_with_its_line() {
+fn every_error_is_reported_with_its_line() {
     let mistakes = [
         ("x = (1,\n\n", "line 1: SyntaxError: unexpected EOF while parsing"),
         ("def start():\n    print(leader)", "line 2: NameError: name 'leader' is not defined"),
@@ -97,7 +97,7 @@ fn every_mistake_is_reported_with_its_line() {
         ("send(me, 'x')", "line 1: ValueError: n1 cannot send to itself"),
         ("def start():\n    if me == 1:\n        call(2, 'x')", "none"),
     ];
-    let told = mistakes.map(|(text, expected)| (text, expected, error(text)));
+    let told = mistakes.map(|(text, expected)| (text, expected, error_of(text)));
     let wrong: Vec<_> =
         told.iter().filter(|(_, expected, error)| !error.starts_with(expected)).collect();
     assert!(wrong.is_empty(), "{wrong:#?}");
@@ -107,7 +107,7 @@ fn every_mistake_is_reported_with_its_line() {
 fn timers_fire_repeat_and_can_be_cancelled() {
     let text = "def on_timer(name):\n    print(name, time.monotonic())\n    if name == 'stop':\n        cancel_timer('beat')\n\
         set_timer('beat', 1, repeat=True)\nset_timer('stop', 9)\nset_timer('stop', 2.5)";
-    assert_eq!(output(text), "beat 1.0\nbeat 2.0\nstop 2.5\n");
+    assert_eq!(output_of(text), "beat 1.0\nbeat 2.0\nstop 2.5\n");
 }
 
 proptest! {
@@ -121,17 +121,17 @@ proptest! {
             0 => format!("del xs[{start}:{end}]"),
             _ => format!("xs[{start}:{end}] = [9] * {count}"),
         };
-        prop_assert_eq!(output(&format!("xs = list(range(6))\n{change}\nprint(xs)")), format!("{list:?}\n"));
+        prop_assert_eq!(output_of(&format!("xs = list(range(6))\n{change}\nprint(xs)")), format!("{list:?}\n"));
     }
 
-    /// Whatever parses goes through every pass, and none of them may panic.
+    /// Any program that parses goes through every lowering pass, and no pass may panic.
     #[test]
-    fn a_damaged_program_runs_or_names_a_line(case in any::<prop::sample::Index>(), cut in any::<prop::sample::Index>()) {
+    fn a_program_with_a_deleted_line_runs_or_reports_an_error_line(case in any::<prop::sample::Index>(), cut in any::<prop::sample::Index>()) {
         let idioms: Vec<_> = cases(include_str!("idioms.txt")).collect();
         let text = case.get(&idioms).1.split("-- output").next().unwrap();
         let mut lines: Vec<&str> = text.lines().collect();
         lines.remove(cut.index(lines.len()));
-        let error = error_in(&run(&lines.join("\n"), 1, 1));
+        let error = first_error(&run(&lines.join("\n"), 1, 1));
         prop_assert!(error == "none" || error.starts_with("line "), "{}", error);
     }
 }
@@ -139,9 +139,9 @@ proptest! {
 #[test]
 fn errors_can_be_caught_but_an_endless_loop_cannot() {
     let patient = "try:\n    x = missing\nexcept NameError:\n    time.sleep(5)";
-    assert_eq!(error(patient), "none");
+    assert_eq!(error_of(patient), "none");
     let stubborn = "def start():\n    while True:\n        try:\n            x = 1\n        except:\n            pass";
-    assert!(error(stubborn).contains("without waiting"));
+    assert!(error_of(stubborn).contains("without waiting"));
 }
 
 #[test]
@@ -154,7 +154,7 @@ fn time_and_random_need_no_import() {
         "def start():\n    import random\n    from time import sleep, time\n    sleep(random.choice([1, 2]))",
     ];
     for text in ways {
-        assert_eq!(error(text), "none", "{text}");
+        assert_eq!(error_of(text), "none", "{text}");
     }
 }
 
@@ -189,7 +189,7 @@ fn operators_keep_their_meaning_and_floats_are_portable() {
     ];
     for claim in claims {
         assert_eq!(
-            error(&format!(
+            error_of(&format!(
                 "import math\nfrom math import exp\nx = 1.1\nx **= (2.5)\nassert {claim}"
             )),
             "none",

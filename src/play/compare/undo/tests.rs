@@ -31,7 +31,7 @@ fn restart(node: u8) -> Input {
 }
 
 /// Returns the number of the learner's inputs in each run.
-fn own_inputs(runs: &Comparison) -> Vec<usize> {
+fn learner_input_counts(runs: &Comparison) -> Vec<usize> {
     let own = |side: &crate::compare::Side| {
         side.session().inputs().filter(|it| !it.is_scripted()).count()
     };
@@ -39,7 +39,7 @@ fn own_inputs(runs: &Comparison) -> Vec<usize> {
 }
 
 /// Returns the digests, the metrics and the step of the first difference, after all actions of these tests.
-fn result(runs: &mut Comparison) -> (Vec<String>, Vec<Figure>, Option<u64>) {
+fn final_results(runs: &mut Comparison) -> (Vec<String>, Vec<Figure>, Option<u64>) {
     runs.seek(ms(5_000), u64::MAX);
     assert_eq!(runs.end(), ms(5_000));
     let digests = runs.sides().iter().map(|side| side.session().digest()).collect();
@@ -52,11 +52,23 @@ fn actions_at_the_same_time_are_undone_only_in_the_runs_that_took_them() {
     runs.seek(ms(1_000), u64::MAX);
     runs.act(0, &[crash(2)]);
     runs.act(1, &[crash(4)]);
-    assert_eq!((runs.undo().as_deref(), own_inputs(&runs)), (Some("crash n4"), vec![1, 1]));
-    assert_eq!((runs.undo().as_deref(), own_inputs(&runs)), (Some("crash n2"), vec![0, 0]));
+    assert_eq!(
+        (runs.undo().as_deref(), learner_input_counts(&runs)),
+        (Some("crash n4"), vec![1, 1])
+    );
+    assert_eq!(
+        (runs.undo().as_deref(), learner_input_counts(&runs)),
+        (Some("crash n2"), vec![0, 0])
+    );
     assert!(!runs.can_undo(), "the script's crash stays");
-    assert_eq!((runs.redo().as_deref(), own_inputs(&runs)), (Some("crash n2"), vec![1, 1]));
-    assert_eq!((runs.redo().as_deref(), own_inputs(&runs)), (Some("crash n4"), vec![1, 2]));
+    assert_eq!(
+        (runs.redo().as_deref(), learner_input_counts(&runs)),
+        (Some("crash n2"), vec![1, 1])
+    );
+    assert_eq!(
+        (runs.redo().as_deref(), learner_input_counts(&runs)),
+        (Some("crash n4"), vec![1, 2])
+    );
 }
 
 #[test]
@@ -78,9 +90,9 @@ fn redo_stops_in_all_runs_once_one_has_evicted_the_action() {
     }
     runs.act(0, &[crash(3)]);
     runs.begin_again((0, Time::ZERO));
-    assert_eq!(own_inputs(&runs), [0, 0]);
+    assert_eq!(learner_input_counts(&runs), [0, 0]);
     while runs.redo().is_some() {}
-    assert_eq!(own_inputs(&runs), [1, 1 + 2 * (RUNS_MAX - 2)]);
+    assert_eq!(learner_input_counts(&runs), [1, 1 + 2 * (RUNS_MAX - 2)]);
 }
 
 proptest! {
@@ -106,12 +118,12 @@ proptest! {
         let (mut runs, accepted) = play(actions.len());
         for &index in accepted.iter().rev() {
             prop_assert!(runs.undo().is_some());
-            prop_assert_eq!(result(&mut runs), result(&mut play(index).0));
+            prop_assert_eq!(final_results(&mut runs), final_results(&mut play(index).0));
         }
         prop_assert_eq!(runs.undo(), None);
         for &index in &accepted {
             prop_assert!(runs.redo().is_some());
-            prop_assert_eq!(result(&mut runs), result(&mut play(index + 1).0));
+            prop_assert_eq!(final_results(&mut runs), final_results(&mut play(index + 1).0));
         }
         prop_assert_eq!(runs.redo(), None);
     }

@@ -1,13 +1,13 @@
 //! Packages lessons and challenges. Each has its own page and result, and all share one copy of the program.
 
 use super::manifests::{self, Unit};
-use super::{PROGRAM_FILE, SCRIPTS, escape_markup, fill_template, name_of};
+use super::{JS_FILES, PROGRAM_FILE, escape_markup, fill_template, name_with_digest};
 use crate::export::zip;
 
 /// The share of points needed to pass a lesson, unless the LMS sets its own. It leaves room for wrong predictions.
 const LESSON_PASS_MARK: f64 = 0.6;
 
-const PAGE: &str = include_str!("lesson.html");
+const PAGE_TEMPLATE: &str = include_str!("lesson.html");
 
 /// A lesson or a challenge in a package.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,13 +32,16 @@ pub struct Lessons {
 impl Lessons {
     /// Returns a unique name for this package that does not depend on its title.
     pub fn name(&self) -> String {
-        name_of("lessons", &self.items.iter().map(|item| item.hash.as_str()).collect::<String>())
+        name_with_digest(
+            "lessons",
+            &self.items.iter().map(|item| item.hash.as_str()).collect::<String>(),
+        )
     }
 
     /// Builds the zip. `program` is the single-file build of Faultline.
     pub fn zip(&self, program: &[u8]) -> Vec<u8> {
         let units: Vec<Unit> = self.items.iter().enumerate().map(unit).collect();
-        let [scorm, xapi, _] = SCRIPTS;
+        let [scorm, xapi, _] = JS_FILES;
         let scripts = [scorm, xapi, ("lesson.js", include_str!("lesson.js"))];
         let shared = [scripts.map(|(name, _)| name).as_slice(), &[PROGRAM_FILE]].concat();
         let mut texts = vec![
@@ -49,7 +52,7 @@ impl Lessons {
             texts.push(("tincan.xml", manifests::tincan(unit)));
         }
         let pages = self.items.iter().zip(&units);
-        texts.extend(pages.map(|(item, unit)| (unit.href.as_str(), page(item, unit))));
+        texts.extend(pages.map(|(item, unit)| (unit.href.as_str(), launch_page(item, unit))));
         let files = texts.iter().map(|(name, text)| (*name, text.as_bytes()));
         let files = files.chain(scripts.map(|(name, text)| (name, text.as_bytes())));
         zip(files.chain([(PROGRAM_FILE, program)]))
@@ -57,7 +60,7 @@ impl Lessons {
 }
 
 fn unit((index, item): (usize, &Item)) -> Unit {
-    let name = name_of("lesson", &item.hash);
+    let name = name_with_digest("lesson", &item.hash);
     Unit {
         title: item.title.clone(),
         href: format!("item-{}.html", index + 1),
@@ -67,12 +70,12 @@ fn unit((index, item): (usize, &Item)) -> Unit {
     }
 }
 
-fn page(item: &Item, unit: &Unit) -> String {
+fn launch_page(item: &Item, unit: &Unit) -> String {
     let fields = [
         ("{title}", escape_markup(&item.title)),
         ("{name}", unit.name.clone()),
         ("{mark}", format!("{:.1}", unit.pass_mark.unwrap_or(1.0))),
         ("{hash}", escape_markup(&item.hash)),
     ];
-    fill_template(PAGE, &fields)
+    fill_template(PAGE_TEMPLATE, &fields)
 }

@@ -9,7 +9,7 @@ impl LessonPlayer {
         source: &'a LessonSource,
     ) -> Box<dyn Iterator<Item = CheckKind> + 'a> {
         let card = || CardSource {
-            place: self.place,
+            place: self.card_index,
             program: self.program.clone(),
             lesson: source.clone(),
         };
@@ -17,11 +17,11 @@ impl LessonPlayer {
             (_, Some(checks)) => {
                 Box::new(checks.upcoming().map(move |offset| CheckKind::Program(offset, card())))
             }
-            (Phase::OnTrial(_, test), _) => Box::new(
+            (Phase::TestingSeeds(_, test), _) => Box::new(
                 test.upcoming()
                     .map(move |offset| CheckKind::Actions(offset, test.actions.clone(), card())),
             ),
-            (Phase::Trying(attempt), _) => {
+            (Phase::Attempting(attempt), _) => {
                 Box::new(attempt.upcoming_trials().map(CheckKind::Design))
             }
             _ => Box::new(std::iter::empty()),
@@ -31,10 +31,10 @@ impl LessonPlayer {
     pub(in crate::lesson) fn accept_check(&mut self, outcome: OutcomeKind) {
         match (outcome, &mut self.phase, &mut self.checks) {
             (OutcomeKind::Program(failures), _, Some(checks)) => checks.accept(failures),
-            (OutcomeKind::Actions(has_passed), Phase::OnTrial(_, test), _) => {
+            (OutcomeKind::Actions(has_passed), Phase::TestingSeeds(_, test), _) => {
                 test.accept(has_passed)
             }
-            (OutcomeKind::Design(result), Phase::Trying(attempt), _) => {
+            (OutcomeKind::Design(result), Phase::Attempting(attempt), _) => {
                 attempt.accept_trial(&result)
             }
             _ => unreachable!("a job gets the output of the task that it asked for"),

@@ -1,19 +1,19 @@
 //! Parses the lines that give help: hints, buttons, spotlights, panels and the recap.
 
-use super::{Reader, text};
+use super::{LessonParser, text_after_keyword};
 use crate::lesson::{Button, Card, Hint, PANELS};
-use crate::script::action::{Read, Word};
-use crate::script::parse::{end, wrong};
+use crate::script::action::{ParseResult, Word};
+use crate::script::parse::{end_column, error_at_column};
 
-impl Reader<'_> {
-    pub(super) fn help(&mut self, verb: &str, words: &[Word<'_>]) -> Read<()> {
-        let (text, line, column) = (text(words)?, self.number, words[0].column);
+impl LessonParser<'_> {
+    pub(super) fn parse_help_line(&mut self, verb: &str, words: &[Word<'_>]) -> ParseResult<()> {
+        let (text, line, column) = (text_after_keyword(words)?, self.line_number, words[0].column);
         let halves = |example: &str| match text.split_once(':') {
             Some((before, after)) if !before.trim().is_empty() && !after.trim().is_empty() => {
                 Ok((before.trim(), after.trim()))
             }
-            _ => wrong(
-                end(words),
+            _ => error_at_column(
+                end_column(words),
                 format!("expected two parts with a `:` between them, such as `{example}`"),
             ),
         };
@@ -26,21 +26,21 @@ impl Reader<'_> {
                 self.task(verb, column)?.hints.push(Hint {
                     line,
                     text: after.into(),
-                    spotlight: targets(before),
+                    spotlight: parse_targets(before),
                 });
             }
             "offer" => {
                 let (label, action) = halves("offer Crash the leader: crash leader")?;
                 let action: Vec<Word<'_>> =
                     action.split_whitespace().map(|text| Word { column, text }).collect();
-                let action = self.solution_step(&action, words[0])?.words;
+                let action = self.parse_solution_step(&action, words[0])?.words;
                 self.task(verb, column)?.buttons.push(Button { line, label: label.into(), action });
             }
-            "spotlight" => self.current_card(verb, column)?.spotlight = targets(&text),
+            "spotlight" => self.current_card(verb, column)?.spotlight = parse_targets(&text),
             "open" => match PANELS.into_iter().find(|panel| panel.eq_ignore_ascii_case(&text)) {
                 Some(panel) => self.current_card(verb, column)?.panel = Some(panel),
                 None => {
-                    return wrong(
+                    return error_at_column(
                         column,
                         format!("there is no panel `{text}`; there are {}", PANELS.join(", ")),
                     );
@@ -51,14 +51,16 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn current_card(&mut self, verb: &str, column: usize) -> Read<&mut Card> {
+    fn current_card(&mut self, verb: &str, column: usize) -> ParseResult<&mut Card> {
         match &mut self.card {
             Some(card) => Ok(card),
-            None => wrong(column, format!("`{verb}` needs a `say`, `ask` or `try` above it")),
+            None => {
+                error_at_column(column, format!("`{verb}` needs a `say`, `ask` or `try` above it"))
+            }
         }
     }
 }
 
-fn targets(text: &str) -> Vec<String> {
+fn parse_targets(text: &str) -> Vec<String> {
     text.split([' ', ',']).filter(|target| !target.is_empty()).map(str::to_lowercase).collect()
 }

@@ -3,35 +3,36 @@
 //! In actions and script conditions, a role follows whichever node currently has it. The lines handled here refer to a
 //! single node, so the role is resolved once.
 
-use super::Reader;
+use super::LessonParser;
 use crate::lesson::Prompt;
-use crate::lesson::judge::open;
-use crate::script::action::{Read, Word};
-use crate::script::parse::wrong;
+use crate::lesson::judge::open_session;
+use crate::script::action::{ParseResult, Word};
+use crate::script::parse::error_at_column;
 
-impl Reader<'_> {
+impl LessonParser<'_> {
     /// Finds the roles that a line uses in place of nodes. Returns each word's index and its replacement.
-    pub(super) fn names_for_roles(
+    pub(super) fn resolve_roles(
         &mut self,
         verb: &str,
         words: &[Word<'_>],
-    ) -> Read<Vec<(usize, String)>> {
+    ) -> ParseResult<Vec<(usize, String)>> {
         let Some(card) = &self.card else { return Ok(Vec::new()) };
         let lab = card.script.setup.lab();
         let mut names = Vec::new();
         for index in node_word_indexes(verb, words) {
             let Word { text, column } = words[index];
             let (role, mark) = text.split_at(text.trim_end_matches([',', ':']).len());
-            let Some(role) = lab.words_for_nodes().find(|it| it.name.eq_ignore_ascii_case(role))
+            let Some(role) = lab.all_selectors().find(|it| it.name.eq_ignore_ascii_case(role))
             else {
                 continue;
             };
-            let Some(node) = open(card, None).ok().and_then(|run| run.find(role.name)) else {
+            let Some(node) = open_session(card, None).ok().and_then(|run| run.find(role.name))
+            else {
                 let message = format!(
                     "no node is `{}` when this question or task begins: begin it later, or name a node",
                     role.name
                 );
-                return wrong(column, message);
+                return error_at_column(column, message);
             };
             self.fixed_role = Some((card.line, role.name));
             names.push((index, format!("{node}{mark}")));
@@ -41,10 +42,10 @@ impl Reader<'_> {
     }
 
     /// Rejects a resolved role in a task that is replayed with other seeds, where a different node may have the role.
-    pub(super) fn refuse_roles_with_seeds(&self, first: Word<'_>) -> Read<()> {
+    pub(super) fn refuse_roles_with_seeds(&self, first: Word<'_>) -> ParseResult<()> {
         let (Some(card), Some((line, role))) = (&self.card, self.fixed_role) else { return Ok(()) };
         match &card.then {
-            Prompt::Try(task) if task.seeds > 1 && line == card.line => wrong(
+            Prompt::Try(task) if task.seeds > 1 && line == card.line => error_at_column(
                 first.column,
                 format!(
                     "with other `seeds`, another node may be `{role}`: leave out one of the two"
@@ -90,7 +91,7 @@ fn node_word_indexes(verb: &str, words: &[Word<'_>]) -> Vec<usize> {
 }
 
 /// Returns `words` with the given replacements applied by index.
-pub(super) fn replaced<'a>(words: &[Word<'a>], names: &'a [(usize, String)]) -> Vec<Word<'a>> {
+pub(super) fn replace_words<'a>(words: &[Word<'a>], names: &'a [(usize, String)]) -> Vec<Word<'a>> {
     let mut words = words.to_vec();
     names.iter().for_each(|(index, name)| words[*index].text = name);
     words

@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use super::Row;
-use super::intake::table::{Table, is_address};
-use super::intake::{FILE_MAX, FILE_TOO_LARGE, decoded};
+use super::intake::table::{Table, is_email_address};
+use super::intake::{FILE_MAX, FILE_TOO_LARGE, decode_text};
 use super::names::{name_key, to_nfc};
 
 /// Recognized column headers, in lower case and with only their letters.
-const NAMES: [&str; 4] = ["student", "fullname", "name", "studentname"];
+const NAME_HEADERS: [&str; 4] = ["student", "fullname", "name", "studentname"];
 const FIRST_NAME_HEADERS: [&str; 2] = ["firstname", "givenname"];
 const LAST_NAME_HEADERS: [&str; 3] = ["lastname", "surname", "familyname"];
 const ID_HEADERS: [&str; 4] = ["identifier", "id", "idnumber", "studentid"];
@@ -25,7 +25,7 @@ pub struct ClassList {
     pub(super) header: usize,
     pub(super) students: Vec<Student>,
     /// Student indexes by id, email address and name. `None` if several students share the key.
-    known_as: BTreeMap<String, Option<usize>>,
+    student_by_key: BTreeMap<String, Option<usize>>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -77,10 +77,11 @@ impl ClassList {
         if bytes.starts_with(b"PK\x03\x04") {
             return Err(ClassListError::Archive);
         }
-        let text = decoded(bytes);
+        let text = decode_text(bytes);
         let mut sheet = Table::read(&text);
-        let has_names =
-            |row: &Vec<String>| column(row, &NAMES).or(column(row, &LAST_NAME_HEADERS)).is_some();
+        let has_names = |row: &Vec<String>| {
+            find_column(row, &NAME_HEADERS).or(find_column(row, &LAST_NAME_HEADERS)).is_some()
+        };
         let header = match sheet.rows.iter().take(HEADER_SEARCH_ROWS).position(has_names) {
             Some(header) => header,
             // Treat it as a plain list of names: "Müller, Zoë" parses as two cells, but has no digits.
@@ -101,14 +102,16 @@ impl ClassList {
         let (mut students, mut known_as) = (Vec::new(), BTreeMap::new());
         for (index, row) in sheet.rows.iter().enumerate().skip(header + 1) {
             let cell = |headers: &[&str]| {
-                column(titles, headers).and_then(|at| row.get(at)).map_or("", |it| it.trim())
+                find_column(titles, headers).and_then(|at| row.get(at)).map_or("", |it| it.trim())
             };
-            let name = match column(titles, &LAST_NAME_HEADERS) {
-                Some(_) if !cell(&FIRST_NAME_HEADERS).is_empty() || cell(&NAMES).is_empty() => {
+            let name = match find_column(titles, &LAST_NAME_HEADERS) {
+                Some(_)
+                    if !cell(&FIRST_NAME_HEADERS).is_empty() || cell(&NAME_HEADERS).is_empty() =>
+                {
                     format!("{} {}", cell(&FIRST_NAME_HEADERS), cell(&LAST_NAME_HEADERS))
                 }
-                Some(_) => format!("{} {}", cell(&NAMES), cell(&LAST_NAME_HEADERS)),
-                None => cell(&NAMES).to_string(),
+                Some(_) => format!("{} {}", cell(&NAME_HEADERS), cell(&LAST_NAME_HEADERS)),
+                None => cell(&NAME_HEADERS).to_string(),
             };
             // Moodle writes "Participant 4711", and a spreadsheet may write "4711.0".
             let id = cell(&ID_HEADERS).rsplit(' ').next().unwrap_or_default();
@@ -119,8 +122,11 @@ impl ClassList {
             {
                 continue;
             }
-            let addresses: Vec<String> =
-                row.iter().filter(|it| is_address(it)).map(|it| it.trim().to_lowercase()).collect();
+            let addresses: Vec<String> = row
+                .iter()
+                .filter(|it| is_email_address(it))
+                .map(|it| it.trim().to_lowercase())
+                .collect();
             for key in addresses
                 .iter()
                 .cloned()
@@ -140,12 +146,14 @@ impl ClassList {
         if students.is_empty() {
             return Err(ClassListError::Empty);
         }
-        Ok(ClassList { sheet, header, students, known_as })
+        Ok(ClassList { sheet, header, students, student_by_key: known_as })
     }
 
     /// Returns the index of the student that a row belongs to, matching by platform id or email address, then by name.
     pub(super) fn student_of(&self, row: &Row) -> Option<usize> {
-        [row.id.clone(), name_key(&row.name)].iter().find_map(|key| *self.known_as.get(key)?)
+        [row.id.clone(), name_key(&row.name)]
+            .iter()
+            .find_map(|key| *self.student_by_key.get(key)?)
     }
 
     /// Adds a note to rows whose student is not on the list, and a row for each student without a submission.
@@ -161,7 +169,7 @@ impl ClassList {
                 }
                 None if row.name.is_empty() => {}
                 None => {
-                    let why = match self.known_as.contains_key(&name_key(&row.name)) {
+                    let why = match self.student_by_key.contains_key(&name_key(&row.name)) {
                         true => "several students on the class list have this name",
                         false => "not on the class list",
                     };
@@ -184,7 +192,7 @@ impl ClassList {
 }
 
 /// Returns the column index of the first of `headers` that occurs in `row`.
-pub(super) fn column(row: &[String], headers: &[&str]) -> Option<usize> {
+pub(super) fn find_column(row: &[String], headers: &[&str]) -> Option<usize> {
     let letters = |cell: &String| {
         cell.chars().filter(|it| it.is_alphabetic()).collect::<String>().to_lowercase()
     };

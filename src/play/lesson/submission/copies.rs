@@ -8,7 +8,7 @@ use super::Row;
 use super::names::name_key;
 
 /// Maximum number of similar submissions listed in a row.
-const NAMES_MAX: usize = 20;
+const SIMILAR_NAMES_MAX: usize = 20;
 
 /// An action shared by at least this many different solutions is no evidence of copying.
 const COMMON_GROUP_MIN: usize = 200;
@@ -22,7 +22,7 @@ pub struct Fingerprint {
 }
 
 /// Records in each row which other students' actions are equal or nearly equal. `fingerprints[i]` belongs to `rows[i]`.
-pub fn mark(rows: &mut [Row], fingerprints: &[&Fingerprint]) {
+pub fn mark_copies(rows: &mut [Row], fingerprints: &[&Fingerprint]) {
     let keys: Vec<String> = rows.iter().map(|row| name_key(&row.name)).collect();
     // For each distinct solution: all of its rows, and each student's first row.
     let mut solutions: BTreeMap<&Fingerprint, (Vec<usize>, BTreeMap<&str, usize>)> =
@@ -58,17 +58,17 @@ pub fn mark(rows: &mut [Row], fingerprints: &[&Fingerprint]) {
         let near: Vec<usize> = shared
             .keys()
             .flat_map(|other| solutions[*other].1.1.values())
-            .take(NAMES_MAX + 1)
+            .take(SIMILAR_NAMES_MAX + 1)
             .copied()
             .collect();
-        let equal: Vec<usize> = people.values().take(NAMES_MAX + 1).copied().collect();
+        let equal: Vec<usize> = people.values().take(SIMILAR_NAMES_MAX + 1).copied().collect();
         groups += usize::from(people.len() > 1);
         for &index in all {
             let others = |of: &[usize]| {
                 of.iter()
                     .copied()
                     .filter(|other| keys[*other] != keys[index])
-                    .take(NAMES_MAX)
+                    .take(SIMILAR_NAMES_MAX)
                     .collect::<Vec<_>>()
             };
             let names = |of: &[usize]| {

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use super::class_list::{ClassList, column, is_points_row};
+use super::class_list::{ClassList, find_column, is_points_row};
 use super::names::name_key;
-use super::tables::{as_text, write};
+use super::tables::{escape_formula, write_csv};
 use super::{Fraction, Row};
 
 /// Which submission counts when a student has several for one task.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Attempts {
+pub enum AttemptPolicy {
     /// The one with the most points.
     #[default]
     Best,
@@ -29,15 +29,15 @@ pub struct Gradebook {
 /// Returns each student's points, filled into the class list's sheet if there is one, or else in a new table.
 ///
 /// With a class list, `rows` must first have been passed to [`ClassList::note_unlisted_students`].
-pub fn gradebook(rows: &[Row], class: Option<&ClassList>, attempts: Attempts) -> Gradebook {
+pub fn gradebook(rows: &[Row], class: Option<&ClassList>, attempts: AttemptPolicy) -> Gradebook {
     let mut tasks: BTreeMap<&str, u64> = BTreeMap::new();
     for (row, points) in rows.iter().filter_map(|row| Some((row, row.points?))) {
         tasks.entry(&row.task).and_modify(|of| *of = points.of.max(*of)).or_insert(points.of);
     }
-    let marks = Marks { tasks, attempts };
+    let marks = GradebookWriter { max_points: tasks, attempts };
     let csv = match class {
         Some(class) => marks.fill_in(rows, class),
-        None => marks.own_table(rows),
+        None => marks.new_table(rows),
     };
     let remark = |row: &Row| {
         format!("{}: {}", if row.name.is_empty() { &row.file } else { &row.name }, row.note)
@@ -45,13 +45,13 @@ pub fn gradebook(rows: &[Row], class: Option<&ClassList>, attempts: Attempts) ->
     Gradebook { csv, remarks: rows.iter().filter(|row| !row.note.is_empty()).map(remark).collect() }
 }
 
-struct Marks<'a> {
+struct GradebookWriter<'a> {
     /// The maximum points of each task, by title.
-    tasks: BTreeMap<&'a str, u64>,
-    attempts: Attempts,
+    max_points: BTreeMap<&'a str, u64>,
+    attempts: AttemptPolicy,
 }
 
-impl Marks<'_> {
+impl GradebookWriter<'_> {
     /// Returns one student's points in each task.
     fn points(&self, own: &[&Row]) -> Vec<Option<u64>> {
         let of_task = |task: &&str| {
@@ -61,11 +61,11 @@ impl Marks<'_> {
                 .filter_map(|row| row.points)
                 .map(|Fraction { got, .. }| got);
             match self.attempts {
-                Attempts::Best => all.max(),
-                Attempts::Last => all.next_back(),
+                AttemptPolicy::Best => all.max(),
+                AttemptPolicy::Last => all.next_back(),
             }
         };
-        self.tasks.keys().map(of_task).collect()
+        self.max_points.keys().map(of_task).collect()
     }
 
     fn cells(&self, own: &[&Row]) -> Vec<String> {
@@ -75,7 +75,7 @@ impl Marks<'_> {
             .collect()
     }
 
-    fn own_table(&self, rows: &[Row]) -> String {
+    fn new_table(&self, rows: &[Row]) -> String {
         let mut people: BTreeMap<(String, String), Vec<&Row>> = BTreeMap::new();
         // A submission without an id is assigned to the student with the same name, if exactly one id has that name.
         let mut ids: BTreeMap<String, Option<&str>> = BTreeMap::new();
@@ -92,7 +92,10 @@ impl Marks<'_> {
             let name = if id.is_empty() || id.contains('@') { name } else { String::new() };
             people.entry((id.into(), name)).or_default().push(row);
         }
-        let tasks = self.tasks.iter().map(|(task, of)| as_text(&format!("{task} (out of {of})")));
+        let tasks = self
+            .max_points
+            .iter()
+            .map(|(task, of)| escape_formula(&format!("{task} (out of {of})")));
         let header = ["name", "id", "attempts"]
             .map(String::from)
             .into_iter()
@@ -114,15 +117,15 @@ impl Marks<'_> {
                     .collect();
                 let attempts = own.iter().filter(|row| row.score.is_some()).count();
                 [
-                    vec![as_text(name), as_text(id), attempts.to_string()],
+                    vec![escape_formula(name), escape_formula(id), attempts.to_string()],
                     self.cells(own),
-                    vec![as_text(&notes.join(". "))],
+                    vec![escape_formula(&notes.join(". "))],
                 ]
                 .concat()
             })
             .collect();
         lines.sort();
-        write(b',', std::iter::once(header).chain(lines))
+        write_csv(b',', std::iter::once(header).chain(lines))
     }
 
     /// Fills in the grade of a Moodle worksheet. Any other sheet gets a column for each task, unless it has one.
@@ -133,27 +136,27 @@ impl Marks<'_> {
             .for_each(|(index, row)| own[index].push(row));
         let mut sheet = class.sheet.rows.clone();
         let titles = &mut sheet[class.header];
-        let worksheet = column(titles, &["grade"]).zip(column(titles, &["maximumgrade"]));
+        let worksheet = find_column(titles, &["grade"]).zip(find_column(titles, &["maximumgrade"]));
         let mut place = |task: &&str| {
             // Canvas writes an assignment as "Title (123)".
             let is_it = |title: &String| {
                 title.rsplit_once(" (").map_or(title.as_str(), |(title, _)| title) == *task
             };
             titles.iter().position(is_it).unwrap_or_else(|| {
-                titles.push(as_text(task));
+                titles.push(escape_formula(task));
                 titles.len() - 1
             })
         };
         let places: Vec<usize> =
-            self.tasks.keys().filter(|_| worksheet.is_none()).map(&mut place).collect();
+            self.max_points.keys().filter(|_| worksheet.is_none()).map(&mut place).collect();
         let width = titles.len();
         sheet[class.header..]
             .iter_mut()
             .for_each(|row| row.resize(width.max(row.len()), String::new()));
         let mut worth: Vec<Option<f64>> = vec![None; places.len()];
         if let Some(row) = sheet.iter_mut().find(|row| is_points_row(row)) {
-            for ((&at, of), worth) in places.iter().zip(self.tasks.values()).zip(&mut worth) {
-                *worth = number(&row[at]);
+            for ((&at, of), worth) in places.iter().zip(self.max_points.values()).zip(&mut worth) {
+                *worth = parse_positive_number(&row[at]);
                 if worth.is_none() {
                     row[at] = of.to_string();
                 }
@@ -163,28 +166,30 @@ impl Marks<'_> {
             let (row, points) = (&mut sheet[student.row], self.points(own));
             if let Some((grade, maximum)) = worksheet.filter(|_| points.iter().any(Option::is_some))
             {
-                let share =
-                    Fraction { got: points.iter().flatten().sum(), of: self.tasks.values().sum() };
-                let scaled = scaled(share, number(&row[maximum]));
+                let share = Fraction {
+                    got: points.iter().flatten().sum(),
+                    of: self.max_points.values().sum(),
+                };
+                let scaled = format_scaled_points(share, parse_positive_number(&row[maximum]));
                 row[grade] =
                     if row[maximum].contains(',') { scaled.replace('.', ",") } else { scaled };
             }
-            for (index, (&at, &of)) in places.iter().zip(self.tasks.values()).enumerate() {
-                points[index]
-                    .into_iter()
-                    .for_each(|got| row[at] = scaled(Fraction { got, of }, worth[index]));
+            for (index, (&at, &of)) in places.iter().zip(self.max_points.values()).enumerate() {
+                points[index].into_iter().for_each(|got| {
+                    row[at] = format_scaled_points(Fraction { got, of }, worth[index])
+                });
             }
         }
-        write(class.sheet.separator, sheet)
+        write_csv(class.sheet.separator, sheet)
     }
 }
 
-fn number(cell: &str) -> Option<f64> {
+fn parse_positive_number(cell: &str) -> Option<f64> {
     cell.trim().replace(',', ".").parse().ok().filter(|it: &f64| it.is_finite() && *it > 0.0)
 }
 
 /// Formats points, scaled to the sheet's own maximum if it has one.
-fn scaled(Fraction { got, of }: Fraction, worth: Option<f64>) -> String {
+fn format_scaled_points(Fraction { got, of }: Fraction, worth: Option<f64>) -> String {
     worth.map_or_else(
         || got.to_string(),
         |worth| format!("{:.2}", worth * got as f64 / of.max(1) as f64),

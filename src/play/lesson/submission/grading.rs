@@ -12,25 +12,25 @@ use faultline_kit::Lab;
 
 use super::copies::{self, Fingerprint};
 use super::intake::{Document, Source, documents};
-use super::names::{name_gives_seed, to_nfc};
+use super::names::{is_seed_of_name, to_nfc};
 use super::replay::{Fraction, Key, Replay, Score};
 use super::text::{InvalidSubmission, Submission, find_in_plain};
 use super::{LessonRef, Row};
 
-pub use task::{Graded, GradingTask};
+pub use task::{GradingOutput, GradingTask};
 
-const OTHER_LESSON: &str = "it was made with another version of this lesson";
+const OTHER_VERSION_NOTE: &str = "it was made with another version of this lesson";
 
 /// A queue of submissions and their results so far. Drive it as a [job](crate::jobs), or with [`Grading::advance`].
 #[derive(Default)]
 pub struct Grading {
     /// Custom lessons supplied by the teacher.
-    own: Vec<(LessonRef, String)>,
+    custom_lessons: Vec<(LessonRef, String)>,
     keys: BTreeMap<(String, Option<u64>), Rc<Key>>,
     /// Number of items added so far, including those that are not valid submissions.
     count: usize,
     waiting: VecDeque<PendingSubmission>,
-    now: Option<(PendingSubmission, Rc<Key>, Replay)>,
+    current_replay: Option<(PendingSubmission, Rc<Key>, Replay)>,
     /// Submissions whose lesson has not been supplied yet.
     orphans: Vec<PendingSubmission>,
     /// The finished rows, keyed by the order in which they were added.
@@ -51,11 +51,12 @@ impl PendingSubmission {
     }
 
     /// Returns the ids of the labs that its replay may need, given the teacher's own lessons.
-    fn labs(&self, own: &[(LessonRef, String)]) -> Vec<&'static str> {
-        let own = own.iter().filter(|(own, _)| self.may_belong_to(own));
+    fn labs(&self, custom_lessons: &[(LessonRef, String)]) -> Vec<&'static str> {
+        let custom_lessons =
+            custom_lessons.iter().filter(|(custom_lessons, _)| self.may_belong_to(custom_lessons));
         // The text of a built-in lesson is loaded with its lab.
         let built_in = listed(&self.submission.about.id).map(|listed| listed.lab);
-        own.flat_map(|(_, text)| outline(text).labs).chain(built_in).collect()
+        custom_lessons.flat_map(|(_, text)| outline(text).labs).chain(built_in).collect()
     }
 
     fn row(&self, note: String) -> Row {
@@ -112,19 +113,25 @@ impl Grading {
 
     /// Adds a custom lesson. Its submissions may have been added earlier.
     pub fn add_lesson(&mut self, text: &str) {
-        self.own.push((LessonRef::new(None, text), text.to_string()));
+        self.custom_lessons.push((LessonRef::new(None, text), text.to_string()));
         self.waiting.extend(self.orphans.drain(..));
     }
 
     /// Adds a row for a file that cannot be graded.
+    pub fn add_ungradable(&mut self, file: &str, name: String, why: String) {
+        self.add_row(ungraded_row(&Source::from_path(file), &name, why));
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `add_ungradable`")]
     pub fn cannot(&mut self, file: &str, name: String, why: String) {
-        self.add_row(ungraded_row(&Source::of_path(file), &name, why));
+        self.add_ungradable(file, name, why)
     }
 
     /// Skips the next submission, and records `why` in its row.
     pub fn give_up(&mut self, why: &str) {
         if let Some(pending) = self.waiting.pop_front() {
-            self.fail(&pending, why.into());
+            self.record_failure(&pending, why.into());
         }
     }
 
@@ -135,17 +142,17 @@ impl Grading {
 
     /// Returns the ids of the labs that the next submission needs. The caller must pass them to [`Grading::advance`].
     pub fn needs(&self) -> Vec<&'static str> {
-        let pending = self.waiting.front().filter(|_| self.now.is_none());
-        pending.map_or_else(Vec::new, |pending| pending.labs(&self.own))
+        let pending = self.waiting.front().filter(|_| self.current_replay.is_none());
+        pending.map_or_else(Vec::new, |pending| pending.labs(&self.custom_lessons))
     }
 
     /// Does one slice of work, and returns whether more remains.
     pub fn advance(&mut self, labs: &[&'static Lab]) -> bool {
-        if let Some((pending, key, mut replay)) = self.now.take() {
+        if let Some((pending, key, mut replay)) = self.current_replay.take() {
             match replay.advance() {
-                None => self.now = Some((pending, key, replay)),
-                Some(Ok(score)) => self.mark(&pending, &key, replay, score),
-                Some(Err(why)) => self.fail(&pending, why),
+                None => self.current_replay = Some((pending, key, replay)),
+                Some(Ok(score)) => self.record_score(&pending, &key, replay, score),
+                Some(Err(why)) => self.record_failure(&pending, why),
             }
             return true;
         }
@@ -158,8 +165,10 @@ impl Grading {
             .key(&pending.submission.about, labs)
             .and_then(|key| Ok((pending.submission.work(&key.lesson)?, key)))
         {
-            Ok((work, key)) => self.now = Some((pending, key.clone(), Replay::new(key, work))),
-            Err(why) => self.fail(&pending, why),
+            Ok((work, key)) => {
+                self.current_replay = Some((pending, key.clone(), Replay::new(key, work)))
+            }
+            Err(why) => self.record_failure(&pending, why),
         }
         true
     }
@@ -177,7 +186,7 @@ impl Grading {
             let id = &pending.submission.about.id;
             let why = match listed(id) {
                 Some(_) => format!(
-                    "{OTHER_LESSON}, or with a lesson of your own that is also called `{id}`"
+                    "{OTHER_VERSION_NOTE}, or with a lesson of your own that is also called `{id}`"
                 ),
                 None => format!("its lesson, `{id}`, did not come with Faultline"),
             };
@@ -190,7 +199,7 @@ impl Grading {
             self.rows.iter().map(|(number, (row, print))| (*number, (row.clone(), print)));
         let all: BTreeMap<usize, (Row, &Fingerprint)> = finished.chain(orphans).collect();
         let (mut rows, fingerprints): (Vec<Row>, Vec<&Fingerprint>) = all.into_values().unzip();
-        copies::mark(&mut rows, &fingerprints);
+        copies::mark_copies(&mut rows, &fingerprints);
         rows
     }
 
@@ -199,20 +208,26 @@ impl Grading {
         self.rows.insert(self.count, (row, Fingerprint::default()));
     }
 
-    fn fail(&mut self, pending: &PendingSubmission, why: String) {
+    fn record_failure(&mut self, pending: &PendingSubmission, why: String) {
         let about = &pending.submission.about;
         let is_other_version =
             self.lesson_of(about).is_some_and(|(found, _)| found.sum != about.sum);
-        let note = if is_other_version { format!("{OTHER_LESSON}: {why}") } else { why };
+        let note = if is_other_version { format!("{OTHER_VERSION_NOTE}: {why}") } else { why };
         self.rows.insert(
             pending.number,
             (Row { is_other_version, ..pending.row(note) }, Fingerprint::default()),
         );
     }
 
-    fn mark(&mut self, pending: &PendingSubmission, key: &Key, replay: Replay, mut score: Score) {
+    fn record_score(
+        &mut self,
+        pending: &PendingSubmission,
+        key: &Key,
+        replay: Replay,
+        mut score: Score,
+    ) {
         let Submission { about, version, claims, .. } = &pending.submission;
-        let note = difference(&pending.submission, key, &score);
+        let note = describe_mismatch(&pending.submission, key, &score);
         let is_other_lesson = key.about.sum != about.sum;
         // Answers to another version of the lesson cannot be graded, because its choices may be in a different order.
         let has_points = !is_other_lesson || score.answers.of == 0;
@@ -249,7 +264,7 @@ impl Grading {
     /// Returns the lesson text that a submission was made with, or else a custom lesson with the same id.
     fn lesson_of(&self, about: &LessonRef) -> Option<(LessonRef, &str)> {
         let own = |is_it: &dyn Fn(&LessonRef) -> bool| {
-            self.own
+            self.custom_lessons
                 .iter()
                 .find(|(own, _)| is_it(own))
                 .map(|(own, text)| (own.clone(), text.as_str()))
@@ -279,10 +294,10 @@ impl Grading {
 }
 
 /// Describes how a submission differs from its replay, or returns `None` if they match.
-fn difference(submission: &Submission, key: &Key, score: &Score) -> Option<String> {
+fn describe_mismatch(submission: &Submission, key: &Key, score: &Score) -> Option<String> {
     let Submission { name, claims, about, version, .. } = submission;
     match about.seed {
-        Some(seed) if !name_gives_seed(name, seed) => {
+        Some(seed) if !is_seed_of_name(name, seed) => {
             return Some("the name does not give this seed: the name was garbled, or the work is somebody else's".into());
         }
         None if key.lesson.seed_from_name => {
@@ -293,7 +308,7 @@ fn difference(submission: &Submission, key: &Key, score: &Score) -> Option<Strin
     if key.about.sum != about.sum {
         let answers =
             if score.answers.of > 0 { ": add that version to grade its answers" } else { "" };
-        return Some(format!("{OTHER_LESSON}{answers}"));
+        return Some(format!("{OTHER_VERSION_NOTE}{answers}"));
     }
     if claims == score {
         return None;

@@ -44,9 +44,9 @@ use faultline_sim::Digest;
 use super::{Lesson, Prompt, outline};
 
 pub use class_list::{ClassList, ClassListError};
-pub use gradebook::{Attempts, Gradebook, gradebook};
-pub use grading::{Graded, Grading, GradingTask};
-pub use intake::{FILE_MAX, FILE_TOO_LARGE, decoded, is_hidden};
+pub use gradebook::{AttemptPolicy, Gradebook, gradebook};
+pub use grading::{Grading, GradingOutput, GradingTask};
+pub use intake::{FILE_MAX, FILE_TOO_LARGE, decode_text, is_hidden};
 pub use names::{SEEDS_TRIED, for_name, name_seed_error, name_seed_error_with};
 pub use replay::{Answer, Fraction, Key, Replay, Score};
 pub use tables::{QuestionRow, Row, csv, questions, questions_csv};
@@ -79,10 +79,10 @@ impl LessonRef {
         super::earlier_texts(&self.id).find(|text| sum(text) == self.sum)
     }
 
-    /// Returns whether work saved under this reference is valid for `today`, which may be a revised text.
-    pub fn leads_to(&self, today: &LessonRef) -> bool {
-        let is_same_text = self.sum == today.sum || self.earlier_text().is_some();
-        (&self.id, self.seed) == (&today.id, today.seed) && is_same_text
+    /// Returns whether work saved under this reference is valid for `current`, which may be a revised text.
+    pub fn is_compatible_with(&self, current: &LessonRef) -> bool {
+        let is_same_text = self.sum == current.sum || self.earlier_text().is_some();
+        (&self.id, self.seed) == (&current.id, current.seed) && is_same_text
     }
 }
 
@@ -100,7 +100,7 @@ fn sum(text: &str) -> String {
         let first = super::read::strip_bullet(&line.words())
             .first()
             .map(|word| word.text.trim_end_matches(':').to_lowercase());
-        if first.is_some_and(|first| super::guidance::WORDS.contains(&first.as_str())) {
+        if first.is_some_and(|first| super::guidance::HELP_KEYWORDS.contains(&first.as_str())) {
             continue;
         }
         let words: String = line.words().iter().map(|word| word.text).collect();

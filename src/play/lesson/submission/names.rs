@@ -9,13 +9,13 @@ use unicode_normalization::UnicodeNormalization;
 
 use crate::Session;
 use crate::lesson::check::errors_in;
-use crate::lesson::judge::open;
+use crate::lesson::judge::open_session;
 use crate::lesson::{Card, Lesson, Offers, Prompt};
 use crate::script::ScriptError;
 use faultline_sim::{Digest, NodeId};
 
 /// Number of candidate seeds per name. The first with which the lesson passes its checks is used.
-const SEEDS: usize = 10;
+const CANDIDATE_SEED_COUNT: usize = 10;
 
 /// The largest derived seed, small enough to read and type.
 const SEED_MAX: u64 = 999_999;
@@ -32,39 +32,40 @@ pub fn to_nfc(name: &str) -> String {
 pub fn name_key(name: &str) -> String {
     let name = to_nfc(name);
     let words = name.split(|it: char| it.is_whitespace() || it == ',' || it == '-');
-    let mut words: Vec<String> = words.map(|word| letters(word).collect()).collect();
+    let mut words: Vec<String> =
+        words.map(|word| lowercase_alphanumerics(word).collect()).collect();
     words.sort();
     words.concat()
 }
 
-fn letters(name: &str) -> impl Iterator<Item = char> {
+fn lowercase_alphanumerics(name: &str) -> impl Iterator<Item = char> {
     name.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase)
 }
 
-fn seeds_of(name: &str) -> impl Iterator<Item = u64> {
+fn candidate_seeds(name: &str) -> impl Iterator<Item = u64> {
     let mut digest = Digest::default();
-    letters(name).for_each(|c| digest.write_u32(u32::from(c)));
+    lowercase_alphanumerics(name).for_each(|c| digest.write_u32(u32::from(c)));
     let next = move || {
         digest.write_u8(1);
         Some(1 + digest.value() % SEED_MAX)
     };
-    std::iter::from_fn(next).take(SEEDS)
+    std::iter::from_fn(next).take(CANDIDATE_SEED_COUNT)
 }
 
 /// Returns whether `seed` is one of the candidate seeds of `name`.
-pub fn name_gives_seed(name: &str, seed: u64) -> bool {
+pub fn is_seed_of_name(name: &str, seed: u64) -> bool {
     // The name may have been converted between composed and decomposed accents in transit.
     let spellings = [name.to_string(), to_nfc(name), name.nfd().collect()];
-    spellings.iter().any(|name| seeds_of(name).any(|given| given == seed))
+    spellings.iter().any(|name| candidate_seeds(name).any(|given| given == seed))
 }
 
 /// Derives a seed from a name, and returns it with the reseeded lesson. Fails if no candidate seed works.
 pub fn for_name(lesson: &Lesson, name: &str) -> Result<(u64, Lesson), String> {
-    if letters(name).next().is_none() {
+    if lowercase_alphanumerics(name).next().is_none() {
         return Err("expected a name with letters in it".into());
     }
     let mut why = String::new();
-    for seed in seeds_of(name) {
+    for seed in candidate_seeds(name) {
         match name_seed_error_with(lesson, seed) {
             None => return Ok((seed, lesson.clone().with_seed(seed))),
             Some(error) => why = error.message,
@@ -95,9 +96,10 @@ pub fn name_seed_error_with(lesson: &Lesson, seed: u64) -> Option<ScriptError> {
 fn renamed_node_error(lesson: &Lesson, other: &Lesson) -> Option<ScriptError> {
     lesson.cards.iter().zip(&other.cards).find_map(|(card, theirs)| {
         let part = card.script.setup.lab().selectors.first()?.name;
-        let who = |card: &Card| open(card, None).ok().and_then(|run: Session| run.find(part));
+        let who =
+            |card: &Card| open_session(card, None).ok().and_then(|run: Session| run.find(part));
         let (here, there) = (who(card)?, who(theirs)?);
-        (here != there && names(card, here)).then(|| ScriptError {
+        (here != there && mentions_node(card, here)).then(|| ScriptError {
             line: card.line,
             column: 1,
             message: format!("{there} is the {part}, but the text names {here}; write {{{part}}}"),
@@ -106,7 +108,7 @@ fn renamed_node_error(lesson: &Lesson, other: &Lesson) -> Option<ScriptError> {
 }
 
 /// Returns whether a card's text mentions this node.
-fn names(card: &Card, node: NodeId) -> bool {
+fn mentions_node(card: &Card, node: NodeId) -> bool {
     let mut texts: Vec<&String> = card.texts.iter().collect();
     match &card.then {
         Prompt::Read => {}

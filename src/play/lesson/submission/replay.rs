@@ -8,7 +8,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use crate::lesson::checks::Checks;
-use crate::lesson::judge::{AnswerKey, Attempt, deadline, open, permits, verdict};
+use crate::lesson::judge::{AnswerKey, Attempt, action_filter, answer_key, deadline, open_session};
 use crate::lesson::trial::SeedTest;
 use crate::lesson::{Card, Lesson, Prompt, Task};
 use crate::outage::{Outage, Shift, ShiftEnd};
@@ -21,7 +21,7 @@ use super::LessonRef;
 use super::work::{CardWork, TaskWork, TimedAction, Work};
 
 /// Maximum number of steps per slice of work, before yielding to the caller.
-const STEPS: u64 = 5_000;
+const STEPS_PER_SLICE: u64 = 5_000;
 
 /// A lesson and its answer key. Each answer is computed when it is first needed.
 pub struct Key {
@@ -39,16 +39,16 @@ impl Key {
         Key { about, lesson, answers }
     }
 
-    fn answer(&self, place: usize) -> Option<&Result<AnswerKey, String>> {
-        let card = &self.lesson.cards[place];
+    fn answer(&self, card_index: usize) -> Option<&Result<AnswerKey, String>> {
+        let card = &self.lesson.cards[card_index];
         let Prompt::Ask(question) = &card.then else { return None };
-        Some(self.answers[place].get_or_init(|| verdict(card, question)))
+        Some(self.answers[card_index].get_or_init(|| answer_key(card, question)))
     }
 
-    /// Returns the text of a choice and whether it is right. `place` is the index of the question's card.
-    pub fn choice(&self, place: usize, choice: usize) -> Option<(&str, bool)> {
-        let verdict = self.answer(place)?.as_ref().ok()?;
-        Some((verdict.offers.get(choice)?.text.as_str(), verdict.right.contains(&choice)))
+    /// Returns the text of a choice and whether it is right. `card_index` identifies the question's card.
+    pub fn choice(&self, card_index: usize, choice: usize) -> Option<(&str, bool)> {
+        let verdict = self.answer(card_index)?.as_ref().ok()?;
+        Some((verdict.options.get(choice)?.text.as_str(), verdict.right_indexes.contains(&choice)))
     }
 }
 
@@ -97,7 +97,7 @@ pub struct Replay {
     key: Rc<Key>,
     work: Work,
     /// Index of the next card.
-    place: usize,
+    card_index: usize,
     /// The task being replayed.
     task: Option<TaskReplay>,
     /// The shift being replayed, if the task is an outage.
@@ -105,9 +105,9 @@ pub struct Replay {
     score: Score,
     digest: Digest,
     /// The actions whose timing the learner chose, excluding those from shown solutions.
-    moments: Vec<String>,
+    timed_actions: Vec<String>,
     /// The points for goals and seeds in tasks whose solution was shown.
-    shown_points: u64,
+    shown_solution_points: u64,
     /// The first error that stopped one of the learner's programs.
     pub(super) program_error: Option<ProgramError>,
 }
@@ -132,13 +132,13 @@ impl Replay {
         Replay {
             key,
             work,
-            place: 0,
+            card_index: 0,
             task: None,
             shift: None,
             score,
             digest,
-            moments: Vec::new(),
-            shown_points: 0,
+            timed_actions: Vec::new(),
+            shown_solution_points: 0,
             program_error: None,
         }
     }
@@ -146,7 +146,7 @@ impl Replay {
     /// Does one slice of work. Returns `None` until the replay has finished, then the score or the reason why it
     /// failed.
     pub fn advance(&mut self) -> Option<Result<Score, String>> {
-        match self.next() {
+        match self.advance_card() {
             Ok(true) => None,
             Ok(false) => {
                 let Fraction { got, of } = self.score.answers;
@@ -168,7 +168,7 @@ impl Replay {
     pub fn points(&self) -> Fraction {
         let shares = [self.score.answers, self.score.goals, self.score.seeds];
         Fraction {
-            got: shares.iter().map(|it| it.got).sum::<u64>() - self.shown_points,
+            got: shares.iter().map(|it| it.got).sum::<u64>() - self.shown_solution_points,
             of: shares.iter().map(|it| it.of).sum(),
         }
     }
@@ -195,7 +195,7 @@ impl Replay {
     /// Returns the timed actions that can distinguish one learner from another. Actions at the very start of a task are
     /// omitted, because they have the same time for everyone.
     pub fn into_moments(self) -> Vec<String> {
-        self.moments
+        self.timed_actions
     }
 
     /// Runs the replay to completion.
@@ -208,7 +208,7 @@ impl Replay {
     }
 
     /// Replays one second of a shift. Restoring the service counts as the task's goal and as its seed.
-    fn next_in_shift(&mut self, outage: &Outage, tried: &TaskWork) -> Result<(), String> {
+    fn advance_shift(&mut self, outage: &Outage, tried: &TaskWork) -> Result<(), String> {
         let mut shift = match self.shift.take() {
             Some(shift) => shift,
             None => Shift::replay(Rc::new(outage.clone()), &tried.orders)?,
@@ -224,24 +224,24 @@ impl Replay {
         let orders = tried.orders.iter().map(|order| format!("{} {}", order.action, order.at));
         orders.clone().for_each(|order| self.digest.write(order.as_bytes()));
         match tried.was_shown {
-            true => self.shown_points += 2 * restored,
-            false => self.moments.extend(orders),
+            true => self.shown_solution_points += 2 * restored,
+            false => self.timed_actions.extend(orders),
         }
-        self.place += 1;
+        self.card_index += 1;
         Ok(())
     }
 
     /// Does one slice of work, and returns whether more remains.
-    fn next(&mut self) -> Result<bool, String> {
+    fn advance_card(&mut self) -> Result<bool, String> {
         let key = self.key.clone();
         if let (Some(outage), 0, Some(CardWork::Tried(tried))) =
-            (&key.lesson.outage, self.place, self.work.get(&0))
+            (&key.lesson.outage, self.card_index, self.work.get(&0))
         {
-            return self.next_in_shift(outage, &tried.clone()).map(|()| true);
+            return self.advance_shift(outage, &tried.clone()).map(|()| true);
         }
-        let Some(card) = self.key.lesson.cards.get(self.place) else { return Ok(false) };
+        let Some(card) = self.key.lesson.cards.get(self.card_index) else { return Ok(false) };
         let heading = || format!("“{}”", self.key.lesson.steps[card.step]);
-        match (self.task.take(), self.work.get(&self.place), &card.then) {
+        match (self.task.take(), self.work.get(&self.card_index), &card.then) {
             (Some(mut replay), done, Prompt::Try(_)) => {
                 let over = replay.advance().map_err(|why| format!("{}: {why}", heading()))?;
                 if !over {
@@ -253,7 +253,7 @@ impl Replay {
                 self.score.goals.got += reached;
                 self.score.seeds.got += seeds;
                 if matches!(done, Some(CardWork::Tried(tried)) if tried.was_shown) {
-                    self.shown_points += reached + seeds;
+                    self.shown_solution_points += reached + seeds;
                 }
                 self.digest.write(replay.session.digest().as_bytes());
                 [reached, seeds].into_iter().for_each(|count| self.digest.write_u64(count));
@@ -267,23 +267,24 @@ impl Replay {
                     let (time, step) = (replay.session.clock(), replay.session.position());
                     let begin = [Trigger::At(time), Trigger::Before(step)];
                     let own = tried.acts.iter().filter(|made| !begin.contains(&made.line.trigger));
-                    self.moments.extend(own.map(|made| format!("{} {}", self.place, made.line)));
-                    self.moments.extend(tried.program.clone());
+                    self.timed_actions
+                        .extend(own.map(|made| format!("{} {}", self.card_index, made.line)));
+                    self.timed_actions.extend(tried.program.clone());
                 }
                 self.task = Some(replay);
                 return Ok(true);
             }
             (_, Some(CardWork::Answered(choice)), Prompt::Ask(_)) => {
-                let Some((_, right)) = self.key.choice(self.place, *choice) else {
+                let Some((_, right)) = self.key.choice(self.card_index, *choice) else {
                     return Err(format!("{} has no answer {}", heading(), choice + 1));
                 };
                 self.score.answers.got += u64::from(right);
-                self.digest.write_u64(self.place as u64);
+                self.digest.write_u64(self.card_index as u64);
                 self.digest.write_u64(*choice as u64);
             }
             _ => {}
         }
-        self.place += 1;
+        self.card_index += 1;
         Ok(true)
     }
 }
@@ -295,7 +296,7 @@ struct TaskReplay {
     task: Task,
     session: Session,
     attempt: Attempt,
-    left: VecDeque<TimedAction>,
+    pending_actions: VecDeque<TimedAction>,
     until: Time,
     /// The test with other seeds, which starts once the goals are reached with this one, and the number of failed
     /// seeds.
@@ -306,15 +307,24 @@ struct TaskReplay {
 
 impl TaskReplay {
     fn begin(card: &Card, tried: TaskWork) -> Result<TaskReplay, String> {
-        let card = card.running(tried.program.as_deref())?;
+        let card = card.with_optional_program(tried.program.as_deref())?;
         let Prompt::Try(task) = card.then.clone() else { return Err("this is not a task".into()) };
-        let mut session = open(&card, None)?;
+        let mut session = open_session(&card, None)?;
         let attempt = Attempt::begin(&task, &mut session);
-        session.forbid(permits(&task));
+        session.forbid(action_filter(&task));
         // A program is graded on the whole run, however much of it the learner watched.
         let until = tried.program.and(deadline(&task)).unwrap_or_default().max(tried.until);
         let left = tried.acts.into();
-        Ok(TaskReplay { card, task, session, attempt, left, until, seed_test: None, checks: None })
+        Ok(TaskReplay {
+            card,
+            task,
+            session,
+            attempt,
+            pending_actions: left,
+            until,
+            seed_test: None,
+            checks: None,
+        })
     }
 
     /// Does one slice of work, and returns whether the task is finished.
@@ -324,7 +334,7 @@ impl TaskReplay {
         }
         if let Some((seed_test, failed)) = &mut self.seed_test {
             seed_test.advance(&self.card);
-            if seed_test.failed.take().is_some() {
+            if seed_test.failed_run.take().is_some() {
                 *failed += 1;
                 seed_test.passed += 1;
             }
@@ -333,7 +343,7 @@ impl TaskReplay {
         if self.attempt.audit() {
             return Ok(false);
         }
-        let next = self.left.front().map(|made| &made.line.trigger);
+        let next = self.pending_actions.front().map(|made| &made.line.trigger);
         let halt = match next {
             Some(Trigger::Before(step)) => self.session.seek_step(*step).halt,
             Some(Trigger::At(time)) => self.play_to(*time),
@@ -341,15 +351,15 @@ impl TaskReplay {
             None => self.play_to(self.until),
         };
         self.attempt.follow(&self.session);
-        match (halt, self.left.pop_front()) {
+        match (halt, self.pending_actions.pop_front()) {
             (Halt::Busy, made) => {
-                made.into_iter().for_each(|made| self.left.push_front(made));
+                made.into_iter().for_each(|made| self.pending_actions.push_front(made));
                 Ok(false)
             }
             (Halt::Full, Some(_)) => Err("the run ends before its last action".into()),
             (_, Some(made)) => self.act(&made).map(|()| false),
             (_, None) if self.attempt.is_done() && Checks::new(&self.card).is_some() => {
-                self.checks = Checks::new(&self.card).map(|it| it.quick(0..=self.task.seeds));
+                self.checks = Checks::new(&self.card).map(|it| it.fail_fast(0..=self.task.seeds));
                 Ok(false)
             }
             (_, None) if self.attempt.is_done() && self.task.seeds > 0 => {
@@ -363,7 +373,8 @@ impl TaskReplay {
 
     /// Returns the first error that stopped the program, in the first run or in a check.
     fn program_error(&self) -> Option<ProgramError> {
-        let stopped = self.session.now().program()?.nodes.into_iter().find_map(|node| node.error);
+        let stopped =
+            self.session.current_run().program()?.nodes.into_iter().find_map(|node| node.error);
         stopped.or_else(|| self.checks.as_ref()?.report.main_failure()?.error.clone())
     }
 
@@ -372,22 +383,22 @@ impl TaskReplay {
         if time <= clock {
             Halt::There
         } else {
-            self.session.play_for(time.since(clock), STEPS).halt
+            self.session.play_for(time.since(clock), STEPS_PER_SLICE).halt
         }
     }
 
-    fn act(&mut self, made: &TimedAction) -> Result<(), String> {
-        let words = match &made.line.act {
+    fn act(&mut self, action: &TimedAction) -> Result<(), String> {
+        let words = match &action.line.act {
             Action::Input(act) => Template::to_string(act),
             Action::Expect(_) | Action::Say(_) | Action::Stop => {
-                return Err(format!("`{}` is not an action", made.line.act));
+                return Err(format!("`{}` is not an action", action.line.act));
             }
         };
-        let done = match made.joined {
+        let done = match action.joined {
             true => self.session.input_of(&words).and_then(|input| self.session.act_too(input)),
-            false => self.session.act_in_words(&words),
+            false => self.session.act_from_text(&words),
         };
-        done.map(drop).map_err(|why| format!("{}: {}", made.line, why.0))
+        done.map(drop).map_err(|why| format!("{}: {}", action.line, why.0))
     }
 
     /// Returns the number of goals reached, and the number of seeds with which all were reached.

@@ -83,7 +83,8 @@ pub fn csv(rows: &[Row]) -> String {
         |share: Option<Fraction>| [number(share.map(|it| it.got)), number(share.map(|it| it.of))];
     let cells = |row: &Row| {
         let score = row.score.as_ref();
-        let mut cells = vec![as_text(&row.name), as_text(&row.task), number(row.seed_of_name)];
+        let mut cells =
+            vec![escape_formula(&row.name), escape_formula(&row.task), number(row.seed_of_name)];
         cells.extend(share(
             score.map(|it| it.answers).filter(|_| row.points.is_some() || !row.is_other_version),
         ));
@@ -99,12 +100,15 @@ pub fn csv(rows: &[Row]) -> String {
                 &row.file,
                 &row.id,
             ]
-            .map(|it| as_text(it)),
+            .map(|it| escape_formula(it)),
         );
         cells.extend(share(row.points).into_iter().chain([number(row.group.map(|it| it as u64))]));
         cells
     };
-    write(b',', std::iter::once(COLUMNS.map(String::from).to_vec()).chain(rows.iter().map(cells)))
+    write_csv(
+        b',',
+        std::iter::once(COLUMNS.map(String::from).to_vec()).chain(rows.iter().map(cells)),
+    )
 }
 
 /// How a class answered one question.
@@ -119,7 +123,7 @@ pub struct QuestionRow {
     /// The number of wrong answers.
     pub wrong: usize,
     /// The most frequent wrong answer, or empty if there was none.
-    pub commonest_mistake: String,
+    pub most_common_wrong_answer: String,
 }
 
 /// Returns statistics for each answered question, sorted by descending share of wrong answers.
@@ -143,7 +147,7 @@ pub fn questions(rows: &[Row]) -> Vec<QuestionRow> {
             question: question.into(),
             answered,
             wrong: mistakes.values().sum(),
-            commonest_mistake: mistakes
+            most_common_wrong_answer: mistakes
                 .iter()
                 .max_by_key(|(_, count)| **count)
                 .map_or("", |(choice, _)| choice)
@@ -160,18 +164,18 @@ pub fn questions_csv(rows: &[Row]) -> String {
         ["task", "question", "answered", "wrong", "commonest mistake"].map(String::from).to_vec();
     let cells = |it: QuestionRow| {
         vec![
-            as_text(&it.task),
-            as_text(&it.question),
+            escape_formula(&it.task),
+            escape_formula(&it.question),
             it.answered.to_string(),
             it.wrong.to_string(),
-            as_text(&it.commonest_mistake),
+            escape_formula(&it.most_common_wrong_answer),
         ]
     };
-    write(b',', std::iter::once(header).chain(questions(rows).into_iter().map(cells)))
+    write_csv(b',', std::iter::once(header).chain(questions(rows).into_iter().map(cells)))
 }
 
 /// Formats rows as CSV (RFC 4180) in UTF-8, with a byte order mark so that Excel detects the encoding.
-pub(super) fn write(separator: u8, rows: impl IntoIterator<Item = Vec<String>>) -> String {
+pub(super) fn write_csv(separator: u8, rows: impl IntoIterator<Item = Vec<String>>) -> String {
     let mut builder = csv::WriterBuilder::new();
     let mut writer = builder
         .delimiter(separator)
@@ -186,7 +190,7 @@ pub(super) fn write(separator: u8, rows: impl IntoIterator<Item = Vec<String>>) 
 
 /// Escapes a cell so that no spreadsheet treats it as a formula. Text after each `;` is escaped too, because locales
 /// with a decimal comma split cells there.
-pub(super) fn as_text(cell: &str) -> String {
+pub(super) fn escape_formula(cell: &str) -> String {
     let formula = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
     let part = |part: &str| match part.trim_start().starts_with(formula) {
         true => format!("'{part}"),

@@ -23,10 +23,10 @@ const NAME_MAX: usize = 100;
 const FACT_MAX: usize = 4_000;
 
 /// Number of earlier submissions with the same name and digest that are checked to detect a quoted duplicate.
-const QUOTED_MAX: usize = 16;
+const DUPLICATE_LOOKBACK: usize = 16;
 
 /// Line length of a packed program, in characters. It is short enough that email clients do not wrap it.
-const PACKED_LINE: usize = 60;
+const PACKED_LINE_LENGTH: usize = 60;
 
 /// The text before and after the version in a submission's header.
 const VERSION_DELIMITERS: (&str, &str) = ("faultline ", " hand-in");
@@ -98,7 +98,7 @@ pub fn write(name: &str, key: &Key, work: &Work, score: &Score) -> String {
         let (words, right) = key.choice(place, choice).unwrap_or_default();
         format!(" {}: {}", if right { "Right" } else { "Wrong" }, without_brackets(words))
     };
-    let mut text = head(name, about, lesson) + &done(lesson, work, &feedback) + "\n";
+    let mut text = format_header(name, about, lesson) + &done(lesson, work, &feedback) + "\n";
     let Score { answers, goals, seeds, digest } = score;
     for (what, Fraction { got, of }) in
         [("right answers", answers), ("goals", goals), ("seeds", seeds)]
@@ -120,10 +120,10 @@ pub fn write(name: &str, key: &Key, work: &Work, score: &Score) -> String {
 /// Serializes unfinished work for the browser's storage. [`find_in_plain`] parses it.
 pub fn saved_work(name: &str, about: &LessonRef, lesson: &Lesson, work: &Work) -> String {
     let name = if name.is_empty() { "?" } else { name };
-    head(name, about, lesson) + &done(lesson, work, &|_, _| String::new()) + "[digest]\n"
+    format_header(name, about, lesson) + &done(lesson, work, &|_, _| String::new()) + "[digest]\n"
 }
 
-fn head(name: &str, about: &LessonRef, lesson: &Lesson) -> String {
+fn format_header(name: &str, about: &LessonRef, lesson: &Lesson) -> String {
     let (version, name) = (env!("CARGO_PKG_VERSION"), normalize_name(name));
     let (LessonRef { id, sum, seed }, title) = (about, without_brackets(&lesson.title));
     let mut text =
@@ -153,13 +153,13 @@ fn done(lesson: &Lesson, work: &Work, feedback: &dyn Fn(usize, usize) -> String)
                 let (said, choice) = (feedback(place, *choice), choice + 1);
                 text.push_str(&format!("[question {questions}: answer {choice}]{said}\n"));
             }
-            CardWork::Tried(tried) => text.push_str(&tried_text(tasks, tried, lesson)),
+            CardWork::Tried(tried) => text.push_str(&format_task_work(tasks, tried, lesson)),
         }
     }
     text
 }
 
-fn tried_text(number: usize, tried: &TaskWork, lesson: &Lesson) -> String {
+fn format_task_work(number: usize, tried: &TaskWork, lesson: &Lesson) -> String {
     let reached = if tried.was_reached { ", reached" } else { "" };
     let shown = if tried.was_shown { ", shown how" } else { "" };
     let mut text = format!("[task {number}{reached}{shown}]\n");
@@ -167,7 +167,7 @@ fn tried_text(number: usize, tried: &TaskWork, lesson: &Lesson) -> String {
         // Pack the program, because email loses indentation. Avoid `-` and `_`, which editors turn into dashes and
         // italics.
         let packed = pack(program).replace('-', "+").replace('_', "/");
-        for line in packed.as_bytes().chunks(PACKED_LINE) {
+        for line in packed.as_bytes().chunks(PACKED_LINE_LENGTH) {
             text.push_str(&format!("[program {}]\n", String::from_utf8_lossy(line)));
         }
     }
@@ -201,28 +201,28 @@ pub(super) fn has_submission(text: &str) -> bool {
 pub fn find_in_plain(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
     let mut found: Vec<Result<Submission, InvalidSubmission>> = Vec::new();
     let mut by_name: BTreeMap<(String, String), Vec<usize>> = BTreeMap::new();
-    let mut open: Option<Reader> = None;
-    let mut keep = |reader: Option<Reader>| {
+    let mut open: Option<SubmissionParser> = None;
+    let mut keep = |reader: Option<SubmissionParser>| {
         let Some(reader) = reader else { return };
         let alike = by_name
             .entry((reader.submission.name.clone(), reader.submission.claims.digest.clone()))
             .or_default();
         let read = reader.end();
-        if alike.iter().rev().take(QUOTED_MAX).all(|index| found[*index] != read) {
+        if alike.iter().rev().take(DUPLICATE_LOOKBACK).all(|index| found[*index] != read) {
             alike.push(found.len());
             found.push(read);
         }
     };
-    for fact in facts(text) {
+    for fact in bracketed_facts(text) {
         let lower = fact.to_ascii_lowercase().replace(['–', '—', '‑'], "-");
         if let Some(version) = lower
             .strip_prefix(VERSION_DELIMITERS.0)
             .and_then(|rest| rest.strip_suffix(VERSION_DELIMITERS.1))
         {
             keep(open.take());
-            open = Some(Reader::new(version));
+            open = Some(SubmissionParser::new(version));
         } else if let Some(reader) = &mut open {
-            reader.take(&fact, &lower);
+            reader.add_fact(&fact, &lower);
             if reader.is_over {
                 keep(open.take());
             }
@@ -233,15 +233,15 @@ pub fn find_in_plain(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
 }
 
 /// Returns the contents of each pair of square brackets, with whitespace collapsed.
-fn facts(text: &str) -> Vec<String> {
-    let text = plain(text);
+fn bracketed_facts(text: &str) -> Vec<String> {
+    let text = strip_quoting(text);
     let inside = text.split('[').skip(1).filter_map(|rest| rest.split_once(']'));
     let short = inside.map(|(fact, _)| fact).filter(|fact| fact.len() <= FACT_MAX);
     short.map(|fact| fact.split_whitespace().collect::<Vec<_>>().join(" ")).collect()
 }
 
 /// Joins the lines of a text, removing email quote markers and Markdown escapes.
-fn plain(text: &str) -> String {
+fn strip_quoting(text: &str) -> String {
     let lines = clean::lines(text).map(|line| {
         let line = line.text.trim_start_matches(|c: char| c == '>' || c.is_whitespace());
         line.replace('\\', "")
@@ -251,26 +251,26 @@ fn plain(text: &str) -> String {
 
 /// Parses one submission, fact by fact.
 #[derive(Default)]
-struct Reader {
+struct SubmissionParser {
     submission: Submission,
     is_over: bool,
     /// The first error found.
-    wrong: Option<String>,
+    error: Option<String>,
 }
 
-impl Reader {
-    fn new(version: &str) -> Reader {
+impl SubmissionParser {
+    fn new(version: &str) -> SubmissionParser {
         let submission = Submission { version: version.to_string(), ..Submission::default() };
-        Reader { submission, ..Reader::default() }
+        SubmissionParser { submission, ..SubmissionParser::default() }
     }
 
-    fn take(&mut self, fact: &str, lower: &str) {
-        if let Err(why) = self.read(fact, lower) {
-            self.wrong.get_or_insert(why);
+    fn add_fact(&mut self, fact: &str, lower: &str) {
+        if let Err(why) = self.parse_fact(fact, lower) {
+            self.error.get_or_insert(why);
         }
     }
 
-    fn read(&mut self, fact: &str, lower: &str) -> Result<(), String> {
+    fn parse_fact(&mut self, fact: &str, lower: &str) -> Result<(), String> {
         let Submission { name, about, claims, done, .. } = &mut self.submission;
         let value = |what: &str| {
             let rest = lower.strip_prefix(what)?.trim_start();
@@ -305,11 +305,11 @@ impl Reader {
         } else if let Some(time) = value("until") {
             done.push(Fact::Until(values::time(time, "")?));
         } else if let Some(share) = value("right answers") {
-            claims.answers = read_share(share).ok_or_else(unknown)?;
+            claims.answers = parse_fraction(share).ok_or_else(unknown)?;
         } else if let Some(share) = value("goals") {
-            claims.goals = read_share(share).ok_or_else(unknown)?;
+            claims.goals = parse_fraction(share).ok_or_else(unknown)?;
         } else if let Some(share) = value("seeds") {
-            claims.seeds = read_share(share).ok_or_else(unknown)?;
+            claims.seeds = parse_fraction(share).ok_or_else(unknown)?;
         } else if let Some(digest) = value("digest") {
             claims.digest = digest.to_string();
             self.is_over = true;
@@ -331,7 +331,7 @@ impl Reader {
             () if about.sum.is_empty() => Some("it does not say which lesson it is about"),
             () => None,
         };
-        match self.wrong.or(missing.map(str::to_string)) {
+        match self.error.or(missing.map(str::to_string)) {
             Some(why) => Err(InvalidSubmission { name: name.clone(), why }),
             None => Ok(self.submission),
         }
@@ -345,7 +345,7 @@ fn number(text: &str) -> Result<usize, String> {
     number.ok_or_else(|| format!("`{}` is not a positive number", text.trim()))
 }
 
-fn read_share(text: &str) -> Option<Fraction> {
+fn parse_fraction(text: &str) -> Option<Fraction> {
     let (got, of) = text.split_once("of")?;
     Some(Fraction { got: got.trim().parse().ok()?, of: of.trim().parse().ok()? })
 }
@@ -397,8 +397,8 @@ impl Submission {
                     tried.acts.push(TimedAction { line, joined: *joined });
                 }
                 Fact::Program(packed) => match unpack(packed) {
-                    Unpacked::Whole(program) => tried.program = Some(program),
-                    Unpacked::Begin(_) | Unpacked::Damaged => {
+                    Unpacked::Complete(program) => tried.program = Some(program),
+                    Unpacked::Truncated(_) | Unpacked::Damaged => {
                         return Err("its program is damaged: ask for the text again".into());
                     }
                 },

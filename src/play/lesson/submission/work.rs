@@ -43,46 +43,46 @@ pub struct WorkRecorder {
     /// The work recorded so far.
     pub work: Work,
     /// Whether the solution is being shown.
-    is_shown: bool,
+    is_showing_solution: bool,
     /// The latest attempt at the current task.
-    newest: Option<TaskWork>,
+    latest_attempt: Option<TaskWork>,
 }
 
 impl WorkRecorder {
     /// Starts a new attempt at a card. `is_shown` is true if the attempt plays the solution.
     pub fn begin(&mut self, is_shown: bool) {
-        (self.is_shown, self.newest) = (is_shown, None);
+        (self.is_showing_solution, self.latest_attempt) = (is_shown, None);
     }
 
     /// Records an answer. Only the first one counts, because the learner then knows the right answer.
-    pub fn answered(&mut self, place: usize, choice: usize) {
-        self.work.entry(place).or_insert(CardWork::Answered(choice));
+    pub fn answered(&mut self, card_index: usize, choice: usize) {
+        self.work.entry(card_index).or_insert(CardWork::Answered(choice));
     }
 
     /// Records the current attempt at a task. `given` is the task's original setup.
-    pub fn tried(&mut self, place: usize, session: &Session, given: &Setup) {
-        self.newest = TaskWork::of(session, given, self.is_shown);
-        self.keep(place);
+    pub fn tried(&mut self, card_index: usize, session: &Session, given: &Setup) {
+        self.latest_attempt = TaskWork::of(session, given, self.is_showing_solution);
+        self.store_latest_attempt(card_index);
     }
 
     /// Marks the latest attempt as having reached all goals.
-    pub fn reached(&mut self, place: usize) {
-        self.newest.iter_mut().for_each(|tried| tried.was_reached = true);
-        self.keep(place);
+    pub fn reached(&mut self, card_index: usize) {
+        self.latest_attempt.iter_mut().for_each(|tried| tried.was_reached = true);
+        self.store_latest_attempt(card_index);
     }
 
     /// Stores the latest attempt. A successful attempt is replaced only if it used the solution and the new one
     /// succeeds without it.
-    fn keep(&mut self, place: usize) {
-        let Some(newest) = &self.newest else { return };
-        let stays = match self.work.get(&place) {
+    fn store_latest_attempt(&mut self, card_index: usize) {
+        let Some(newest) = &self.latest_attempt else { return };
+        let stays = match self.work.get(&card_index) {
             Some(CardWork::Tried(old)) if old.was_reached => {
                 !newest.was_reached || newest.was_shown || !old.was_shown
             }
             Some(_) | None => false,
         };
         if !stays {
-            self.work.insert(place, CardWork::Tried(newest.clone()));
+            self.work.insert(card_index, CardWork::Tried(newest.clone()));
         }
     }
 }
@@ -97,8 +97,8 @@ pub struct TimedAction {
 }
 
 impl TaskWork {
-    /// Returns the work of a shift on call.
-    pub fn of_shift(shift: &Shift, was_shown: bool) -> TaskWork {
+    /// Returns the learner's work in an outage shift.
+    pub fn from_shift(shift: &Shift, was_shown: bool) -> TaskWork {
         TaskWork {
             was_reached: shift.end() == Some(ShiftEnd::Restored),
             was_shown,

@@ -6,8 +6,10 @@ mod to_lesson;
 use faultline_kit::{Lab, Setup, catalogue};
 use faultline_sim::{Ppm, Scene, Time};
 
-use super::plan::{is_same_label, whole_seconds};
-use super::{Chart, Counterfactual, Figure, LogRule, OperatorAction, Outage, Plan, Report};
+use super::plan::{is_same_label, parse_whole_seconds};
+use super::{
+    Chart, Counterfactual, IncidentReport, LogRule, OperatorAction, Outage, OutageMetric, Plan,
+};
 use crate::lesson::{Choice, Criterion, Hint, Lesson};
 use crate::script::{Line, ScriptError, change_setup, lab_named, suggest, values};
 use script::{Entry, split};
@@ -69,20 +71,20 @@ pub(crate) fn read(text: &str, labs: &[&'static Lab]) -> Result<Lesson, ScriptEr
     while run.next_at() == Some(Time::ZERO) {
         run.skip();
     }
-    let mut reader = Reader::new(parts.setup, parts.hidden, run.scene());
+    let mut reader = OutageParser::new(parts.setup, parts.hidden, run.scene());
     for entry in &parts.entries {
         let located = |message| ScriptError { line: entry.line, column: entry.column, message };
-        reader.entry(entry).map_err(located)?;
+        reader.read_entry(entry).map_err(located)?;
     }
     // A plan may name an action that is defined below it.
     for entry in parts.entries.iter().filter(|it| matches!(it.keyword, "solution" | "attempt")) {
         let located = |message| ScriptError { line: entry.line, column: entry.column, message };
-        reader.plan(entry).map_err(located)?;
+        reader.read_plan(entry).map_err(located)?;
     }
     reader.finish().map_err(|message| ScriptError { line: 1, column: 1, message: message.into() })
 }
 
-struct Reader {
+struct OutageParser {
     outage: Outage,
     /// The initial scene, against which the names of metrics are validated.
     scene: Scene,
@@ -95,28 +97,28 @@ struct Reader {
     answer: Vec<String>,
 }
 
-impl Reader {
-    fn new(setup: Setup, hidden: Vec<Line>, scene: Scene) -> Reader {
+impl OutageParser {
+    fn new(setup: Setup, hidden: Vec<Line>, scene: Scene) -> OutageParser {
         let outage = Outage {
             counterfactual: Counterfactual { line: 0, text: String::new(), setup: setup.clone() },
             setup,
-            clock: 9 * 60,
+            start_minute: 9 * 60,
             goal: Ppm::percent(95),
             budget: DEFAULT_BUDGET,
-            hold: 5,
+            hold_seconds: 5,
             seeds: 0,
             alert: String::new(),
             runbook: Vec::new(),
             charts: Vec::new(),
             logs: Vec::new(),
-            hidden,
+            hidden_lines: hidden,
             actions: Vec::new(),
             solutions: Vec::new(),
             attempts: Vec::new(),
             hints: Vec::new(),
-            report: Report::default(),
+            report: IncidentReport::default(),
         };
-        Reader {
+        OutageParser {
             outage,
             scene,
             title: String::new(),
@@ -128,7 +130,7 @@ impl Reader {
         }
     }
 
-    fn entry(&mut self, entry: &Entry) -> Result<(), String> {
+    fn read_entry(&mut self, entry: &Entry) -> Result<(), String> {
         let (outage, line, text) = (&mut self.outage, entry.line, entry.text.clone());
         match entry.keyword {
             "outage" if self.title.is_empty() => self.title = text,
@@ -142,17 +144,17 @@ impl Reader {
                 seeds @ 1..=SEEDS_MAX => outage.seeds = seeds,
                 _ => return Err(format!("expected 1 to {SEEDS_MAX} seeds")),
             },
-            "clock" => outage.clock = time_of_day(&text)?,
+            "clock" => outage.start_minute = parse_time_of_day(&text)?,
             "goal" => match values::share(&text, "%")? {
                 goal if goal > Ppm::percent(50) => outage.goal = goal,
                 _ => return Err("expected a goal above 50%, such as `goal 95%`".into()),
             },
-            "budget" => outage.budget = whole_seconds(&text)?,
-            "hold" => outage.hold = whole_seconds(&text)?,
+            "budget" => outage.budget = parse_whole_seconds(&text)?,
+            "hold" => outage.hold_seconds = parse_whole_seconds(&text)?,
             "alert" => outage.alert = text,
             "runbook" => outage.runbook.push(text),
             "chart" | "mark" | "log" | "look" => self.read_monitoring_line(entry)?,
-            "action" | "takes" | "do" => self.action(entry)?,
+            "action" | "takes" | "do" => self.read_action_line(entry)?,
             "hint" => outage.hints.push(Hint { line, text, spotlight: Vec::new() }),
             "ask" if self.question.is_none() => self.question = Some((line, text)),
             "ask" => return Err("an outage has one question, about its cause".into()),
@@ -167,11 +169,11 @@ impl Reader {
             "answer" => self.answer.push(text),
             "otherwise" => (outage.counterfactual.line, outage.counterfactual.text) = (line, text),
             "change" => change_setup(&mut outage.counterfactual.setup, &text)?,
-            "replace" => replace(&mut outage.counterfactual.setup, &text)?,
-            "source" => outage.report.source = Some(source(&text)?),
+            "replace" => apply_replacement(&mut outage.counterfactual.setup, &text)?,
+            "source" => outage.report.source = Some(parse_source(&text)?),
             "fact" => outage.report.facts.push(text),
-            "model" => outage.report.model.push(text),
-            "learn" => outage.report.labs.extend(labs(&text)?),
+            "model" => outage.report.model_differences.push(text),
+            "learn" => outage.report.labs.extend(parse_lab_ids(&text)?),
             _ => {}
         }
         Ok(())
@@ -183,9 +185,9 @@ impl Reader {
         match entry.keyword {
             "chart" => {
                 let (title, figure) = split_at_colon(entry, "chart Failed requests: failed")?;
-                let figure = Figure::read(figure, &outage.setup, &self.scene)?;
+                let figure = OutageMetric::read(figure, &outage.setup, &self.scene)?;
                 let chart = Chart { line, title: title.into(), figure, mark: None };
-                push(&mut outage.charts, chart, CHARTS_MAX, "charts")
+                push_within_limit(&mut outage.charts, chart, CHARTS_MAX, "charts")
             }
             "mark" => {
                 let (value, label) = split_at_colon(entry, "mark 300: timeout")?;
@@ -204,12 +206,12 @@ impl Reader {
                 };
                 let rule = LogRule {
                     line,
-                    figure: Figure::read(figure, &outage.setup, &self.scene)?,
+                    metric: OutageMetric::read(figure, &outage.setup, &self.scene)?,
                     is_above: above.is_some(),
                     threshold: values::whole(threshold.trim_end_matches(['%', ' ']))?,
                     text: text.into(),
                 };
-                push(&mut outage.logs, rule, LOG_RULES_MAX, "log rules")
+                push_within_limit(&mut outage.logs, rule, LOG_RULES_MAX, "log rules")
             }
             _ => {
                 let (title, text) =
@@ -226,25 +228,26 @@ impl Reader {
     }
 
     /// Reads a line of an operator's action.
-    fn action(&mut self, entry: &Entry) -> Result<(), String> {
+    fn read_action_line(&mut self, entry: &Entry) -> Result<(), String> {
         let actions = &mut self.outage.actions;
         if entry.keyword == "action" {
             if actions.iter().any(|action| is_same_label(&action.label, &entry.text)) {
                 return Err(format!("there is already an action `{}`", entry.text));
             }
             let label = entry.text.trim_end_matches('.').to_string();
-            let action = OperatorAction { line: entry.line, label, takes: 2, lines: Vec::new() };
-            return push(actions, action, ACTIONS_MAX, "actions");
+            let action =
+                OperatorAction { line: entry.line, label, duration_seconds: 2, lines: Vec::new() };
+            return push_within_limit(actions, action, ACTIONS_MAX, "actions");
         }
         let action = actions.last_mut().ok_or_else(|| missing_parent_error(entry, "action"))?;
         match entry.keyword {
-            "takes" => action.takes = whole_seconds(&entry.text)?,
+            "takes" => action.duration_seconds = parse_whole_seconds(&entry.text)?,
             _ => action.lines.extend(entry.effect.iter().cloned()),
         }
         Ok(())
     }
 
-    fn plan(&mut self, entry: &Entry) -> Result<(), String> {
+    fn read_plan(&mut self, entry: &Entry) -> Result<(), String> {
         let Outage { actions, solutions, attempts, .. } = &mut self.outage;
         if solutions.len() + attempts.len() == PLANS_MAX {
             return Err(format!("an outage has at most {PLANS_MAX} solutions and attempts"));
@@ -281,7 +284,12 @@ fn missing_parent_error(entry: &Entry, parent: &str) -> String {
     format!("`{}` belongs to the `{parent}` above it, and there is none", entry.keyword)
 }
 
-fn push<T>(list: &mut Vec<T>, item: T, max: usize, plural: &str) -> Result<(), String> {
+fn push_within_limit<T>(
+    list: &mut Vec<T>,
+    item: T,
+    max: usize,
+    plural: &str,
+) -> Result<(), String> {
     if list.len() == max {
         return Err(format!("an outage has at most {max} {plural}"));
     }
@@ -298,7 +306,7 @@ fn split_at_colon<'a>(entry: &'a Entry, example: &str) -> Result<(&'a str, &'a s
 }
 
 /// Parses `02:19` into minutes since midnight.
-fn time_of_day(text: &str) -> Result<u64, String> {
+fn parse_time_of_day(text: &str) -> Result<u64, String> {
     let number = |part: &str, limit| part.trim().parse::<u64>().ok().filter(|it| *it < limit);
     let minutes = text
         .split_once([':', '.', 'h'])
@@ -306,7 +314,7 @@ fn time_of_day(text: &str) -> Result<u64, String> {
     minutes.ok_or_else(|| format!("expected a time of day such as `02:19`, not `{text}`"))
 }
 
-fn replace(setup: &mut Setup, text: &str) -> Result<(), String> {
+fn apply_replacement(setup: &mut Setup, text: &str) -> Result<(), String> {
     let Some(program) = setup.program() else {
         return Err("this lab has no text to replace; use `change NAME=VALUE`".into());
     };
@@ -321,7 +329,7 @@ fn replace(setup: &mut Setup, text: &str) -> Result<(), String> {
 }
 
 /// Parses a title and a URL. Only web URLs are accepted, because the debrief makes a link of it.
-fn source(text: &str) -> Result<(String, String), String> {
+fn parse_source(text: &str) -> Result<(String, String), String> {
     let is_url = |word: &&str| word.starts_with("https://") || word.starts_with("http://");
     let Some(url) = text.split(' ').find(is_url) else {
         return Err("expected the report's title and its URL, which begins with `https://`".into());
@@ -331,7 +339,7 @@ fn source(text: &str) -> Result<(String, String), String> {
     Ok((if title.is_empty() { url } else { title }.into(), url.into()))
 }
 
-fn labs(text: &str) -> Result<Vec<&'static str>, String> {
+fn parse_lab_ids(text: &str) -> Result<Vec<&'static str>, String> {
     let names = text.split(',').map(str::trim).filter(|name| !name.is_empty());
     // A page built for a single lab does not know the other labs, so it omits their links.
     let is_alone = catalogue::listing().len() == 1;
@@ -340,7 +348,7 @@ fn labs(text: &str) -> Result<Vec<&'static str>, String> {
 }
 
 /// Returns the message for a line that begins with an unknown word.
-fn unknown_keyword(word: &str) -> String {
+fn unknown_keyword_error(word: &str) -> String {
     match suggest::nearest(word, KEYWORDS.into_iter().chain(["lab"])) {
         Some(near) => format!("`{word}` begins no line of an outage; did you mean `{near}`?"),
         None if suggest::verbs().any(|verb| verb == word) => {

@@ -1,10 +1,10 @@
-//! Splits an outage into its own lines and script lines, and passes the latter to the script parser.
+//! Splits an outage file into keyword lines and script lines, and passes the script lines to the script parser.
 
 use faultline_kit::{Lab, Setup};
 use faultline_sim::{Span, Time};
 
 use super::super::shift::ALERT_DEADLINE;
-use super::{KEYWORDS, unknown_keyword};
+use super::{KEYWORDS, unknown_keyword_error};
 use crate::lesson::strip_bullet;
 use crate::script::parse::joined;
 use crate::script::{Action, Line, ScriptError, Trigger, clean, read_with};
@@ -19,7 +19,7 @@ const LINE_DELAY_MAX: u64 = 2 * ALERT_DEADLINE;
 /// The default time of a `do` line.
 const DEFAULT_ACTION_TIME: &str = "+0ms ";
 
-/// One of an outage's own lines.
+/// A line that begins with one of the outage keywords.
 pub(super) struct Entry {
     pub line: usize,
     /// The column of its text.
@@ -77,7 +77,7 @@ pub(super) fn split(text: &str, labs: &[&'static Lab]) -> Result<OutageLines, Sc
                 return error(first.column, "an outage has one `lab` line".into());
             }
             None if word.chars().all(char::is_alphabetic) && !SCRIPT_WORDS.contains(&&*word) => {
-                return error(first.column, unknown_keyword(&word));
+                return error(first.column, unknown_keyword_error(&word));
             }
             None => script.push_str(line.typed()),
         }

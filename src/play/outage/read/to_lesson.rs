@@ -1,11 +1,11 @@
 //! Wraps an outage in a lesson, so that links, packages, submissions and grading treat it like any challenge.
 
 use super::super::shift::line_at;
-use super::Reader;
+use super::OutageParser;
 use crate::lesson::{Card, Criterion, Goal, Lesson, Offers, Prompt, Question, Task};
 use crate::script::{Action, Script};
 
-impl Reader {
+impl OutageParser {
     /// Returns a lesson with a task, which a [`Shift`](crate::outage::Shift) judges, and the question about the cause.
     pub(super) fn into_lesson(self) -> Lesson {
         let lines = vec![line_at(0, Action::Stop)];

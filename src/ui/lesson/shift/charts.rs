@@ -7,8 +7,8 @@ use faultline_play::outage::{Dashboard, Series};
 
 use crate::number::{decimal, path};
 
-/// The plots are this many units wide and high.
-const SIZE: f64 = 100.0;
+/// Width and height of a plot, in SVG units.
+const PLOT_SIZE: f64 = 100.0;
 
 /// Returns all charts. `spotlight` is the title of the one that a hint points at.
 pub fn grid(dashboard: &Dashboard, spotlight: Option<&String>) -> Html {
@@ -22,21 +22,25 @@ pub fn grid(dashboard: &Dashboard, spotlight: Option<&String>) -> Html {
     }
 }
 
-/// Returns the style that places an element at a share of its parent, for `--at` in the style sheet.
-pub fn at(share: f64) -> String {
+/// Returns the style that positions an element at a fraction of its parent's size, through the CSS variable `--at`.
+pub fn position_style(share: f64) -> String {
     format!("--at:{}", decimal(share, 4))
 }
 
 /// Returns the minutes of the run, up to `end`, at which the displayed time of day is a round number.
-pub fn round_times(dashboard: &Dashboard, end: u64) -> impl Iterator<Item = u64> {
-    let (start, step) = (dashboard.clock, [5, 10, 15, 30, 60].into_iter().find(|it| end / it <= 5));
+pub fn tick_minutes(dashboard: &Dashboard, end: u64) -> impl Iterator<Item = u64> {
+    let (start, step) =
+        (dashboard.start_minute, [5, 10, 15, 30, 60].into_iter().find(|it| end / it <= 5));
     (0..=end).filter(move |minute| (start + minute).is_multiple_of(step.unwrap_or(60)))
 }
 
 /// Returns a line through points, and the area below it, as two SVG paths. A missing value leaves a gap.
 pub fn curve(values: &[Option<u64>], end: u64, top: u64) -> (String, String) {
     let point = |(index, value): (usize, &Option<u64>)| {
-        Some(((index + 1) as f64 / end as f64 * SIZE, SIZE - (*value)? as f64 / top as f64 * SIZE))
+        Some((
+            (index + 1) as f64 / end as f64 * PLOT_SIZE,
+            PLOT_SIZE - (*value)? as f64 / top as f64 * PLOT_SIZE,
+        ))
     };
     let points: Vec<Option<(f64, f64)>> = values.iter().enumerate().map(point).collect();
     let (mut line, mut area) = (String::new(), String::new());
@@ -44,7 +48,8 @@ pub fn curve(values: &[Option<u64>], end: u64, top: u64) -> (String, String) {
         let stretch: Vec<(f64, f64)> = stretch.iter().flatten().copied().collect();
         if let (Some(first), Some(last)) = (stretch.first(), stretch.last()) {
             line += &path(&[&stretch[..], &[*last]].concat());
-            area += &path(&[&[(first.0, SIZE)], &stretch[..], &[(last.0, SIZE)]].concat());
+            area +=
+                &path(&[&[(first.0, PLOT_SIZE)], &stretch[..], &[(last.0, PLOT_SIZE)]].concat());
         }
     }
     (line, area)
@@ -61,8 +66,10 @@ pub fn plot((line, area): (String, String)) -> Html {
 
 fn chart(series: &Series, dashboard: &Dashboard, names_orders: bool, is_lit: bool) -> Html {
     let (end, top) = (dashboard.now.max(1), series.axis_top());
-    let (across, up) =
-        (|minute: u64| at(minute as f64 / end as f64), |value: u64| at(value as f64 / top as f64));
+    let (across, up) = (
+        |minute: u64| position_style(minute as f64 / end as f64),
+        |value: u64| position_style(value as f64 / top as f64),
+    );
     let done = dashboard.orders.iter().enumerate().filter(|(_, order)| order.done_at <= end);
     let is_bad = series.shows_failures && dashboard.is_failing;
     html! {
@@ -71,14 +78,14 @@ fn chart(series: &Series, dashboard: &Dashboard, names_orders: bool, is_lit: boo
                 <span>{ &series.title }</span>{ " " }
                 <span class={classes!("reading", is_bad.then_some("is-fault"))}>
                     { series.latest() }{ " " }
-                    if let Some(usual) = series.usual { <small>{ format!("usually {}", series.format(usual)) }</small> }
+                    if let Some(usual) = series.baseline { <small>{ format!("usually {}", series.format(usual)) }</small> }
                 </span>
             </figcaption>
             <div class="plot-area" aria-hidden="true">
                 for value in [0, top / 2, top] {
                     <p class="level" ~style={up(value)}><span>{ if value == 0 { "0".into() } else { series.format(value) } }</span></p>
                 }
-                for minute in round_times(dashboard, end) {
+                for minute in tick_minutes(dashboard, end) {
                     <time ~style={across(minute)}>{ dashboard.time(minute) }</time>
                 }
                 for (index, order) in done {

@@ -6,21 +6,21 @@ use yew::prelude::*;
 
 use faultline_kit::catalogue::{self, Listed};
 use faultline_play::lesson::{Criterion, Lesson};
-use faultline_play::outage::{Debrief, Report, RunSummary, ShiftEnd};
+use faultline_play::outage::{Debrief, IncidentReport, RunSummary, ShiftEnd};
 use faultline_play::{ActionFilter, REPLAY_MAX, Session};
 use faultline_sim::Input;
 
 use super::charts::{curve, plot};
 use super::dialogs::question;
-use super::view::on;
+use super::view::on_click;
 use super::{Dialog, Msg};
 use crate::host::{Host, HostRef};
 use crate::lesson::{LessonProps, assign_hash, name_prompt, store};
-use crate::parts::Icon;
-use crate::parts::menu::Item;
 use crate::player::{self, PlayerUrl};
-use crate::route::{lab_hash, learn_hash, listed};
+use crate::route::{find_listing, lab_hash, learn_hash};
 use crate::state::{self, HostMessage, Tab};
+use crate::widgets::Icon;
+use crate::widgets::menu::Item;
 
 #[derive(Properties, PartialEq)]
 pub struct DebriefProps {
@@ -52,13 +52,13 @@ impl Host for DebriefHost {
         Vec::new()
     }
 
-    fn after(&self, _session: &mut Session, _is_playing: bool) {}
+    fn on_update(&self, _session: &mut Session, _is_playing: bool) {}
 
     fn has_tab(&self, _tab: Tab) -> bool {
         true
     }
 
-    fn forbids(&self) -> ActionFilter {
+    fn action_filter(&self) -> ActionFilter {
         Rc::new(|_: &Input| None)
     }
 
@@ -74,19 +74,19 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
     let shown = use_state(|| 0);
     let host = use_memo((), |()| HostRef(Rc::new(DebriefHost(page.listed, menu_items(props)))));
     let runs = [
-        ("Your shift", &debrief.own),
-        ("Doing nothing", &debrief.nothing),
-        ("A better design", &debrief.otherwise),
+        ("Your shift", &debrief.learner),
+        ("Doing nothing", &debrief.without_action),
+        ("A better design", &debrief.counterfactual),
     ];
-    let end = runs.iter().map(|(_, run)| run.failed.len()).max().unwrap_or(1) as u64;
+    let end = runs.iter().map(|(_, run)| run.failed_percent.len()).max().unwrap_or(1) as u64;
     let row = |(index, (name, run)): (usize, &(&'static str, &RunSummary))| {
         let (show, failed) =
-            (shown.setter(), run.failed.iter().copied().map(Some).collect::<Vec<_>>());
+            (shown.setter(), run.failed_percent.iter().copied().map(Some).collect::<Vec<_>>());
         let is_good = run.duration.is_none() || run.end == Some(ShiftEnd::Restored);
         html! {
             <button type="button" class="run-summary" aria-pressed={(*shown == index).to_string()} onclick={move |_| show.set(index)}>
-                <span><b>{ *name }</b>{ " " }<span class={if is_good { "is-good" } else { "is-fault" }}>{ run.result() }</span>{ " " }
-                    <small>{ format!("{} of {} min of the budget", run.spent, outage.budget) }</small></span>
+                <span><b>{ *name }</b>{ " " }<span class={if is_good { "is-good" } else { "is-fault" }}>{ run.describe_result() }</span>{ " " }
+                    <small>{ format!("{} of {} min of the budget", run.budget_spent, outage.budget) }</small></span>
                 { plot(curve(&failed, end, 100)) }
             </button>
         }
@@ -95,8 +95,7 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
     let mut query =
         vec![("script".to_string(), run.script.to_string()), ("speed".into(), "1s".into())];
     query.extend(run.alert_step.map(|step| ("at".to_string(), step.to_string())));
-    let at =
-        PlayerUrl { what: page.lab.id.into(), query, labs: vec![page.lab], notices: Vec::new() };
+    let at = PlayerUrl { id: page.lab.id.into(), query, labs: vec![page.lab], notices: Vec::new() };
     let player =
         player::lab(at, page.settings.clone(), page.set_settings.clone(), Some((*host).clone()));
     html! {
@@ -111,7 +110,7 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
                     <p><b>{ "A way out. " }</b>{ format!("{}.", plan.describe(outage).join(". ")) }</p>
                 }
                 { report(&outage.report) }
-                { outcome_comparison(props, send) }
+                { navigation(props, send) }
             </section>
             <div class="lesson-player">{ player }</div>
         </div>
@@ -122,9 +121,9 @@ fn menu_items(props: &DebriefProps) -> Html {
     let (listed, send) = (props.page.listed, &props.send);
     html! {
         <>
-            if props.can_submit { { Item::new(Icon::Send, "Hand in").button(on(send, Msg::Open(Some(Dialog::Submit)))) } }
+            if props.can_submit { { Item::new(Icon::Send, "Hand in").button(on_click(send, Msg::Open(Some(Dialog::Submit)))) } }
             if !store::is_framed() && !name_prompt::is_homework(listed) {
-                { Item::new(Icon::Link, "Copy a link to your shift").button(on(send, Msg::CopyLink)) }
+                { Item::new(Icon::Link, "Copy a link to your shift").button(on_click(send, Msg::CopyLink)) }
                 { Item::new(Icon::Share, "Share, embed or package").link(&assign_hash(listed)) }
             }
         </>
@@ -154,10 +153,10 @@ fn verdict(lesson: &Lesson, named: Option<usize>) -> Html {
     }
 }
 
-fn report(report: &Report) -> Html {
+fn report(report: &IncidentReport) -> Html {
     let paragraphs =
         |texts: &[String]| texts.iter().map(|text| html! { <p>{ text }</p> }).collect::<Html>();
-    let labs = report.labs.iter().filter_map(|id| listed(id));
+    let labs = report.labs.iter().filter_map(|id| find_listing(id));
     html! {
         <>
             if report.source.is_some() || !report.facts.is_empty() {
@@ -169,7 +168,7 @@ fn report(report: &Report) -> Html {
             }
             <h3>{ "What the model does" }</h3>
             <p>{ "Every number on the dashboards and in the player is the model's. The player shows each minute of your shift as one second." }</p>
-            { paragraphs(&report.model) }
+            { paragraphs(&report.model_differences) }
             if !store::is_framed() && !report.labs.is_empty() {
                 <h3>{ "Learn the mechanism" }</h3>
                 <p class="row">for lab in labs { <a class="button" href={format!("#{}", lab_hash(lab.id))}>{ lab.title }</a> }</p>
@@ -178,15 +177,15 @@ fn report(report: &Report) -> Html {
     }
 }
 
-fn outcome_comparison(props: &DebriefProps, send: &Callback<Msg>) -> Html {
+fn navigation(props: &DebriefProps, send: &Callback<Msg>) -> Html {
     let mut later =
         catalogue::outages().into_iter().skip_while(|it| it.listed.id != props.page.listed.id);
     let next = later.nth(1).filter(|_| !store::is_framed());
     html! {
         <nav class="lesson-ways" aria-label="After the debrief">
-            <button type="button" class="button quiet" onclick={on(send, Msg::Again)}>{ "Try again" }</button>
+            <button type="button" class="button quiet" onclick={on_click(send, Msg::Again)}>{ "Try again" }</button>
             if props.can_submit && props.page.learner.is_some() {
-                <button type="button" class="button" onclick={on(send, Msg::Open(Some(Dialog::Submit)))}>{ "Hand in" }</button>
+                <button type="button" class="button" onclick={on_click(send, Msg::Open(Some(Dialog::Submit)))}>{ "Hand in" }</button>
             }
             <span class="spread" />
             if let Some(next) = next {

@@ -5,10 +5,10 @@ use yew::prelude::{Callback, Event, Html, Properties, SubmitEvent, component, ht
 use faultline_play::lesson::{Choice, Lesson, Offers, Prompt, Question, shuffled};
 use faultline_play::outage::{Dashboard, Outage};
 
-use super::view::on;
+use super::view::on_click;
 use super::{Dialog, Msg, OnCall};
 use crate::lesson::{LessonMsg, submission};
-use crate::parts::dialog;
+use crate::widgets::dialog;
 
 /// Returns the question about the cause, and its choices in the order of the file.
 pub fn question(lesson: &Lesson) -> (&Question, &[Choice]) {
@@ -22,11 +22,13 @@ pub fn question(lesson: &Lesson) -> (&Question, &[Choice]) {
 }
 
 /// Returns the dialog that is open during a shift, if there is one.
-pub fn open(state: &OnCall, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
+pub fn current_dialog(state: &OnCall, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
     let close = send.reform(|_| Msg::Open(None));
     match state.dialog {
         Some(Dialog::Runbook) => dialog("Runbook", &close, runbook(&state.outage)),
-        Some(Dialog::Hints) => dialog("Hints", &close, hints(&state.outage, state.hints, send)),
+        Some(Dialog::Hints) => {
+            dialog("Hints", &close, hints(&state.outage, state.hints_revealed, send))
+        }
         Some(Dialog::Table) => dialog("The charts as a table", &close, table(dashboard)),
         Some(Dialog::Cause) => {
             let (question, choices) = question(&state.lesson);
@@ -37,7 +39,7 @@ pub fn open(state: &OnCall, dashboard: &Dashboard, send: &Callback<Msg>) -> Html
             dialog(
                 "Name the cause",
                 &close,
-                html! { <Cause {text} {choices} {is_over} send={send.clone()} /> },
+                html! { <CauseForm {text} {choices} {is_over} send={send.clone()} /> },
             )
         }
         Some(Dialog::Submit) | None => html! {},
@@ -46,7 +48,7 @@ pub fn open(state: &OnCall, dashboard: &Dashboard, send: &Callback<Msg>) -> Html
 
 /// Returns the submission dialog, if it is open. The submission reveals whether the answer is right, so only the
 /// debrief offers it.
-pub fn submit(state: &OnCall, send: &Callback<Msg>) -> Html {
+pub fn submit_dialog(state: &OnCall, send: &Callback<Msg>) -> Html {
     let Some((store, work)) =
         state.record.submission().filter(|_| state.dialog == Some(Dialog::Submit))
     else {
@@ -62,7 +64,7 @@ fn runbook(outage: &Outage) -> Html {
         "Serve at least {} of all requests for {} minutes in a row, with no user turned away, before the error budget is gone. \
          Then name the cause. Each action takes time, and you can do one at a time. You can pause, but not go back.",
         outage.goal.to_string().replace('%', " %"),
-        outage.hold
+        outage.hold_seconds
     );
     html! {
         <div class="runbook">
@@ -95,7 +97,7 @@ fn hints(outage: &Outage, revealed: usize, send: &Callback<Msg>) -> Html {
             html! { <li class="revealed" tabindex="-1"><p>{ text }</p></li> }
         }
         std::cmp::Ordering::Equal => {
-            html! { <li><button type="button" class="button" onclick={on(send, Msg::Hint)}>{ label }</button></li> }
+            html! { <li><button type="button" class="button" onclick={on_click(send, Msg::Hint)}>{ label }</button></li> }
         }
         std::cmp::Ordering::Greater => html! { <li class="soft">{ label }</li> },
     };
@@ -124,7 +126,7 @@ fn table(dashboard: &Dashboard) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct CauseProps {
+struct CauseFormProps {
     text: String,
     /// Each choice's index in the file, and its text.
     choices: Vec<(usize, String)>,
@@ -133,7 +135,7 @@ struct CauseProps {
 }
 
 #[component]
-fn Cause(CauseProps { text, choices, is_over, send }: &CauseProps) -> Html {
+fn CauseForm(CauseFormProps { text, choices, is_over, send }: &CauseFormProps) -> Html {
     let marked = use_state(|| None::<usize>);
     let (send, chosen) = (send.clone(), *marked);
     let onsubmit = move |event: SubmitEvent| {

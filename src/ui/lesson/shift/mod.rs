@@ -4,8 +4,8 @@
 //! shows the cause, is not even created.
 
 mod charts;
+mod console;
 mod debrief;
-mod desk;
 mod dialogs;
 mod record;
 mod timeline;
@@ -23,11 +23,11 @@ use faultline_play::lesson::{self, Lesson};
 use faultline_play::link::pairs;
 use faultline_play::outage::{Dashboard, Debrief, Outage, Shift, ShiftEnd, ShiftLink};
 
-use super::report::Report;
+use super::report::ScoreReport;
 use super::submission::WorkStore;
 use super::{LessonProps, custom, name_prompt};
 use crate::browser;
-use record::Record;
+use record::ShiftRecord;
 
 /// The playback speeds: real milliseconds per displayed minute, and a label.
 const SPEEDS: [(u32, &str); 3] = [(4_000, "Slow"), (2_000, "Normal"), (700, "Fast")];
@@ -45,23 +45,23 @@ pub struct OnCall {
     shift: Shift,
     /// `None` while the shift is catching up to the moment at which it opens.
     dashboard: Option<Dashboard>,
-    record: Record,
+    record: ShiftRecord,
     /// The minute that the shift is catching up to, and the timer for its next slice.
     catching_up: Option<(u64, Timeout)>,
     /// Advances the shift while it plays.
     ticker: Option<Interval>,
-    pace: u32,
+    ms_per_minute: u32,
     is_acknowledged: bool,
     dialog: Option<Dialog>,
     shows_logs: bool,
     /// Number of hints revealed so far. The last one is the solution.
-    hints: usize,
+    hints_revealed: usize,
     debrief: Option<Rc<Debrief>>,
     /// Feedback on the user's last request, such as "link copied".
     notice: Option<String>,
     /// CSS selector of the element to focus after the next render.
-    focus: Option<&'static str>,
-    report: Option<Rc<RefCell<Report>>>,
+    pending_focus: Option<&'static str>,
+    report: Option<Rc<RefCell<ScoreReport>>>,
     _visibility: EventListener,
 }
 
@@ -86,7 +86,7 @@ pub enum Msg {
     Open(Option<Dialog>),
     ShowLogs(bool),
     Hint,
-    /// Names the cause: the index of the choice in the file. It ends the shift.
+    /// Submits the learner's choice of cause, as its index in the lesson file, and ends the shift.
     Answer(usize),
     /// Starts the shift again.
     Again,
@@ -123,7 +123,7 @@ impl Component for OnCall {
         let store = link
             .is_none()
             .then(|| WorkStore::new(listed.id, about, lesson.clone(), learner.as_ref()));
-        let (record, saved) = Record::open(listed.id, store);
+        let (record, saved) = ShiftRecord::open(listed.id, store);
         let (orders, until) = link.map(|link| (link.orders, link.now)).unwrap_or(saved);
         let shift =
             Shift::replay(outage.clone(), &orders).expect("reading the outage has started it");
@@ -136,14 +136,14 @@ impl Component for OnCall {
             record,
             catching_up: Some((until, schedule_slice(ctx))),
             ticker: None,
-            pace: SPEEDS[1].0,
+            ms_per_minute: SPEEDS[1].0,
             is_acknowledged: !orders.is_empty(),
             dialog: None,
             shows_logs: false,
-            hints: 0,
+            hints_revealed: 0,
             debrief: None,
             notice,
-            focus: None,
+            pending_focus: None,
             report: None,
             _visibility: browser::on_visibility(move |_| link.send_message(Msg::Play(false))),
         }
@@ -155,17 +155,17 @@ impl Component for OnCall {
             Msg::Advance(minutes) => {
                 self.is_acknowledged = true;
                 (0..minutes).for_each(|_| self.shift.advance());
-                self.changed_shift();
+                self.on_shift_changed();
             }
             Msg::Play(is_playing) => self.play(ctx, is_playing),
             Msg::Pace(pace) => {
-                self.pace = pace;
+                self.ms_per_minute = pace;
                 self.play(ctx, self.ticker.is_some());
             }
             Msg::Order(action) => {
                 if self.shift.order(action).is_ok() {
                     self.is_acknowledged = true;
-                    self.changed_shift();
+                    self.on_shift_changed();
                     self.send_progress();
                     self.play(ctx, self.ticker.is_some() || !browser::prefers_reduced_motion());
                 }
@@ -184,7 +184,7 @@ impl Component for OnCall {
             Msg::CopyLink => self.copy_link(ctx),
             Msg::Notice(notice) => self.notice = notice,
             Msg::Forget => {
-                self.record.forget();
+                self.record.delete();
                 browser::reload();
             }
         }
@@ -199,7 +199,7 @@ impl Component for OnCall {
         if let Some(dialog) = browser::find(".shift > dialog") {
             browser::open_dialog(&dialog);
         }
-        if let Some(selector) = self.focus.take() {
+        if let Some(selector) = self.pending_focus.take() {
             browser::focus(selector);
         }
     }
@@ -235,26 +235,28 @@ impl OnCall {
         }
         let link = ctx.link().clone();
         let tick = move || link.send_message(Msg::Advance(1));
-        self.ticker = is_playing.then(|| Interval::new(self.pace, tick));
+        self.ticker = is_playing.then(|| Interval::new(self.ms_per_minute, tick));
     }
 
     /// Saves and shows the shift, and stops at its end.
-    fn changed_shift(&mut self) {
+    fn on_shift_changed(&mut self) {
         self.record.save(&self.shift);
         self.dashboard = Some(self.shift.dashboard());
         if self.shift.end().is_some() {
             self.ticker = None;
-            self.focus = Some("#shift-title");
+            self.pending_focus = Some("#shift-title");
             self.send_progress();
         }
     }
 
     fn reveal_hint(&mut self) {
-        self.hints += 1;
-        if self.hints > self.outage.hints.len() && self.shift.end() != Some(ShiftEnd::Restored) {
+        self.hints_revealed += 1;
+        if self.hints_revealed > self.outage.hints.len()
+            && self.shift.end() != Some(ShiftEnd::Restored)
+        {
             self.record.show_solution(&self.shift);
         }
-        self.focus = Some("dialog .hints > .revealed:nth-last-child(1 of .revealed)");
+        self.pending_focus = Some("dialog .hints > .revealed:nth-last-child(1 of .revealed)");
     }
 
     fn open_debrief(&mut self) {
@@ -263,7 +265,7 @@ impl OnCall {
             Ok(debrief) => self.debrief = Some(Rc::new(debrief)),
             Err(why) => self.notice = Some(format!("The debrief cannot be played: {why}.")),
         }
-        self.focus = Some("#lesson-heading");
+        self.pending_focus = Some("#lesson-heading");
         self.send_progress();
     }
 
@@ -279,18 +281,18 @@ impl OnCall {
         let (seed, orders) = (self.outage.setup.seed, self.shift.orders().to_vec());
         let query = ShiftLink { seed, orders, now: self.shift.now() }.query();
         let hash = custom::hash_of(ctx.props().listed);
-        let url = browser::address(&format!(
+        let url = browser::absolute_url(&format!(
             "{hash}{}{query}",
             if hash.contains('?') { '&' } else { '?' }
         ));
         let (link, fallback) = (ctx.link().clone(), format!("Copy this link: {url}"));
-        browser::copy(&url, move |is_copied| {
+        browser::copy_to_clipboard(&url, move |is_copied| {
             let notice = if is_copied { "The link is copied.".into() } else { fallback };
             link.send_message(Msg::Notice(Some(notice)));
         });
     }
 
-    /// Reports the state and the score to the page around a frame.
+    /// Reports the state and the score to the embedding page.
     fn send_progress(&mut self) {
         let has_missed = self.shift.end().is_some_and(|end| end != ShiftEnd::Restored);
         self.report = self.record.report(self.debrief.is_some(), has_missed);

@@ -7,20 +7,20 @@ use faultline_play::lesson::submission::{CardWork, TaskWork, Work};
 use faultline_play::link::pairs;
 use faultline_play::outage::{Order, Shift, ShiftEnd, ShiftLink};
 
-use crate::lesson::report::Report;
+use crate::lesson::report::ScoreReport;
 use crate::lesson::store;
 use crate::lesson::submission::WorkStore;
 use crate::progress;
 
 /// The indexes of an outage's two cards.
-const TASK: usize = 0;
-const QUESTION: usize = 1;
+const TASK_CARD: usize = 0;
+const QUESTION_CARD: usize = 1;
 
 /// Suffixes of the current shift's link, added once the solution or the debrief has been shown.
 const SOLUTION_SHOWN_SUFFIX: &str = "&shown";
 const DEBRIEF_SUFFIX: &str = "&debrief";
 
-pub struct Record {
+pub struct ShiftRecord {
     id: &'static str,
     /// `None` for a shift opened from a shared link, which is not saved.
     store: Option<Rc<WorkStore>>,
@@ -29,22 +29,23 @@ pub struct Record {
     knows_solution: bool,
     is_in_debrief: bool,
     /// The cause that the learner named for the current shift.
-    named: Option<usize>,
+    chosen_cause: Option<usize>,
 }
 
-impl Record {
+impl ShiftRecord {
     /// Returns the saved record, with the orders and the time of the interrupted shift.
-    pub fn open(id: &'static str, store: Option<WorkStore>) -> (Record, (Vec<Order>, u64)) {
-        let work = store.as_ref().map(WorkStore::kept).unwrap_or_default();
-        let current = store.as_ref().and_then(|it| store::kept(&it.step_key)).unwrap_or_default();
+    pub fn open(id: &'static str, store: Option<WorkStore>) -> (ShiftRecord, (Vec<Order>, u64)) {
+        let work = store.as_ref().map(WorkStore::load).unwrap_or_default();
+        let current = store.as_ref().and_then(|it| store::get(&it.step_key)).unwrap_or_default();
         let left = ShiftLink::read(&pairs(&current)).and_then(Result::ok);
-        let record = Record {
+        let record = ShiftRecord {
             id,
             store: store.map(Rc::new),
-            knows_solution: current.contains(SOLUTION_SHOWN_SUFFIX) || work.contains_key(&QUESTION),
-            is_in_debrief: current.contains(DEBRIEF_SUFFIX) && work.contains_key(&QUESTION),
+            knows_solution: current.contains(SOLUTION_SHOWN_SUFFIX)
+                || work.contains_key(&QUESTION_CARD),
+            is_in_debrief: current.contains(DEBRIEF_SUFFIX) && work.contains_key(&QUESTION_CARD),
             work,
-            named: None,
+            chosen_cause: None,
         };
         (record, left.map(|link| (link.orders, link.now)).unwrap_or_default())
     }
@@ -57,9 +58,9 @@ impl Record {
         self.knows_solution
     }
 
-    /// Returns the cause that was named last, or else the first answer, which is the one that counts.
-    pub fn named(&self) -> Option<usize> {
-        self.named.or(match self.work.get(&QUESTION) {
+    /// Returns the most recently chosen cause, or else the stored first answer, which is the one that is graded.
+    pub fn chosen_cause(&self) -> Option<usize> {
+        self.chosen_cause.or(match self.work.get(&QUESTION_CARD) {
             Some(CardWork::Answered(choice)) => Some(*choice),
             _ => None,
         })
@@ -70,19 +71,23 @@ impl Record {
         Some((self.store.as_ref()?, self.work.clone()))
     }
 
-    /// Saves the current shift. It replaces the graded one, unless that restored the service without help.
+    /// Saves the current shift. It replaces the graded shift, unless the graded shift restored the service without
+    /// help.
     pub fn save(&mut self, shift: &Shift) {
         if !self.has_solved() && !self.is_in_debrief {
-            self.work.insert(TASK, CardWork::Tried(TaskWork::of_shift(shift, self.knows_solution)));
+            self.work.insert(
+                TASK_CARD,
+                CardWork::Tried(TaskWork::from_shift(shift, self.knows_solution)),
+            );
         }
         let Some(work_store) = &self.store else { return };
-        work_store.keep(&self.work);
+        work_store.save(&self.work);
         let link = ShiftLink { seed: 0, orders: shift.orders().to_vec(), now: shift.now() };
         let flags =
             [(self.knows_solution, SOLUTION_SHOWN_SUFFIX), (self.is_in_debrief, DEBRIEF_SUFFIX)];
         let flags: String =
             flags.into_iter().filter_map(|(is_set, flag)| is_set.then_some(flag)).collect();
-        store::keep(&work_store.step_key, &(link.query() + &flags));
+        store::set(&work_store.step_key, &(link.query() + &flags));
     }
 
     pub fn show_solution(&mut self, shift: &Shift) {
@@ -92,15 +97,15 @@ impl Record {
 
     /// Records the cause that the learner names, which ends the shift.
     pub fn answer(&mut self, choice: usize, shift: &Shift) {
-        self.work.entry(QUESTION).or_insert(CardWork::Answered(choice));
-        (self.named, self.is_in_debrief, self.knows_solution) = (Some(choice), true, true);
+        self.work.entry(QUESTION_CARD).or_insert(CardWork::Answered(choice));
+        (self.chosen_cause, self.is_in_debrief, self.knows_solution) = (Some(choice), true, true);
         self.save(shift);
         if self.store.is_some()
             && !store::is_framed()
             && shift.end() == Some(ShiftEnd::Restored)
             && self.has_solved()
         {
-            progress::done(self.id);
+            progress::mark_done(self.id);
         }
     }
 
@@ -109,20 +114,20 @@ impl Record {
         self.save(shift);
     }
 
-    pub fn forget(&self) {
+    pub fn delete(&self) {
         if let Some(work_store) = &self.store {
-            work_store.forget();
-            store::forget(&work_store.step_key);
+            work_store.clear();
+            store::remove(&work_store.step_key);
         }
     }
 
     /// Starts to report the score, if the page is in a frame.
-    pub fn report(&self, is_finished: bool, has_missed: bool) -> Option<Rc<RefCell<Report>>> {
+    pub fn report(&self, is_finished: bool, has_missed: bool) -> Option<Rc<RefCell<ScoreReport>>> {
         let store = self.store.as_ref()?;
-        Report::begin(|| store.replay(self.work.clone()), is_finished, has_missed)
+        ScoreReport::start(|| store.replay(self.work.clone()), is_finished, has_missed)
     }
 
     fn has_solved(&self) -> bool {
-        matches!(self.work.get(&TASK), Some(CardWork::Tried(it)) if it.was_reached && !it.was_shown)
+        matches!(self.work.get(&TASK_CARD), Some(CardWork::Tried(it)) if it.was_reached && !it.was_shown)
     }
 }

@@ -6,14 +6,14 @@ use yew::prelude::{Callback, Html, classes, html};
 use faultline_play::outage::{Dashboard, ShiftEnd};
 use faultline_sim::faults::FaultStage;
 
-use super::charts::{at, round_times};
-use super::view::on;
+use super::charts::{position_style, tick_minutes};
+use super::view::on_click;
 use super::{Msg, SKIP_MINUTES, SPEEDS};
 use crate::number::decimal;
-use crate::parts::menu::Item;
-use crate::parts::{Icon, Menu};
+use crate::widgets::menu::Item;
+use crate::widgets::{Icon, Menu};
 
-/// The timeline's length is a multiple of this many minutes, and at least two of them.
+/// The timeline grows in steps of this many minutes. Its minimum length is two steps.
 const LENGTH_STEP_MINUTES: u64 = 30;
 
 /// The height of the tallest bar, in the units of the track.
@@ -28,8 +28,8 @@ pub fn footer(dashboard: &Dashboard, is_playing: bool, pace: u32, send: &Callbac
     };
     let pace_item = |(ms, name): (u32, &'static str)| {
         let item = Item::new(Icon::Clock, name)
-            .aside(format!("a minute in {} s", decimal(f64::from(ms) / 1e3, 1)));
-        item.current(ms == pace).button(on(send, Msg::Pace(ms)))
+            .note(format!("a minute in {} s", decimal(f64::from(ms) / 1e3, 1)));
+        item.current(ms == pace).button(on_click(send, Msg::Pace(ms)))
     };
     let pace_name = SPEEDS.into_iter().find(|(ms, _)| *ms == pace).map_or("", |(_, name)| name);
     html! {
@@ -37,8 +37,8 @@ pub fn footer(dashboard: &Dashboard, is_playing: bool, pace: u32, send: &Callbac
             <div class="stories"><div>{ chain(dashboard) }</div></div>
             <div class="playback">
                 <div class="transport">
-                    <button type="button" class="button main play" disabled={is_over} onclick={on(send, Msg::Play(!is_playing))}>{ icon.html() }{ word }</button>
-                    <button type="button" class="button quiet" disabled={is_over} onclick={on(send, Msg::Advance(skip))}>{ Icon::Step.html() }{ format!("Skip {skip} min") }</button>
+                    <button type="button" class="button main play" disabled={is_over} onclick={on_click(send, Msg::Play(!is_playing))}>{ icon.html() }{ word }</button>
+                    <button type="button" class="button quiet" disabled={is_over} onclick={on_click(send, Msg::Advance(skip))}>{ Icon::Step.html() }{ format!("Skip {skip} min") }</button>
                 </div>
                 <div class="band" aria-hidden="true">
                     <p class="band-names"><span>{ "served" }</span><span>{ "not served" }</span></p>
@@ -92,7 +92,7 @@ fn chain(dashboard: &Dashboard) -> Html {
 
 fn track(dashboard: &Dashboard) -> Html {
     let end = (dashboard.now / LENGTH_STEP_MINUTES + 1).max(2) * LENGTH_STEP_MINUTES;
-    let across = |minute: u64| at(minute as f64 / end as f64);
+    let across = |minute: u64| position_style(minute as f64 / end as f64);
     let most =
         dashboard.traffic.iter().map(|it| it.served.max(it.failed)).max().unwrap_or(0).max(1);
     let (mut served, mut failed) = (String::new(), String::new());
@@ -112,7 +112,7 @@ fn track(dashboard: &Dashboard) -> Html {
                 <path class="future" d={format!("M{} 0H{end}", dashboard.now)} />
                 <path class="served" d={served} /><path class="unserved" d={failed} />
             </svg>
-            for minute in round_times(dashboard, end - 1).filter(|it| it.abs_diff(dashboard.now) * 7 > end) {
+            for minute in tick_minutes(dashboard, end - 1).filter(|it| it.abs_diff(dashboard.now) * 7 > end) {
                 <time ~style={across(minute)}>{ dashboard.time(minute) }</time>
             }
             if let Some((minute, _)) = &dashboard.alert {

@@ -6,15 +6,15 @@ use faultline_kit::catalogue;
 use faultline_play::outage::{Dashboard, ShiftEnd};
 
 use super::debrief::DebriefPage;
-use super::{Dialog, Msg, OnCall, charts, desk, dialogs, timeline};
+use super::{Dialog, Msg, OnCall, charts, console, dialogs, timeline};
 use crate::bar::main_menu;
 use crate::lesson::{LessonProps, store};
-use crate::parts::menu::Item;
-use crate::parts::{Icon, Menu, brand, icon_button};
 use crate::route::learn_hash;
+use crate::widgets::menu::Item;
+use crate::widgets::{Icon, Menu, brand, icon_button};
 
 /// Returns a click handler that sends a message.
-pub fn on(send: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
+pub fn on_click(send: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
     send.reform(move |_| msg.clone())
 }
 
@@ -24,17 +24,17 @@ pub fn page(state: &OnCall, ctx: &Context<OnCall>) -> Html {
         return html! { <div class="later" role="status"><p>{ "Loading the dashboards…" }</p><div class="later-bar" aria-hidden="true" /></div> };
     };
     if let Some(debrief) = state.debrief.clone() {
-        let (lesson, named) = (state.lesson.clone(), state.record.named());
+        let (lesson, named) = (state.lesson.clone(), state.record.chosen_cause());
         let (page, can_submit) = (props.clone(), state.record.submission().is_some());
         return html! {
             <>
                 <DebriefPage {page} {lesson} {debrief} {named} {can_submit} send={send.clone()} />
                 { notice(state, &send) }
-                { dialogs::submit(state, &send) }
+                { dialogs::submit_dialog(state, &send) }
             </>
         };
     }
-    let hints = &state.outage.hints[..state.hints.min(state.outage.hints.len())];
+    let hints = &state.outage.hints[..state.hints_revealed.min(state.outage.hints.len())];
     let spotlight = hints.iter().rev().find_map(|hint| hint.spotlight.first());
     html! {
         <div class="shift">
@@ -44,19 +44,19 @@ pub fn page(state: &OnCall, ctx: &Context<OnCall>) -> Html {
                 { charts::grid(dashboard, spotlight) }
                 { budget(dashboard) }
             </main>
-            { desk::panel(dashboard, state.shows_logs, props, &send) }
-            { timeline::footer(dashboard, state.ticker.is_some(), state.pace, &send) }
+            { console::panel(dashboard, state.shows_logs, props, &send) }
+            { timeline::footer(dashboard, state.ticker.is_some(), state.ms_per_minute, &send) }
             { notice(state, &send) }
-            { dialogs::open(state, dashboard, &send) }
+            { dialogs::current_dialog(state, dashboard, &send) }
         </div>
     }
 }
 
 fn bar(props: &LessonProps, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
-    let opens = |dialog| on(send, Msg::Open(Some(dialog)));
+    let opens = |dialog| on_click(send, Msg::Open(Some(dialog)));
     let label = html! { <><b>{ "On call" }</b>{ " " }<span>{ props.listed.title }</span>{ Icon::Down.html() }</> };
-    let item = |it: &'static catalogue::ListedOutage| {
-        let item = Item::new(Icon::Pager, it.listed.title).about(it.setting);
+    let item = |it: &'static catalogue::OutageEntry| {
+        let item = Item::new(Icon::Pager, it.listed.title).description(it.setting);
         item.current(it.listed.id == props.listed.id).link(&learn_hash(it.listed.id))
     };
     let items = html! {
@@ -67,9 +67,9 @@ fn bar(props: &LessonProps, dashboard: &Dashboard, send: &Callback<Msg>) -> Html
             </div>
             { Item::new(Icon::Table, "The charts as a table").button(opens(Dialog::Table)) }
             if !store::is_framed() {
-                { Item::new(Icon::Share, "Copy a link to this moment").button(on(send, Msg::CopyLink)) }
+                { Item::new(Icon::Share, "Copy a link to this moment").button(on_click(send, Msg::CopyLink)) }
             }
-            { Item::new(Icon::Reset, "Start the shift again").button(on(send, Msg::Again)) }
+            { Item::new(Icon::Reset, "Start the shift again").button(on_click(send, Msg::Again)) }
             <hr />
         </>
     };
@@ -127,13 +127,13 @@ fn pager(state: &OnCall, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
             <p class="row">
                 if dashboard.end.is_some() {
                     if !is_restored {
-                        <button type="button" class="button raised" onclick={on(send, Msg::Again)}>{ Icon::Reset.html() }{ "Try again" }</button>
+                        <button type="button" class="button raised" onclick={on_click(send, Msg::Again)}>{ Icon::Reset.html() }{ "Try again" }</button>
                     }
-                    <button type="button" class="button main" onclick={on(send, Msg::Open(Some(Dialog::Cause)))}>{ Icon::Flag.html() }{ "Name the cause" }</button>
+                    <button type="button" class="button main" onclick={on_click(send, Msg::Open(Some(Dialog::Cause)))}>{ Icon::Flag.html() }{ "Name the cause" }</button>
                 } else if state.is_acknowledged {
                     <span class="tag">{ Icon::Check.html() }{ "Acknowledged" }</span>
                 } else {
-                    <button type="button" class="button main" onclick={on(send, Msg::Open(Some(Dialog::Runbook)))}>{ "Read the runbook" }</button>
+                    <button type="button" class="button main" onclick={on_click(send, Msg::Open(Some(Dialog::Runbook)))}>{ "Read the runbook" }</button>
                 }
             </p>
         </section>
@@ -146,17 +146,17 @@ fn budget(dashboard: &Dashboard) -> Html {
         Some(at) => {
             html! { <><small>{ "At this rate, gone by" }</small><b class="is-fault">{ dashboard.time(at) }</b></> }
         }
-        None if budget.left == 0 => html! { <b class="is-fault">{ "Used up" }</b> },
+        None if budget.remaining == 0 => html! { <b class="is-fault">{ "Used up" }</b> },
         None => html! { <b class="is-good">{ "Holding" }</b> },
     };
     html! {
         <section class="card budget" aria-label="Error budget">
             <div>
                 <p class="eyebrow">{ "Error budget this month" }</p>
-                <p class="reading">{ format!("{} min ", budget.left) }<small>{ format!("of {} min left", budget.total) }</small></p>
+                <p class="reading">{ format!("{} min ", budget.remaining) }<small>{ format!("of {} min left", budget.total) }</small></p>
             </div>
             <p class="budget-cells" aria-hidden="true">
-                for minute in 0..budget.total { <i class={classes!((minute >= budget.left).then_some("spent"))} /> }
+                for minute in 0..budget.total { <i class={classes!((minute >= budget.remaining).then_some("spent"))} /> }
             </p>
             <p class="forecast">{ forecast }</p>
         </section>
@@ -169,7 +169,7 @@ fn notice(state: &OnCall, send: &Callback<Msg>) -> Html {
             if let Some(notice) = &state.notice {
                 <div class="notice plain">
                     <p>{ notice }</p>
-                    { icon_button("button small square quiet", Icon::Cross, "Dismiss", on(send, Msg::Notice(None))) }
+                    { icon_button("button small square quiet", Icon::Cross, "Dismiss", on_click(send, Msg::Notice(None))) }
                 </div>
             }
         </div>

@@ -11,28 +11,32 @@ const SIZES: [(u32, u32); 5] = [(1440, 900), (1024, 768), (800, 600), (390, 844)
 const COMPARISON: &str = "#/compare/bully-raft?story=minority-cut&at=4900";
 
 /// A browser, and the violations found so far.
-struct Look {
+struct Audit {
     page: Page,
-    places: usize,
-    found: Vec<String>,
+    views_checked: usize,
+    violations: Vec<String>,
 }
 
-impl Look {
-    fn new() -> Look {
-        Look { page: Page::blank(), places: 0, found: Vec::new() }
+impl Audit {
+    fn new() -> Audit {
+        Audit { page: Page::blank(), views_checked: 0, violations: Vec::new() }
     }
 
-    /// Checks the current page, and labels its violations with `place`.
-    fn at(&mut self, place: &str) {
+    /// Checks the current page, and prefixes its violations with `label`.
+    fn check_view(&mut self, label: &str) {
         let pairs = THEMES.len() * SIZES.len();
         let looks = if std::env::var_os("FAULTLINE_AXE").is_some() { pairs } else { 2 };
         for look in 0..looks {
             // A stride of seven visits every combination, and reaches each theme and size early.
-            let pair = (self.places * 2 + look) * 7 % pairs;
+            let pair = (self.views_checked * 2 + look) * 7 % pairs;
             let theme = THEMES[pair % THEMES.len()];
             let (width, height) = SIZES[pair / THEMES.len()];
             // The system's colour scheme affects the "auto" and "contrast" themes.
-            self.page.set_theme(if self.places.is_multiple_of(2) { "dark" } else { "light" });
+            self.page.set_theme(if self.views_checked.is_multiple_of(2) {
+                "dark"
+            } else {
+                "light"
+            });
             self.page.eval(&match theme {
                 "auto" => "delete document.documentElement.dataset.theme".to_string(),
                 theme => format!("document.documentElement.dataset.theme = '{theme}'"),
@@ -48,35 +52,35 @@ impl Look {
             self.page.next_frame();
             self.page.next_frame();
             let found = self.page.axe();
-            self.found
-                .extend(found.iter().map(|what| format!("{place}, {theme}, {width}: {what}")));
+            self.violations
+                .extend(found.iter().map(|what| format!("{label}, {theme}, {width}: {what}")));
         }
-        self.places += 1;
+        self.views_checked += 1;
         // Restore the large viewport and the default theme, in which no controls are collapsed.
         self.page.eval("delete document.documentElement.dataset.theme");
         self.page.set_size(SIZES[0].0, SIZES[0].1);
         self.page.next_frame();
     }
 
-    fn at_route(&mut self, route: &str) {
+    fn check_route(&mut self, route: &str) {
         self.page.goto(route);
         self.page.wait_until("the place to be drawn", "document.querySelector('main')");
-        self.at(route);
+        self.check_view(route);
     }
 
-    fn assert_nothing(self) {
+    fn assert_no_violations(self) {
         assert!(
-            self.found.is_empty(),
+            self.violations.is_empty(),
             "axe finds {}:\n{}",
-            self.found.len(),
-            self.found.join("\n")
+            self.violations.len(),
+            self.violations.join("\n")
         );
     }
 }
 
 #[test]
 fn axe_finds_nothing_on_pages_other_than_labs() {
-    let mut look = Look::new();
+    let mut look = Audit::new();
     for route in [
         "#/",
         "#/glossary/split-brain",
@@ -89,9 +93,9 @@ fn axe_finds_nothing_on_pages_other_than_labs() {
         "#/nowhere",
         "#/lab/nope",
     ] {
-        look.at_route(route);
+        look.check_route(route);
     }
-    look.at_route(COMPARISON);
+    look.check_route(COMPARISON);
     for (what, key) in [("inspector", "i"), ("tables", "t"), ("causes", "y"), ("help", "?")] {
         look.page.goto("#/");
         look.page.goto(COMPARISON);
@@ -99,40 +103,40 @@ fn axe_finds_nothing_on_pages_other_than_labs() {
         look.page.eval("document.querySelector('[data-side=\"0\"] [data-node=n1]').focus()");
         look.page.press(key);
         look.page.wait_until(what, "document.querySelector('dialog[open]')");
-        look.at(&format!("{what} of a comparison"));
+        look.check_view(&format!("{what} of a comparison"));
     }
-    look.at_route("#/embed/lab/raft?ui=std");
-    look.at_route("#/embed/compare/bully-raft?story=minority-cut&at=4900");
+    look.check_route("#/embed/lab/raft?ui=std");
+    look.check_route("#/embed/compare/bully-raft?story=minority-cut&at=4900");
     look.page.goto("#/");
     look.page.goto("#/lab/raft?seed=7&fail=0");
     look.page.wait_for_text("The simulation stopped");
-    look.at("the page of a failure");
+    look.check_view("the page of a failure");
     look.page.console_errors();
-    look.assert_nothing();
+    look.assert_no_violations();
 }
 
 #[test]
 fn axe_finds_nothing_on_the_pages_for_teachers() {
-    let mut look = Look::new();
+    let mut look = Audit::new();
     for route in
         ["#/teach", "#/teach/raft", "#/teach/lessons", "#/worksheet/no-answer", "#/worksheet"]
     {
-        look.at_route(route);
+        look.check_route(route);
     }
-    look.assert_nothing();
+    look.assert_no_violations();
 }
 
 #[test]
 fn axe_finds_nothing_on_any_lab() {
-    let mut look = Look::new();
+    let mut look = Audit::new();
     for lab in crate::sample::labs() {
-        look.at_route(&format!("#/lab/{}", lab.id));
+        look.check_route(&format!("#/lab/{}", lab.id));
     }
-    look.assert_nothing();
+    look.assert_no_violations();
 }
 
 /// Each dialog and panel of a lab, with the clicks that open it.
-const OVER: &[(&str, &[&str])] = &[
+const OVERLAYS: &[(&str, &[&str])] = &[
     ("the menu", &["Menu"]),
     ("the picker", &["Raft Free play"]),
     ("help", &["Menu", "Keyboard, motion and screen reader"]),
@@ -159,25 +163,25 @@ const OVER: &[(&str, &[&str])] = &[
     ("script", &["Kill n4, the leader", "Look inside", "tab:Script"]),
 ];
 
-fn over(all: &[(&str, &[&str])]) {
-    let mut look = Look::new();
+fn check_overlays(all: &[(&str, &[&str])]) {
+    let mut look = Audit::new();
     for (what, clicks) in all {
         look.page.goto("#/lab/raft?seed=1");
         look.page.control("Play");
         clicks.iter().for_each(|name| look.page.click(name));
-        look.at(what);
+        look.check_view(what);
         look.page.eval("localStorage.clear()");
         look.page.goto_url("about:blank");
     }
-    look.assert_nothing();
+    look.assert_no_violations();
 }
 
 #[test]
 fn axe_finds_nothing_in_dialogs() {
-    over(&OVER[..OVER.len() / 2]);
+    check_overlays(&OVERLAYS[..OVERLAYS.len() / 2]);
 }
 
 #[test]
 fn axe_finds_nothing_in_forms_and_panels() {
-    over(&OVER[OVER.len() / 2..]);
+    check_overlays(&OVERLAYS[OVERLAYS.len() / 2..]);
 }

@@ -3,20 +3,20 @@
 use browser::Page;
 
 /// Returns the number of live nodes in a run that consider themselves leader.
-fn leaders(page: &Page, run: &str) -> usize {
+fn leader_count(page: &Page, run: &str) -> usize {
     let is = |name: &str| name.starts_with(&format!("{run}, node ")) && name.contains(", leader,");
     let up = |name: &str| !name.contains("crashed");
     page.controls().iter().filter(|control| is(&control.name) && up(&control.name)).count()
 }
 
 /// Waits until the runs have been computed and are shown.
-fn ready(page: &Page) {
+fn wait_until_ready(page: &Page) {
     page.wait_until("the figures", "document.querySelectorAll('.figure').length > 0");
     page.wait_until("the runs to be ready", "!document.querySelector('.play').disabled");
 }
 
 /// Waits until the given node is shown as crashed.
-fn crashed(page: &Page, name: &str, node: u8) {
+fn wait_for_crash(page: &Page, name: &str, node: u8) {
     let look = format!(
         "[...document.querySelectorAll('.node-spot')].some(spot => \
          spot.ariaLabel.startsWith('{name} {node},') && spot.ariaLabel.includes('crashed'))"
@@ -24,7 +24,7 @@ fn crashed(page: &Page, name: &str, node: u8) {
     page.wait_until(&format!("{name} {node} to be down"), &look);
 }
 
-fn clock(page: &Page) -> String {
+fn clock_text(page: &Page) -> String {
     page.text_of(".compare .clock")
 }
 
@@ -47,41 +47,41 @@ fn four_forks_are_made_switched_and_compared() {
         // A run reopens where it was left, just before its action.
         page.choose("Experiments", &format!("{run}…"));
         page.click("Step");
-        crashed(&page, "Node", node);
+        wait_for_crash(&page, "Node", node);
     }
     page.choose("Experiments", "Show my runs side by side");
-    ready(&page);
+    wait_until_ready(&page);
     for (run, node) in [("Run A", 5), ("Run B", 4), ("Run C", 3), ("Run D", 2)] {
-        crashed(&page, &format!("{run}, node"), node);
+        wait_for_crash(&page, &format!("{run}, node"), node);
     }
     assert!(page.control("Run B, node 5,…").name.contains(", up"));
     let text = page.text();
     let told = |node: u8| text.contains(&format!("n{node} crashes."));
     assert!((2..=5).all(told), "each run says what it did at the first difference: {text}");
     page.click("Back to the lab");
-    assert_eq!(crate::runs(&page).1, "Run D");
+    assert_eq!(crate::run_count_and_current_name(&page).1, "Run D");
     page.choose("Experiments", "Run B…");
     page.click("Step");
-    crashed(&page, "Node", 4);
+    wait_for_crash(&page, "Node", 4);
 }
 
 #[test]
-fn one_transport_drives_all_runs() {
+fn playback_controls_apply_to_all_runs() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=2000");
-    ready(&page);
-    let start = clock(&page);
+    wait_until_ready(&page);
+    let start = clock_text(&page);
     page.click("Step");
-    let next = clock(&page);
+    let next = clock_text(&page);
     assert!(next > start, "{next} after {start}");
     page.click("Step back");
-    assert_eq!(clock(&page), start);
+    assert_eq!(clock_text(&page), start);
     for run in ["Bully", "Raft"] {
         assert!(page.control(&format!("{run}, node 5,…")).name.contains("crashed"), "{run}");
-        assert_eq!(leaders(&page, run), 0, "{run}");
+        assert_eq!(leader_count(&page, run), 0, "{run}");
     }
     page.set_value("Time in all runs", "4000000");
-    assert_eq!(clock(&page), "4.000 s");
-    assert_eq!((leaders(&page, "Bully"), leaders(&page, "Raft")), (1, 1));
+    assert_eq!(clock_text(&page), "4.000 s");
+    assert_eq!((leader_count(&page, "Bully"), leader_count(&page, "Raft")), (1, 1));
     page.click("Play");
     page.wait_until(
         "time to pass",
@@ -89,7 +89,7 @@ fn one_transport_drives_all_runs() {
     );
     page.click("Pause");
     page.set_value("Time in all runs", "2000000");
-    assert_eq!(clock(&page), start);
+    assert_eq!(clock_text(&page), start);
     page.eval("document.querySelector('[data-side=\"1\"] [data-node=n1]').focus()");
     page.press(".");
     page.wait_until(
@@ -105,17 +105,17 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
     page.next_change();
     page.choose("Experiments", "Compare The same…");
     page.click("Compare with as-printed");
-    ready(&page);
+    wait_until_ready(&page);
     page.click("corrected, node 2,…");
     page.click("Kill node 2");
-    crashed(&page, "corrected, node", 2);
+    wait_for_crash(&page, "corrected, node", 2);
     let script = page.text_of("[aria-label=Script]");
     assert_eq!(script.matches("crash n2").count(), 2, "in each run: {script}");
     page.click("Back to the lab");
     page.wait_for_text("Run B has what you did in the comparison");
     assert_eq!(page.actions(), ["crash n5", "crash n2"]);
     page.click("Undo");
-    assert_eq!(crate::runs(&page).1, "Run A");
+    assert_eq!(crate::run_count_and_current_name(&page).1, "Run A");
 }
 
 #[test]
@@ -125,12 +125,12 @@ fn an_action_that_no_longer_applies_is_reported_on_returning_to_the_lab() {
     page.next_change();
     page.choose("Experiments", "Compare The same…");
     page.click("Compare with as-printed");
-    ready(&page);
-    // A node that is killed at the start cannot be killed again later, as it was in the lab.
+    wait_until_ready(&page);
+    // Killing n5 at the start invalidates the later kill of n5 that was made in the lab.
     page.choose("Side by side…", "To the start");
     page.click("corrected, node 5,…");
     page.click("Kill node 5");
-    crashed(&page, "corrected, node", 5);
+    wait_for_crash(&page, "corrected, node", 5);
     page.click("Back to the lab");
     page.wait_for_text("“crash n5” no longer applies: n5 is down already");
 }
@@ -138,7 +138,7 @@ fn an_action_that_no_longer_applies_is_reported_on_returning_to_the_lab() {
 #[test]
 fn the_load_is_turned_up_in_all_runs() {
     let page = Page::open("#/compare/breaker?script=lab%20breaker%20seed%3D1&b=breaker%3Doff");
-    ready(&page);
+    wait_until_ready(&page);
     page.click("Settings");
     page.set_value("Load, requests/s", "200");
     page.wait_for_action("set rate 200");
@@ -152,7 +152,7 @@ fn a_long_script_shows_how_many_lines_are_hidden() {
     let acts = "%0A%2B10ms%20cut%20n1%20n2%0A%2B10ms%20heal%20n1%20n2".repeat(21);
     let page =
         Page::open(&format!("#/compare/bully?script=lab%20bully%20seed%3D1{acts}&b=seed%3D2"));
-    ready(&page);
+    wait_until_ready(&page);
     let script = page.text_of("[aria-label=Script]");
     assert_eq!(script.matches("and 2 more").count(), 2, "{script}");
 }
@@ -169,21 +169,21 @@ fn actions_in_a_witness_comparison_do_not_carry_over_to_the_lab() {
     page.wait_until("the runs", "document.querySelector('.compare .play')?.disabled === false");
     page.click("corrected, node 3,…");
     page.click("Kill node 3");
-    crashed(&page, "corrected, node", 3);
+    wait_for_crash(&page, "corrected, node", 3);
     page.click("Back to the lab");
     page.control("Play");
-    assert!(!page.has("Kill n3 at…"));
+    assert!(!page.has_control("Kill n3 at…"));
 }
 
 /// Waits until both runs have a link with this name and state.
-fn both_have(page: &Page, link: &str) {
+fn wait_for_link_in_both_runs(page: &Page, link: &str) {
     for run in ["Run A", "Run B"] {
         page.control(&format!("{run}, {link}"));
     }
 }
 
 #[test]
-fn runs_are_forked_compared_and_disturbed_by_keyboard() {
+fn runs_are_forked_compared_and_given_faults_by_keyboard() {
     let page = Page::open("#/lab/raft?seed=5");
     page.tab_to("Node 1…");
     page.press("5");
@@ -193,13 +193,13 @@ fn runs_are_forked_compared_and_disturbed_by_keyboard() {
     page.press("4");
     page.press("k");
     page.press("v");
-    ready(&page);
+    wait_until_ready(&page);
 
     page.tab_to("Run A, node 1…");
     page.press("l");
     assert_eq!(page.focused().unwrap().name, "Run A, link 1 to 2, open");
     page.press("c");
-    both_have(&page, "link 1 to 2, cut both ways");
+    wait_for_link_in_both_runs(&page, "link 1 to 2, cut both ways");
     page.press("1");
     page.press("n");
     page.press("m");
@@ -210,12 +210,12 @@ fn runs_are_forked_compared_and_disturbed_by_keyboard() {
     page.press("Control+z");
     page.control(&message);
     page.press("Control+z");
-    both_have(&page, "link 1 to 2, open");
+    wait_for_link_in_both_runs(&page, "link 1 to 2, open");
 
     page.tab_to("First difference…");
     let there = page.focused().unwrap().name;
     page.press("Enter");
-    assert!(there.ends_with(&clock(&page)), "{there}: {}", clock(&page));
+    assert!(there.ends_with(&clock_text(&page)), "{there}: {}", clock_text(&page));
     page.press("Escape");
     page.control("Experiments");
     assert_eq!(
@@ -228,7 +228,7 @@ fn runs_are_forked_compared_and_disturbed_by_keyboard() {
 #[test]
 fn every_shortcut_in_the_help_works_in_a_comparison() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
-    ready(&page);
+    wait_until_ready(&page);
     page.tab_to("Raft, node 1…");
     let focused = || page.focused().map(|control| control.name).unwrap_or_default();
     // Clients are numbered after the servers.
@@ -271,7 +271,7 @@ fn every_shortcut_in_the_help_works_in_a_comparison() {
 #[test]
 fn tables_inspector_and_causes_are_opened_by_pointer_too() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
-    ready(&page);
+    wait_until_ready(&page);
     for (button, title) in [
         ("Everything as tables", "Everything as tables"),
         ("State of each run", "State"),
@@ -289,7 +289,7 @@ fn tables_inspector_and_causes_are_opened_by_pointer_too() {
 #[test]
 fn dialogs_and_the_diagram_act_on_all_runs_by_pointer_too() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
-    ready(&page);
+    wait_until_ready(&page);
     page.click("Raft, node 2,…");
     page.click("More…");
     page.click("Slow node 2");
@@ -320,8 +320,8 @@ fn dialogs_and_the_diagram_act_on_all_runs_by_pointer_too() {
 #[test]
 fn the_same_cut_makes_two_leaders_in_bully_and_one_in_raft() {
     let page = Page::open("#/compare/bully-raft?story=minority-cut&at=4900");
-    ready(&page);
-    assert_eq!((leaders(&page, "Bully"), leaders(&page, "Raft")), (2, 1));
+    wait_until_ready(&page);
+    assert_eq!((leader_count(&page, "Bully"), leader_count(&page, "Raft")), (2, 1));
     page.wait_for_text("two leaders, service fails");
     page.wait_for_text("one leader, service works");
     let counters = page.text();
@@ -334,11 +334,11 @@ fn the_same_cut_makes_two_leaders_in_bully_and_one_in_raft() {
 #[test]
 fn an_action_applies_to_both_runs_and_a_rejection_gives_the_run_and_reason() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
-    ready(&page);
+    wait_until_ready(&page);
     page.click("Raft, node 2,…");
     page.click("Kill node 2");
     for run in ["Bully", "Raft"] {
-        crashed(&page, &format!("{run}, node"), 2);
+        wait_for_crash(&page, &format!("{run}, node"), 2);
     }
     page.click("Raft, client 1,…");
     page.click("Kill client 1");
@@ -353,7 +353,7 @@ fn as_printed_is_compared_with_corrected_from_the_lab() {
     page.next_change();
     page.choose("Experiments", "Compare The same…");
     page.click("Compare with as-printed");
-    ready(&page);
+    wait_until_ready(&page);
     page.control("First difference…");
     page.control("corrected, node 1,…");
     page.control("as-printed, node 1,…");
@@ -373,15 +373,15 @@ fn another_seed_and_other_parameters_are_compared_from_the_lab_and_by_key() {
     page.set_value("Its other value", "100");
     page.set_value("More of them…", "clients=1 seed=9");
     page.click("Compare settings");
-    ready(&page);
+    wait_until_ready(&page);
     page.control("Clients 1, Heartbeat interval 100 ms, seed 9, node 1,…");
     page.control("Clients 2, Heartbeat interval 50 ms, seed 5, node 1,…");
 }
 
 #[test]
-fn the_courses_table_is_measured_and_each_figure_opens_its_runs() {
+fn the_course_table_is_measured_and_each_result_links_to_its_runs() {
     let page = Page::open("#/compare/bully-raft");
-    ready(&page);
+    wait_until_ready(&page);
     assert!(!page.text().contains("two leaders in"), "nothing is claimed before it is measured");
     page.eval("document.querySelector('.compare-measured').scrollIntoView()");
     page.click("Measure it");
@@ -405,7 +405,7 @@ fn each_run_shows_flows_at_speed_and_single_requests_when_paused() {
     let page = Page::open(
         "#/compare/breaker?script=lab%20breaker%20seed%3D1%20rate%3D1000%20threads%3D100&b=breaker%3Doff",
     );
-    ready(&page);
+    wait_until_ready(&page);
     page.set_speed("9");
     page.click("Play");
     let flowing = "[...document.querySelectorAll('.compare-side')].filter(side => \
@@ -421,7 +421,7 @@ fn nothing_scrolls_sideways_at_any_size() {
     for (width, height) in [(1440, 900), (1024, 768), (800, 600), (390, 844), (320, 640)] {
         page.set_size(width, height);
         page.goto("#/compare/bully-raft?story=minority-cut&at=4900");
-        ready(&page);
+        wait_until_ready(&page);
         let fits = page.eval("document.documentElement.scrollWidth <= innerWidth");
         assert_eq!(fits, true, "{width}");
         assert_eq!(page.eval("innerWidth"), width, "{width}");

@@ -3,7 +3,7 @@
 use browser::Page;
 use serde_json::json;
 
-use crate::paper::{A4, LETTER, sheets};
+use crate::printing::{A4, LETTER, printed_page_count};
 
 #[test]
 fn the_notes_about_each_lab_are_one_printed_page() {
@@ -17,13 +17,18 @@ fn the_notes_about_each_lab_are_one_printed_page() {
             "its notes",
             &format!("document.querySelector('h1')?.textContent === {:?}", lab.title),
         );
-        assert_eq!((sheets(&page, A4), sheets(&page, LETTER)), (1, 1), "{}", lab.id);
+        assert_eq!(
+            (printed_page_count(&page, A4), printed_page_count(&page, LETTER)),
+            (1, 1),
+            "{}",
+            lab.id
+        );
     }
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
 #[test]
-fn a_term_has_as_many_weeks_as_the_teacher_says() {
+fn the_term_plan_has_the_chosen_number_of_weeks() {
     let page = Page::open("#/");
     page.click("For teachers");
     page.wait_for_text("The plan of a term");
@@ -81,8 +86,8 @@ fn no_worksheet_section_is_split_across_pages() {
     assert!(!page.text().contains("Both n1 and n5"));
     let tall = "[...document.querySelectorAll('.worksheet :is(figure, .ask, header)')].filter(part => part.offsetHeight > 900).length";
     assert_eq!(page.eval(tall), 0);
-    // Two of its six steps fit on each page.
-    let pages = [sheets(&page, A4), sheets(&page, LETTER)];
+    // The worksheet has six steps, and two fit on each page.
+    let pages = [printed_page_count(&page, A4), printed_page_count(&page, LETTER)];
     assert!(pages[0] <= 3 && pages[1] <= 3, "{pages:?}");
     page.click("Key with all answers");
     page.wait_for_text("Both n1 and n5");

@@ -1,6 +1,6 @@
 //! Deploys a second build file by file, with three visitors: one with the old page open, a new one and a returning one.
 
-use super::site::{self, Network};
+use super::site::{self, Proxy};
 use browser::Page;
 use faultline::labs::{LISTING, Listing};
 use serde_json::json;
@@ -8,44 +8,45 @@ use std::fs;
 use std::path::Path;
 
 /// The program's folder in the second build.
-const SECOND: &str = "program/second/";
+const SECOND_BUILD_DIR: &str = "program/second/";
 
 /// Turns the site into a second build with its own program folder. Returns the new and changed files, sorted by name.
-fn renew(site: &Path) -> Vec<String> {
+fn make_second_build(site: &Path) -> Vec<String> {
     let programs = fs::read_dir(site.join("program")).expect("the program has a folder");
     let first = programs.flatten().next().expect("it has one for this build");
     let name = format!("program/{}/", first.file_name().to_string_lossy());
     for file in ["index.html", "sw.js"] {
-        site::edit(&site.join(file), &name, SECOND);
+        site::replace_in_file(&site.join(file), &name, SECOND_BUILD_DIR);
     }
-    site::list(site, "second");
-    fs::rename(first.path(), site.join(SECOND)).expect("it can get another name");
-    let program = fs::read_dir(site.join(SECOND)).expect("it can be read").flatten();
-    let program = program.map(|file| format!("{SECOND}{}", file.file_name().to_string_lossy()));
+    site::update_service_worker_manifest(site, "second");
+    fs::rename(first.path(), site.join(SECOND_BUILD_DIR)).expect("it can get another name");
+    let program = fs::read_dir(site.join(SECOND_BUILD_DIR)).expect("it can be read").flatten();
+    let program =
+        program.map(|file| format!("{SECOND_BUILD_DIR}{}", file.file_name().to_string_lossy()));
     let mut files: Vec<_> = program.chain(["index.html".into(), "sw.js".into()]).collect();
     files.sort();
     files
 }
 
 /// Returns whether a lab opens and plays. If it does not, the page must advise a reload.
-fn works(page: &Page, url: &str) -> bool {
+fn lab_opens(page: &Page, url: &str) -> bool {
     page.goto_url("about:blank");
     page.goto_url(&format!("{url}#/lab/bully?seed=1"));
     // Skip the delay before the page advises a reload.
     page.eval("document.getAnimations().filter((one) => one.animationName === 'stuck').forEach((one) => one.finish())");
-    works_or_says_to_reload(page)
+    wait_for_lab_or_reload_advice(page)
 }
 
 /// Navigates to another lab in an open page, which may have to download it.
-fn advance(page: &Page, lab: &Listing) {
+fn navigate_to_lab(page: &Page, lab: &Listing) {
     page.eval(&format!("void (location.hash = '#/lab/{}?seed=1')", lab.id));
     let is_there =
         "document.title.startsWith({}) && !document.querySelector('.later[role=status]')";
     page.wait_until(lab.title, &is_there.replace("{}", &json!(lab.title).to_string()));
-    works_or_says_to_reload(page);
+    wait_for_lab_or_reload_advice(page);
 }
 
-fn works_or_says_to_reload(page: &Page) -> bool {
+fn wait_for_lab_or_reload_advice(page: &Page) -> bool {
     let lab = "!!document.querySelector('[data-node], .parts-stage svg')";
     let advice = "/reload/i.test(document.body.innerText)";
     page.wait_until("a lab, or the advice to reload the page", &format!("{lab} || {advice}"));
@@ -59,55 +60,62 @@ fn works_or_says_to_reload(page: &Page) -> bool {
 }
 
 /// Returns whether the open page is from the second build.
-fn is_second(page: &Page) -> bool {
-    page.eval(&format!("document.querySelector('script[src]').src.includes('{SECOND}')")) == true
+fn is_second_build(page: &Page) -> bool {
+    page.eval(&format!("document.querySelector('script[src]').src.includes('{SECOND_BUILD_DIR}')"))
+        == true
 }
 
 /// Copies the second build over the first in the given order, and lets the visitors load the page after each file in
 /// `stages`. `name` keeps the test's folders unique. Returns how many first visits were asked to reload.
 fn deploy(name: &str, order: impl Fn(&mut Vec<String>), stages: [&str; 2]) -> usize {
-    let host = site::copy(&format!("{name}-host"));
-    let build = site::copy(&format!("{name}-build"));
+    let host = site::copy_site(&format!("{name}-host"));
+    let build = site::copy_site(&format!("{name}-build"));
     let old = fs::read_dir(host.join("program")).expect("it is there").flatten().next();
     let old = old.expect("the first build has a program").path();
-    let mut files = renew(&build);
+    let mut files = make_second_build(&build);
     order(&mut files);
 
-    let network = Network::to(&browser::serve(&host));
+    let network = Proxy::start(&browser::serve(&host));
     let [open, new, regular] = [Page::blank(), Page::blank(), Page::blank()];
     new.cdp("Network.enable", json!({}));
     new.cdp("Network.setBypassServiceWorker", json!({ "bypass": true }));
-    assert!(works(&open, &network.url));
-    assert!(works(&regular, &network.url));
+    assert!(lab_opens(&open, &network.url));
+    assert!(lab_opens(&regular, &network.url));
     regular.eval("void navigator.serviceWorker.register('sw.js')");
-    site::kept(&regular);
+    site::wait_until_cached(&regular);
 
-    fs::create_dir_all(host.join(SECOND)).expect("a folder can be made");
+    fs::create_dir_all(host.join(SECOND_BUILD_DIR)).expect("a folder can be made");
     let mut labs = LISTING.iter();
-    let mut told = 0;
+    let mut reload_prompts = 0;
     for file in files {
         fs::copy(build.join(&file), host.join(&file)).expect("a file can be copied");
         if stages.iter().any(|stage| file.ends_with(stage)) {
-            advance(&open, labs.next().expect("there are more labs than stages"));
-            assert!(works(&regular, &network.url), "who has been here has a whole build: {file}");
-            told += usize::from(!works(&new, &network.url));
+            navigate_to_lab(&open, labs.next().expect("there are more labs than stages"));
+            assert!(
+                lab_opens(&regular, &network.url),
+                "who has been here has a whole build: {file}"
+            );
+            reload_prompts += usize::from(!lab_opens(&new, &network.url));
         }
     }
 
     // Some hosts delete files that are no longer in the build.
     fs::remove_dir_all(old).expect("the old program can go");
-    advance(&open, labs.next().expect("there is one more"));
+    navigate_to_lab(&open, labs.next().expect("there is one more"));
     open.reload();
-    assert!(works_or_says_to_reload(&open) && is_second(&open));
-    site::update(&regular);
-    assert!(works(&regular, &network.url) && is_second(&regular));
-    network.cut();
-    assert!(works(&regular, &network.url) && is_second(&regular), "it is kept as a whole");
+    assert!(wait_for_lab_or_reload_advice(&open) && is_second_build(&open));
+    site::check_for_update(&regular);
+    assert!(lab_opens(&regular, &network.url) && is_second_build(&regular));
+    network.disconnect();
+    assert!(
+        lab_opens(&regular, &network.url) && is_second_build(&regular),
+        "it is kept as a whole"
+    );
     for page in [open, new, regular] {
         // Requests for files that were not uploaded yet cause console errors.
         page.console_errors();
     }
-    told
+    reload_prompts
 }
 
 #[test]
@@ -134,11 +142,11 @@ fn deploying_the_index_last_affects_no_visitor() {
 
 #[test]
 fn rule_sources_never_come_from_another_build() {
-    let site = site::copy("sources");
+    let site = site::copy_site("sources");
     let page = Page::blank();
-    assert!(works(&page, &browser::serve(&site)));
+    assert!(lab_opens(&page, &browser::serve(&site)));
     page.open_tab("Rules");
-    renew(&site);
+    make_second_build(&site);
     page.click("Rust source");
     page.wait_for_text("could not be fetched");
     assert_eq!(page.eval("document.querySelectorAll('.source .code').length"), 0);

@@ -7,13 +7,13 @@ use std::net::TcpListener;
 use std::thread;
 
 /// Opens a host page on its own origin. Its scripts can access the element as `lab`.
-fn host(element: &str) -> Page {
+fn open_host_page(element: &str) -> Page {
     let html = format!(
         "<!doctype html><title>host</title><link rel=\"icon\" href=\"data:,\">\
          <script type=\"module\" src=\"{}embed.js\"></script>\
          <button>Before</button>{element}<button>After</button><div id=\"elsewhere\"></div>\
          <script>window.lab = document.querySelector('fault-line');</script>",
-        browser::address()
+        browser::base_url()
     );
     let listener = TcpListener::bind("127.0.0.1:0").expect("a free port can be opened");
     let url = format!("http://{}/", listener.local_addr().expect("it has an address"));
@@ -39,7 +39,7 @@ fn host(element: &str) -> Page {
 }
 
 /// Returns the value of a promise, or its error message.
-fn answer(page: &Page, promise: &str) -> String {
+fn await_promise(page: &Page, promise: &str) -> String {
     let given = page.eval_async(&format!(
         "Promise.resolve({promise}).then(done, (error) => done(error.message));"
     ));
@@ -47,26 +47,26 @@ fn answer(page: &Page, promise: &str) -> String {
 }
 
 /// Returns the run's first action, in link syntax.
-fn acts(page: &Page) -> String {
-    let state = answer(page, "lab.getState()");
+fn first_action(page: &Page) -> String {
+    let state = await_promise(page, "lab.getState()");
     let (_, acts) = state.split_once("&f=").unwrap_or_default();
     acts.split(['~', '&']).next().unwrap_or_default().to_owned()
 }
 
 #[test]
 fn framework_properties_become_attributes_and_keep_methods_intact() {
-    let page = host("<fault-line lab=\"bully\" run=\"seed=1\" id=\"2\"></fault-line>");
+    let page = open_host_page("<fault-line lab=\"bully\" run=\"seed=1\" id=\"2\"></fault-line>");
     page.eval("Object.assign(lab, { play: true, step: 9, lock: false, panels: ['stage', 'log'] })");
     assert_eq!(
         page.eval("['play', 'step', 'lock', 'panels'].map((name) => lab.getAttribute(name))"),
         json!(["", "9", null, "stage,log"])
     );
-    assert_eq!(answer(&page, "lab.pause().then(({ type }) => type)"), "done");
-    assert_eq!(answer(&page, "lab.step().then(({ type }) => type)"), "done");
+    assert_eq!(await_promise(&page, "lab.pause().then(({ type }) => type)"), "done");
+    assert_eq!(await_promise(&page, "lab.step().then(({ type }) => type)"), "done");
     // The element's id equals the id of a request, which must not confuse replies with events.
     page.eval("(window.heard = 0, lab.addEventListener('faultline-event', () => heard += 1))");
     assert_eq!(
-        answer(
+        await_promise(
             &page,
             "lab.subscribe(['event']).then(() => lab.seek({ t: 3000 })).then(({ type }) => type)"
         ),
@@ -77,33 +77,34 @@ fn framework_properties_become_attributes_and_keep_methods_intact() {
 
 #[test]
 fn a_run_survives_when_the_element_is_moved_or_gets_other_options() {
-    let page = host("<fault-line lab=\"bully\" run=\"seed=1\"></fault-line>");
-    assert_eq!(answer(&page, "lab.inject('crash n1').then(({ type }) => type)"), "done");
+    let page = open_host_page("<fault-line lab=\"bully\" run=\"seed=1\"></fault-line>");
+    assert_eq!(await_promise(&page, "lab.inject('crash n1').then(({ type }) => type)"), "done");
     page.eval("lab.actions = 'cut'");
     page.wait_until("the option", "lab.querySelector('iframe').src.includes('actions=cut')");
-    assert!(acts(&page).starts_with("k1@"));
-    assert!(answer(&page, "lab.inject('crash n2')").contains("switched off"));
+    assert!(first_action(&page).starts_with("k1@"));
+    assert!(await_promise(&page, "lab.inject('crash n2')").contains("switched off"));
 
     // The element saves the run's state once a second.
     page.eval("addEventListener('message', ({ data }) => { if (data.type === 'state') window.kept = data.state; })");
-    assert_eq!(answer(&page, "lab.inject('cut n2 n3').then(({ type }) => type)"), "done");
+    assert_eq!(await_promise(&page, "lab.inject('cut n2 n3').then(({ type }) => type)"), "done");
     page.wait_until("the run is kept", "window.kept?.includes('x23')");
     page.eval("document.querySelector('#elsewhere').append(lab)");
-    let state = answer(&page, "lab.getState()");
+    let state = await_promise(&page, "lab.getState()");
     assert!(state.contains("k1@") && state.contains("x23@"), "{state}");
 
     page.eval("lab.run = 'seed=2'");
     page.wait_until("another run", "lab.querySelector('iframe').src.includes('seed=2')");
-    assert!(!acts(&page).starts_with("k1@"));
+    assert!(!first_action(&page).starts_with("k1@"));
 }
 
 #[test]
 fn colours_height_and_title_change_at_once_in_the_same_frame() {
-    let page = host("<fault-line lab=\"bully\" run=\"seed=1\" theme=\"light\"></fault-line>");
-    answer(&page, "lab.getState()");
+    let page =
+        open_host_page("<fault-line lab=\"bully\" run=\"seed=1\" theme=\"light\"></fault-line>");
+    await_promise(&page, "lab.getState()");
     page.eval("(window.frame = lab.querySelector('iframe'), Object.assign(lab, { theme: 'dark', height: 444, title: 'Mine' }))");
     page.wait_until("height and title", "frame.clientHeight === 444 && frame.title === 'Mine'");
-    answer(&page, "lab.getState()");
+    await_promise(&page, "lab.getState()");
     assert_eq!(page.eval_in_frame("document.documentElement.dataset.theme"), "dark");
     page.eval("(lab.height = null, 0)");
     page.wait_until("the lab's own height", "frame.clientHeight !== 444");
@@ -112,8 +113,8 @@ fn colours_height_and_title_change_at_once_in_the_same_frame() {
 
 #[test]
 fn tab_continues_after_the_element_and_the_clipboard_is_allowed() {
-    let page = host("<fault-line lab=\"bully\" run=\"seed=1\" ui=\"min\"></fault-line>");
-    answer(&page, "lab.focusLab()");
+    let page = open_host_page("<fault-line lab=\"bully\" run=\"seed=1\" ui=\"min\"></fault-line>");
+    await_promise(&page, "lab.focusLab()");
     page.eval("(window.left = 0, lab.addEventListener('faultline-focusExit', () => left += 1))");
     // The first Escape moves from the stage to the playback controls, and the second leaves the frame.
     page.press("Escape");
@@ -126,8 +127,9 @@ fn tab_continues_after_the_element_and_the_clipboard_is_allowed() {
 
 #[test]
 fn a_clicker_advances_slides_while_the_lab_has_the_focus() {
-    let page = host("<fault-line lab=\"bully\" run=\"seed=1\" keys=\"forward\"></fault-line>");
-    answer(&page, "lab.focusLab()");
+    let page =
+        open_host_page("<fault-line lab=\"bully\" run=\"seed=1\" keys=\"forward\"></fault-line>");
+    await_promise(&page, "lab.focusLab()");
     // Record the messages that reveal.js would receive.
     page.eval("(window.heard = [], addEventListener('message', ({ data }) => typeof data === 'string' && heard.push(JSON.parse(data).method)))");
     for key in ["PageDown", "PageUp", "."] {

@@ -10,8 +10,8 @@ use std::time::{Duration, Instant};
 const SANDBOX: &str = "sandbox=\"allow-scripts\"";
 
 /// Returns the HTML of a frame.
-fn frame(hash: &str, attributes: &str) -> String {
-    let url = format!("{}#{hash}", browser::address()).replace('&', "&amp;");
+fn iframe_html(hash: &str, attributes: &str) -> String {
+    let url = format!("{}#{hash}", browser::base_url()).replace('&', "&amp;");
     format!(
         "<iframe src=\"{url}\" title=\"lab\" {attributes} width=\"100%\" height=\"600\"></iframe>"
     )
@@ -19,7 +19,7 @@ fn frame(hash: &str, attributes: &str) -> String {
 
 /// Opens a cross-origin host page that embeds a lab and records its messages. In that page, `ask` sends a request and
 /// `answers` holds the replies.
-fn host(page: &Page, body: &str) {
+fn open_host_page(page: &Page, body: &str) {
     let html = format!(
         r#"<!doctype html><title>host</title>
 {body}
@@ -59,26 +59,26 @@ fn serve(html: String) -> String {
 }
 
 /// Sends a request and waits for the reply.
-fn ask(page: &Page, id: &str, request: Value) -> Value {
+fn send_request(page: &Page, id: &str, request: Value) -> Value {
     page.eval(&format!("ask('{id}', {request})"));
     page.wait_until(&format!("an answer to {request}"), &format!("!!answers['{id}']"));
     page.eval(&format!("answers['{id}']"))
 }
 
-fn greet(page: &Page) {
+fn handshake(page: &Page) {
     page.wait_until("the lab is there", "count('ready') > 0");
-    assert_eq!(ask(page, "hello", json!({ "type": "hello" }))["type"], "done");
+    assert_eq!(send_request(page, "hello", json!({ "type": "hello" }))["type"], "done");
 }
 
-fn greeted(hash: &str) -> Page {
+fn open_connected_frame(hash: &str) -> Page {
     let page = Page::blank();
-    host(&page, &frame(hash, SANDBOX));
-    greet(&page);
+    open_host_page(&page, &iframe_html(hash, SANDBOX));
+    handshake(&page);
     page
 }
 
 /// Waits until a counter has not changed for thirty consecutive polls.
-fn stands_still(page: &Page, counted: &str) {
+fn wait_until_stable(page: &Page, counted: &str) {
     page.eval("(window.still = 0, window.before = -1)");
     page.wait_until(
         &format!("{counted} stands still"),
@@ -87,7 +87,7 @@ fn stands_still(page: &Page, counted: &str) {
 }
 
 /// Waits until an expression is true in the frame.
-fn wait_inside(page: &Page, expression: &str) {
+fn wait_in_frame(page: &Page, expression: &str) {
     let begun = Instant::now();
     while page.eval_in_frame(expression) != true {
         assert!(begun.elapsed() < Duration::from_secs(20), "waited in vain for `{expression}`");
@@ -96,35 +96,45 @@ fn wait_inside(page: &Page, expression: &str) {
 }
 
 /// Exercises the host's requests and the frame's notifications in one session.
-fn talks(browser: Browser, storage: Storage, attributes: &str) {
+fn assert_host_protocol_works(browser: Browser, storage: Storage, attributes: &str) {
     let page = Page::blank_in(browser, storage);
     let acts = "k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_stop";
-    host(&page, &frame(&format!("/embed/lab/bully?seed=1&f={acts}&ui=min&id=one"), attributes));
-    greet(&page);
+    open_host_page(
+        &page,
+        &iframe_html(&format!("/embed/lab/bully?seed=1&f={acts}&ui=min&id=one"), attributes),
+    );
+    handshake(&page);
     assert_eq!(page.eval("heard[0].id"), "one");
     page.wait_until("its height", "heard.some((said) => said.type === 'height' && said.px > 300)");
 
-    ask(&page, "sub", json!({ "type": "subscribe", "to": ["event", "stage", "check", "xapi"] }));
-    ask(&page, "play", json!({ "type": "play" }));
+    send_request(
+        &page,
+        "sub",
+        json!({ "type": "subscribe", "to": ["event", "stage", "check", "xapi"] }),
+    );
+    send_request(&page, "play", json!({ "type": "play" }));
     page.wait_until("time runs", "count('event') > 5");
-    ask(&page, "pause", json!({ "type": "pause" }));
-    stands_still(&page, "count('event')");
+    send_request(&page, "pause", json!({ "type": "pause" }));
+    wait_until_stable(&page, "count('event')");
 
-    assert_eq!(ask(&page, "act", json!({ "type": "inject", "act": "crash n4" }))["type"], "done");
+    assert_eq!(
+        send_request(&page, "act", json!({ "type": "inject", "act": "crash n4" }))["type"],
+        "done"
+    );
     page.wait_until(
         "it is told",
         "heard.some(({ type, text }) => type === 'event' && /crash/.test(text))",
     );
     page.wait_until("the fault, too", "heard.some((said) => said.stage === 'introduced')");
 
-    let state = ask(&page, "out", json!({ "type": "getState" }))["state"].clone();
+    let state = send_request(&page, "out", json!({ "type": "getState" }))["state"].clone();
     let state = state.as_str().expect("a state is a text").to_string();
     assert!(state.starts_with("/lab/bully?sum=") && state.contains("&seed=1&f="), "{state}");
-    ask(&page, "step", json!({ "type": "step" }));
-    ask(&page, "back", json!({ "type": "back" }));
-    ask(&page, "in", json!({ "type": "setState", "state": state }));
+    send_request(&page, "step", json!({ "type": "step" }));
+    send_request(&page, "back", json!({ "type": "back" }));
+    send_request(&page, "in", json!({ "type": "setState", "state": state }));
     page.wait_until("it begins anew", "count('ready') === 2");
-    let again = ask(&page, "out again", json!({ "type": "getState" }))["state"].clone();
+    let again = send_request(&page, "out again", json!({ "type": "getState" }))["state"].clone();
     let run = |state: &str| state.split("&at=").next().map(str::to_string);
     assert_eq!(again.as_str().and_then(run), run(&state));
 
@@ -133,11 +143,11 @@ fn talks(browser: Browser, storage: Storage, attributes: &str) {
         page.eval("JSON.stringify(frame.src + '&keys=off')").as_str().unwrap_or_default()
     ));
     page.wait_until("the exercise anew", "count('ready') === 3");
-    let grade = ask(&page, "none yet", json!({ "type": "getGrade" }));
+    let grade = send_request(&page, "none yet", json!({ "type": "getGrade" }));
     assert_eq!((&grade["met"], &grade["of"]), (&json!(0), &json!(2)));
-    ask(&page, "sub again", json!({ "type": "subscribe", "to": ["check", "xapi"] }));
-    ask(&page, "seek", json!({ "type": "seek", "t": 7000 }));
-    let grade = ask(&page, "graded", json!({ "type": "getGrade" }));
+    send_request(&page, "sub again", json!({ "type": "subscribe", "to": ["check", "xapi"] }));
+    send_request(&page, "seek", json!({ "type": "seek", "t": 7000 }));
+    let grade = send_request(&page, "graded", json!({ "type": "getGrade" }));
     assert_eq!(
         (&grade["met"], &grade["of"]),
         (&json!(1), &json!(2)),
@@ -156,7 +166,7 @@ fn talks(browser: Browser, storage: Storage, attributes: &str) {
         "heard.some(({ statement }) => statement?.verb.id.endsWith('/failed') && !statement.actor)",
     );
     assert_eq!(
-        verbs(&page),
+        xapi_verbs(&page),
         json!(["initialized", "completed", "failed"]),
         "the host alone has acted"
     );
@@ -169,37 +179,37 @@ fn talks(browser: Browser, storage: Storage, attributes: &str) {
         ("e", json!({ "type": "setLang", "lang": "xx" }), "there is only en"),
         ("f", json!({ "type": "inject", "act": "crash n5" }), "n5 is down already"),
     ] {
-        let answer = ask(&page, id, request);
+        let answer = send_request(&page, id, request);
         let why = answer["why"].as_str().unwrap_or_default();
         assert!(answer["type"] == "error" && why.contains(reason), "{answer}");
     }
     // Messages from other protocols are silently ignored.
     page.eval("(post('hello'), post({ ns: 'other', type: 'play' }), post(null))");
     let count = page.eval("heard.length");
-    ask(&page, "last", json!({ "type": "getGrade" }));
+    send_request(&page, "last", json!({ "type": "getGrade" }));
     assert_eq!(page.eval("heard.length"), json!(count.as_u64().map(|count| count + 1)));
     assert_eq!(page.console_errors(), [""; 0]);
 }
 
 /// Returns the distinct verbs of the xAPI statements received.
-fn verbs(page: &Page) -> Value {
+fn xapi_verbs(page: &Page) -> Value {
     page.eval(
         "[...new Set(heard.map(({ statement }) => statement?.verb.id.split('/').at(-1)).filter(Boolean))]",
     )
 }
 
 #[test]
-fn a_sandboxed_frame_without_an_origin_does_what_its_host_asks() {
-    talks(Browser::Chromium, Storage::Blocked, SANDBOX);
+fn a_sandboxed_frame_handles_host_requests() {
+    assert_host_protocol_works(Browser::Chromium, Storage::Blocked, SANDBOX);
 }
 
 #[test]
-fn a_sandboxed_frame_without_an_origin_does_the_same_in_firefox() {
-    talks(Browser::Firefox, Storage::Blocked, SANDBOX);
+fn a_sandboxed_frame_handles_host_requests_in_firefox() {
+    assert_host_protocol_works(Browser::Firefox, Storage::Blocked, SANDBOX);
 }
 
 #[test]
-fn a_frame_whose_storage_is_blocked_does_what_its_host_asks() {
+fn a_frame_with_blocked_storage_handles_host_requests() {
     let page = Page::blank_in(Browser::Chromium, Storage::Blocked);
     page.goto("#/embed/lab/bully?seed=1");
     let blocked = page.eval(
@@ -207,19 +217,23 @@ fn a_frame_whose_storage_is_blocked_does_what_its_host_asks() {
     );
     assert_eq!(blocked, "SecurityError", "storage is blocked");
     drop(page);
-    talks(Browser::Chromium, Storage::Blocked, "");
+    assert_host_protocol_works(Browser::Chromium, Storage::Blocked, "");
 }
 
 #[test]
 fn a_state_is_restored_as_often_as_it_is_set() {
-    let page = greeted("/embed/lab/bully?seed=1");
-    let state = ask(&page, "out", json!({ "type": "getState" }))["state"].clone();
+    let page = open_connected_frame("/embed/lab/bully?seed=1");
+    let state = send_request(&page, "out", json!({ "type": "getState" }))["state"].clone();
     for ready in 2..5 {
-        ask(&page, &format!("act {ready}"), json!({ "type": "inject", "act": "crash n1" }));
+        send_request(
+            &page,
+            &format!("act {ready}"),
+            json!({ "type": "inject", "act": "crash n1" }),
+        );
         let set = json!({ "type": "setState", "state": state });
-        assert_eq!(ask(&page, &format!("in {ready}"), set)["type"], "done");
+        assert_eq!(send_request(&page, &format!("in {ready}"), set)["type"], "done");
         page.wait_until("it begins anew", &format!("count('ready') === {ready}"));
-        let again = ask(&page, &format!("out {ready}"), json!({ "type": "getState" }));
+        let again = send_request(&page, &format!("out {ready}"), json!({ "type": "getState" }));
         let again = again["state"].as_str().unwrap_or_default();
         assert!(again.starts_with("/lab/bully?") && !again.contains("k1@"), "{again}");
     }
@@ -228,55 +242,58 @@ fn a_state_is_restored_as_often_as_it_is_set() {
 #[test]
 fn a_late_subscriber_receives_the_results() {
     let acts = "k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_stop";
-    let page = greeted(&format!("/embed/lab/bully?seed=1&f={acts}&t=7000"));
-    let grade = ask(&page, "grade", json!({ "type": "getGrade" }));
+    let page = open_connected_frame(&format!("/embed/lab/bully?seed=1&f={acts}&t=7000"));
+    let grade = send_request(&page, "grade", json!({ "type": "getGrade" }));
     assert_eq!(grade["met"], 1, "the run is at its end");
     assert_eq!(page.eval("count('check') + count('completed') + count('xapi')"), 0);
     for id in ["first", "again"] {
-        ask(&page, id, json!({ "type": "subscribe", "to": ["check", "xapi"] }));
+        send_request(&page, id, json!({ "type": "subscribe", "to": ["check", "xapi"] }));
         // Pending notifications are sent before the next reply.
-        ask(&page, &format!("after {id}"), json!({ "type": "getGrade" }));
+        send_request(&page, &format!("after {id}"), json!({ "type": "getGrade" }));
         assert_eq!(page.eval("[count('check'), count('completed')]"), json!([2, 1]), "{id}");
     }
     assert_eq!(page.eval("heard.find(({ type }) => type === 'completed').met"), 1);
-    assert_eq!(verbs(&page), json!(["initialized", "completed", "failed"]));
+    assert_eq!(xapi_verbs(&page), json!(["initialized", "completed", "failed"]));
 }
 
 #[test]
 fn the_hosts_theme_applies_immediately_and_to_other_runs() {
     let page = Page::blank();
     page.set_size(1280, 800);
-    host(&page, &frame("/embed/lab/raft?seed=1", SANDBOX));
-    greet(&page);
+    open_host_page(&page, &iframe_html("/embed/lab/raft?seed=1", SANDBOX));
+    handshake(&page);
     let theme = "document.documentElement.dataset.theme";
     let size = "document.querySelector('.stage-picture').style.getPropertyValue('--u')";
     let before = page.eval_in_frame(size);
-    ask(&page, "theme", json!({ "type": "setTheme", "theme": "projector" }));
-    wait_inside(&page, &format!("{size} !== {before}"));
-    let state = ask(&page, "out", json!({ "type": "getState" }))["state"].clone();
-    ask(&page, "in", json!({ "type": "setState", "state": state }));
+    send_request(&page, "theme", json!({ "type": "setTheme", "theme": "projector" }));
+    wait_in_frame(&page, &format!("{size} !== {before}"));
+    let state = send_request(&page, "out", json!({ "type": "getState" }))["state"].clone();
+    send_request(&page, "in", json!({ "type": "setState", "state": state }));
     page.wait_until("it begins anew", "count('ready') === 2");
     assert_eq!(page.eval_in_frame(theme), "projector");
 }
 
 #[test]
 fn a_forbidden_action_is_rejected_with_the_reason() {
-    let page = greeted("/embed/lab/raft?seed=42&lock=1");
-    let answer = ask(&page, "a", json!({ "type": "inject", "act": "crash n1" }));
+    let page = open_connected_frame("/embed/lab/raft?seed=42&lock=1");
+    let answer = send_request(&page, "a", json!({ "type": "inject", "act": "crash n1" }));
     assert!(answer["why"].as_str().is_some_and(|why| why.contains("open the run in its own page")));
-    let page = greeted("/embed/lab/raft?seed=42&actions=cut,msg");
-    let answer = ask(&page, "a", json!({ "type": "inject", "act": "crash n1" }));
+    let page = open_connected_frame("/embed/lab/raft?seed=42&actions=cut,msg");
+    let answer = send_request(&page, "a", json!({ "type": "inject", "act": "crash n1" }));
     assert!(answer["why"].as_str().is_some_and(|why| why.contains("“kill” are switched off")));
-    let answer = ask(&page, "b", json!({ "type": "inject", "act": "cut n1 n2" }));
+    let answer = send_request(&page, "b", json!({ "type": "inject", "act": "cut n1 n2" }));
     assert_eq!(answer["type"], "done");
-    let answer = ask(&page, "c", json!({ "type": "inject", "act": "partition n1 | n2" }));
+    let answer = send_request(&page, "c", json!({ "type": "inject", "act": "partition n1 | n2" }));
     assert_eq!(answer["type"], "done", "two nodes cut off from each other are a cut link");
 }
 
 #[test]
 fn only_ready_and_height_are_sent_before_hello() {
     let page = Page::blank();
-    host(&page, &frame("/embed/lab/bully?seed=1&origin=https://lms.example.org", SANDBOX));
+    open_host_page(
+        &page,
+        &iframe_html("/embed/lab/bully?seed=1&origin=https://lms.example.org", SANDBOX),
+    );
     page.wait_until("its height", "count('height') > 0");
     page.eval("(ask('x', { type: 'hello' }), ask('y', { type: 'getState' }))");
     // Messages arrive in order, so the reloaded frame's `ready` comes after any reply from the first frame.
@@ -289,31 +306,31 @@ fn only_ready_and_height_are_sent_before_hello() {
 #[test]
 fn requests_before_hello_get_an_error() {
     let page = Page::blank();
-    host(&page, &frame("/embed/lab/bully?seed=1", SANDBOX));
+    open_host_page(&page, &iframe_html("/embed/lab/bully?seed=1", SANDBOX));
     page.wait_until("the lab is there", "count('ready') > 0");
     for (id, request) in [
         ("a", json!({ "type": "getState" })),
         ("b", json!({ "type": "subscribe", "to": ["event"] })),
         ("c", json!({ "type": "inject", "act": "crash n1" })),
     ] {
-        let answer = ask(&page, id, request);
+        let answer = send_request(&page, id, request);
         let why = answer["why"].as_str().unwrap_or_default();
         assert!(answer["type"] == "error" && why.contains("send `hello` first"), "{answer}");
     }
     // Sending a request without `hello` does not enable notifications either.
-    ask(&page, "malformed", json!({ "type": "explode" }));
+    send_request(&page, "malformed", json!({ "type": "explode" }));
     page.eval("frame.focus()");
     page.press("Escape");
-    assert_eq!(ask(&page, "hello", json!({ "type": "hello" }))["type"], "done");
-    let state = ask(&page, "state", json!({ "type": "getState" }))["state"].clone();
+    assert_eq!(send_request(&page, "hello", json!({ "type": "hello" }))["type"], "done");
+    let state = send_request(&page, "state", json!({ "type": "getState" }))["state"].clone();
     assert!(!state.as_str().unwrap_or_default().contains("f=k1"), "nothing was done: {state}");
     assert_eq!(page.eval("count('focusExit') + count('event')"), 0);
 }
 
 /// Drags the first action in the diagram to an earlier time.
-fn drag_the_act(page: &Page) {
+fn drag_first_action(page: &Page) {
     page.open_diagram();
-    let (x, y) = page.middle("document.querySelector('.point.input .reach')");
+    let (x, y) = page.centre_of("document.querySelector('.point.input .reach')");
     page.mouse("mousePressed", (x, y));
     for by in [20.0, 60.0] {
         page.mouse("mouseMoved", (x, y - by));
@@ -322,7 +339,7 @@ fn drag_the_act(page: &Page) {
 }
 
 /// Moves to an action in the diagram by keyboard, and opens its form.
-fn choose_the_act(page: &Page, node: u8) {
+fn open_action_form(page: &Page, node: u8) {
     page.eval("document.querySelector('[data-plot]').focus()");
     page.press("Home");
     for _ in 1..node {
@@ -343,9 +360,9 @@ fn no_input_changes_the_run_in_a_locked_frame() {
         assert_eq!(page.actions(), before, "{way}");
         page.click("Dismiss");
     };
-    drag_the_act(&page);
+    drag_first_action(&page);
     refused("a drag in the diagram");
-    choose_the_act(&page, 1);
+    open_action_form(&page, 1);
     refused("the form of the act");
     page.press("Control+z");
     refused("undo");
@@ -356,7 +373,7 @@ fn no_input_changes_the_run_in_a_locked_frame() {
 
     // Controls that would change the run are not shown.
     for name in ["Raft Free play", "Settings", "Split the network", "Undo"] {
-        assert!(!page.has(name), "{name}");
+        assert!(!page.has_control(name), "{name}");
     }
     // A comparison can be opened, but is locked too.
     page.eval("document.querySelector('[data-node]').focus()");
@@ -373,7 +390,7 @@ fn a_disabled_kind_of_action_cannot_be_added_changed_or_deleted() {
     const OFF: &str = "ctions of the kind “cut” are switched off";
     let page = Page::open("#/embed/lab/raft?seed=42&f=x12@1000~e@1100&ui=full&actions=kill&t=1001");
     let before = page.actions();
-    drag_the_act(&page);
+    drag_first_action(&page);
     page.wait_for_text(OFF);
     page.click("Dismiss");
     page.eval("document.querySelector('[data-chip]').focus()");
@@ -393,9 +410,12 @@ fn a_disabled_kind_of_action_cannot_be_added_changed_or_deleted() {
 #[test]
 fn navigation_stays_in_the_frame_and_keeps_its_options_and_connection() {
     let page = Page::blank();
-    host(&page, &frame("/embed/lab/bully?seed=1&ui=full&theme=dark&t=500&id=one", ""));
-    greet(&page);
-    ask(&page, "sub", json!({ "type": "subscribe", "to": ["xapi"] }));
+    open_host_page(
+        &page,
+        &iframe_html("/embed/lab/bully?seed=1&ui=full&theme=dark&t=500&id=one", ""),
+    );
+    handshake(&page);
+    send_request(&page, "sub", json!({ "type": "subscribe", "to": ["xapi"] }));
     let inside = |script: &str| page.eval_in_frame(script);
     inside("document.querySelector('.picker > button').click()");
     inside(
@@ -407,7 +427,7 @@ fn navigation_stays_in_the_frame_and_keeps_its_options_and_connection() {
         "heard.some(({ type, lab }) => type === 'ready' && lab === 'raft')",
     );
     assert_eq!(inside("location.hash"), "#/embed/lab/raft?ui=full&theme=dark&id=one");
-    let state = ask(&page, "again", json!({ "type": "getState" }));
+    let state = send_request(&page, "again", json!({ "type": "getState" }));
     assert_eq!(state["type"], "state", "it has greeted once");
     assert_eq!(inside("localStorage.length"), 0);
     inside("document.querySelector('.brand').click()");
@@ -419,16 +439,16 @@ fn navigation_stays_in_the_frame_and_keeps_its_options_and_connection() {
 }
 
 #[test]
-fn of_several_frames_on_a_page_only_those_in_view_fetch_their_program() {
+fn only_visible_frames_fetch_their_program() {
     let page = Page::blank();
     let frames: Vec<String> = ["one", "two", "three"]
         .iter()
         .map(|id| {
             let hash = format!("/embed/lab/raft?seed=1&id={id}");
-            format!("<p style=\"height: 3000px\">{id}</p>{}", frame(&hash, SANDBOX))
+            format!("<p style=\"height: 3000px\">{id}</p>{}", iframe_html(&hash, SANDBOX))
         })
         .collect();
-    host(&page, &frames.concat());
+    open_host_page(&page, &frames.concat());
     page.eval("(window.loaded = 0, document.querySelectorAll('iframe').forEach((frame) => frame.addEventListener('load', () => loaded += 1)))");
     page.eval(
         "document.querySelectorAll('iframe').forEach((frame) => frame.src = frame.src + '&speed=50')",
@@ -438,46 +458,52 @@ fn of_several_frames_on_a_page_only_those_in_view_fetch_their_program() {
     page.eval("document.querySelectorAll('iframe')[1].scrollIntoView()");
     page.wait_until("the second", "count('ready') === 1");
     assert_eq!(page.eval("heard[0].id"), "two");
-    stands_still(&page, "heard.length");
+    wait_until_stable(&page, "heard.length");
 }
 
 #[test]
 fn a_playing_lab_pauses_out_of_view() {
     let page = Page::blank();
     let hash = "/embed/lab/bully?seed=1";
-    host(&page, &format!("{}<p style=\"height: 5000px\">below</p>", frame(hash, SANDBOX)));
-    greet(&page);
-    ask(&page, "sub", json!({ "type": "subscribe", "to": ["event"] }));
-    ask(&page, "play", json!({ "type": "play" }));
+    open_host_page(
+        &page,
+        &format!("{}<p style=\"height: 5000px\">below</p>", iframe_html(hash, SANDBOX)),
+    );
+    handshake(&page);
+    send_request(&page, "sub", json!({ "type": "subscribe", "to": ["event"] }));
+    send_request(&page, "play", json!({ "type": "play" }));
     page.wait_until("time runs", "count('event') > 5");
     page.eval("scrollTo(0, 4000)");
-    stands_still(&page, "count('event')");
+    wait_until_stable(&page, "count('event')");
 }
 
 #[test]
 fn the_wheel_over_a_lab_scrolls_the_page_of_the_host() {
     let page = Page::blank();
     let hash = "/embed/lab/raft?seed=1&ui=min";
-    host(&page, &format!("{}<p style=\"height: 5000px\">below</p>", frame(hash, SANDBOX)));
-    greet(&page);
+    open_host_page(
+        &page,
+        &format!("{}<p style=\"height: 5000px\">below</p>", iframe_html(hash, SANDBOX)),
+    );
+    handshake(&page);
     let wheel = json!({ "type": "mouseWheel", "x": 300, "y": 250, "deltaX": 0, "deltaY": 200 });
     page.cdp("Input.dispatchMouseEvent", wheel);
     page.wait_until("the host has scrolled", "scrollY > 100");
 }
 
 #[test]
-fn keys_are_the_hosts_until_the_lab_has_the_focus_and_again_after_escape() {
+fn the_host_receives_keys_unless_the_lab_has_the_focus() {
     let page = Page::blank();
-    host(&page, &frame("/embed/lab/raft?seed=1&actions=kill", ""));
-    greet(&page);
+    open_host_page(&page, &iframe_html("/embed/lab/raft?seed=1&actions=kill", ""));
+    handshake(&page);
     page.eval("(window.keys = [], addEventListener('keydown', ({ key }) => keys.push(key)))");
     let state = || page.eval("answers.state?.state");
-    ask(&page, "before", json!({ "type": "getState" }));
+    send_request(&page, "before", json!({ "type": "getState" }));
     page.press("k");
     page.wait_until("the host has the key", "keys.join() === 'k'");
 
-    ask(&page, "sub", json!({ "type": "subscribe", "to": ["xapi"] }));
-    ask(&page, "focus", json!({ "type": "focus" }));
+    send_request(&page, "sub", json!({ "type": "subscribe", "to": ["xapi"] }));
+    send_request(&page, "focus", json!({ "type": "focus" }));
     page.press("1");
     page.press("k");
     page.wait_until(
@@ -485,7 +511,11 @@ fn keys_are_the_hosts_until_the_lab_has_the_focus_and_again_after_escape() {
         "(ask('state', { type: 'getState' }), /f=k1@/.test(answers.state?.state))",
     );
     assert_eq!(page.eval("keys.join()"), "k", "{}", state());
-    assert_eq!(verbs(&page), json!(["initialized", "interacted"]), "it was the learner who did it");
+    assert_eq!(
+        xapi_verbs(&page),
+        json!(["initialized", "interacted"]),
+        "it was the learner who did it"
+    );
 
     // The first Escape moves from the stage to the playback controls, and the second leaves the frame.
     page.press("Escape");
@@ -508,7 +538,7 @@ fn an_embedded_lab_stores_nothing_and_contacts_no_other_host() {
     let asked = page.eval("performance.getEntriesByType('resource').map(({ name }) => name)");
     let asked: Vec<&str> =
         asked.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
-    let own = browser::address();
+    let own = browser::base_url();
     assert!(asked.len() > 5 && asked.iter().all(|url| url.starts_with(&own)), "{asked:#?}");
 }
 
@@ -519,7 +549,7 @@ fn the_url_sets_the_speed_and_stop_time() {
     page.wait_until("it stops", "document.querySelector('.play').textContent.includes('Play')");
     let clock = page.text_of("[data-clock]");
     assert!(clock.starts_with("1.5") || clock.starts_with("1.6"), "{clock}");
-    assert!(page.has("Speed: 2× slower"));
+    assert!(page.has_control("Speed: 2× slower"));
 }
 
 #[test]
@@ -537,7 +567,7 @@ fn the_motion_option_overrides_the_system_preference() {
         page.eval("document.documentElement.dataset.motion ?? 'as the system says'"),
         "as the system says"
     );
-    assert!(page.has("Play"), "it does not play by itself where motion is not welcome");
+    assert!(page.has_control("Play"), "it does not play by itself where motion is not welcome");
     page.goto_url("about:blank");
     page.goto("#/embed/lab/bully?seed=1&play=1&motion=full");
     page.wait_until("it plays", "document.querySelector('.play').textContent.includes('Pause')");
@@ -567,7 +597,7 @@ fn the_motion_option_applies_to_css_transitions() {
 
 #[test]
 fn the_element_works_in_a_page_without_an_origin() {
-    let script = format!("{}embed.js", browser::address());
+    let script = format!("{}embed.js", browser::base_url());
     let sandboxed = serve(format!(
         "<!doctype html><title>host</title><script type=\"module\" src=\"{script}\"></script>\
          <fault-line lab=\"bully\" run=\"seed=1\" id=\"one\"></fault-line>\
@@ -587,7 +617,7 @@ fn the_element_works_in_a_page_without_an_origin() {
 #[test]
 fn a_frame_reports_its_height_until_it_is_stable() {
     let page = Page::blank();
-    let script = format!("{}embed.js", browser::address());
+    let script = format!("{}embed.js", browser::base_url());
     let body = format!(
         "<script type=\"module\" src=\"{script}\"></script>\
          <div style=\"width: 800px\"><fault-line lab=\"raft\" run=\"seed=1\"></fault-line></div>\
@@ -595,13 +625,13 @@ fn a_frame_reports_its_height_until_it_is_stable() {
     );
     page.goto_url(&serve(format!("<!doctype html><title>host</title>{body}")));
     page.wait_until("a height", "heights.length > 0");
-    stands_still(&page, "heights.length");
+    wait_until_stable(&page, "heights.length");
     let is_so = "document.querySelector('fault-line iframe').clientHeight === heights.at(-1)";
     assert_eq!(page.eval(is_so), true);
     let wide = page.eval("heights.at(-1)");
     page.eval("document.querySelector('div').style.width = '340px'");
     page.wait_until("another height", &format!("heights.at(-1) !== {wide}"));
-    stands_still(&page, "heights.length");
+    wait_until_stable(&page, "heights.length");
     assert_eq!(page.eval(is_so), true);
     assert!(page.eval("heights.length").as_u64() < Some(8), "{}", page.eval("heights"));
 }
@@ -610,8 +640,8 @@ fn a_frame_reports_its_height_until_it_is_stable() {
 fn an_embedded_comparison_handles_host_requests() {
     let page = Page::blank();
     let place = "/embed/compare/bully-raft?story=minority-cut&id=both&lock=1";
-    host(&page, &frame(place, SANDBOX));
-    greet(&page);
+    open_host_page(&page, &iframe_html(place, SANDBOX));
+    handshake(&page);
     assert_eq!(page.eval("heard.find(({ type }) => type === 'ready')")["lab"], "bully-raft");
     page.wait_until("its height", "heard.some((said) => said.type === 'height' && said.px > 600)");
     for (id, request, answer) in [
@@ -622,7 +652,7 @@ fn an_embedded_comparison_handles_host_requests() {
         ("act", json!({ "type": "inject", "act": "crash n1" }), "error"),
         ("state", json!({ "type": "getState" }), "error"),
     ] {
-        assert_eq!(ask(&page, id, request)["type"], answer, "{id}");
+        assert_eq!(send_request(&page, id, request)["type"], answer, "{id}");
     }
     let page = Page::open("#/compare/bully-raft?story=minority-cut");
     page.eval(
@@ -638,13 +668,13 @@ fn an_embedded_comparison_handles_host_requests() {
 #[test]
 fn a_comparison_opened_from_a_lab_handles_host_requests_and_pauses_out_of_view() {
     let page = Page::blank();
-    let lab = frame("/embed/lab/raft?seed=1&ui=full", SANDBOX);
-    host(&page, &format!("{lab}<p style=\"height: 5000px\">below</p>"));
-    greet(&page);
+    let lab = iframe_html("/embed/lab/raft?seed=1&ui=full", SANDBOX);
+    open_host_page(&page, &format!("{lab}<p style=\"height: 5000px\">below</p>"));
+    handshake(&page);
     let before = page.eval_in_frame("document.querySelector('.clock').textContent");
     let click = |name: &str| {
         let named = format!("(button.ariaLabel ?? button.textContent.trim()).startsWith('{name}')");
-        wait_inside(
+        wait_in_frame(
             &page,
             &format!(
                 "[...document.querySelectorAll('button')].some((button) => {named} && (button.click(), true))"
@@ -653,26 +683,26 @@ fn a_comparison_opened_from_a_lab_handles_host_requests_and_pauses_out_of_view()
     };
     let shows = |word: &str| {
         let play = "document.querySelector('.compare .play:enabled')";
-        wait_inside(&page, &format!("{play}?.textContent.includes('{word}') === true"));
+        wait_in_frame(&page, &format!("{play}?.textContent.includes('{word}') === true"));
     };
     click("Experiments");
     click("Compare");
     click("Compare with as-printed");
     shows("Play");
-    ask(&page, "play", json!({ "type": "play" }));
+    send_request(&page, "play", json!({ "type": "play" }));
     shows("Pause");
     page.eval("scrollTo(0, 4000)");
     shows("Play");
     page.eval("scrollTo(0, 0)");
-    ask(&page, "seek", json!({ "type": "seek", "t": 100 }));
-    wait_inside(&page, "document.querySelector('.compare .clock').textContent === '0.100 s'");
+    send_request(&page, "seek", json!({ "type": "seek", "t": 100 }));
+    wait_in_frame(&page, "document.querySelector('.compare .clock').textContent === '0.100 s'");
     click("Back to the lab");
     let clock = "document.querySelector('.lab:not(.compare) .clock')?.textContent";
-    wait_inside(&page, &format!("{clock} === {before}"));
+    wait_in_frame(&page, &format!("{clock} === {before}"));
 }
 
 #[test]
-fn a_link_of_another_version_says_so() {
+fn a_link_from_another_version_shows_a_notice() {
     let page = Page::open("#/embed/lab/raft?seed=1&v=0.0.1");
     page.wait_for_text("made with Faultline 0.0.1");
     page.goto("#/about");
@@ -688,31 +718,31 @@ fn a_link_of_another_version_says_so() {
 fn only_the_actions_that_are_allowed_have_buttons() {
     let page = Page::open("#/embed/lab/raft?seed=1");
     page.control("Split the network");
-    assert!(page.has("Kill n4, the leader"));
+    assert!(page.has_control("Kill n4, the leader"));
     page.goto("#/embed/lab/raft?seed=1&actions=kill");
     page.control("Kill n4, the leader");
-    assert!(!page.has("Split the network"));
+    assert!(!page.has_control("Split the network"));
     page.goto("#/embed/lab/raft?seed=1&actions=part,cut");
     page.control("Split the network");
-    assert!(!page.has("Kill n4, the leader"));
+    assert!(!page.has_control("Kill n4, the leader"));
     page.goto("#/embed/lab/raft?seed=1&lock=1");
     page.control("Step");
-    assert!(!page.has("Split the network") && !page.has("Kill n4, the leader"));
+    assert!(!page.has_control("Split the network") && !page.has_control("Kill n4, the leader"));
 }
 
 #[test]
 fn only_the_requested_panels_and_controls_are_shown() {
     let page = Page::open("#/embed/lab/raft?seed=1&panels=stage,log&controls=msg");
     page.wait_until("the log", "!!document.querySelector('#panel .log-row')");
-    assert!(page.has("tab:Events") && !page.has("tab:State"));
-    assert!(page.has("Step") && !page.has("Play"));
+    assert!(page.has_control("tab:Events") && !page.has_control("tab:State"));
+    assert!(page.has_control("Step") && !page.has_control("Play"));
     assert_eq!(
         page.eval("document.querySelector('.transport .step').title"),
         "Forward by one message"
     );
     page.goto("#/embed/lab/raft?seed=1&controls=speed");
     page.control("Speed…");
-    assert!(!page.has("Step"));
+    assert!(!page.has_control("Step"));
 }
 
 #[test]
@@ -749,7 +779,7 @@ fn every_requested_panel_is_visible_at_any_frame_size() {
     page.goto("#/embed/lab/bully?seed=1&panels=stage,log");
     page.click("Look inside");
     page.control("tab:Events");
-    assert!(!page.has("tab:Messages"), "what is not there has no tab");
+    assert!(!page.has_control("tab:Messages"), "what is not there has no tab");
 }
 
 #[test]
@@ -797,7 +827,7 @@ fn invalid_options_show_notices_and_the_lab_still_opens() {
 }
 
 #[test]
-fn a_link_that_was_damaged_opens_the_lab_and_says_so() {
+fn a_damaged_link_opens_the_lab_with_a_notice() {
     let page = Page::open("#/lab/raft?seed=7&z=AAAA&colour=red");
     page.wait_for_text("damaged");
     page.wait_for_text("no `colour`");
@@ -807,7 +837,7 @@ fn a_link_that_was_damaged_opens_the_lab_and_says_so() {
 #[test]
 fn the_element_fits_its_lab_and_its_methods_return_promises() {
     let page = Page::blank();
-    let script = format!("{}embed.js", browser::address());
+    let script = format!("{}embed.js", browser::base_url());
     let body = format!(
         "<script type=\"module\" src=\"{script}\"></script>\
          <fault-line lab=\"bully\" run=\"seed=1\" ui=\"min\" actions=\"kill\" title=\"Bully\" id=\"one\"></fault-line>"
@@ -836,15 +866,15 @@ fn the_element_fits_its_lab_and_its_methods_return_promises() {
 }
 
 /// Maximum number of bytes that a frame may transfer before its still image appears.
-const FIRST_PAINT: f64 = 25_000.0;
+const FIRST_PAINT_MAX_BYTES: f64 = 25_000.0;
 
 #[test]
-fn the_first_paint_of_an_embedded_lab_is_light() {
+fn the_first_paint_of_an_embedded_lab_is_within_its_byte_budget() {
     let page = Page::blank();
     // Use any page of the same origin, so that the frame's transfer sizes can be read.
-    page.goto_url(&format!("{}package.json", browser::address()));
+    page.goto_url(&format!("{}package.json", browser::base_url()));
     for lab in faultline::labs::LISTING {
-        let url = format!("{}?of={}#/embed/lab/{1}", browser::address(), lab.id);
+        let url = format!("{}?of={}#/embed/lab/{1}", browser::base_url(), lab.id);
         page.eval(&format!(
             "(() => {{ document.querySelector('iframe')?.remove(); const frame = document.createElement('iframe'); \
               frame.src = '{url}'; frame.style.marginTop = '99999px'; \
@@ -860,7 +890,7 @@ fn the_first_paint_of_an_embedded_lab_is_light() {
         );
         let weight = weight.as_f64().expect("the browser counts bytes");
         println!("{}: {weight} bytes until the first paint", lab.id);
-        assert!(weight > 5_000.0 && weight <= FIRST_PAINT, "{}: {weight} bytes", lab.id);
+        assert!(weight > 5_000.0 && weight <= FIRST_PAINT_MAX_BYTES, "{}: {weight} bytes", lab.id);
         assert_eq!(
             page.eval("frames[0].document.querySelector('.poster img').naturalWidth > 0"),
             true

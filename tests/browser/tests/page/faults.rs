@@ -4,71 +4,79 @@ use browser::{Control, Page};
 
 /// An action and the inputs that perform it. A name that ends in … is a prefix. `go:NAME` presses Tab until that
 /// control has the focus. MESSAGE is any message, and LINK is any link of the first client.
-struct Act {
+struct ActionCase {
     /// The start of the action's script text.
-    chip: &'static str,
+    script_prefix: &'static str,
     /// The controls to click or tap, in order.
     taps: &'static [&'static str],
     /// The keys to press, starting with the focus on the stage.
     keys: &'static [&'static str],
 }
 
-const ACTS: &[Act] = &[
-    Act { chip: "crash n1", taps: &["Node 1…", "Kill node 1"], keys: &["1", "k"] },
-    Act {
-        chip: "restart n1",
+const ACTION_CASES: &[ActionCase] = &[
+    ActionCase {
+        script_prefix: "crash n1", taps: &["Node 1…", "Kill node 1"], keys: &["1", "k"]
+    },
+    ActionCase {
+        script_prefix: "restart n1",
         taps: &["Node 1…", "Kill node 1", "Restart node 1"],
         keys: &["1", "k", "k"],
     },
-    Act {
-        chip: "wipe n1",
+    ActionCase {
+        script_prefix: "wipe n1",
         taps: &["Node 1…", "Kill node 1", "Wipe disk of node 1"],
         keys: &["1", "k", "Enter", "go:Wipe disk of node 1", "Enter"],
     },
-    Act { chip: "pause n1", taps: &["Node 1…", "Pause node 1"], keys: &["1", "x"] },
-    Act {
-        chip: "resume n1",
+    ActionCase {
+        script_prefix: "pause n1", taps: &["Node 1…", "Pause node 1"], keys: &["1", "x"]
+    },
+    ActionCase {
+        script_prefix: "resume n1",
         taps: &["Node 1…", "Pause node 1", "Resume node 1"],
         keys: &["1", "x", "x"],
     },
-    Act {
-        chip: "slow n1 50ms",
+    ActionCase {
+        script_prefix: "slow n1 50ms",
         taps: &["Node 1…", "More…", "Slow node 1"],
         keys: &["1", "Enter", "go:More…", "Enter", "go:Slow node 1", "Enter"],
     },
-    Act {
-        chip: "slow-disk n1 50ms",
+    ActionCase {
+        script_prefix: "slow-disk n1 50ms",
         taps: &["Node 1…", "More…", "Slow disk of node 1"],
         keys: &["1", "Enter", "go:More…", "Enter", "go:Slow disk of node 1", "Enter"],
     },
-    Act {
-        chip: "skew n1 +50000ppm",
+    ActionCase {
+        script_prefix: "skew n1 +50000ppm",
         taps: &["Node 1…", "More…", "Skew clock of node 1"],
         keys: &["1", "Enter", "go:More…", "Enter", "go:Skew clock of node 1", "Enter"],
     },
-    Act {
-        chip: "fire n1 election",
+    ActionCase {
+        script_prefix: "fire n1 election",
         taps: &["Node 1…", "More…", "Fire election timer of node 1"],
         keys: &["1", "Enter", "go:More…", "Enter", "go:Fire election timer of node 1", "Enter"],
     },
-    Act { chip: "partition n1 | n2 ", taps: &["Node 1…", "Cut off node 1"], keys: &["1", "c"] },
-    Act {
-        chip: "partition n1 | n2",
+    ActionCase {
+        script_prefix: "partition n1 | n2 ",
+        taps: &["Node 1…", "Cut off node 1"],
+        keys: &["1", "c"],
+    },
+    ActionCase {
+        script_prefix: "partition n1 | n2",
         taps: &["Link 1 to 2, open", "Cut link 1 to 2"],
         keys: &["1", "l", "c"],
     },
-    Act {
-        chip: "heal n2 n1",
+    ActionCase {
+        script_prefix: "heal n2 n1",
         taps: &["Link 1 to 2, open", "Cut link 1 to 2", "Repair link 1 to 2"],
         keys: &["1", "l", "c", "c"],
     },
-    Act {
-        chip: "cut n1 n2",
+    ActionCase {
+        script_prefix: "cut n1 n2",
         taps: &["Link 1 to 2, open", "Cut only 1 → 2"],
         keys: &["1", "l", "Enter", "go:Cut only 1 → 2", "Enter"],
     },
-    Act {
-        chip: "link n2 n1 latency=5ms..15ms loss=30%",
+    ActionCase {
+        script_prefix: "link n2 n1 latency=5ms..15ms loss=30%",
         taps: &["Link 1 to 2, open", "More…", "30%", "Apply to the link"],
         keys: &[
             "1",
@@ -82,8 +90,8 @@ const ACTS: &[Act] = &[
             "Enter",
         ],
     },
-    Act {
-        chip: "link n2 n1 latency=5ms..15ms duplication=50%",
+    ActionCase {
+        script_prefix: "link n2 n1 latency=5ms..15ms duplication=50%",
         taps: &["Link 1 to 2, open", "More…", "50%", "Apply to the link"],
         keys: &[
             "1",
@@ -97,8 +105,8 @@ const ACTS: &[Act] = &[
             "Enter",
         ],
     },
-    Act {
-        chip: "link n2 n1 latency=1s",
+    ActionCase {
+        script_prefix: "link n2 n1 latency=1s",
         taps: &["Link 1 to 2, open", "More…", "1s", "Apply to the link"],
         keys: &[
             "1",
@@ -112,13 +120,13 @@ const ACTS: &[Act] = &[
             "Enter",
         ],
     },
-    Act {
-        chip: "partition c1 | n",
+    ActionCase {
+        script_prefix: "partition c1 | n",
         taps: &["Client 1…", "LINK", "Cut link c1 to…"],
         keys: &["6", "l", "c"],
     },
-    Act {
-        chip: "link n",
+    ActionCase {
+        script_prefix: "link n",
         taps: &["Client 1…", "LINK", "More…", "1s", "Apply to the link"],
         keys: &[
             "6",
@@ -132,79 +140,85 @@ const ACTS: &[Act] = &[
             "Enter",
         ],
     },
-    Act {
-        chip: "partition n3 n4 n5 | n1 n2",
+    ActionCase {
+        script_prefix: "partition n3 n4 n5 | n1 n2",
         taps: &["Split the network", "Node 1…", "Node 2…", "Apply partition"],
         keys: &["1", "p", "2", "p", "Shift+P"],
     },
-    Act {
-        chip: "partition n4 | n1 n2 n3 n5",
+    ActionCase {
+        script_prefix: "partition n4 | n1 n2 n3 n5",
         taps: &["Split the network", "Leader alone", "Apply partition"],
         keys: &["1", "p", "2", "p", "3", "p", "5", "p", "Shift+P"],
     },
-    Act {
-        chip: "partition n1 n4 | n2 n3 n5",
+    ActionCase {
+        script_prefix: "partition n1 n4 | n2 n3 n5",
         taps: &["Split the network", "Leader in a minority", "Apply partition"],
         keys: &["2", "p", "3", "p", "5", "p", "Shift+P"],
     },
-    Act {
-        chip: "partition n1 n2 | n4 n5",
+    ActionCase {
+        script_prefix: "partition n1 n2 | n4 n5",
         taps: &["Split the network", "Bridge", "Apply partition"],
         keys: &["4", "p", "5", "p", "3", "p", "p", "p", "Shift+P"],
     },
-    Act {
-        chip: "cut n5 n4",
+    ActionCase {
+        script_prefix: "cut n5 n4",
         taps: &["Split the network", "Leader hears nobody", "Apply partition"],
         keys: &["1", "p", "go:Leader hears nobody", "Enter", "Shift+P"],
     },
-    Act {
-        chip: "heal all",
+    ActionCase {
+        script_prefix: "heal all",
         taps: &["Node 1…", "Cut off node 1", "Heal the network"],
         keys: &["1", "c", "h"],
     },
-    Act {
-        chip: "command n1 put x 1",
+    ActionCase {
+        script_prefix: "command n1 put x 1",
         taps: &["Node 1…", "Request of node 1…", "Send"],
         keys: &["1", "r", "go:Send", "Enter"],
     },
-    Act { chip: "drop m", taps: &["MESSAGE", "Drop message…"], keys: &["m", "d"] },
-    Act {
-        chip: "duplicate m",
+    ActionCase {
+        script_prefix: "drop m", taps: &["MESSAGE", "Drop message…"], keys: &["m", "d"]
+    },
+    ActionCase {
+        script_prefix: "duplicate m",
         taps: &["MESSAGE", "Duplicate message…"],
         keys: &["m", "Enter", "go:Duplicate message…", "Enter"],
     },
-    Act {
-        chip: "corrupt m",
+    ActionCase {
+        script_prefix: "corrupt m",
         taps: &["MESSAGE", "Damage message…"],
         keys: &["m", "Enter", "go:Damage message…", "Enter"],
     },
-    Act {
-        chip: "hurry m",
+    ActionCase {
+        script_prefix: "hurry m",
         taps: &["MESSAGE", "Deliver now"],
         keys: &["m", "Enter", "go:Deliver now", "Enter"],
     },
-    Act {
-        chip: "delay m",
+    ActionCase {
+        script_prefix: "delay m",
         taps: &["MESSAGE", "Delay by 50 ms"],
         keys: &["m", "Enter", "go:Delay by 50 ms", "Enter"],
     },
 ];
 
-fn assert_done(page: &Page, act: &Act, way: &str) {
+fn assert_last_action(page: &Page, act: &ActionCase, input_method: &str) {
     let chips = page.actions();
     let last = chips.last().cloned().unwrap_or_default();
-    assert!(last.starts_with(act.chip), "{way}: {} is not in {chips:?}", act.chip);
+    assert!(
+        last.starts_with(act.script_prefix),
+        "{input_method}: {} is not in {chips:?}",
+        act.script_prefix
+    );
 }
 
 /// Reopens the lab with no actions.
-fn afresh(page: &Page) {
+fn reopen_lab(page: &Page) {
     page.goto("#/");
     page.goto("#/lab/raft?seed=1");
     page.control("Play");
 }
 
 /// Returns the name of a stage control that no other element covers.
-fn free(page: &Page, spots: &str) -> String {
+fn uncovered_control(page: &Page, spots: &str) -> String {
     let name = page.eval(&format!(
         "[...document.querySelectorAll('{spots}')].find(spot => {{
             spot.scrollIntoView({{ block: 'center' }});
@@ -215,24 +229,24 @@ fn free(page: &Page, spots: &str) -> String {
     name.as_str().expect("some control lies free").to_string()
 }
 
-fn by_taps(page: &Page, way: &str, tap: impl Fn(&Page, &str)) {
-    for act in ACTS {
-        afresh(page);
+fn perform_all_by_tapping(page: &Page, input_method: &str, tap: impl Fn(&Page, &str)) {
+    for act in ACTION_CASES {
+        reopen_lab(page);
         for name in act.taps {
             match *name {
-                "MESSAGE" => tap(page, &free(page, "[data-hit]")),
-                "LINK" => tap(page, &free(page, "[data-link^=c1]")),
+                "MESSAGE" => tap(page, &uncovered_control(page, "[data-hit]")),
+                "LINK" => tap(page, &uncovered_control(page, "[data-link^=c1]")),
                 name => tap(page, name),
             }
         }
-        assert_done(page, act, way);
+        assert_last_action(page, act, input_method);
     }
 }
 
 #[test]
 fn every_action_is_done_by_pointer() {
     let page = Page::open("#/lab/raft?seed=1");
-    by_taps(&page, "pointer", |page, name| page.click(name));
+    perform_all_by_tapping(&page, "pointer", |page, name| page.click(name));
 }
 
 #[test]
@@ -240,7 +254,7 @@ fn every_action_is_done_by_touch() {
     let page = Page::blank();
     page.set_size(390, 844);
     page.goto("#/lab/raft?seed=1");
-    by_taps(&page, "finger", |page, name| page.touch_tap(name));
+    perform_all_by_tapping(&page, "finger", |page, name| page.touch_tap(name));
 }
 
 /// Returns whether the focused control has this name.
@@ -255,14 +269,14 @@ fn has_focus(page: &Page, name: &str) -> bool {
 #[test]
 fn every_action_is_done_by_keys() {
     let page = Page::open("#/lab/raft?seed=1");
-    for act in ACTS {
-        afresh(&page);
-        by_keys(&page, act);
+    for act in ACTION_CASES {
+        reopen_lab(&page);
+        perform_by_keyboard(&page, act);
     }
 }
 
 /// Performs an action by keyboard, starting at the first node.
-fn by_keys(page: &Page, act: &Act) {
+fn perform_by_keyboard(page: &Page, act: &ActionCase) {
     page.tab_to("Node 1…");
     for key in act.keys {
         match key.strip_prefix("go:") {
@@ -271,16 +285,17 @@ fn by_keys(page: &Page, act: &Act) {
             None => page.press(key),
         }
     }
-    assert_done(page, act, "keys");
+    assert_last_action(page, act, "keys");
 }
 
 #[test]
 fn the_load_is_turned_up_by_pointer_by_touch_and_by_keyboard() {
-    let load = Act { chip: "set rate ", taps: &["slider:Load"], keys: &["ArrowRight"] };
+    let load =
+        ActionCase { script_prefix: "set rate ", taps: &["slider:Load"], keys: &["ArrowRight"] };
     let lab = "#/lab/breaker?seed=1&rate=1";
     let page = Page::open(lab);
     page.click(load.taps[0]);
-    assert_done(&page, &load, "pointer");
+    assert_last_action(&page, &load, "pointer");
 
     page.goto("#/");
     page.goto(lab);
@@ -293,37 +308,37 @@ fn the_load_is_turned_up_by_pointer_by_touch_and_by_keyboard() {
         }
     }
     page.press(load.keys[0]);
-    assert_done(&page, &load, "keys");
+    assert_last_action(&page, &load, "keys");
 
     let page = Page::blank();
     page.set_size(390, 844);
     page.goto(lab);
     page.touch_tap("More");
     page.touch_tap(load.taps[0]);
-    assert_done(&page, &load, "finger");
+    assert_last_action(&page, &load, "finger");
 }
 
 /// Bully's `claim` fault promotes a node manually.
 #[test]
 fn a_lab_specific_fault_is_injected_by_pointer_touch_and_keyboard() {
-    let claim = Act {
-        chip: "fault n1 claim",
+    let claim = ActionCase {
+        script_prefix: "fault n1 claim",
         taps: &["Node 1…", "More…", "n1 claims to lead"],
         keys: &["Enter", "go:More…", "Enter", "go:n1 claims to lead", "Enter"],
     };
     let page = Page::open("#/lab/bully?seed=1");
     claim.taps.iter().for_each(|name| page.click(name));
-    assert_done(&page, &claim, "pointer");
+    assert_last_action(&page, &claim, "pointer");
 
     page.goto("#/");
     page.goto("#/lab/bully?seed=1");
-    by_keys(&page, &claim);
+    perform_by_keyboard(&page, &claim);
 
     let page = Page::blank();
     page.set_size(390, 844);
     page.goto("#/lab/bully?seed=1");
     claim.taps.iter().for_each(|name| page.touch_tap(name));
-    assert_done(&page, &claim, "finger");
+    assert_last_action(&page, &claim, "finger");
 }
 
 #[test]
@@ -344,7 +359,7 @@ fn default_settings_can_be_restored_on_a_link_changed_in_one_direction() {
 
 /// A server that loses its vote in a crash votes twice. The causal chain must lead from the violation to the crash.
 #[test]
-fn why_leads_from_a_broken_invariant_to_what_broke_it() {
+fn the_why_tab_traces_a_violation_to_its_cause() {
     let script = "lab%20raft%20seed%3D1%20nodes%3D3%20clients%3D0%20variant%3Dvote-not-saved%0A\
                   0s%20cut%20n1%20n3%0A%2B1ms%20fire%20n1%20election%0A\
                   when%20sent%20RequestVoteReply%20n2%20n1%3A%20crash%20n2%0A\
@@ -367,19 +382,19 @@ fn why_leads_from_a_broken_invariant_to_what_broke_it() {
     );
 }
 
-fn text(page: &Page, css: &str) -> String {
+fn text_content(page: &Page, css: &str) -> String {
     let text = page.eval(&format!("document.querySelector({css:?})?.textContent ?? ''"));
     text.as_str().unwrap().to_string()
 }
 
 /// Returns the displayed time, in milliseconds.
-fn time_on(page: &Page) -> f64 {
-    text(page, ".clock").trim_end_matches(" s").parse::<f64>().unwrap() * 1_000.0
+fn clock_ms(page: &Page) -> f64 {
+    text_content(page, ".clock").trim_end_matches(" s").parse::<f64>().unwrap() * 1_000.0
 }
 
 /// Opens a run in which the leader has crashed and time has advanced, with the whole run visible in the diagram.
-fn crashed(page: &Page) {
-    afresh(page);
+fn open_run_with_crashed_leader(page: &Page) {
+    reopen_lab(page);
     page.kill(4);
     page.next_change();
     page.next_change();
@@ -390,7 +405,7 @@ fn crashed(page: &Page) {
 #[test]
 fn a_message_is_chosen_in_the_diagram_and_dropped() {
     let page = Page::open("#/lab/raft?seed=1");
-    crashed(&page);
+    open_run_with_crashed_leader(&page);
     page.click("Zoom in");
     page.click("Zoom in");
     // Selecting a delivered message rewinds to when it was in flight.
@@ -417,32 +432,32 @@ fn a_message_is_chosen_in_the_diagram_and_dropped() {
 #[test]
 fn a_marker_is_moved_by_dragging_it_in_the_diagram() {
     let page = Page::open("#/lab/raft?seed=1");
-    crashed(&page);
-    let (clock, before) = (text(&page, ".clock"), page.first_action_ms());
-    let (x, y) = page.middle("document.querySelector('.point.input')");
+    open_run_with_crashed_leader(&page);
+    let (clock, before) = (text_content(&page, ".clock"), page.first_action_ms());
+    let (x, y) = page.centre_of("document.querySelector('.point.input')");
     page.mouse("mousePressed", (x, y));
     page.mouse("mouseMoved", (x, y + 30.0));
     page.mouse("mouseMoved", (x, y + 60.0));
     page.wait_until("the line where it would be", "document.querySelector('.dragged-line')");
     page.mouse("mouseReleased", (x, y + 60.0));
-    assert_eq!(crate::runs(&page).0, 2, "the earlier run is kept");
+    assert_eq!(crate::run_count_and_current_name(&page).0, 2, "the earlier run is kept");
     assert!(page.first_action_ms() > before + 5.0, "{} → {}", before, page.first_action_ms());
-    assert_eq!(text(&page, ".clock"), clock, "the page lands at the same time");
+    assert_eq!(text_content(&page, ".clock"), clock, "the page lands at the same time");
 }
 
 #[test]
 fn a_drag_outside_the_diagram_ends_when_the_button_is_released() {
     let page = Page::open("#/lab/raft?seed=1");
-    crashed(&page);
+    open_run_with_crashed_leader(&page);
     let before = page.first_action_ms();
-    let (x, y) = page.middle("document.querySelector('.point.input')");
-    let (beside, _) = page.middle("document.querySelector('.caption')");
+    let (x, y) = page.centre_of("document.querySelector('.point.input')");
+    let (beside, _) = page.centre_of("document.querySelector('.caption')");
     page.mouse("mousePressed", (x, y));
     page.mouse("mouseMoved", (x, y + 30.0));
     page.mouse("mouseMoved", (beside, y + 60.0));
     page.wait_until("the line where it would be", "document.querySelector('.dragged-line')");
     page.mouse("mouseReleased", (beside, y + 60.0));
-    assert_eq!(crate::runs(&page).0, 2, "the earlier run is kept");
+    assert_eq!(crate::run_count_and_current_name(&page).0, 2, "the earlier run is kept");
     assert!(page.first_action_ms() > before + 5.0, "{} → {}", before, page.first_action_ms());
     assert_eq!(page.eval("document.querySelectorAll('.dragged-line').length"), 0);
 }
@@ -459,29 +474,33 @@ fn a_marker_is_moved_by_touch() {
     page.wait_until("the act", "document.querySelector('.point.input')");
     page.eval("document.querySelector('.diagram-surface').scrollIntoView({ block: 'center' })");
     let before = page.first_action_ms();
-    let (x, y) = page.middle("document.querySelector('.point.input')");
+    let (x, y) = page.centre_of("document.querySelector('.point.input')");
     page.touch("touchStart", &[(x, y)]);
     for by in [10.0, 20.0, 30.0, 40.0] {
         page.touch("touchMove", &[(x, y - by)]);
     }
     page.touch("touchEnd", &[]);
-    assert_eq!(crate::runs(&page).0, 2, "the earlier run is kept");
+    assert_eq!(crate::run_count_and_current_name(&page).0, 2, "the earlier run is kept");
     assert!(page.first_action_ms() < before - 5.0, "{} → {}", before, page.first_action_ms());
 }
 
 #[test]
 fn moving_or_deleting_a_marker_by_keyboard_replays_the_run() {
     let page = Page::open("#/lab/raft?seed=1");
-    crashed(&page);
-    let (clock, before) = (text(&page, ".clock"), page.first_action_ms());
+    open_run_with_crashed_leader(&page);
+    let (clock, before) = (text_content(&page, ".clock"), page.first_action_ms());
     page.tab_to("Kill n4 at…");
     for _ in 0..3 {
         page.press("Shift+ArrowRight");
     }
     assert_eq!(page.first_action_ms(), before + 30.0, "each a fortieth of what the diagram shows");
     assert!(page.focused().unwrap().name.starts_with("Kill n4 at"), "the focus stays on the chip");
-    assert_eq!(text(&page, ".clock"), clock);
-    assert_eq!(crate::runs(&page).0, 2, "many moves of one marker leave one run behind");
+    assert_eq!(text_content(&page, ".clock"), clock);
+    assert_eq!(
+        crate::run_count_and_current_name(&page).0,
+        2,
+        "many moves of one marker leave one run behind"
+    );
     page.tab_to("Kill n4 at…");
     page.press("Delete");
     assert_eq!(page.actions(), Vec::<String>::new());
@@ -495,7 +514,7 @@ fn moving_or_deleting_a_marker_by_keyboard_replays_the_run() {
 #[test]
 fn a_marker_is_changed_by_form_and_by_text() {
     let page = Page::open("#/lab/raft?seed=1");
-    crashed(&page);
+    open_run_with_crashed_leader(&page);
     page.click("Kill n4 at…");
     page.set_value("Node", "n1");
     page.click("Change");
@@ -514,7 +533,7 @@ fn a_marker_is_changed_by_form_and_by_text() {
 #[test]
 fn an_action_that_no_longer_applies_shows_the_reason_on_its_marker() {
     let page = Page::open("#/lab/raft?seed=1");
-    crashed(&page);
+    open_run_with_crashed_leader(&page);
     page.restart(4);
     page.eval("document.querySelector('[data-chip]').focus()");
     page.press("ArrowLeft");
@@ -541,25 +560,25 @@ fn an_action_is_added_at_any_time() {
 #[test]
 fn undo_clear_and_restart_have_different_effects() {
     let page = Page::open("#/lab/raft?seed=1");
-    crashed(&page);
+    open_run_with_crashed_leader(&page);
     page.kill(1);
     page.click("Undo");
     assert_eq!(page.actions(), ["crash n4"]);
     page.choose("Playhead…", "Redo");
     assert_eq!(page.actions(), ["crash n4", "crash n1"]);
-    let clock = text(&page, ".clock");
+    let clock = text_content(&page, ".clock");
     page.choose("Playhead…", "Clear my faults");
-    assert_eq!((page.actions(), text(&page, ".clock")), (Vec::new(), clock.clone()));
+    assert_eq!((page.actions(), text_content(&page, ".clock")), (Vec::new(), clock.clone()));
     page.click("Undo");
     assert_eq!(page.actions(), ["crash n4", "crash n1"]);
     page.choose("Raft Free play", "Start this run again");
     assert_eq!(page.actions(), Vec::<String>::new());
-    assert_ne!(text(&page, ".clock"), clock);
+    assert_ne!(text_content(&page, ".clock"), clock);
     page.wait_for_text("Your actions are saved as");
 }
 
 #[test]
-fn a_newcomer_needs_no_text_to_cause_the_first_failure() {
+fn one_click_causes_the_first_failure() {
     let page = Page::open("#/lab/raft?seed=1");
     page.click("Kill n4, the leader");
     page.next_change();
@@ -582,15 +601,15 @@ fn with_all_nodes_down_the_page_suggests_a_restart() {
 }
 
 #[test]
-fn a_quiet_moment_says_when_the_next_timer_fires() {
+fn an_idle_run_offers_to_skip_to_the_next_timer() {
     let page = Page::open("#/lab/raft?seed=1&load=0&at=7");
     page.wait_for_text("Nothing happens for");
     page.click("Skip ahead");
-    assert!(time_on(&page) > 100.0, "the first election timer has fired");
+    assert!(clock_ms(&page) > 100.0, "the first election timer has fired");
 }
 
 #[test]
-fn why_leads_from_two_leaders_in_bully_to_the_cut_that_made_them() {
+fn the_why_tab_traces_two_bully_leaders_to_the_partition() {
     let page = Page::open("#/lab/bully?seed=1");
     page.click("Split the network");
     page.click("Halves");
@@ -621,9 +640,9 @@ fn why_leads_from_two_leaders_in_bully_to_the_cut_that_made_them() {
 #[test]
 fn the_diagram_is_navigable_by_keyboard() {
     let page = Page::open("#/lab/raft?seed=1");
-    crashed(&page);
+    open_run_with_crashed_leader(&page);
     page.tab_to("Events. Arrows…");
-    let clock = || text(&page, ".clock");
+    let clock = || text_content(&page, ".clock");
     let wait_for = |time: &str| {
         let shown = format!("document.querySelector('.clock').textContent === '{time}'");
         page.wait_until("the event's time", &shown);
@@ -647,7 +666,7 @@ fn the_diagram_is_navigable_by_keyboard() {
     page.press("End");
     // Enter on a delivered message offers to drop it retroactively.
     for _ in 0..30 {
-        if text(&page, ".caption").contains(" gets ") {
+        if text_content(&page, ".caption").contains(" gets ") {
             break;
         }
         page.press("ArrowUp");

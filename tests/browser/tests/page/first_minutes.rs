@@ -6,27 +6,27 @@ use browser::Page;
 /// A user who uses only the pointer, or only the keyboard.
 struct Student {
     page: Page,
-    by_keys: bool,
+    uses_keyboard: bool,
 }
 
 /// Returns a JavaScript condition: the page shows this text.
-fn shows(text: &str) -> String {
+fn has_text_js(text: &str) -> String {
     format!("document.body.innerText.includes({})", serde_json::json!(text))
 }
 
 impl Student {
     fn new(by_keys: bool) -> Student {
-        Student { page: Page::blank(), by_keys }
+        Student { page: Page::blank(), uses_keyboard: by_keys }
     }
 
-    fn opens(&self, route: &str) {
+    fn open(&self, route: &str) {
         self.page.goto("#/about");
         self.page.goto(route);
         self.page.wait_until("the stage", "!!document.querySelector('[data-node]')");
     }
 
-    fn presses(&self, name: &str) {
-        if self.by_keys {
+    fn press(&self, name: &str) {
+        if self.uses_keyboard {
             self.page.tab_to(name);
             self.page.press("Enter");
         } else {
@@ -34,36 +34,36 @@ impl Student {
         }
     }
 
-    fn presses_in(&self, menu: &str, item: &str) {
-        self.presses(menu);
-        self.presses(item);
+    fn press_menu_item(&self, menu: &str, item: &str) {
+        self.press(menu);
+        self.press(item);
     }
 
-    fn steps_by(&self, stride: &str) {
-        self.presses_in("Speed: …", stride);
+    fn step_by(&self, stride: &str) {
+        self.press_menu_item("Speed: …", stride);
         self.page.press("Escape");
-        self.presses("Step");
+        self.press("Step");
     }
 
     /// Tabs to the stage element that was selected last.
-    fn goes_to_the_stage(&self) {
+    fn focus_stage(&self) {
         let stop = self.page.eval("document.querySelector('.spot[tabindex=\"0\"]').ariaLabel");
         self.page.tab_to(stop.as_str().expect("it has a name"));
     }
 
     /// Presses a dock button that needs no selection. Tabbing through the stage selects a node, so a keyboard user
     /// deselects it first.
-    fn acts(&self, name: &str) {
-        if !self.by_keys {
-            if self.page.has("Deselect") {
+    fn press_dock_button(&self, name: &str) {
+        if !self.uses_keyboard {
+            if self.page.has_control("Deselect") {
                 self.page.click("Deselect");
             }
             return self.page.click(name);
         }
         // In a lab's own picture, moving the focus does not select a node.
         if self.page.eval("!!document.querySelector('.parts-stage')") == false {
-            self.goes_to_the_stage();
-            self.presses("Deselect");
+            self.focus_stage();
+            self.press("Deselect");
         }
         let first = self.page.focused().map(|it| it.name).unwrap_or_default();
         if !first.starts_with(name.trim_end_matches('…')) {
@@ -72,31 +72,31 @@ impl Student {
         self.page.press("Enter");
     }
 
-    fn writes(&self, name: &str, text: &str) {
-        if self.by_keys {
+    fn fill_in(&self, name: &str, text: &str) {
+        if self.uses_keyboard {
             self.page.tab_to(name);
             self.page.press("Control+a");
-            self.page.keys(text);
+            self.page.type_text(text);
         } else {
             self.page.set_value(name, text);
         }
     }
 
     /// Selects a node, so that the dock shows its actions.
-    fn selects(&self, node: &str) {
-        if self.by_keys {
-            self.goes_to_the_stage();
+    fn select_node(&self, node: &str) {
+        if self.uses_keyboard {
+            self.focus_stage();
             self.page.press(node);
         } else {
             self.page.click(&format!("Node {node},…"));
         }
     }
 
-    fn opens_tab(&self, name: &str) {
-        if !self.page.has("tab:State") {
-            self.presses("Look inside");
+    fn open_tab(&self, name: &str) {
+        if !self.page.has_control("tab:State") {
+            self.press("Look inside");
         }
-        if !self.by_keys {
+        if !self.uses_keyboard {
             return self.page.click(&format!("tab:{name}"));
         }
         let chosen = || self.page.text_of("[role=tab][aria-selected=true]");
@@ -111,15 +111,15 @@ impl Student {
         assert_eq!(chosen(), name);
     }
 
-    /// Plays at half speed until the page shows `told`, and then pauses.
-    fn plays_until(&self, told: &str) {
+    /// Plays at half speed until the page shows `text`, and then pauses.
+    fn play_until_text(&self, text: &str) {
         self.page.set_speed("8");
-        self.plays_until_true(told, &shows(told));
+        self.play_until(text, &has_text_js(text));
     }
 
     /// Plays until a JavaScript condition holds. The page pauses itself in that frame, because on a busy machine the
     /// driver would react at a different moment each time.
-    fn plays_until_true(&self, what: &str, condition: &str) {
+    fn play_until(&self, description: &str, condition: &str) {
         self.page.eval(&format!(
             "(window.hasPaused = false, (function watch() {{
                 const pause = [...document.querySelectorAll('.transport button')].find(it => it.textContent.trim() === 'Pause');
@@ -128,12 +128,12 @@ impl Student {
                 window.hasPaused = true;
             }})(), true)"
         ));
-        self.presses("Play");
-        self.page.wait_until(what, "window.hasPaused");
+        self.press("Play");
+        self.page.wait_until(description, "window.hasPaused");
     }
 
-    fn pauses(&self) {
-        if self.by_keys {
+    fn pause(&self) {
+        if self.uses_keyboard {
             // The button that was pressed last still has the focus.
             self.page.press("Enter");
         } else {
@@ -141,7 +141,7 @@ impl Student {
         }
     }
 
-    fn reads(&self, text: &str) {
+    fn wait_for_text(&self, text: &str) {
         self.page.wait_for_text(text);
     }
 
@@ -153,138 +153,138 @@ impl Student {
         name.trim_start_matches("Node ").split(',').next().expect("there is a number").to_string()
     }
 
-    fn sends(&self, node: &str, request: &str) {
-        self.selects(node);
-        self.presses(&format!("Request of node {node}…"));
-        self.writes(&format!("Request from node {node}"), request);
-        self.presses("Send");
+    fn send_request(&self, node: &str, request: &str) {
+        self.select_node(node);
+        self.press(&format!("Request of node {node}…"));
+        self.fill_in(&format!("Request from node {node}"), request);
+        self.press("Send");
     }
 
-    fn kills(&self, node: &str) {
-        if self.by_keys {
-            self.selects(node);
+    fn kill(&self, node: &str) {
+        if self.uses_keyboard {
+            self.select_node(node);
             self.page.press("k");
         } else {
             self.page.kill(node);
         }
     }
 
-    fn cuts_the_leader_off_with_one_other(&self) {
-        self.acts("Split the network");
-        self.presses("Leader in a minority");
-        self.presses("Apply partition");
+    fn partition_leader_into_minority(&self) {
+        self.press_dock_button("Split the network");
+        self.press("Leader in a minority");
+        self.press("Apply partition");
     }
 
     // ---- The tasks ----
 
-    fn loses_the_leader_and_says_who_noticed(&self) {
-        self.opens("#/lab/raft");
+    fn kill_leader_and_check_detection(&self) {
+        self.open("#/lab/raft");
         let killed = self.leader();
-        self.acts(&format!("Kill n{}, the leader", self.leader()));
-        self.reads("Nobody has noticed yet");
+        self.press_dock_button(&format!("Kill n{}, the leader", self.leader()));
+        self.wait_for_text("Nobody has noticed yet");
 
         self.page.set_speed("8");
-        self.presses("Play");
-        self.reads("is the new leader (term 2)");
-        self.pauses();
+        self.press("Play");
+        self.wait_for_text("is the new leader (term 2)");
+        self.pause();
         let detected = self.page.control("Detected…").name;
         assert!(detected.contains(" by n"), "{detected}");
         assert_ne!(self.leader(), killed);
     }
 
-    fn writes_on_both_sides_of_a_partition_and_sees_what_survives(&self) {
-        self.opens("#/lab/raft");
+    fn write_on_both_sides_of_a_partition(&self) {
+        self.open("#/lab/raft");
         let old = self.leader();
-        self.cuts_the_leader_off_with_one_other();
-        self.sends(&old, "put x 111");
-        self.plays_until("Split brain");
+        self.partition_leader_into_minority();
+        self.send_request(&old, "put x 111");
+        self.play_until_text("Split brain");
         // The old leader's state explains why it cannot commit.
-        self.opens_tab("State");
-        self.selects(&old);
-        self.reads("on 2 of 5 servers: 3 are needed");
+        self.open_tab("State");
+        self.select_node(&old);
+        self.wait_for_text("on 2 of 5 servers: 3 are needed");
         let controls = self.page.controls();
         let leads =
             |name: &str| name.contains(", leader,") && !name.contains(&format!("Node {old},"));
         let new = controls.iter().find(|control| leads(&control.name)).expect("there are two");
         let new = new.name.trim_start_matches("Node ").split(',').next().expect("it has a number");
-        self.sends(new, "put x 222");
-        self.acts("Heal the network");
+        self.send_request(new, "put x 222");
+        self.press_dock_button("Heal the network");
         // The old leader steps down at once, but its log is repaired only some heartbeats later.
         let clock = "parseFloat(document.querySelector('[data-clock]').textContent)";
         let healed = self.page.eval(clock);
         let is_repaired =
-            format!("{clock} > {healed} + 0.3 && {}", shows("is the leader (term 2)"));
-        self.plays_until_true("the repair", &is_repaired);
-        self.opens_tab("Events");
-        self.writes("Find an event", "deletes");
-        self.reads("put x 111");
-        self.opens_tab("State");
-        self.selects(&old);
+            format!("{clock} > {healed} + 0.3 && {}", has_text_js("is the leader (term 2)"));
+        self.play_until("the repair", &is_repaired);
+        self.open_tab("Events");
+        self.fill_in("Find an event", "deletes");
+        self.wait_for_text("put x 111");
+        self.open_tab("State");
+        self.select_node(&old);
         let log = r"/entry \d+, term 2, [a-z ]+: put x 222/.test(document.body.innerText)";
         self.page.wait_until("the write that survived", log);
     }
 
-    fn sees_a_split_vote_and_why_a_vote_was_refused(&self) {
-        self.opens("#/lab/raft?scenario=split-vote");
+    fn inspect_split_vote(&self) {
+        self.open("#/lab/raft?scenario=split-vote");
         for text in [
             "Split vote: neither of n1 and n2 can win term 1",
             "A split vote: each has two of the four votes",
         ] {
-            self.plays_until_true(text, &shows(text));
+            self.play_until(text, &has_text_js(text));
         }
-        self.opens_tab("Events");
-        self.writes("Find an event", "does not vote");
-        self.reads("it already voted for");
+        self.open_tab("Events");
+        self.fill_in("Find an event", "does not vote");
+        self.wait_for_text("it already voted for");
     }
 
-    fn does_something_else_and_compares_both_futures(&self) {
-        self.opens("#/lab/raft");
+    fn fork_and_compare_runs(&self) {
+        self.open("#/lab/raft");
         let leader = self.leader();
         let other = if leader == "1" { "2" } else { "1" };
-        self.kills(&leader);
+        self.kill(&leader);
         self.page.press("PageDown");
-        self.presses("Step back");
-        self.presses("Step back");
-        self.kills(other);
-        self.reads("The earlier run is saved as Run A");
-        self.presses_in("Experiments", "Show my runs side by side");
-        self.reads("First difference");
+        self.press("Step back");
+        self.press("Step back");
+        self.kill(other);
+        self.wait_for_text("The earlier run is saved as Run A");
+        self.press_menu_item("Experiments", "Show my runs side by side");
+        self.wait_for_text("First difference");
         self.page.control(&format!("Run A, node {leader},…"));
     }
 
-    fn makes_bully_elect_two_leaders(&self) {
-        self.opens("#/lab/bully");
-        self.acts("Split the network");
-        self.presses("Halves");
-        self.presses("Apply partition");
-        self.plays_until("Split brain");
+    fn cause_split_brain_in_bully(&self) {
+        self.open("#/lab/bully");
+        self.press_dock_button("Split the network");
+        self.press("Halves");
+        self.press("Apply partition");
+        self.play_until_text("Split brain");
     }
 
-    fn finds_a_flaw_of_the_printed_code(&self, lab: &str) {
-        self.opens(&format!("#/lab/{lab}"));
-        self.acts("Settings");
-        self.presses("All settings");
-        if self.by_keys {
+    fn switch_to_as_printed_variant(&self, lab: &str) {
+        self.open(&format!("#/lab/{lab}"));
+        self.press_dock_button("Settings");
+        self.press("All settings");
+        if self.uses_keyboard {
             self.page.tab_to("radio:Corrected…");
             self.page.press("ArrowDown");
         } else {
             self.page.click("radio:As printed…");
         }
-        self.presses("Restart with these settings");
-        self.reads("as printed");
+        self.press("Restart with these settings");
+        self.wait_for_text("as printed");
     }
 
-    fn fills_the_table_of_the_course(&self) {
-        self.opens("#/compare/bully-raft");
-        self.presses("Measure the course’s table");
-        self.reads("The course says fast versus moderate, but the runs measure");
+    fn measure_course_table(&self) {
+        self.open("#/compare/bully-raft");
+        self.press("Measure the course’s table");
+        self.wait_for_text("The course says fast versus moderate, but the runs measure");
     }
 
-    fn drops_a_message(&self) {
-        self.opens("#/lab/raft");
-        self.steps_by("Message");
-        if self.by_keys {
-            self.goes_to_the_stage();
+    fn drop_message(&self) {
+        self.open("#/lab/raft");
+        self.step_by("Message");
+        if self.uses_keyboard {
+            self.focus_stage();
             self.page.press("m");
             self.page.press("d");
         } else {
@@ -292,26 +292,26 @@ impl Student {
             self.page.eval("[...document.querySelectorAll('[data-hit^=m]')].at(-1).focus()");
             self.page.click("Drop message…");
         }
-        self.reads("is dropped");
+        self.wait_for_text("is dropped");
     }
 
-    fn cuts_a_link_one_way(&self) {
-        self.opens("#/lab/raft");
-        if self.by_keys {
-            self.goes_to_the_stage();
+    fn cut_link_one_way(&self) {
+        self.open("#/lab/raft");
+        if self.uses_keyboard {
+            self.focus_stage();
             self.page.press("l");
         } else {
             self.page.click("Link 1 to 2, open");
         }
-        self.presses("Cut only 2 → 1");
+        self.press("Cut only 2 → 1");
         self.page.control("Link 1 to 2, cut from 2 to 1");
     }
 
-    fn shares_a_run_that_opens_for_somebody_else(&self) {
-        self.opens("#/lab/raft");
+    fn share_run_and_open_its_link(&self) {
+        self.open("#/lab/raft");
         let leader = self.leader();
-        self.acts(&format!("Kill n{}, the leader", self.leader()));
-        self.presses_in("Share", "Embed, QR code, present, file");
+        self.press_dock_button(&format!("Kill n{}, the leader", self.leader()));
+        self.press_menu_item("Share", "Embed, QR code, present, file");
         self.page.wait_until("the link", "!!document.querySelector('.share textarea')?.value");
         let link = self.page.eval("document.querySelector('.share textarea').value");
         let other = Page::blank();
@@ -322,28 +322,28 @@ impl Student {
 }
 
 /// Performs all tasks in order.
-fn all(by_keys: bool) {
+fn run_all_tasks(by_keys: bool) {
     let student = Student::new(by_keys);
     student.page.set_size(1440, 900);
-    student.loses_the_leader_and_says_who_noticed();
-    student.writes_on_both_sides_of_a_partition_and_sees_what_survives();
-    student.sees_a_split_vote_and_why_a_vote_was_refused();
-    student.does_something_else_and_compares_both_futures();
-    student.makes_bully_elect_two_leaders();
-    student.finds_a_flaw_of_the_printed_code("bully");
-    student.finds_a_flaw_of_the_printed_code("raft");
-    student.fills_the_table_of_the_course();
-    student.drops_a_message();
-    student.cuts_a_link_one_way();
-    student.shares_a_run_that_opens_for_somebody_else();
+    student.kill_leader_and_check_detection();
+    student.write_on_both_sides_of_a_partition();
+    student.inspect_split_vote();
+    student.fork_and_compare_runs();
+    student.cause_split_brain_in_bully();
+    student.switch_to_as_printed_variant("bully");
+    student.switch_to_as_printed_variant("raft");
+    student.measure_course_table();
+    student.drop_message();
+    student.cut_link_one_way();
+    student.share_run_and_open_its_link();
 }
 
 #[test]
 fn a_students_first_tasks_work_by_pointer() {
-    all(false);
+    run_all_tasks(false);
 }
 
 #[test]
 fn a_students_first_tasks_work_by_keyboard() {
-    all(true);
+    run_all_tasks(true);
 }

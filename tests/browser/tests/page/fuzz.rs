@@ -6,13 +6,13 @@ use serde_json::json;
 use std::time::Duration;
 
 /// Returns the number of random actions per route. `FAULTLINE_FUZZ` overrides it.
-fn acts() -> u32 {
+fn actions_per_route() -> u32 {
     let asked = std::env::var("FAULTLINE_FUZZ").ok().and_then(|asked| asked.parse().ok());
     asked.unwrap_or(50)
 }
 
 /// Returns one route of each kind, plus the sampled labs, alternately embedded and standalone.
-fn places() -> Vec<String> {
+fn routes() -> Vec<String> {
     let labs = crate::sample::labs().enumerate().map(|(turn, lab)| match turn % 2 {
         0 => format!("#/lab/{}", lab.id),
         _ => format!("#/embed/lab/{}", lab.id),
@@ -22,30 +22,30 @@ fn places() -> Vec<String> {
     others.map(str::to_string).into_iter().chain(pairs).chain(labs).collect()
 }
 
-fn plays(by: &str) {
+fn fuzz_all_routes(fuzz_option: &str) {
     let page = Page::blank();
-    page.set_patience(Duration::from_secs(10 + u64::from(acts()) / 5));
+    page.set_timeout(Duration::from_secs(10 + u64::from(actions_per_route()) / 5));
     page.cdp("Browser.setDownloadBehavior", json!({ "behavior": "deny" }));
-    for (seed, place) in places().into_iter().enumerate() {
+    for (seed, route) in routes().into_iter().enumerate() {
         page.goto_url("about:blank");
-        page.goto_url(&format!("{}{place}?ui=full&{by}={seed}", browser::address()));
+        page.goto_url(&format!("{}{route}?ui=full&{fuzz_option}={seed}", browser::base_url()));
         let done = format!(
             "document.documentElement.dataset.fuzzed >= {} || !!document.querySelector('.failed')",
-            acts()
+            actions_per_route()
         );
-        page.wait_until(&format!("the acts at {place}, {by}={seed}"), &done);
+        page.wait_until(&format!("the acts at {route}, {fuzz_option}={seed}"), &done);
         let failed = page.eval("document.querySelector('.failed textarea')?.value ?? ''");
-        assert_eq!(failed, "", "{place}, {by}={seed}");
-        assert_eq!(page.console_errors(), [""; 0], "{place}, {by}={seed}");
+        assert_eq!(failed, "", "{route}, {fuzz_option}={seed}");
+        assert_eq!(page.console_errors(), [""; 0], "{route}, {fuzz_option}={seed}");
     }
 }
 
 #[test]
 fn random_pointer_input_causes_no_error() {
-    plays("fuzz");
+    fuzz_all_routes("fuzz");
 }
 
 #[test]
 fn random_keyboard_input_causes_no_error() {
-    plays("fuzzboard");
+    fuzz_all_routes("fuzzboard");
 }

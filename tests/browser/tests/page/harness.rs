@@ -3,7 +3,7 @@
 use browser::Page;
 
 /// A small page with one of each kind of control.
-fn sample() -> Page {
+fn open_sample_page() -> Page {
     let page = Page::blank();
     page.goto_url(
         "data:text/html,<title>sample</title><body>\
@@ -20,19 +20,19 @@ fn sample() -> Page {
 
 #[test]
 fn controls_are_found_by_name_prefix_and_role() {
-    let page = sample();
+    let page = open_sample_page();
     page.click("Play");
     page.wait_for_text("clicked");
-    assert!(page.has("button:Play") && !page.has("link:Play"));
-    assert!(!page.has("Unseen"));
+    assert!(page.has_control("button:Play") && !page.has_control("link:Play"));
+    assert!(!page.has_control("Unseen"));
     let node = page.control("Node 3…");
-    assert_eq!((node.role.as_str(), node.on, node.disabled), ("button", Some(true), false));
+    assert_eq!((node.role.as_str(), node.checked, node.disabled), ("button", Some(true), false));
     assert!(page.control("Step back").disabled);
 }
 
 #[test]
 fn shapes_are_clicked_and_tapped() {
-    let page = sample();
+    let page = open_sample_page();
     page.click("Cut link");
     page.wait_for_text("pointer mouse");
     page.touch_tap("Cut link");
@@ -41,11 +41,11 @@ fn shapes_are_clicked_and_tapped() {
 
 #[test]
 fn keys_go_to_the_focused_element() {
-    let page = sample();
+    let page = open_sample_page();
     page.tab_to("Command");
     page.press("Shift+ArrowLeft");
     page.wait_for_text("key ArrowLeft shift");
-    page.keys("ab");
+    page.type_text("ab");
     assert_eq!(page.eval("document.activeElement.value"), "ab");
     page.set_value("Speed", "7");
     page.wait_for_text("speed 7");
@@ -54,14 +54,14 @@ fn keys_go_to_the_focused_element() {
 #[test]
 #[should_panic(expected = "no control is called \"Stop\"; there are:\n  button \"Play\"")]
 fn a_missing_control_lists_the_available_ones() {
-    let page = sample();
-    page.set_patience(std::time::Duration::from_millis(100));
+    let page = open_sample_page();
+    page.set_timeout(std::time::Duration::from_millis(100));
     page.click("Stop");
 }
 
 #[test]
 #[should_panic(expected = "the console has errors")]
 fn an_error_on_the_console_fails_the_test() {
-    let page = sample();
+    let page = open_sample_page();
     page.eval("console.error('broken')");
 }

@@ -3,19 +3,19 @@
 use browser::Page;
 
 /// Returns the latest screen reader announcement.
-fn said(page: &Page) -> String {
+fn last_announcement(page: &Page) -> String {
     page.text_of(".caption")
 }
 
 /// Tabs to the stage.
-fn on_stage(page: &Page) {
+fn focus_stage(page: &Page) {
     page.tab_to("Node 1…");
 }
 
 #[test]
 fn a_leader_is_killed_and_restarted_with_three_keys() {
     let page = Page::open("#/lab/raft");
-    on_stage(&page);
+    focus_stage(&page);
     let leader = page.controls().into_iter().find(|c| c.name.contains(", leader,")).unwrap();
     let number = leader.name.trim_start_matches("Node ").split(',').next().unwrap().to_string();
     page.press(&number);
@@ -30,7 +30,7 @@ fn a_leader_is_killed_and_restarted_with_three_keys() {
 #[test]
 fn keys_step_through_time() {
     let page = Page::open("#/lab/raft");
-    on_stage(&page);
+    focus_stage(&page);
     let start = page.position();
     page.press(".");
     assert_eq!(page.position(), start + 1);
@@ -49,7 +49,7 @@ fn keys_step_through_time() {
 #[test]
 fn links_are_cut_and_healed_by_keyboard() {
     let page = Page::open("#/lab/raft");
-    on_stage(&page);
+    focus_stage(&page);
     page.press("l");
     assert_eq!(page.focused().unwrap().name, "Link 1 to 2, open");
     page.press("c");
@@ -65,12 +65,12 @@ fn links_are_cut_and_healed_by_keyboard() {
 #[test]
 fn a_partition_is_made_by_key() {
     let page = Page::open("#/lab/raft");
-    on_stage(&page);
+    focus_stage(&page);
     for node in ["1", "2"] {
         page.press(node);
         page.press("p");
     }
-    assert!(said(&page).contains("group B"), "{}", said(&page));
+    assert!(last_announcement(&page).contains("group B"), "{}", last_announcement(&page));
     page.press("Shift+P");
     page.control("Link 1 to 3, cut both ways");
     page.control("Link 1 to 2, open");
@@ -79,7 +79,7 @@ fn a_partition_is_made_by_key() {
 #[test]
 fn messages_are_reached_and_dropped_by_key() {
     let page = Page::open("#/lab/raft");
-    on_stage(&page);
+    focus_stage(&page);
     page.press("n");
     page.press("m");
     let name = page.focused().unwrap().name;
@@ -95,7 +95,7 @@ fn messages_are_reached_and_dropped_by_key() {
 #[test]
 fn every_link_of_a_node_is_reached_by_key() {
     let page = Page::open("#/lab/raft");
-    on_stage(&page);
+    focus_stage(&page);
     page.press("3");
     let mut links = Vec::new();
     for _ in 0..4 {
@@ -111,7 +111,7 @@ fn every_link_of_a_node_is_reached_by_key() {
 #[test]
 fn enter_focuses_the_actions_and_escape_returns() {
     let page = Page::open("#/lab/raft");
-    on_stage(&page);
+    focus_stage(&page);
     page.press("2");
     page.press("Enter");
     assert_eq!(page.focused().unwrap().name, "Kill node 2");
@@ -122,7 +122,7 @@ fn enter_focuses_the_actions_and_escape_returns() {
 }
 
 #[test]
-fn every_region_is_reached_by_f6_and_nothing_is_a_trap() {
+fn f6_reaches_every_region_and_the_stage_does_not_trap_focus() {
     let page = Page::open("#/lab/raft");
     let here = "document.activeElement.closest('[id^=region]')?.id";
     page.open_diagram();
@@ -136,13 +136,13 @@ fn every_region_is_reached_by_f6_and_nothing_is_a_trap() {
     regions.sort();
     regions.dedup();
     assert_eq!(regions.len(), 6, "{regions:?}");
-    on_stage(&page);
+    focus_stage(&page);
     page.press("Tab");
     assert!(!page.focused().unwrap().name.starts_with("Node "), "the stage is one stop");
 }
 
 /// Presses F6 until a region has the focus.
-fn to_region(page: &Page, region: &str) {
+fn focus_region(page: &Page, region: &str) {
     for _ in 0..8 {
         page.press("F6");
         if page.eval(&format!("document.activeElement.matches('{region}')")) == true {
@@ -155,19 +155,19 @@ fn to_region(page: &Page, region: &str) {
 #[test]
 fn a_regions_shortcuts_work_after_f6_focuses_it() {
     let page = Page::open("#/lab/raft");
-    to_region(&page, "#region-stage");
+    focus_region(&page, "#region-stage");
     page.press("1");
     page.press("k");
     page.control("Restart node 1");
     page.open_diagram();
     let time = "document.querySelector('.clock').textContent";
     let before = page.eval(time);
-    to_region(&page, "#region-diagram");
+    focus_region(&page, "#region-diagram");
     page.press("ArrowUp");
     page.wait_until("an earlier event", &format!("{time} !== {before}"));
 
     page.goto("#/compare/bully-raft?seed=1");
-    to_region(&page, "[data-side=\"1\"]");
+    focus_region(&page, "[data-side=\"1\"]");
     page.press("1");
     page.press("k");
     let killed = "[...document.querySelectorAll('[data-node=n1]')].every(node => node.ariaLabel.includes('crashed'))";
@@ -177,12 +177,12 @@ fn a_regions_shortcuts_work_after_f6_focuses_it() {
 #[test]
 fn single_letters_can_be_switched_off() {
     let page = Page::open("#/lab/raft");
-    on_stage(&page);
+    focus_stage(&page);
     page.press("?");
     page.wait_for_text("Kill or restart the node");
     page.click("Single letters are keys while the stage has the focus");
     page.press("Escape");
-    on_stage(&page);
+    focus_stage(&page);
     page.press("k");
     page.press("Enter");
     assert_eq!(page.focused().unwrap().name, "Kill node 1", "nothing was killed");
@@ -204,7 +204,7 @@ fn arrows_on_the_scrubber_move_by_one_event() {
 }
 
 #[test]
-fn the_scrubber_of_a_shared_run_has_its_marks_before_anything_moves() {
+fn a_shared_run_shows_its_markers_before_playback() {
     let page = Page::open("#/lab/raft?seed=1&f=k4@100&at=300");
     page.mouse("mouseMoved", (5.0, 5.0));
     page.wait_until("the mark of the act", "!!document.querySelector('[data-chip]')");
@@ -228,7 +228,7 @@ fn the_scrubber_and_the_diagram_show_the_same_time() {
     assert!((marked - time).abs() < 5.0, "{marked} ms is not {time} ms");
 }
 
-fn phone() -> Page {
+fn open_on_phone() -> Page {
     let page = Page::blank();
     page.set_size(390, 844);
     page.goto("#/lab/raft");
@@ -236,8 +236,8 @@ fn phone() -> Page {
 }
 
 #[test]
-fn a_phone_shows_it_all_without_scrolling_sideways() {
-    let page = phone();
+fn a_phone_has_large_buttons_and_no_horizontal_scrolling() {
+    let page = open_on_phone();
     assert_eq!(page.eval("document.documentElement.scrollWidth <= innerWidth"), true);
     let small = page.eval(
         "[...document.querySelectorAll('.transport button, .dock button, header.bar button')] \
@@ -249,7 +249,7 @@ fn a_phone_shows_it_all_without_scrolling_sideways() {
 
 #[test]
 fn touch_kills_and_restarts_a_node() {
-    let page = phone();
+    let page = open_on_phone();
     page.touch_tap("Node 2…");
     page.touch_tap("Kill node 2");
     page.touch_tap("Restart node 2");
@@ -276,7 +276,7 @@ fn at_320_pixels_nothing_scrolls_sideways() {
 #[test]
 fn the_focus_stays_in_the_dock_when_its_button_disappears() {
     let page = Page::open("#/lab/raft");
-    on_stage(&page);
+    focus_stage(&page);
     page.press("2");
     page.tab_to("Cut off node 2");
     page.press("Enter");
@@ -300,7 +300,7 @@ fn a_dialog_that_is_closed_by_its_button_gives_the_focus_back() {
 }
 
 #[test]
-fn arrows_follow_the_picture_where_time_runs_down() {
+fn arrow_keys_match_the_vertical_diagram() {
     let page = Page::blank();
     page.set_size(390, 844);
     page.goto("#/lab/raft");
@@ -334,7 +334,7 @@ fn keys_work_when_nothing_has_the_focus() {
 }
 
 #[test]
-fn a_clicker_goes_to_the_next_and_the_last_change() {
+fn page_down_and_page_up_step_between_changes() {
     let page = Page::open("#/lab/raft?seed=1");
     page.kill(4);
     let mut changes = Vec::new();
@@ -345,13 +345,13 @@ fn a_clicker_goes_to_the_next_and_the_last_change() {
     assert!(changes.is_sorted() && changes[0] < changes[2], "{changes:?}");
     page.press("PageUp");
     assert_eq!(page.position(), changes[1]);
-    on_stage(&page);
+    focus_stage(&page);
     page.press("Shift+U");
     assert_eq!(page.position(), changes[0]);
 }
 
 #[test]
-fn play_continues_past_a_links_stop() {
+fn play_continues_past_the_stop_time_in_a_url() {
     let page = Page::open("#/lab/raft?script=lab%20raft%20seed%3D1%0A300ms%20stop&at=40");
     page.press("End");
     page.set_value("Position in the run", "300000");

@@ -2,29 +2,29 @@
 
 use browser::Page;
 
-fn press(page: &Page, name: &str) {
+fn activate_by_keyboard(page: &Page, name: &str) {
     page.tab_to(name);
     page.press("Enter");
 }
 
 /// Picks the choice with this text, and waits for the feedback `verdict`.
-fn answer(page: &Page, text: &str, verdict: &str) {
-    let place = page.eval(&format!(
+fn submit_answer(page: &Page, text: &str, verdict: &str) {
+    let index = page.eval(&format!(
         "[...document.querySelectorAll('.offer')].findIndex(it => it.textContent === '{text}')"
     ));
-    let place = place.as_u64().expect("it is offered");
+    let index = index.as_u64().expect("it is offered");
     let first = page.eval("document.querySelector('.offer').textContent");
     page.tab_to(first.as_str().expect("there are choices"));
     page.press("Space");
-    for _ in 0..place {
+    for _ in 0..index {
         page.press("ArrowDown");
     }
     assert!(!page.text().contains(verdict), "nobody sees the answer before they have chosen");
-    press(page, "That is my answer");
+    activate_by_keyboard(page, "That is my answer");
     page.wait_for_text(verdict);
 }
 
-fn through_a_lesson(size: (u32, u32)) {
+fn complete_lesson_by_keyboard(size: (u32, u32)) {
     let page = Page::blank();
     page.set_size(size.0, size.1);
     page.set_media("prefers-reduced-motion", "reduce");
@@ -40,14 +40,14 @@ fn through_a_lesson(size: (u32, u32)) {
         page.press("k");
     }
     assert!(page.focused().is_some_and(|node| node.name.contains("crashed")));
-    press(&page, "Give me a hint");
+    activate_by_keyboard(&page, "Give me a hint");
     page.wait_for_text("A write needs a majority");
-    press(&page, "Show me where to look");
+    activate_by_keyboard(&page, "Show me where to look");
     page.wait_until("the spotlight", "document.querySelectorAll('.node.lit').length === 3");
-    press(&page, "Show me how");
-    press(&page, "Play");
+    activate_by_keyboard(&page, "Show me how");
+    activate_by_keyboard(&page, "Play");
     page.wait_for_text("Three. A write is safe");
-    press(&page, "Next");
+    activate_by_keyboard(&page, "Next");
 
     page.wait_for_text("Two sides");
     let chain = "getComputedStyle(document.querySelector('.story')).visibility";
@@ -55,26 +55,26 @@ fn through_a_lesson(size: (u32, u32)) {
         (page.eval(chain), page.text_of(".say")),
         ("hidden".into(), "The run is paused, so make your prediction.".into())
     );
-    answer(&page, "Only n1", "Not quite");
+    submit_answer(&page, "Only n1", "Not quite");
     assert_eq!(page.eval(chain), "visible");
     page.wait_for_text("Both n1 and n5");
     let clock = page.text_of(".clock");
-    press(&page, "Show me the moment");
+    activate_by_keyboard(&page, "Show me the moment");
     page.wait_until(
         "the run is at another moment",
         &format!("document.querySelector('.clock').textContent !== '{clock}'"),
     );
-    press(&page, "Next");
+    activate_by_keyboard(&page, "Next");
 
     page.wait_for_text("Two clients write");
-    answer(&page, "Only c2", "You were right");
-    press(&page, "Next");
+    submit_answer(&page, "Only c2", "You were right");
+    activate_by_keyboard(&page, "Next");
     page.wait_for_text("What holds n1 back?");
-    answer(&page, "Too few servers have stored it", "You were right");
-    press(&page, "Next");
+    submit_answer(&page, "Too few servers have stored it", "You were right");
+    activate_by_keyboard(&page, "Next");
     page.wait_for_text("Together again");
-    answer(&page, "It is deleted everywhere", "You were right");
-    press(&page, "Next");
+    submit_answer(&page, "It is deleted everywhere", "You were right");
+    activate_by_keyboard(&page, "Next");
 
     page.wait_for_text("Your own cut");
     page.tab_to("Node 1…");
@@ -83,10 +83,10 @@ fn through_a_lesson(size: (u32, u32)) {
         page.press("p");
     }
     page.press("Shift+P");
-    press(&page, "Play");
+    activate_by_keyboard(&page, "Play");
     page.wait_for_text("how many follow");
     page.wait_for_text("3 of 4 predictions right, 1 of 2 tasks solved, 1 shown");
-    press(&page, "All lessons");
+    activate_by_keyboard(&page, "All lessons");
     page.control("1 of 4 done: lesson and challenges of Raft");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
@@ -106,12 +106,12 @@ fn a_challenge_is_won_when_the_same_action_works_with_other_seeds() {
 
 #[test]
 fn a_lesson_is_done_by_keyboard_on_a_desktop() {
-    through_a_lesson((1440, 900));
+    complete_lesson_by_keyboard((1440, 900));
 }
 
 #[test]
 fn a_lesson_is_done_by_keyboard_on_a_phone() {
-    through_a_lesson((390, 844));
+    complete_lesson_by_keyboard((390, 844));
 }
 
 #[test]
@@ -120,7 +120,7 @@ fn a_class_votes_discusses_and_votes_again_with_a_clicker() {
     page.set_media("prefers-reduced-motion", "reduce");
     page.choose("Menu", "In class…");
     page.wait_until("the wall", "document.documentElement.dataset.theme === 'projector'");
-    // The task is shown, and then the question.
+    // The first press shows the task's solution, and the second shows the next question.
     page.press("PageDown");
     page.wait_for_text("Three. A write is safe");
     page.press("PageDown");
@@ -162,7 +162,7 @@ fn in_class_no_card_is_cut_off_on_a_small_projector() {
     let page = Page::blank();
     page.set_size(1024, 768);
     let all = faultline::play::lesson::LESSONS.iter().map(|lesson| lesson.id);
-    for id in all.filter(|id| crate::sample::is_full() || *id == "who-has-the-newest") {
+    for id in all.filter(|id| crate::sample::is_full_run() || *id == "who-has-the-newest") {
         page.goto(&format!("#/learn/{id}?class=on&theme=projector"));
         page.wait_until("the card", "document.querySelector('.in-class .lesson-card')");
         for press in 0..12 {

@@ -6,21 +6,21 @@ use std::collections::BTreeSet;
 use std::fs;
 
 /// The sizes of a window, and of a frame as the embed snippets create it.
-const WINDOW: (u32, u32) = (1280, 800);
-const FRAME: (u32, u32) = (800, 600);
+const WINDOW_SIZE: (u32, u32) = (1280, 800);
+const FRAME_SIZE: (u32, u32) = (800, 600);
 
-/// The limit for a first visit to the front page or to a lab, in bytes over the wire. The budget is 700 kB.
-const LAB: u64 = 800_000;
+/// Maximum number of bytes transferred on a first visit to the front page or to a lab. The target is 700 kB.
+const FIRST_LOAD_MAX_BYTES: u64 = 800_000;
 /// Extra bytes allowed for the Python interpreter and the editor in the workbench.
-const INTERPRETER: u64 = 1_600_000;
+const INTERPRETER_EXTRA_BYTES: u64 = 1_600_000;
 
 /// Extra bytes allowed for the forms of the lab `system`.
-const DESIGNER: u64 = 30_000;
+const DESIGNER_EXTRA_BYTES: u64 = 30_000;
 /// Extra bytes allowed for a frame's options and messaging code.
-const FRAMING: u64 = 70_000;
+const EMBED_EXTRA_BYTES: u64 = 70_000;
 
 /// A shared run in the largest lab. It also loads the code that parses actions.
-const SHARED: &str = "#/lab/raft?seed=42&f=k1@1000~r1@1350~p12-345@1700~h@2050";
+const SHARED_RUN_ROUTE: &str = "#/lab/raft?seed=42&f=k1@1000~r1@1350~p12-345@1700~h@2050";
 
 #[test]
 fn the_page_loads_under_the_strict_policy_without_console_errors() {
@@ -37,8 +37,12 @@ fn the_first_load_is_within_its_budget() {
     // The front page is usable before its Raft demo has loaded.
     let cluster = "performance.getEntriesByType('resource').find(it => it.name.endsWith('/raft.wasm'))?.encodedBodySize";
     page.wait_until("the cluster", cluster);
-    let bytes = loaded(&page) - page.eval(cluster).as_u64().expect("the browser counts bytes");
-    assert!((10_000..=LAB).contains(&bytes), "the page is {bytes} bytes; allowed are {LAB}");
+    let bytes =
+        downloaded_bytes(&page) - page.eval(cluster).as_u64().expect("the browser counts bytes");
+    assert!(
+        (10_000..=FIRST_LOAD_MAX_BYTES).contains(&bytes),
+        "the page is {bytes} bytes; allowed are {FIRST_LOAD_MAX_BYTES}"
+    );
 }
 
 #[test]
@@ -49,8 +53,8 @@ fn every_lab_that_is_opened_directly_is_within_the_budget() {
     let labs = crate::sample::labs().map(|lab| lab.id);
     let framed = |lab| format!("#/embed/lab/{lab}?seed=1");
     let sizes: Vec<_> = labs
-        .flat_map(|lab| [(format!("#/lab/{lab}"), WINDOW), (framed(lab), FRAME)])
-        .chain([(SHARED.to_string(), WINDOW)])
+        .flat_map(|lab| [(format!("#/lab/{lab}"), WINDOW_SIZE), (framed(lab), FRAME_SIZE)])
+        .chain([(SHARED_RUN_ROUTE.to_string(), WINDOW_SIZE)])
         .map(|(route, (width, height))| {
             page.goto_url("about:blank");
             page.set_size(width, height);
@@ -59,27 +63,31 @@ fn every_lab_that_is_opened_directly_is_within_the_budget() {
                 "the lab is drawn",
                 "!!document.querySelector('[data-node], .parts-stage svg')",
             );
-            (loaded(&page), route)
+            (downloaded_bytes(&page), route)
         })
         .collect();
     let fits = |(bytes, route): &(u64, String)| {
         let interprets = route.contains("/workbench");
-        let framing = if route.contains("/embed/") { FRAMING } else { 0 };
-        let designer = if route.contains("/system") { DESIGNER } else { 0 };
-        (200_000..=LAB + designer + framing + if interprets { INTERPRETER } else { 0 })
+        let framing = if route.contains("/embed/") { EMBED_EXTRA_BYTES } else { 0 };
+        let designer = if route.contains("/system") { DESIGNER_EXTRA_BYTES } else { 0 };
+        (200_000
+            ..=FIRST_LOAD_MAX_BYTES
+                + designer
+                + framing
+                + if interprets { INTERPRETER_EXTRA_BYTES } else { 0 })
             .contains(bytes)
     };
-    assert!(sizes.iter().all(fits), "allowed are {LAB}: {sizes:#?}");
+    assert!(sizes.iter().all(fits), "allowed are {FIRST_LOAD_MAX_BYTES}: {sizes:#?}");
 }
 
 #[test]
-fn a_feature_that_cannot_be_downloaded_says_so_and_can_be_tried_again() {
+fn a_failed_feature_download_is_reported_and_can_be_retried() {
     let page = Page::blank();
     let block = |files: &[&str]| page.cdp("Network.setBlockedURLs", json!({ "urls": files }));
     page.cdp("Network.enable", json!({}));
     page.cdp("Network.setBypassServiceWorker", json!({ "bypass": true }));
     block(&["*/share.wasm"]);
-    page.set_size(WINDOW.0, WINDOW.1);
+    page.set_size(WINDOW_SIZE.0, WINDOW_SIZE.1);
     page.goto("#/lab/raft");
     page.click("Step");
     page.open_share();
@@ -93,7 +101,7 @@ fn a_feature_that_cannot_be_downloaded_says_so_and_can_be_tried_again() {
 #[test]
 fn a_frame_draws_the_panels_when_its_drawer_is_opened() {
     let page = Page::blank();
-    page.set_size(FRAME.0, FRAME.1);
+    page.set_size(FRAME_SIZE.0, FRAME_SIZE.1);
     page.goto("#/embed/lab/bully?seed=1");
     let shown = "!!document.querySelector('#panel .sequence')";
     assert_eq!(page.eval(shown), false);
@@ -103,7 +111,7 @@ fn a_frame_draws_the_panels_when_its_drawer_is_opened() {
 
 /// Returns the number of compressed bytes downloaded so far. The panels, the sharing code and the font are excluded,
 /// because they load in the background and nothing waits for them.
-fn loaded(page: &Page) -> u64 {
+fn downloaded_bytes(page: &Page) -> u64 {
     let bytes = page.eval(
         "['navigation', 'resource'].flatMap(type => performance.getEntriesByType(type)) \
          .filter(entry => !/(inside|share)[.]wasm$|[.]woff2$/.test(entry.name)) \
@@ -118,24 +126,28 @@ fn every_file_is_requested_once_and_from_the_pages_own_folder() {
     let loaded = page.eval("performance.getEntriesByType('resource').map(entry => entry.name)");
     let loaded: Vec<_> =
         loaded.as_array().unwrap().iter().map(|url| url.as_str().unwrap()).collect();
-    let base = browser::address();
+    let base = browser::base_url();
     assert!(loaded.iter().all(|url| url.starts_with(&base)), "{loaded:#?}");
     let different: BTreeSet<_> = loaded.iter().collect();
     assert_eq!(different.len(), loaded.len(), "{loaded:#?}");
-    let of_other_labs = |url: &&&str| labs_in(url).any(|lab| lab != "raft");
+    let of_other_labs = |url: &&&str| labs_owning_file(url).any(|lab| lab != "raft");
     assert_eq!(loaded.iter().find(of_other_labs), None, "{loaded:#?}");
-    assert_eq!(loaded.iter().filter(|url| labs_in(url).count() > 0).count(), 1, "{loaded:#?}");
+    assert_eq!(
+        loaded.iter().filter(|url| labs_owning_file(url).count() > 0).count(),
+        1,
+        "{loaded:#?}"
+    );
 }
 
 /// Returns the lab that this file belongs to, if any.
-fn labs_in(url: &str) -> impl Iterator<Item = &'static str> {
+fn labs_owning_file(url: &str) -> impl Iterator<Item = &'static str> {
     let file = url.rsplit('/').next().unwrap_or_default().to_string();
     let ids = faultline::labs::LISTING.iter().map(|lab| lab.id);
     ids.filter(move |id| file.starts_with(&format!("{id}.")))
 }
 
 #[test]
-fn a_lab_that_cannot_be_fetched_says_so_and_can_be_tried_again() {
+fn a_failed_lab_download_is_reported_and_can_be_retried() {
     let page = Page::open("");
     page.cdp("Network.enable", serde_json::json!({}));
     page.cdp("Network.setBlockedURLs", serde_json::json!({ "urls": ["*/bully.wasm"] }));
@@ -188,7 +200,7 @@ fn without_webassembly_the_page_says_what_to_do() {
     let page = Page::blank();
     let gone = serde_json::json!({ "source": "delete globalThis.WebAssembly" });
     page.cdp("Page.addScriptToEvaluateOnNewDocument", gone);
-    page.goto_url(&browser::address());
+    page.goto_url(&browser::base_url());
     page.wait_for_text("could not start");
     assert!(page.text().contains("'wasm-unsafe-eval'"), "{}", page.text());
     assert!(!page.console_errors().is_empty(), "the error is on the console, too");
@@ -206,7 +218,7 @@ fn a_slow_load_shows_a_progress_message() {
     page.cdp("Network.enable", serde_json::json!({}));
     page.cdp("Network.setCacheDisabled", serde_json::json!({ "cacheDisabled": true }));
     page.cdp("Network.emulateNetworkConditions", network(30_000));
-    page.goto_url(&browser::address());
+    page.goto_url(&browser::base_url());
     page.wait_for_text("Loading the simulation (");
     page.cdp("Network.emulateNetworkConditions", network(-1));
     page.wait_until("the program to start", "!document.querySelector('#loading')");
@@ -221,17 +233,17 @@ fn a_comparison_that_takes_long_to_load_shows_a_poster() {
     page.cdp("Network.enable", serde_json::json!({}));
     page.cdp("Network.setCacheDisabled", serde_json::json!({ "cacheDisabled": true }));
     page.cdp("Network.emulateNetworkConditions", slow);
-    page.goto_url(&format!("{}#/compare/bully-raft", browser::address()));
+    page.goto_url(&format!("{}#/compare/bully-raft", browser::base_url()));
     page.wait_until("the picture", "document.querySelector('#loading img')?.naturalWidth > 0");
 }
 
 #[test]
-fn without_script_the_page_says_what_is_missing() {
+fn without_javascript_the_page_shows_a_notice() {
     let html = fs::read_to_string(browser::dist().join("index.html")).unwrap();
     assert!(html.contains("<noscript>"));
     let page = Page::blank();
     page.cdp("Emulation.setScriptExecutionDisabled", serde_json::json!({ "value": true }));
-    page.goto_url(&browser::address());
+    page.goto_url(&browser::base_url());
     assert!(page.text_of("noscript").contains("JavaScript"));
 }
 

@@ -3,49 +3,49 @@
 //! They share one binary, which keeps the browsers busy. To run one file's tests, use
 //! `cargo test --workspace --test page FILE`.
 
-mod acts;
+mod actions;
 mod axe;
-mod breaking;
-mod busy;
-mod chips;
 mod compare;
 mod course;
 mod deployment;
 mod determinism;
 mod element;
 mod embed;
+mod fault_search;
 mod faults;
 mod first_minutes;
 mod fuzz;
-mod hand_in;
-mod handed;
 mod harness;
+mod heavy_traffic;
+mod highlighting;
 mod keys;
+mod layout;
+mod lesson_walkthroughs;
 mod lessons;
-mod linked;
 mod load;
-mod look;
 mod narration;
 mod offline;
 mod on_call;
 mod packages;
 mod panels;
-mod paper;
+mod prerendering;
+mod printing;
 mod sample;
 mod seeds;
 mod share;
-mod single;
+mod shared_runs;
+mod single_file;
 mod site;
 mod stage;
-mod states;
-mod stills;
+mod submissions;
 mod system;
-mod through;
+mod timeline_markers;
+mod unusual_conditions;
 mod workbench;
 
 /// Returns how many runs the Experiments menu lists, and the name of the current one.
-fn runs(page: &browser::Page) -> (usize, String) {
-    page.click(if page.has("Experiments") { "Experiments" } else { "Menu" });
+fn run_count_and_current_name(page: &browser::Page) -> (usize, String) {
+    page.click(if page.has_control("Experiments") { "Experiments" } else { "Menu" });
     let found = page.eval(
         "[document.querySelectorAll('.runs .item').length, document.querySelector('.runs [aria-current] span')?.textContent ?? '']",
     );

@@ -10,12 +10,12 @@ use browser::Page;
 
 /// The keys that put Raft's leader in a minority, write on both sides, and heal the network. The leader n4 is grouped
 /// with n1 and the client c1.
-const SPLIT_BRAIN: &str = "4, w, p, 1, p, 6, p, p, 7, p, Shift+P, u, u, u, u, u, u, u, u, u, w, \
+const SPLIT_BRAIN_KEYS: &str = "4, w, p, 1, p, 6, p, p, 7, p, Shift+P, u, u, u, u, u, u, u, u, u, w, \
                            6, r, type put x 1, Enter, 7, r, type put x 2, Enter, n, n, n, 6, w, \
                            4, w, h, u, u, u, u, w, y, Control+z, Control+Shift+Z";
 
 /// Presses these keys on the stage, and returns the announcements after each.
-fn transcript(page: &Page, keys: &str) -> String {
+fn record_transcript(page: &Page, keys: &str) -> String {
     page.eval(
         "(() => {
             const caption = document.querySelector('.caption');
@@ -25,42 +25,42 @@ fn transcript(page: &Page, keys: &str) -> String {
         })()",
     );
     page.tab_to("Node 1…");
-    let mut told = String::new();
+    let mut announcements = String::new();
     for key in keys.split(", ") {
         match key.strip_prefix("type ") {
             Some(words) => {
                 page.wait_until("a field", "document.activeElement.matches('input, textarea')");
                 page.press("Control+a");
-                page.keys(words);
+                page.type_text(words);
             }
             None => page.press(key),
         }
         page.next_frame();
-        told.push_str(&format!("{key}\n"));
+        announcements.push_str(&format!("{key}\n"));
         for said in page.eval("said.splice(0)").as_array().unwrap() {
-            told.push_str(&format!("    {}\n", said.as_str().unwrap()));
+            announcements.push_str(&format!("    {}\n", said.as_str().unwrap()));
         }
     }
-    told
+    announcements
 }
 
 #[test]
 fn the_narration_of_a_raft_split_brain_matches_its_transcript() {
     let page = Page::open("#/lab/raft?seed=1");
     page.control("Play");
-    let told = transcript(&page, SPLIT_BRAIN);
+    let announcements = record_transcript(&page, SPLIT_BRAIN_KEYS);
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("narration/raft-split-brain.txt");
     if std::env::var_os("FAULTLINE_UPDATE").is_some() {
-        fs::write(&file, &told).expect("the file can be written");
+        fs::write(&file, &announcements).expect("the file can be written");
     }
     let written = fs::read_to_string(&file).expect("the transcript is there");
-    assert_eq!(told, written, "FAULTLINE_UPDATE=1 writes it anew");
-    // The announcements include the key events.
+    assert_eq!(announcements, written, "FAULTLINE_UPDATE=1 writes it anew");
+    // The announcements include the most important events.
     for part in ["The network is partitioned", "becomes leader", "All links are healed"] {
-        assert!(told.contains(part), "{part} is not said:\n{told}");
+        assert!(announcements.contains(part), "{part} is not said:\n{announcements}");
     }
     for sentence in
-        told.lines().filter(|line| line.starts_with(' ')).flat_map(|line| line.split(". "))
+        announcements.lines().filter(|line| line.starts_with(' ')).flat_map(|line| line.split(". "))
     {
         assert!(sentence.split_whitespace().count() <= 20, "more than 20 words: {sentence}");
     }

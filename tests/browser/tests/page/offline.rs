@@ -1,43 +1,46 @@
 //! After one visit the site works offline. It never mixes two builds, and it can be installed.
 
-use super::site::{Network, copy, edit, kept, list, open};
+use super::site::{
+    Proxy, copy_site, open_new_visit, replace_in_file, update_service_worker_manifest,
+    wait_until_cached,
+};
 use browser::Page;
 use serde_json::json;
 use std::path::Path;
 
-fn caches(page: &Page) -> usize {
+fn cache_count(page: &Page) -> usize {
     let names = page.eval_async("caches.keys().then(done)");
     names.as_array().map_or(0, Vec::len)
 }
 
 #[test]
-fn a_site_that_was_visited_once_opens_without_a_network_with_every_lab() {
-    let network = Network::to(&browser::address());
+fn every_lab_opens_offline_after_one_visit() {
+    let network = Proxy::start(&browser::base_url());
     let page = Page::blank();
-    open(&page, &network.url);
-    kept(&page);
-    network.cut();
-    open(&page, &network.url);
+    open_new_visit(&page, &network.url);
+    wait_until_cached(&page);
+    network.disconnect();
+    open_new_visit(&page, &network.url);
     page.wait_for_text("Raft");
-    open(&page, &format!("{}#/lab/swim", network.url));
+    open_new_visit(&page, &format!("{}#/lab/swim", network.url));
     page.click("Step");
     // *Start again* adds a query to the URL.
-    open(&page, &format!("{}?again=1#/lab/bully", network.url));
+    open_new_visit(&page, &format!("{}?again=1#/lab/bully", network.url));
     page.click("Step");
     // A shared link goes through the lab's landing page.
     page.goto_url(&format!("{}lab/bully/#seed=7", network.url));
     page.click("Step");
     assert!(page.route().starts_with("#/lab/bully?seed=7"), "{}", page.route());
-    assert_eq!(caches(&page), 1);
+    assert_eq!(cache_count(&page), 1);
     assert!(page.console_errors().iter().all(|error| error.contains("net::")), "only the network");
 }
 
 #[test]
 fn the_interpreter_is_cached_only_after_it_was_opened() {
-    let network = Network::to(&browser::address());
+    let network = Proxy::start(&browser::base_url());
     let page = Page::blank();
-    open(&page, &network.url);
-    kept(&page);
+    open_new_visit(&page, &network.url);
+    wait_until_cached(&page);
     let has = || {
         page.eval_async(
             "caches.keys().then(async ([name]) => { const files = await (await caches.open(name)).keys(); \
@@ -46,11 +49,11 @@ fn the_interpreter_is_cached_only_after_it_was_opened() {
     };
     assert_eq!(has(), false);
     let lab = format!("{}#/lab/workbench", network.url);
-    open(&page, &lab);
+    open_new_visit(&page, &lab);
     page.click("Step");
     assert_eq!(has(), true);
-    network.cut();
-    open(&page, &format!("{}?again=1#/lab/workbench", network.url));
+    network.disconnect();
+    open_new_visit(&page, &format!("{}?again=1#/lab/workbench", network.url));
     page.click("Step");
     assert!(page.console_errors().iter().all(|error| error.contains("net::")), "only the network");
 }
@@ -78,7 +81,7 @@ fn caching_waits_while_a_run_plays() {
 #[test]
 fn the_site_can_be_installed() {
     let page = Page::open("");
-    kept(&page);
+    wait_until_cached(&page);
     let errors = page.cdp("Page.getInstallabilityErrors", json!({}));
     let errors = errors["installabilityErrors"].as_array().cloned().unwrap_or_default();
     // An incognito browser cannot install apps, so ignore that error.
@@ -92,57 +95,60 @@ fn the_site_can_be_installed() {
 }
 
 /// Returns whether the served page has this title.
-fn shows(page: &Page, title: &str) -> bool {
+fn served_page_has_title(page: &Page, title: &str) -> bool {
     page.eval_async(&format!(
         "fetch('./').then((answer) => answer.text()).then((text) => done(text.includes('<title>{title}')))"
     )) == true
 }
 
 /// Simulates a new build by changing the page's title.
-fn renew(site: &Path, old: &str, new: &str) {
-    edit(&site.join("index.html"), &format!("<title>{old}"), &format!("<title>{new}"));
+fn change_page_title(site: &Path, old: &str, new: &str) {
+    replace_in_file(&site.join("index.html"), &format!("<title>{old}"), &format!("<title>{new}"));
 }
 
 #[test]
 fn a_new_build_is_shown_immediately_and_cached_only_when_complete() {
-    let site = copy("renewed-site");
-    let network = Network::to(&browser::serve(&site));
+    let site = copy_site("renewed-site");
+    let network = Proxy::start(&browser::serve(&site));
     let page = Page::blank();
-    open(&page, &network.url);
-    kept(&page);
+    open_new_visit(&page, &network.url);
+    wait_until_cached(&page);
 
-    renew(&site, "Faultline", "Second");
-    open(&page, &network.url);
-    assert!(shows(&page, "Second"), "with a network, the page is never old");
+    change_page_title(&site, "Faultline", "Second");
+    open_new_visit(&page, &network.url);
+    assert!(served_page_has_title(&page, "Second"), "with a network, the page is never old");
 
     // The new page is deployed, but its file list is not. The cached build must stay intact.
-    edit(&site.join("sw.js"), "const build = \"", "const build = \"half");
+    replace_in_file(&site.join("sw.js"), "const build = \"", "const build = \"half");
     let refused = page.eval_async(
         "navigator.serviceWorker.getRegistration().then((found) => { \
            found.addEventListener('updatefound', () => found.installing.addEventListener('statechange', ({ target }) => target.state === 'redundant' && done(true))); \
            found.update().catch(() => {}); })",
     );
     assert_eq!(refused, true);
-    network.cut();
-    open(&page, &network.url);
-    assert!(shows(&page, "Faultline"), "without a network, it is the whole build before");
-    network.mend();
+    network.disconnect();
+    open_new_visit(&page, &network.url);
+    assert!(
+        served_page_has_title(&page, "Faultline"),
+        "without a network, it is the whole build before"
+    );
+    network.reconnect();
 
     // Complete the deployment.
-    list(&site, "second");
-    open(&page, &network.url);
+    update_service_worker_manifest(&site, "second");
+    open_new_visit(&page, &network.url);
     page.eval("(globalThis.found = null, navigator.serviceWorker.getRegistration().then((own) => (found = own, own.update())))");
     page.wait_until("the new build is kept", "!!found?.waiting");
-    assert_eq!(caches(&page), 2, "the old one stays while its pages are open");
+    assert_eq!(cache_count(&page), 2, "the old one stays while its pages are open");
     page.goto_url("about:blank");
-    open(&page, &network.url);
+    open_new_visit(&page, &network.url);
     page.wait_until(
         "the old one is gone",
         "(caches.keys().then((names) => globalThis.names = names), globalThis.names?.length === 1)",
     );
-    network.cut();
-    open(&page, &network.url);
-    assert!(shows(&page, "Second"));
+    network.disconnect();
+    open_new_visit(&page, &network.url);
+    assert!(served_page_has_title(&page, "Second"));
     // Requests made while the network was cut cause console errors.
     page.console_errors();
 }

@@ -1,44 +1,44 @@
-//! On call: a shift from the alert to the debrief, and the cause that must stay hidden until then.
+//! The on-call exercise, from the alert to the debrief. The outage's cause must stay hidden until the debrief.
 
 use browser::Page;
 use faultline::play::outage::pack_text;
 
-const CURE: &str = "Pause checkout, then resume it…";
-const CAUSE: &str = "Retries kept the database overloaded";
+const MITIGATION_BUTTON: &str = "Pause checkout, then resume it…";
+const CORRECT_CAUSE: &str = "Retries kept the database overloaded";
 
 /// Texts that would reveal the example's cause: its lab, its fault and the debrief.
-const SECRETS: [&str; 6] =
+const SPOILERS: [&str; 6] =
     ["retry", "Timeouts and", "cut c1", "heal all", "timed out in the queue", "50 ms"];
 
 /// Returns the example in the manual.
-fn example() -> &'static str {
+fn example_outage() -> &'static str {
     let manual = include_str!("../../../../docs/outages.md");
     manual.split("```text\n").nth(1).and_then(|rest| rest.split("```").next()).unwrap()
 }
 
 /// Asserts that nothing in the document, its title, its URL or its storage holds a secret.
-fn assert_hidden(page: &Page) {
+fn assert_cause_is_hidden(page: &Page) {
     let all = page.eval(
         "[document.documentElement.outerHTML, decodeURIComponent(location.href), JSON.stringify(localStorage), \
           JSON.stringify(window.messages ?? [])].join()",
     );
     let all = all.as_str().expect("it is a text");
     assert!(all.contains("Failed checkouts"), "the dashboards are there");
-    for secret in SECRETS {
+    for secret in SPOILERS {
         assert!(!all.contains(secret), "`{secret}` is in the page");
     }
 }
 
-fn press(page: &Page, name: &str) {
+fn activate_by_keyboard(page: &Page, name: &str) {
     page.tab_to(name);
     page.press("Enter");
 }
 
 fn restore_the_service(page: &Page, activate: fn(&Page, &str)) {
     page.wait_for_text("More than half of all checkouts are failing.");
-    activate(page, CURE);
+    activate(page, MITIGATION_BUTTON);
     page.wait_for_text("1 min left");
-    assert_hidden(page);
+    assert_cause_is_hidden(page);
     for _ in 0..8 {
         if !page.text().contains("The service is back") {
             activate(page, "Skip…");
@@ -46,7 +46,7 @@ fn restore_the_service(page: &Page, activate: fn(&Page, &str)) {
         }
     }
     page.wait_for_text("The service is back");
-    assert_hidden(page);
+    assert_cause_is_hidden(page);
 }
 
 #[test]
@@ -55,22 +55,22 @@ fn a_shift_is_played_by_keys_and_its_cause_appears_only_in_the_debrief() {
     page.eval(&format!(
         "(() => {{ const data = new DataTransfer(); data.setData('text/plain', {:?}); \
          document.body.dispatchEvent(new ClipboardEvent('paste', {{ clipboardData: data, bubbles: true, cancelable: true }})) }})()",
-        example()
+        example_outage()
     ));
     page.wait_for_text("You were paged at 02:2");
     assert_eq!(page.axe(), Vec::<String>::new());
-    press(&page, "Hint");
-    press(&page, "Give me a hint");
+    activate_by_keyboard(&page, "Hint");
+    activate_by_keyboard(&page, "Give me a hint");
     page.wait_for_text("What keeps the database busy?");
-    assert_hidden(&page);
+    assert_cause_is_hidden(&page);
     page.press("Escape");
-    restore_the_service(&page, press);
+    restore_the_service(&page, activate_by_keyboard);
 
     page.reload();
     page.wait_for_text("The service is back");
-    press(&page, "Name the cause");
-    page.click(CAUSE);
-    press(&page, "Answer, and go to the debrief");
+    activate_by_keyboard(&page, "Name the cause");
+    page.click(CORRECT_CAUSE);
+    activate_by_keyboard(&page, "Answer, and go to the debrief");
     page.wait_for_text("You named the cause");
     page.wait_for_text("timed out in the queue");
     page.control("Your shift Restored in…");
@@ -79,7 +79,7 @@ fn a_shift_is_played_by_keys_and_its_cause_appears_only_in_the_debrief() {
         "the player with the fault",
         "document.querySelector('.lesson-player .marker')",
     );
-    press(&page, "A better design No outage…");
+    activate_by_keyboard(&page, "A better design No outage…");
 
     page.choose("Menu", "Hand in");
     page.set_value("Your name", "Ada");
@@ -91,11 +91,11 @@ fn a_shift_is_played_by_keys_and_its_cause_appears_only_in_the_debrief() {
 }
 
 #[test]
-fn on_a_phone_a_framed_shift_tells_its_host_nothing_of_the_cause() {
+fn an_embedded_shift_on_a_phone_does_not_leak_the_cause_to_its_host() {
     let page = Page::blank();
     page.set_size(390, 844);
     // A page that is not in a frame is its own parent, and so receives its own messages.
-    page.goto(&format!("#/embed/learn?outage={}&origin=*", pack_text(example())));
+    page.goto(&format!("#/embed/learn?outage={}&origin=*", pack_text(example_outage())));
     page.eval(
         "(window.messages = [], addEventListener('message', (event) => messages.push(event.data)))",
     );
@@ -105,10 +105,10 @@ fn on_a_phone_a_framed_shift_tells_its_host_nothing_of_the_cause() {
         "two points",
         "messages.some((it) => it.score?.points === 2 && !it.score.finished)",
     );
-    assert_hidden(&page);
+    assert_cause_is_hidden(&page);
 
     page.touch_tap("Name the cause");
-    page.touch_tap(CAUSE);
+    page.touch_tap(CORRECT_CAUSE);
     page.touch_tap("Answer, and go to the debrief");
     page.wait_until(
         "full marks",

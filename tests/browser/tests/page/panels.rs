@@ -105,7 +105,7 @@ fn each_panel_opens_at_its_top() {
 }
 
 /// A script that lists the clipped tables in the open panel, by their headers.
-const CUT_TABLES: &str = "[...document.querySelectorAll('#panel .scroll')]
+const CLIPPED_TABLES_JS: &str = "[...document.querySelectorAll('#panel .scroll')]
     .filter(table => table.scrollWidth > table.clientWidth + 1)
     .map(table => `${table.querySelector('thead').textContent}: ${table.scrollWidth - table.clientWidth}`)";
 
@@ -118,7 +118,7 @@ fn no_table_in_the_side_panel_is_clipped() {
         page.goto("#/");
         page.goto(&format!("#/lab/{}?scenario={}&at=1500", lab.id, lab.scenarios[0].id));
         page.open_tab("State");
-        let tables = page.eval(CUT_TABLES);
+        let tables = page.eval(CLIPPED_TABLES_JS);
         if tables != json!([]) {
             cut.push(format!("{}: {tables}", lab.id));
         }

@@ -3,41 +3,45 @@
 use browser::Page;
 
 /// A script that measures the time from a leader's crash to the next leader.
-const CRASH: &str = "lab raft seed=1 clients=0 latency_ms_min=2 latency_ms_max=3\n\
+const LEADER_CRASH_SCRIPT: &str = "lab raft seed=1 clients=0 latency_ms_min=2 latency_ms_max=3\n\
                      when agreed: crash leader\nwhen leader: stop\n";
 
 /// A script in which 10 % of messages are lost and one node crashes.
-const DETECTORS: &str =
+const DETECTORS_SCRIPT: &str =
     "lab detectors seed=1 loss_percent=10\n6s crash n1\n+7s restart n1\n14s stop\n";
 
 /// Returns a row of the summary: the setup, the number of runs, the number without a result, and the distribution.
-fn row(page: &Page, place: usize) -> Vec<String> {
+fn summary_row(page: &Page, index: usize) -> Vec<String> {
     let cells = format!(
-        "[...document.querySelectorAll('.spread-table tbody tr')[{place}].cells].map(c => c.innerText.trim())"
+        "[...document.querySelectorAll('.spread-table tbody tr')[{index}].cells].map(c => c.innerText.trim())"
     );
     let cells = page.eval(&cells);
     cells.as_array().unwrap().iter().map(|cell| cell.as_str().unwrap().to_string()).collect()
 }
 
 /// Parses a displayed time into milliseconds.
-fn ms(text: &str) -> f64 {
+fn parse_ms(text: &str) -> f64 {
     let (number, unit) = text.split_once(' ').unwrap();
     number.parse::<f64>().unwrap() * if unit == "s" { 1_000.0 } else { 1.0 }
 }
 
 #[test]
-fn two_hundred_crashes_show_the_shape_of_figure_16() {
+fn two_hundred_leader_crashes_reproduce_figure_16_of_the_raft_paper() {
     let page = Page::open("#/lab/raft");
     page.choose("Experiments", "Run many seeds…");
-    page.set_value("Script that is played with each seed", CRASH);
+    page.set_value("Script that is played with each seed", LEADER_CRASH_SCRIPT);
     page.set_value("Seeds", "200");
     let others = "election_ms_min=12 election_ms_max=24 heartbeat_ms=5; election_ms_max=155";
     page.set_value("Other settings with…", others);
     page.click("Run them");
     page.wait_for_text("All 600 runs are finished.");
-    let medians: Vec<f64> = (0..3).map(|place| ms(&row(&page, place)[4])).collect();
-    assert_eq!((row(&page, 0)[1].as_str(), row(&page, 0)[2].as_str()), ("200", "0"));
-    // Most first elections of the narrow range are split, and the second one takes another 150 ms.
+    let medians: Vec<f64> = (0..3).map(|place| parse_ms(&summary_row(&page, place)[4])).collect();
+    assert_eq!(
+        (summary_row(&page, 0)[1].as_str(), summary_row(&page, 0)[2].as_str()),
+        ("200", "0")
+    );
+    // With the narrow timeout range, most first elections end in a split vote, and the second election takes another
+    // 150 ms.
     assert!(medians[1] * 5.0 < medians[0] && medians[2] >= 290.0, "{medians:?}");
     let lines = page.eval("document.querySelectorAll('.spread-line').length");
     assert_eq!(lines.as_u64(), Some(3));
@@ -56,7 +60,7 @@ fn a_learners_actions_run_with_other_seeds_and_each_run_opens() {
     page.wait_for_text("All 20 runs are finished.");
     let script = page.eval("document.querySelector('[name=script]').value");
     assert!(script.as_str().unwrap().contains("crash leader"), "{script}");
-    assert_eq!(row(&page, 0)[2], "0", "in every run somebody leads again");
+    assert_eq!(summary_row(&page, 0)[2], "0", "in every run somebody leads again");
     page.eval("document.querySelector('.runs-list').closest('details').open = true");
     page.click("Seed 7");
     page.click("Settings");
@@ -78,7 +82,7 @@ fn a_batch_can_be_stopped_and_reports_invalid_settings() {
 
 /// One button reproduces each chart of "Exponential backoff and jitter" on AWS's architecture blog.
 #[test]
-fn the_experiment_on_jitter_is_drawn_as_curves_at_the_press_of_a_button() {
+fn one_click_plots_the_jitter_experiment() {
     let page = Page::open("#/lab/retry");
     page.choose("Experiments", "Run many seeds…");
     // The last row is for 120 writers. Its columns are full jitter, no backoff, no jitter, equal and decorrelated
@@ -87,7 +91,7 @@ fn the_experiment_on_jitter_is_drawn_as_curves_at_the_press_of_a_button() {
         page.click(experiment);
         page.wait_for_text("All 500 runs are finished.");
         assert_eq!(page.eval("document.querySelectorAll('.spread-line').length"), 5);
-        let cells = row(&page, 4);
+        let cells = summary_row(&page, 4);
         assert_eq!(cells[0], "120");
         cells[1..].iter().map(figure).collect()
     };
@@ -96,7 +100,7 @@ fn the_experiment_on_jitter_is_drawn_as_curves_at_the_press_of_a_button() {
     let [full, hasty, waves, equal, decorrelated] = calls[..] else { panic!("{calls:?}") };
     assert!(hasty > waves && waves > 1.5 * equal && equal > full, "{calls:?}");
     assert!(waves > 1.5 * decorrelated, "{calls:?}");
-    let times = most("Jitter: time until all writes are done", |cell| ms(cell));
+    let times = most("Jitter: time until all writes are done", |cell| parse_ms(cell));
     assert!(times[2] > 1.5 * times[0], "{times:?}");
 }
 
@@ -105,7 +109,7 @@ fn the_experiment_on_jitter_is_drawn_as_curves_at_the_press_of_a_button() {
 fn detectors_are_compared_over_their_settings_and_many_seeds() {
     let page = Page::open("#/lab/detectors");
     page.choose("Experiments", "Run many seeds…");
-    page.set_value("Script that is played with each seed", DETECTORS);
+    page.set_value("Script that is played with each seed", DETECTORS_SCRIPT);
     page.set_value("Seeds", "10");
     page.set_value("Other settings with…", "detector=timeout");
     page.set_value("Over a parameter", "setting=2,4,6");
@@ -118,8 +122,8 @@ fn detectors_are_compared_over_their_settings_and_many_seeds() {
         page.set_value("Measure", &place.to_string());
         page.wait_for_text(&format!("{name}: medians over"));
         let figure =
-            |cell: &String| if cell.contains('s') { ms(cell) } else { cell.parse().unwrap() };
-        (0..3).map(|place| row(&page, place)[1..].iter().map(figure).collect()).collect()
+            |cell: &String| if cell.contains('s') { parse_ms(cell) } else { cell.parse().unwrap() };
+        (0..3).map(|place| summary_row(&page, place)[1..].iter().map(figure).collect()).collect()
     };
     let (slow, wrong) = (measure("Mean detection"), measure("False alarms"));
     for detector in 0..2 {

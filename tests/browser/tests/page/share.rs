@@ -2,7 +2,7 @@
 
 use browser::Page;
 
-fn opened() -> Page {
+fn open_share_dialog() -> Page {
     let page = Page::open("#/lab/raft?seed=42");
     kill_the_leader(&page);
     page.open_share();
@@ -19,16 +19,16 @@ fn kill_the_leader(page: &Page) {
 }
 
 /// An expression for the text that the dialog offers to copy.
-const SHOWN: &str = "document.querySelector('.share textarea').value";
+const SHARE_TEXT_JS: &str = "document.querySelector('.share textarea').value";
 
-fn shown(page: &Page) -> String {
-    page.eval(SHOWN).as_str().expect("it is a text").to_string()
+fn share_text(page: &Page) -> String {
+    page.eval(SHARE_TEXT_JS).as_str().expect("it is a text").to_string()
 }
 
 #[test]
 fn a_shared_link_opens_the_same_run_at_the_same_moment() {
-    let page = opened();
-    let url = shown(&page);
+    let page = open_share_dialog();
+    let url = share_text(&page);
     assert!(url.contains("/a/path/lab/raft/#sum=") && url.contains("&seed=42&f=k"), "{url}");
     let clock = page.text_of("[data-clock]");
     page.goto_url("about:blank");
@@ -47,14 +47,17 @@ fn a_shared_exercise_keeps_its_expectations() {
     page.wait_until("the expectation", &format!("{link}?.includes('expect_agreed')"));
     page.click("With my actions: the same run, opened at the start");
     page.wait_until("the beginning", &format!("!{link}.includes('&at=')"));
-    assert!(shown(&page).contains("expect_agreed"), "{}", shown(&page));
+    assert!(share_text(&page).contains("expect_agreed"), "{}", share_text(&page));
 }
 
 #[test]
 fn a_link_can_share_only_the_setup() {
-    let page = opened();
+    let page = open_share_dialog();
     page.click("Empty: the same settings, without any actions");
-    page.wait_until("the bare link", &format!("/lab.raft.#seed=42&v=[0-9.]+$/.test({SHOWN})"));
+    page.wait_until(
+        "the bare link",
+        &format!("/lab.raft.#seed=42&v=[0-9.]+$/.test({SHARE_TEXT_JS})"),
+    );
     page.wait_for_text("short enough to work everywhere");
     page.click("QR code");
     page.wait_until(
@@ -70,7 +73,7 @@ fn a_link_with_conflicting_settings_keeps_its_seed_and_actions() {
     page.open_share();
     page.click("From the start: the scenario without my actions");
     let story = "&seed=7&variant=as-printed&f=k1@1000~e@1100&end&v=";
-    page.wait_until("the story", &format!("{SHOWN}.includes('{story}')"));
+    page.wait_until("the story", &format!("{SHARE_TEXT_JS}.includes('{story}')"));
 }
 
 #[test]
@@ -80,16 +83,16 @@ fn a_link_can_include_the_theme_speed_and_panel() {
     page.set_speed("3");
     page.open_tab("Rules");
     page.open_share();
-    assert!(!shown(&page).contains("theme="), "{}", shown(&page));
+    assert!(!share_text(&page).contains("theme="), "{}", share_text(&page));
     for look in ["checkbox:Colours: Dark", "checkbox:Speed…", "checkbox:Panel: Rules"] {
         page.click(look);
     }
-    let url = shown(&page);
+    let url = share_text(&page);
     let other = Page::blank();
     other.goto_url(&url);
     other.wait_until("the panel", "!!document.querySelector('#tab-rules[aria-selected=true]')");
     assert_eq!(other.eval("document.documentElement.dataset.theme"), "dark", "{url}");
-    assert!(other.has("Speed: 100× slower"), "{url}");
+    assert!(other.has_control("Speed: 100× slower"), "{url}");
     // The link's theme applies only until the visitor chooses another one.
     other.choose_theme("Light");
     assert_eq!(other.eval("document.documentElement.dataset.theme"), "light");
@@ -122,14 +125,14 @@ fn the_length_of_a_link_is_also_shown_by_colour() {
 
 #[test]
 fn the_embed_code_is_one_frame_with_the_chosen_options_and_a_live_preview() {
-    let page = opened();
+    let page = open_share_dialog();
     page.click("Embed");
     page.click("View only");
     page.wait_until(
         "the lock",
         "document.querySelector('.share textarea').value.includes('lock=1')",
     );
-    let code = shown(&page);
+    let code = share_text(&page);
     assert!(code.starts_with("<iframe src=\"http") && code.lines().count() == 1, "{code}");
     let preview = page.eval("document.querySelector('.share-preview').src");
     let preview = preview.as_str().unwrap_or_default();
@@ -138,7 +141,7 @@ fn the_embed_code_is_one_frame_with_the_chosen_options_and_a_live_preview() {
 }
 
 /// Checkboxes of the dialog: the label, the URL option, its value, and the selector of the part that it shows.
-const BOXES: [(&str, &str, &str, &str); 3] = [
+const EMBED_CHECKBOXES: [(&str, &str, &str, &str); 3] = [
     ("Fault chain", "panels", "strip", ".stories"),
     ("Stage", "panels", "stage", ".stage-region"),
     ("Partitions", "actions", "part", ".act-part"),
@@ -146,13 +149,13 @@ const BOXES: [(&str, &str, &str, &str); 3] = [
 
 #[test]
 fn a_checkbox_toggles_a_part_in_the_embed_code_and_the_preview() {
-    let page = opened();
+    let page = open_share_dialog();
     page.click("Embed");
     // Make the whole dialog visible, because the preview does not load while it is out of view.
     page.set_size(1280, 1800);
     let preview = "document.querySelector('.share-preview')";
     page.wait_until("the preview", &format!("{preview}.contentDocument?.querySelector('.stage')"));
-    for (name, list, word, part) in BOXES {
+    for (name, list, word, part) in EMBED_CHECKBOXES {
         let named = |code: &str| {
             let (_, after) = code.split_once(&format!("{list}=")).unwrap_or_default();
             after.split(['&', '"']).next().unwrap_or_default().split("%2C").any(|it| it == word)
@@ -167,7 +170,10 @@ fn a_checkbox_toggles_a_part_in_the_embed_code_and_the_preview() {
         is_there(true);
         page.click(name);
         is_there(false);
-        assert!(shown(&page).contains(&format!("{list}=")) && !named(&shown(&page)), "{name}");
+        assert!(
+            share_text(&page).contains(&format!("{list}=")) && !named(&share_text(&page)),
+            "{name}"
+        );
         page.click(name);
         is_there(true);
     }
@@ -175,7 +181,7 @@ fn a_checkbox_toggles_a_part_in_the_embed_code_and_the_preview() {
 
 #[test]
 fn every_file_can_be_saved_and_a_script_imported() {
-    let page = opened();
+    let page = open_share_dialog();
     page.click("File");
     page.eval(
         "(() => { window.saved = []; let last; \
@@ -197,13 +203,13 @@ fn every_file_can_be_saved_and_a_script_imported() {
         page.wait_until(what, &found);
     }
     page.wait_until("a picture in pixels", "saved.some((text) => text.slice(1, 4) === 'PNG')");
-    choose(&page, "lab bully seed=3\n1s crash n5\n2s stop\n");
+    upload_file(&page, "lab bully seed=3\n1s crash n5\n2s stop\n");
     page.wait_until("the other lab", "location.hash.startsWith('#/lab/bully?script=')");
     page.click("Step");
 }
 
 /// Picks a file with this text in the file input.
-fn choose(page: &Page, text: &str) {
+fn upload_file(page: &Page, text: &str) {
     page.eval(&format!(
         "(() => {{ const list = new DataTransfer(); list.items.add(new File([{}], 'mine.txt')); \
           const input = document.querySelector('.share input[type=file]'); input.files = list.files; \
@@ -225,7 +231,7 @@ fn drop_file(page: &Page, on: &str, text: &str) -> bool {
 
 #[test]
 fn a_script_can_be_dropped_on_the_dialog_and_anywhere_on_a_lab() {
-    let page = opened();
+    let page = open_share_dialog();
     assert!(!drop_file(&page, ".share", "lab bully seed=3\n1s crash n5\n2s stop\n"));
     page.wait_until("the other lab", "location.hash.startsWith('#/lab/bully?script=')");
     page.click("Step");
@@ -238,14 +244,14 @@ fn a_script_can_be_dropped_on_the_dialog_and_anywhere_on_a_lab() {
 
 #[test]
 fn a_file_that_is_not_a_run_is_rejected_with_an_explanation() {
-    let page = opened();
+    let page = open_share_dialog();
     page.click("File");
-    choose(&page, "hello");
+    upload_file(&page, "hello");
     page.wait_for_text("his is not a script");
     assert!(!drop_file(&page, ".share", "{\"end\":{\"script\":\"<img src=x onerror=alert(1)>\"}}"));
     drop_file(&page, ".share", "lab <b>none</b> seed=1");
     page.wait_for_text("here is no lab `<b>none</b>`");
-    choose(&page, "lab bully seed=3\n1s crash n5\n2s fly\n");
+    upload_file(&page, "lab bully seed=3\n1s crash n5\n2s fly\n");
     page.wait_for_text("he script: line 3");
     assert!(page.route().starts_with("#/lab/raft"), "it stays where it is");
 }
@@ -261,7 +267,7 @@ fn a_digest_mismatch_shows_a_notice_and_the_run_plays() {
     // A link shared now has the current digest, and shows no notice.
     page.open_share();
     page.wait_until("the link", "!!document.querySelector('.share textarea')");
-    let url = shown(&page);
+    let url = share_text(&page);
     page.goto_url("about:blank");
     page.goto_url(&url);
     page.wait_until("the lab", "!!document.querySelector('[data-clock]')?.textContent");
@@ -271,17 +277,17 @@ fn a_digest_mismatch_shows_a_notice_and_the_run_plays() {
 #[test]
 fn a_digest_mismatch_in_a_long_run_is_reported_at_its_end() {
     let page = Page::blank();
-    page.set_patience(std::time::Duration::from_secs(60));
+    page.set_timeout(std::time::Duration::from_secs(60));
     // This run is longer than the look-ahead that verifies the digest on opening.
     page.goto("#/lab/breaker?seed=1&rate=1000&threads=100&f=e@15000&d=0123456789abcdef");
-    page.set_speed(FASTEST);
+    page.set_speed(MAX_SPEED_SLIDER_POSITION);
     assert!(!page.text().contains("another version"), "it is not known yet");
     page.click("Play");
     page.wait_for_text("made by another version of Faultline");
 }
 
 /// The slider position of the highest speed.
-const FASTEST: &str = "11";
+const MAX_SPEED_SLIDER_POSITION: &str = "11";
 
 #[test]
 fn the_diagram_is_saved_as_it_is_shown() {
@@ -309,7 +315,7 @@ fn the_diagram_is_saved_as_it_is_shown() {
 }
 
 #[test]
-fn the_stage_is_saved_for_slides_at_this_moment_and_step_by_step() {
+fn the_stage_is_exported_as_one_slide_or_a_slide_per_step() {
     let page = Page::open("#/lab/bully?seed=1&f=k5@1000~3s_stop&at=90");
     page.open_share();
     page.click("tab:File");
@@ -345,11 +351,11 @@ fn the_dialog_needs_no_mouse() {
     page.tab_to("Embed, QR code, present, file");
     page.press("Enter");
     page.wait_until("the dialog", "!!document.querySelector('.share textarea')");
-    let link = shown(&page);
+    let link = share_text(&page);
     page.tab_to("This moment: the run with all actions, opened at the current time");
     page.press("ArrowUp");
-    page.wait_until("the bare link", &format!("/#seed=42&v=[0-9.]+$/.test({SHOWN})"));
-    assert_ne!(shown(&page), link);
+    page.wait_until("the bare link", &format!("/#seed=42&v=[0-9.]+$/.test({SHARE_TEXT_JS})"));
+    assert_ne!(share_text(&page), link);
     page.tab_to("tab:Embed");
     page.press("Space");
     page.wait_until(

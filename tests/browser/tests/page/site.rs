@@ -13,16 +13,16 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 
 /// A proxy between the browser and the host that can be disconnected.
-pub struct Network {
-    up: Arc<AtomicBool>,
+pub struct Proxy {
+    is_up: Arc<AtomicBool>,
     /// All connections so far, including idle ones that the browser opened in advance.
-    open: Arc<Mutex<Vec<TcpStream>>>,
+    connections: Arc<Mutex<Vec<TcpStream>>>,
     /// The page's URL through the proxy.
     pub url: String,
 }
 
-impl Network {
-    pub fn to(address: &str) -> Network {
+impl Proxy {
+    pub fn start(address: &str) -> Proxy {
         let rest = address.strip_prefix("http://").expect("it is an address");
         let (host, path) = rest.split_once('/').expect("it has a path");
         let listener = TcpListener::bind("127.0.0.1:0").expect("a free port can be opened");
@@ -34,30 +34,30 @@ impl Network {
             for browser in listener.incoming().flatten() {
                 if is_up.load(Ordering::SeqCst) {
                     let server = TcpStream::connect(&host).expect("the host is there");
-                    join(&browser, &server);
-                    join(&server, &browser);
+                    spawn_forwarder(&browser, &server);
+                    spawn_forwarder(&server, &browser);
                     opened.lock().expect("nobody panics with it").push(browser);
                 }
             }
         });
-        Network { up, open, url: format!("http://{own}/{path}") }
+        Proxy { is_up: up, connections: open, url: format!("http://{own}/{path}") }
     }
 
-    pub fn cut(&self) {
-        self.up.store(false, Ordering::SeqCst);
-        for stream in self.open.lock().expect("nobody panics with it").drain(..) {
+    pub fn disconnect(&self) {
+        self.is_up.store(false, Ordering::SeqCst);
+        for stream in self.connections.lock().expect("nobody panics with it").drain(..) {
             // The connection may already be closed.
             let _ = stream.shutdown(Shutdown::Both);
         }
     }
 
-    pub fn mend(&self) {
-        self.up.store(true, Ordering::SeqCst);
+    pub fn reconnect(&self) {
+        self.is_up.store(true, Ordering::SeqCst);
     }
 }
 
 /// Copies bytes from one stream to the other, in a background thread.
-fn join(from: &TcpStream, to: &TcpStream) {
+fn spawn_forwarder(from: &TcpStream, to: &TcpStream) {
     let both = [from, to].map(|stream| stream.try_clone().expect("a stream can be shared"));
     thread::spawn(move || {
         let [mut from, mut to] = both;
@@ -69,21 +69,21 @@ fn join(from: &TcpStream, to: &TcpStream) {
 }
 
 /// Opens a URL as a new visit and waits until the page has loaded.
-pub fn open(page: &Page, url: &str) {
+pub fn open_new_visit(page: &Page, url: &str) {
     page.goto_url("about:blank");
     page.goto_url(url);
     page.wait_until("the program to start", "!document.querySelector('#loading, .later')");
 }
 
 /// Waits until the service worker has cached the site.
-pub fn kept(page: &Page) {
+pub fn wait_until_cached(page: &Page) {
     page.eval("(globalThis.kept = false, navigator.serviceWorker.ready.then(() => kept = true))");
     page.wait_until("the site is kept", "kept");
 }
 
 /// Copies the built site into a folder with this name.
-pub fn copy(name: &str) -> PathBuf {
-    let to = browser::root().join("target/browser").join(name);
+pub fn copy_site(name: &str) -> PathBuf {
+    let to = browser::repo_root().join("target/browser").join(name);
     // The folder exists only if the test has run before.
     let _ = fs::remove_dir_all(&to);
     copy_folder(browser::dist(), &to);
@@ -103,25 +103,25 @@ fn copy_folder(from: &Path, to: &Path) {
 }
 
 /// Replaces every occurrence of a text in a file.
-pub fn edit(file: &Path, from: &str, to: &str) {
+pub fn replace_in_file(file: &Path, from: &str, to: &str) {
     let text = fs::read_to_string(file).expect("it can be read");
     assert!(text.contains(from), "{} has no {from}", file.display());
     fs::write(file, text.replace(from, to)).expect("it can be written");
 }
 
 /// Updates the service worker's file list to match a changed `index.html`, which makes the site a new build.
-pub fn list(site: &Path, build: &str) {
+pub fn update_service_worker_manifest(site: &Path, build: &str) {
     let page = fs::read(site.join("index.html")).expect("it can be read");
     let worker = site.join("sw.js");
     let text = fs::read_to_string(&worker).expect("it can be read");
     let (_, after) = text.split_once("\"index.html\":\"").expect("the page is in the list");
     let (before, _) = after.split_once('"').expect("with its hash");
-    edit(&worker, before, &format!("sha256-{}", STANDARD.encode(Sha256::digest(page))));
-    edit(&worker, "const build = \"", &format!("const build = \"{build}"));
+    replace_in_file(&worker, before, &format!("sha256-{}", STANDARD.encode(Sha256::digest(page))));
+    replace_in_file(&worker, "const build = \"", &format!("const build = \"{build}"));
 }
 
 /// Makes the browser check for a new build, and waits until it has cached the build or rejected it as incomplete.
-pub fn update(page: &Page) {
+pub fn check_for_update(page: &Page) {
     page.eval(
         "(globalThis.own = null, navigator.serviceWorker.getRegistration().then((own) => own.update()) \
          .then((own) => (globalThis.own = own)))",

@@ -7,7 +7,7 @@ const SIZES: [(u32, u32); 5] = [(1440, 900), (1024, 768), (800, 600), (390, 844)
 
 /// A script that lists the nodes and labels that overlap or leave the stage. Text boxes are shrunk to the height of
 /// their glyphs.
-const OVERLAPS: &str = "(() => {
+const NODE_OVERLAPS_JS: &str = "(() => {
     const stage = document.querySelector('.stage').getBoundingClientRect();
     const box = element => {
         const { left, right, top, bottom } = element.getBoundingClientRect();
@@ -31,11 +31,11 @@ const OVERLAPS: &str = "(() => {
     return parts.length < 12 ? ['there is no stage'] : found;
 })()";
 
-fn nothing_overlaps(page: &Page, what: &str) {
+fn assert_no_overlaps(page: &Page, label: &str) {
     page.eval_async("document.fonts.ready.then(() => done())");
     page.next_frame();
-    let found = page.eval(OVERLAPS);
-    assert_eq!(found.as_array().map(Vec::len), Some(0), "{what}: {found}");
+    let found = page.eval(NODE_OVERLAPS_JS);
+    assert_eq!(found.as_array().map(Vec::len), Some(0), "{label}: {found}");
 }
 
 #[test]
@@ -49,13 +49,14 @@ fn with_nine_voters_and_learners_nothing_overlaps_on_any_screen() {
             page.goto(&format!("#/lab/raft?{route}&clients={clients}"));
             page.wait_until("the stage", "document.querySelector('.stage-picture .node')");
             page.next_frame();
-            nothing_overlaps(&page, &format!("{width}×{height}, {route}, {clients} clients"));
+            assert_no_overlaps(&page, &format!("{width}×{height}, {route}, {clients} clients"));
         }
     }
 }
 
 /// A script that lists each node's id and screen position.
-const PLACES: &str = "[...document.querySelectorAll('.stage-picture .node')].map(node => {
+const NODE_POSITIONS_JS: &str =
+    "[...document.querySelectorAll('.stage-picture .node')].map(node => {
     const { e: left, f: top } = node.getScreenCTM();
     return `${node.dataset.id} ${Math.round(left)} ${Math.round(top)}`;
 }).sort()";
@@ -66,7 +67,7 @@ fn no_node_moves_when_faults_are_injected() {
     for theme in ["Auto", "Projector"] {
         let sizes = [(1440, 900), (1366, 650), (1280, 720), (1024, 768), (800, 600)];
         for (width, height) in
-            sizes.into_iter().step_by(if crate::sample::is_full() { 1 } else { 4 })
+            sizes.into_iter().step_by(if crate::sample::is_full_run() { 1 } else { 4 })
         {
             page.set_size(width, height);
             page.goto("#/");
@@ -74,19 +75,23 @@ fn no_node_moves_when_faults_are_injected() {
             page.goto("#/lab/raft?seed=1");
             page.wait_until("the stage", "document.querySelector('.stage-picture .node')");
             page.next_frame();
-            let before = page.eval(PLACES);
+            let before = page.eval(NODE_POSITIONS_JS);
             assert_eq!(before.as_array().map(Vec::len), Some(7), "{before}");
             page.click("Kill n4, the leader");
             page.next_change();
             page.next_frame();
-            assert_eq!(page.eval(PLACES), before, "{width}×{height}, {theme}");
+            assert_eq!(page.eval(NODE_POSITIONS_JS), before, "{width}×{height}, {theme}");
             page.tab_to("Node 1…");
             ["k", "k", "2", "k"].iter().for_each(|key| page.press(key));
             page.next_frame();
             page.wait_for_action("crash n2");
             page.click("Deselect");
             page.next_frame();
-            assert_eq!(page.eval(PLACES), before, "{width}×{height}, {theme}, four acts");
+            assert_eq!(
+                page.eval(NODE_POSITIONS_JS),
+                before,
+                "{width}×{height}, {theme}, four acts"
+            );
         }
     }
 }
@@ -95,8 +100,8 @@ fn no_node_moves_when_faults_are_injected() {
 fn a_link_is_selected_wherever_it_is_clicked() {
     let page = Page::open("#/lab/raft?seed=1");
     let (from, to) = (
-        page.middle("document.querySelector('[data-node=n5]')"),
-        page.middle("document.querySelector('[data-node=n2]')"),
+        page.centre_of("document.querySelector('[data-node=n5]')"),
+        page.centre_of("document.querySelector('[data-node=n2]')"),
     );
     for share in [0.25, 0.7] {
         page.click("Node 1…");
@@ -110,7 +115,7 @@ fn a_link_is_selected_wherever_it_is_clicked() {
 }
 
 /// A script that lists overlapping diagram badges and overlapping message labels.
-const ON_EACH_OTHER: &str = "(() => {
+const LABEL_OVERLAPS_JS: &str = "(() => {
     const found = [];
     for (const css of ['.lane-badge', '.flight .pill']) {
         const boxes = [...document.querySelectorAll(css)].map(it => it.getBoundingClientRect());
@@ -132,17 +137,18 @@ fn labels_do_not_overlap_in_a_burst_of_messages() {
         page.goto(&format!("#/compare/bully-raft?story=one-way-cut&at={at}"));
         page.wait_until("the messages", "document.querySelectorAll('.flight').length > 3");
         page.next_frame();
-        assert_eq!(page.eval(ON_EACH_OTHER), serde_json::json!([]), "at {at} ms");
+        assert_eq!(page.eval(LABEL_OVERLAPS_JS), serde_json::json!([]), "at {at} ms");
     }
 }
 
 /// A script that lists the texts in the stage and the diagram that are smaller than 15 pixels.
-const SMALL: &str = "[...document.querySelectorAll('.stage-picture text, .diagram-picture text')]
+const SMALL_TEXTS_JS: &str =
+    "[...document.querySelectorAll('.stage-picture text, .diagram-picture text')]
     .filter(text => parseFloat(getComputedStyle(text).fontSize) < 14.9)
     .map(text => `${text.textContent} (${text.getAttribute('class')})`)";
 
 /// A script that checks that the fault chain's five labels are visible and do not overlap.
-const STRIP: &str = "(() => {
+const IS_FAULT_CHAIN_READABLE_JS: &str = "(() => {
     const words = [...document.querySelectorAll('.chain b')].map(word => word.getBoundingClientRect());
     return words.length === 5 && words.every((word, place) =>
         word.width > 0 && (place === 0 || words[place - 1].right <= word.left));
@@ -159,15 +165,15 @@ fn the_projector_theme_is_readable_without_overlaps() {
         page.goto(&format!("#/lab/raft?seed=1&{setup}&{extensions}"));
         page.wait_until("the stage", "document.querySelector('.stage-picture .node')");
         page.next_frame();
-        nothing_overlaps(&page, setup);
-        assert_eq!(page.eval(SMALL), serde_json::json!([]), "{setup}");
-        assert_eq!(page.eval(STRIP), true, "{setup}");
+        assert_no_overlaps(&page, setup);
+        assert_eq!(page.eval(SMALL_TEXTS_JS), serde_json::json!([]), "{setup}");
+        assert_eq!(page.eval(IS_FAULT_CHAIN_READABLE_JS), true, "{setup}");
         page.goto("#/");
     }
 }
 
 /// A script that lists the message labels in the diagram that overlap a term badge.
-const ON_TERMS: &str = "(() => {
+const TERM_BADGE_OVERLAPS_JS: &str = "(() => {
     const boxes = css => [...document.querySelectorAll(css)].map(text => {
         const { left, right, top, bottom } = text.getBoundingClientRect();
         const spare = (bottom - top) / 6;
@@ -191,7 +197,11 @@ fn message_labels_in_the_diagram_do_not_overlap_terms() {
     for change in 1..=6 {
         page.next_change();
         page.next_frame();
-        assert_eq!(page.eval(ON_TERMS), serde_json::json!([]), "after change {change}");
+        assert_eq!(
+            page.eval(TERM_BADGE_OVERLAPS_JS),
+            serde_json::json!([]),
+            "after change {change}"
+        );
         named += page.eval("document.querySelectorAll('.slant-words').length").as_u64().unwrap();
     }
     assert!(named > 0, "messages have letters");
@@ -210,7 +220,7 @@ fn a_messages_outcome_disappears_without_another_event() {
 }
 
 /// A script that lists the overlapping or clipped texts in a lab's own picture, and reports whether it scrolls.
-const CUT: &str = "(() => {
+const CLIPPED_TEXTS_JS: &str = "(() => {
     const stage = document.querySelector('.parts-stage');
     const whole = document.querySelector('.parts-picture').getBoundingClientRect();
     const texts = [...document.querySelectorAll('.parts-picture text')].map(text => {
@@ -246,7 +256,7 @@ fn a_picture_is_not_clipped_on_any_screen() {
         for (width, height) in [(1440, 900), (1280, 720), (1024, 768), (390, 844)] {
             page.set_size(width, height);
             (0..3).for_each(|_| page.next_frame());
-            let cut = page.eval(CUT);
+            let cut = page.eval(CLIPPED_TEXTS_JS);
             if cut.as_array().is_none_or(|cut| !cut.is_empty()) {
                 found.push(format!("{}, {width}×{height}: {cut}", lab.id));
             }
@@ -256,11 +266,11 @@ fn a_picture_is_not_clipped_on_any_screen() {
 }
 
 #[test]
-fn a_request_that_waits_is_selected_by_a_click_and_dropped() {
+fn a_queued_request_can_be_selected_and_dropped() {
     let page = Page::open("#/lab/shed?seed=1&rate=200&policy=none&at=2000");
     let queue = "[...document.querySelectorAll('.part-spot')].find(spot => / calls? waits?/.test(spot.ariaLabel))";
     page.wait_until("the queue", &format!("!!{queue}"));
-    let at = page.middle(queue);
+    let at = page.centre_of(queue);
     page.mouse("mousePressed", at);
     page.mouse("mouseReleased", at);
     let name = "document.querySelector('[data-request]')?.ariaLabel";
@@ -288,7 +298,7 @@ fn a_server_and_its_requests_are_clicked_in_the_picture() {
     let place = |axis: usize| corner[axis].as_f64().expect("it is a place");
     click((place(0), place(1)));
     page.wait_until("it to be selected", &format!("{server}.ariaPressed === 'true'"));
-    click(page.middle(
+    click(page.centre_of(
         "[...document.querySelectorAll('.part-spot')].find((it) => /thread/.test(it.ariaLabel))",
     ));
     page.wait_until("its request to be marked", "!!document.querySelector('[data-request]')");

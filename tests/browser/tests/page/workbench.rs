@@ -1,4 +1,4 @@
-//! Learners write what the nodes run, and nothing that they typed is lost.
+//! The code editor for node programs. Text that a learner has typed must never be lost.
 
 use std::hash::Hasher;
 
@@ -8,21 +8,21 @@ use faultline::play::link::Link;
 use faultline::sim::Digest;
 
 /// Waits for the editor, and moves the focus into it.
-fn edit(page: &Page) {
+fn focus_editor(page: &Page) {
     page.wait_until("the editor", "!!document.querySelector('.cm-content')");
     page.eval("document.querySelector('.cm-content').focus()");
 }
 
 /// Replaces the editor's text by typing.
-fn write(page: &Page, text: &str) {
-    edit(page);
+fn replace_editor_text(page: &Page, text: &str) {
+    focus_editor(page);
     page.press("Control+a");
-    page.keys(text);
+    page.type_text(text);
 }
 
 /// Returns the visible lines of the editor.
-fn written(page: &Page) -> String {
-    edit(page);
+fn editor_text(page: &Page) -> String {
+    focus_editor(page);
     let text = page
         .eval("[...document.querySelectorAll('.cm-line')].map(it => it.textContent).join('\\n')");
     text.as_str().expect("a text").trim_end().to_string()
@@ -39,8 +39,11 @@ fn drop_program(page: &Page, text: &str) {
 fn a_program_is_typed_run_and_shared_by_its_link() {
     let page = Page::open("#/lab/workbench?nodes=2");
     // The editor indents the second and the third line.
-    write(&page, "def start():\nif me == 1:\nprint('hello from', me)");
-    assert_eq!(written(&page), "def start():\n    if me == 1:\n        print('hello from', me)");
+    replace_editor_text(&page, "def start():\nif me == 1:\nprint('hello from', me)");
+    assert_eq!(
+        editor_text(&page),
+        "def start():\n    if me == 1:\n        print('hello from', me)"
+    );
     page.press("Control+Enter");
     page.wait_until("the program runs", "location.hash.includes('program=')");
     page.click("Step");
@@ -64,29 +67,29 @@ fn a_shared_link_with_a_compressed_program_runs_it_in_a_lab_and_in_a_frame() {
 }
 
 #[test]
-fn a_mistake_is_shown_at_its_line_and_the_text_stays() {
+fn an_error_is_marked_at_its_line_and_the_text_is_kept() {
     let page = Page::open("#/lab/workbench?nodes=1");
-    write(&page, "x = 1\ny = leader");
+    replace_editor_text(&page, "x = 1\ny = leader");
     page.click("Run my code");
     page.wait_for_text("NameError: name 'leader' is not defined");
     assert_eq!(page.text_of(".mark-line.is-error"), "y = leader");
     // Edits that have not run survive a reload.
-    edit(&page);
+    focus_editor(&page);
     page.press("Control+End");
-    page.keys("# more");
+    page.type_text("# more");
     page.reload();
-    assert!(written(&page).ends_with("# more"));
+    assert!(editor_text(&page).ends_with("# more"));
     page.click("Discard edits");
-    assert_eq!(written(&page), "x = 1\ny = leader");
+    assert_eq!(editor_text(&page), "x = 1\ny = leader");
 }
 
 #[test]
 fn a_runaway_program_stops_with_a_message() {
     let page = Page::open("#/lab/workbench?nodes=1");
-    edit(&page);
+    focus_editor(&page);
     drop_program(&page, "def key(x):\n    while True:\n        pass\nsorted([1, 2], key=key)");
     page.wait_for_text("computes without waiting");
-    assert!(written(&page).starts_with("def key(x):"));
+    assert!(editor_text(&page).starts_with("def key(x):"));
 }
 
 #[test]
@@ -95,16 +98,16 @@ fn a_program_that_has_crashed_the_page_opens_without_running() {
     page.eval("localStorage.setItem('running-program', 'print(6 * 7)')");
     page.goto("#/lab/workbench?program=print(6%20*%207)");
     page.wait_for_text("it has not been started again");
-    assert_eq!(written(&page), "print(6 * 7)");
+    assert_eq!(editor_text(&page), "print(6 * 7)");
     page.click("Run my code");
     page.wait_until("the program runs", "!document.querySelector('.editor-notice')");
 }
 
 #[test]
-fn a_draft_outlasts_a_look_at_the_solution_and_a_run_of_it() {
+fn a_draft_survives_viewing_and_running_the_solution() {
     let page = Page::open("#/learn/one-recovery-per-crash");
-    edit(&page);
-    page.keys("# mine");
+    focus_editor(&page);
+    page.type_text("# mine");
     page.click("Give me a hint");
     page.click("Show me how");
     page.wait_until(
@@ -114,11 +117,11 @@ fn a_draft_outlasts_a_look_at_the_solution_and_a_run_of_it() {
     page.click("Run my code");
     page.wait_for_text("Act on the change from alive to dead");
     page.reload();
-    assert!(written(&page).starts_with("# mine"), "{}", written(&page));
+    assert!(editor_text(&page).starts_with("# mine"), "{}", editor_text(&page));
 }
 
 #[test]
-fn a_draft_that_an_earlier_version_kept_is_found_until_it_is_given_up() {
+fn a_draft_saved_by_an_earlier_version_is_restored_until_discarded() {
     let setup = Setup::new(find("workbench").unwrap(), 1);
     let mut digest = Digest::default();
     digest.write(setup.program().unwrap().trim_end().as_bytes());
@@ -127,10 +130,10 @@ fn a_draft_that_an_earlier_version_kept_is_found_until_it_is_given_up() {
         let page = Page::open("#/lab/workbench");
         page.eval(&format!("localStorage.setItem('program workbench {name}', '{sum}\\nx = 1')"));
         page.reload();
-        assert_eq!(written(&page), "x = 1");
+        assert_eq!(editor_text(&page), "x = 1");
         page.click("Discard edits");
         page.reload();
-        assert!(written(&page).starts_with("class BullyElection:"));
+        assert!(editor_text(&page).starts_with("class BullyElection:"));
     }
 }
 
@@ -149,7 +152,7 @@ fn the_lab_says_how_large_its_interpreter_is() {
 #[test]
 fn escape_lets_tab_leave_the_editor() {
     let page = Page::open("#/lab/workbench");
-    edit(&page);
+    focus_editor(&page);
     let has_focus = || page.eval("document.activeElement.matches('.cm-content')");
     page.press("Tab");
     assert_eq!(has_focus(), true);
@@ -159,9 +162,9 @@ fn escape_lets_tab_leave_the_editor() {
 }
 
 #[test]
-fn an_assignment_is_checked_solved_kept_and_handed_in() {
+fn an_assignment_is_checked_solved_saved_and_submitted() {
     let page = Page::open("#/learn/one-recovery-per-crash");
-    edit(&page);
+    focus_editor(&page);
     page.click("Run my code");
     page.wait_for_text("4 of 5 checks pass");
     page.click("Watch a failing run");
@@ -178,7 +181,7 @@ fn an_assignment_is_checked_solved_kept_and_handed_in() {
     );
     page.wait_for_text("5 of 5 checks pass");
     page.reload();
-    assert!(written(&page).starts_with("# mine"));
+    assert!(editor_text(&page).starts_with("# mine"));
     page.choose("Menu", "Hand in");
     page.set_value("Your name", "Ada");
     page.click("Make the text");

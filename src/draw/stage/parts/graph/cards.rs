@@ -2,15 +2,15 @@
 
 use faultline_sim::stage::{ClickAction, GraphSlot, Key, NodeCard, NodeGroup, Sign, Tone};
 
-use super::Placed;
+use super::PositionedSlot;
 use crate::stage::canvas::{Canvas, Pen};
 use crate::stage::mark::{Anchor, MarkShape};
 use crate::stage::palette::{Paint, palette};
 use crate::stage::style::{Font, Style};
 use crate::{Point, Rect};
 
-/// With more replicas than this, a card has only a name and a gauge.
-const DETAILED_MAX: usize = 3;
+/// Maximum number of replicas with detailed cards. In a larger group, each card has only a name and a gauge.
+const DETAILED_REPLICAS_MAX: usize = 3;
 
 /// The size of a slot, and the grid of its cards.
 #[derive(Clone, Copy, Default)]
@@ -19,17 +19,18 @@ pub(super) struct GroupSize {
     pub height: f64,
     card: (f64, f64),
     /// The number of cards side by side.
-    across: usize,
+    columns: usize,
     /// The frame's padding, and the height of its heading.
     frame: (f64, f64),
 }
 
-impl Placed<'_> {
+impl PositionedSlot<'_> {
     /// Returns the area of the card with this index.
-    pub fn card(&self, index: usize) -> Rect {
-        let GroupSize { card: (width, height), across, frame: (pad, heading), .. } = self.size;
+    pub fn card_area(&self, index: usize) -> Rect {
+        let GroupSize { card: (width, height), columns: across, frame: (pad, heading), .. } =
+            self.size;
         let (column, row) = ((index % across) as f64, (index / across) as f64);
-        Rect::rect_at(
+        Rect::from_origin_size(
             self.area.left + pad + column * (width + pad),
             self.area.top + pad + heading + row * (height + pad),
             width,
@@ -38,68 +39,75 @@ impl Placed<'_> {
     }
 
     /// Returns the number of cards side by side.
-    pub fn across(&self) -> usize {
-        self.size.across
+    pub fn columns(&self) -> usize {
+        self.size.columns
     }
 }
 
 /// Returns a text that is shortened to fit. The number of a replica is kept.
-fn shorten_to_fit(text: &str, font: Font, room: f64) -> String {
-    if font.width(text) <= room + 0.5 {
+fn shorten_to_fit(text: &str, font: Font, max_width: f64) -> String {
+    if font.width(text) <= max_width + 0.5 {
         return text.into();
     }
     let (name, number) =
         text.split_at(text.trim_end_matches(|letter: char| letter.is_ascii_digit()).len());
     let mut shortened =
         name.char_indices().rev().map(|(end, _)| format!("{}…{number}", &name[..end]));
-    shortened.find(|text| font.width(text) <= room).unwrap_or_default()
+    shortened.find(|text| font.width(text) <= max_width).unwrap_or_default()
 }
 
 impl Style<'_> {
-    fn card_title(self) -> Font {
+    fn card_title_font(self) -> Font {
         self.font(17.5, true, Paint::Ink)
     }
 
-    fn card_note(self) -> Font {
+    fn card_note_font(self) -> Font {
         self.font(15.0, false, Paint::Soft)
     }
 
-    fn card_pad(self) -> f64 {
-        self.u(15.0).max(8.0)
+    fn card_padding(self) -> f64 {
+        self.scaled(15.0).max(8.0)
     }
 
     /// Returns the height that a gauge takes, with the gaps around it.
-    fn gauge_row(self) -> f64 {
-        self.u(18.0)
+    fn gauge_row_height(self) -> f64 {
+        self.scaled(18.0)
     }
 
     pub(super) fn slot_size(self, slot: &GraphSlot, is_vertical: bool) -> GroupSize {
         let GraphSlot::Group(group) = slot else {
             // A lane needs room for its handle and for the sign of a cut.
-            let side = self.u(66.0);
+            let side = self.scaled(66.0);
             return GroupSize { width: side, height: side, ..GroupSize::default() };
         };
-        let (title, note, pad, count) =
-            (self.card_title(), self.card_note().line_height(), self.card_pad(), group.cards.len());
+        let (title, note, pad, count) = (
+            self.card_title_font(),
+            self.card_note_font().line_height(),
+            self.card_padding(),
+            group.cards.len(),
+        );
         let name = group
             .cards
             .last()
             .map_or(0.0, |card| title.width(&card.node.to_string()))
-            .min(self.u(170.0));
+            .min(self.scaled(170.0));
         let usual = self
-            .u(if is_vertical && count > 1 { 120.0 } else { 162.0 })
+            .scaled(if is_vertical && count > 1 { 120.0 } else { 162.0 })
             .max(if is_vertical && count == 1 { 124.0 } else { 92.0 });
-        let head =
-            1.5 * pad + title.line_height() + if group.has_gauge { self.gauge_row() } else { 0.0 };
+        let head = 1.5 * pad
+            + title.line_height()
+            + if group.has_gauge { self.gauge_row_height() } else { 0.0 };
         let card = match count {
-            _ if group.is_crowd => {
-                (name.max(self.u(100.0)).max(66.0), self.u(66.0) + title.line_height() + 2.0 * note)
-            }
+            _ if group.is_crowd => (
+                name.max(self.scaled(100.0)).max(66.0),
+                self.scaled(66.0) + title.line_height() + 2.0 * note,
+            ),
             1 => (usual.max(name + 2.0 * pad), head + 2.0 * note),
-            ..=DETAILED_MAX => (usual.max(name + 2.0 * pad), head + note),
-            _ => ((name + 2.0 * pad).max(self.u(84.0)), head - 0.5 * pad),
+            ..=DETAILED_REPLICAS_MAX => (usual.max(name + 2.0 * pad), head + note),
+            _ => ((name + 2.0 * pad).max(self.scaled(84.0)), head - 0.5 * pad),
         };
-        let frame = if count > 1 { (self.u(12.0), note + self.u(4.0)) } else { (0.0, 0.0) };
+        let frame =
+            if count > 1 { (self.scaled(12.0), note + self.scaled(4.0)) } else { (0.0, 0.0) };
         let across = match is_vertical {
             true => count.div_ceil(
                 count.div_ceil((((self.width - frame.0) / (card.0 + frame.0)) as usize).max(1)),
@@ -114,7 +122,7 @@ impl Style<'_> {
             width: width + frame.0,
             height: height + frame.0 + frame.1,
             card,
-            across,
+            columns: across,
             frame,
         }
     }
@@ -122,13 +130,14 @@ impl Style<'_> {
 
 impl Canvas<'_> {
     /// Draws the frame around several replicas.
-    pub(super) fn group_frame(&mut self, group: &NodeGroup, placed: &Placed<'_>) {
+    pub(super) fn draw_group_frame(&mut self, group: &NodeGroup, placed: &PositionedSlot<'_>) {
         if group.cards.len() == 1 {
             return;
         }
-        let (area, (pad, heading), font) = (placed.area, placed.size.frame, self.style.card_note());
-        self.within(Key("group", Key::node(group.id).1), |canvas| {
-            canvas.rect(area, canvas.u(22.0), Paint::Sunken, Pen::NONE);
+        let (area, (pad, heading), font) =
+            (placed.area, placed.size.frame, self.style.card_note_font());
+        self.with_key(Key("group", Key::node(group.id).1), |canvas| {
+            canvas.rect(area, canvas.scaled(22.0), Paint::Sunken, Pen::NONE);
             let (y, count, bold) = (
                 area.top + (pad + heading) / 2.0,
                 format!("× {}", group.cards.len()),
@@ -144,54 +153,56 @@ impl Canvas<'_> {
         });
     }
 
-    /// Draws the nodes of a group, and keeps labels off them.
-    pub(super) fn group_cards(&mut self, group: &NodeGroup, placed: &Placed<'_>) {
+    /// Draws the nodes of a group, and reserves their area so that no label covers them.
+    pub(super) fn draw_group_cards(&mut self, group: &NodeGroup, placed: &PositionedSlot<'_>) {
         for (index, card) in group.cards.iter().enumerate() {
-            let area = placed.card(index);
-            self.within(Key::node(card.node), |canvas| {
-                canvas.add_spot(area);
+            let area = placed.card_area(index);
+            self.with_key(Key::node(card.node), |canvas| {
+                canvas.add_part_bounds(area);
                 canvas.set_body(area, false);
                 if group.is_crowd {
-                    canvas.crowd(card, area);
+                    canvas.draw_crowd(card, area);
                 } else {
-                    canvas.node_card(group, card, area);
+                    canvas.draw_node_card(group, card, area);
                 }
-                canvas.add_touch(
+                canvas.add_click_target(
                     area,
                     &ClickAction::Node(card.node),
-                    format!("{}, {}", card.node, card.words(group.kind)),
+                    format!("{}, {}", card.node, card.describe(group.kind)),
                 );
             });
         }
-        self.taken.push(placed.area.inset(-3.0));
+        self.text_areas.push(placed.area.inset(-3.0));
     }
 
     /// Writes the first of some alternatives that fits.
-    fn first_fitting(
+    fn draw_first_fitting_text(
         &mut self,
         at: Point,
         texts: &[String],
         font: Font,
-        room: f64,
+        max_width: f64,
         anchor: Anchor,
     ) {
-        if let Some(text) = texts.iter().find(|text| font.width(text) <= room + 0.5) {
+        if let Some(text) = texts.iter().find(|text| font.width(text) <= max_width + 0.5) {
             self.text(at, text, font, anchor);
         }
     }
 
-    fn crowd(&mut self, card: &NodeCard, area: Rect) {
-        let (title, note, size) = (self.style.card_title(), self.style.card_note(), self.u(70.0));
-        let symbol = Rect::rect_at(area.centre().x - size / 2.0, area.top, size, size * 0.88);
+    fn draw_crowd(&mut self, card: &NodeCard, area: Rect) {
+        let (title, note, size) =
+            (self.style.card_title_font(), self.style.card_note_font(), self.scaled(70.0));
+        let symbol =
+            Rect::from_origin_size(area.centre().x - size / 2.0, area.top, size, size * 0.88);
         if self.style.is_down(self.key) {
-            self.cracked_disc(symbol.centre(), size * 0.42);
+            self.draw_cracked_disc(symbol.centre(), size * 0.42);
         } else {
-            self.put(symbol.at(0.0, 0.0), MarkShape::Users { size });
+            self.add_mark(symbol.at(0.0, 0.0), MarkShape::Users { size });
         }
         if let Some(sign) = card.sign.or(self.style.scene.service.failed.then_some(Sign::Wrong)) {
-            self.badge(symbol, true, sign);
+            self.draw_badge(symbol, true, sign);
         }
-        let at = area.at(0.5, 0.0).moved(0.0, self.u(66.0) + title.line_height() / 2.0);
+        let at = area.at(0.5, 0.0).moved(0.0, self.scaled(66.0) + title.line_height() / 2.0);
         self.text(
             at,
             &shorten_to_fit(&card.node.to_string(), title, area.width()),
@@ -199,8 +210,8 @@ impl Canvas<'_> {
             Anchor::Middle,
         );
         let at = at.moved(0.0, (title.line_height() + note.line_height()) / 2.0);
-        self.first_fitting(at, &card.notes, note, area.width(), Anchor::Middle);
-        self.first_fitting(
+        self.draw_first_fitting_text(at, &card.notes, note, area.width(), Anchor::Middle);
+        self.draw_first_fitting_text(
             at.moved(0.0, note.line_height()),
             &card.details,
             note,
@@ -209,28 +220,31 @@ impl Canvas<'_> {
         );
     }
 
-    fn node_card(&mut self, group: &NodeGroup, card: &NodeCard, area: Rect) {
+    fn draw_node_card(&mut self, group: &NodeGroup, card: &NodeCard, area: Rect) {
         let (note, pad, count, is_down) = (
-            self.style.card_note(),
-            self.style.card_pad(),
+            self.style.card_note_font(),
+            self.style.card_padding(),
             group.cards.len(),
             self.style.is_down(self.key),
         );
-        let title =
-            self.style.card_title().with_paint(if is_down { Paint::BadInk } else { Paint::Ink });
+        let title = self.style.card_title_font().with_paint(if is_down {
+            Paint::BadInk
+        } else {
+            Paint::Ink
+        });
         let (left, room) = (area.left + pad, area.width() - 2.0 * pad);
-        let mut top = area.top + pad * if count > DETAILED_MAX { 0.5 } else { 0.75 };
+        let mut top = area.top + pad * if count > DETAILED_REPLICAS_MAX { 0.5 } else { 0.75 };
         let mut next_row = |height: f64| {
             top += height;
             Point { x: left, y: top - height / 2.0 }
         };
-        self.card(area, Tone::Plain);
+        self.draw_card(area, Tone::Plain);
         let (name, at) =
             (shorten_to_fit(&card.node.to_string(), title, room), next_row(title.line_height()));
         self.text(at, &name, title, Anchor::Start);
         if count == 1 && name != group.kind {
             let small = self.style.font(13.0, false, Paint::Soft);
-            self.first_fitting(
+            self.draw_first_fitting_text(
                 at.moved(room, 0.5),
                 &[group.kind.into()],
                 small,
@@ -238,10 +252,10 @@ impl Canvas<'_> {
                 Anchor::End,
             );
         }
-        if count <= DETAILED_MAX {
+        if count <= DETAILED_REPLICAS_MAX {
             let paint =
                 if card.tone == Tone::Special { Paint::Soft } else { palette(card.tone).text };
-            self.first_fitting(
+            self.draw_first_fitting_text(
                 next_row(note.line_height()),
                 &card.notes,
                 note.with_paint(paint),
@@ -250,8 +264,8 @@ impl Canvas<'_> {
             );
         }
         if let Some((level, most)) = card.gauge {
-            let (at, thick) = (next_row(self.style.gauge_row()), self.u(8.0));
-            let bar = |width: f64| Rect::rect_at(left, at.y - thick / 2.0, width, thick);
+            let (at, thick) = (next_row(self.style.gauge_row_height()), self.scaled(8.0));
+            let bar = |width: f64| Rect::from_origin_size(left, at.y - thick / 2.0, width, thick);
             self.rect(bar(room), thick, Paint::Sunken, Pen::NONE);
             self.rect(
                 bar(room * (level as f64 / most.max(1) as f64).min(1.0)),
@@ -261,7 +275,7 @@ impl Canvas<'_> {
             );
         }
         if count == 1 {
-            self.first_fitting(
+            self.draw_first_fitting_text(
                 next_row(note.line_height()),
                 &card.details,
                 note,
@@ -270,10 +284,10 @@ impl Canvas<'_> {
             );
         }
         if is_down {
-            let radius = self.u(13.0).max(8.0);
-            self.cracked_disc(area.at(1.0, 1.0).moved(-radius - 5.0, -radius - 4.0), radius);
+            let radius = self.scaled(13.0).max(8.0);
+            self.draw_cracked_disc(area.at(1.0, 1.0).moved(-radius - 5.0, -radius - 4.0), radius);
         } else if let Some(sign) = card.sign {
-            self.sign(area.at(1.0, 0.0).moved(-4.0, 2.0), self.u(24.0).max(15.0), sign);
+            self.sign(area.at(1.0, 0.0).moved(-4.0, 2.0), self.scaled(24.0).max(15.0), sign);
         }
     }
 }

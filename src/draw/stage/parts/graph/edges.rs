@@ -4,10 +4,10 @@ use faultline_play::words::SceneExt;
 use faultline_sim::NodeId;
 use faultline_sim::stage::{ClickAction, Edge, Graph, GraphSlot, Key, Tone};
 
-use super::Placed;
+use super::PositionedSlot;
 use crate::stage::canvas::{Canvas, Pen};
 use crate::stage::palette::{Paint, palette};
-use crate::stage::shapes::{along, s_curve};
+use crate::stage::shapes::{point_along, s_curve};
 use crate::{Point, Rect};
 
 /// Maximum number of labels of one edge.
@@ -17,14 +17,14 @@ const LABELS_MAX: usize = 3;
 const FLIGHTS_MAX: usize = 4;
 
 /// The side of the smallest clickable area, in CSS pixels.
-const TARGET_MIN: f64 = 24.0;
+const CLICK_TARGET_SIZE_MIN: f64 = 24.0;
 
 impl Canvas<'_> {
     /// Draws the lanes with their streams. Returns the path of each edge.
-    pub(super) fn graph_lanes(
+    pub(super) fn draw_graph_lanes(
         &mut self,
         graph: &Graph,
-        placed: &[Placed<'_>],
+        placed: &[PositionedSlot<'_>],
         is_vertical: bool,
     ) -> Vec<Vec<Point>> {
         let port = |area: Rect, side: f64| {
@@ -57,24 +57,24 @@ impl Canvas<'_> {
                     .concat()
             };
             let is_only_edge = graph.edges.iter().filter(|other| other.to == edge.to).count() == 1;
-            self.within(Key("edge", index as u64), |canvas| {
+            self.with_key(Key("edge", index as u64), |canvas| {
                 // Replicas in one column each get a branch, which shows how the load is spread.
                 if !is_vertical
                     && is_only_edge
                     && trunk.len() == 1
-                    && to.across() == 1
+                    && to.columns() == 1
                     && group.cards.len() > 1
                 {
                     for (index, card) in group.cards.iter().enumerate() {
-                        canvas.lane_between(
-                            &path_to(to.card(index)),
+                        canvas.draw_lane_between(
+                            &path_to(to.card_area(index)),
                             (edge.from, card.node),
                             card.per_second,
                             edge.tone,
                         );
                     }
                 } else {
-                    canvas.lane_between(
+                    canvas.draw_lane_between(
                         &path_to(to.area),
                         (edge.from, edge.to),
                         edge.per_second,
@@ -87,7 +87,7 @@ impl Canvas<'_> {
         paths
     }
 
-    fn lane_between(
+    fn draw_lane_between(
         &mut self,
         path: &[Point],
         (from, to): (NodeId, NodeId),
@@ -99,42 +99,48 @@ impl Canvas<'_> {
         if is_cut || self.style.is_down(Key::node(to)) {
             self.line(path, Pen::thin(Paint::Line).dashed(true));
         } else {
-            let (colours, size) = (palette(tone), self.u(8.5).max(5.5));
+            let (colours, size) = (palette(tone), self.scaled(8.5).max(5.5));
             self.line(
                 path,
-                Pen::new(colours.tint, self.u(if per_second == 0 { 6.0 } else { 17.0 })),
+                Pen::new(colours.tint, self.scaled(if per_second == 0 { 6.0 } else { 17.0 })),
             );
-            self.stream(path, per_second, size * 1.3, |canvas, at, _| {
+            self.draw_stream(path, per_second, size * 1.3, |canvas, at, _| {
                 canvas.disc(at, size / 2.0, colours.solid, Pen::NONE)
             });
         }
         if is_cut {
-            self.cut(path);
+            self.draw_cut(path);
         }
         let is_on_lane = |one: NodeId, other: NodeId| from.covers(one) && to.covers(other);
         let messages = scene.messages.iter().filter(|it| {
             is_on_lane(it.message.from, it.message.to) || is_on_lane(it.message.to, it.message.from)
         });
         for flight in messages.take(if self.style.is_playing { 0 } else { FLIGHTS_MAX }) {
-            self.flight(flight, path, from.covers(flight.message.from), false);
+            self.draw_message(flight, path, from.covers(flight.message.from), false);
         }
     }
 
-    /// Draws the labels of the edges, each as near to its lane as there is room. Every edge can be selected.
-    pub(super) fn graph_labels(&mut self, graph: &Graph, paths: &[Vec<Point>], is_vertical: bool) {
+    /// Draws the labels of the edges, each in the free space nearest to its lane. Every edge gets a click target.
+    pub(super) fn draw_graph_labels(
+        &mut self,
+        graph: &Graph,
+        paths: &[Vec<Point>],
+        is_vertical: bool,
+    ) {
         for (index, (edge, path)) in
             graph.edges.iter().zip(paths).enumerate().filter(|(_, (_, path))| !path.is_empty())
         {
-            let (middle, select) = (along(path, 0.5).0, ClickAction::Link(edge.from, edge.to));
+            let (middle, select) =
+                (point_along(path, 0.5).0, ClickAction::Link(edge.from, edge.to));
             let words = format!("Call from {} to {}", edge.from, edge.to);
             let placed = [LABELS_MAX, 1].into_iter().find_map(|most| {
                 let labels = shown_labels(edge, most);
                 self.free_label_area(&labels, middle, is_vertical).map(|area| (labels, area))
             });
-            let handle = Rect::around(middle, TARGET_MIN / 2.0);
-            let has_handle = placed.as_ref().is_none_or(|(_, area)| !area.meets(&handle));
+            let handle = Rect::around(middle, CLICK_TARGET_SIZE_MIN / 2.0);
+            let has_handle = placed.as_ref().is_none_or(|(_, area)| !area.overlaps(&handle));
             if let Some((labels, area)) = placed {
-                self.within(Key("labels", index as u64), |canvas| {
+                self.with_key(Key("labels", index as u64), |canvas| {
                     if has_handle {
                         let nearest = Point {
                             x: middle.x.clamp(area.left, area.right),
@@ -142,19 +148,23 @@ impl Canvas<'_> {
                         };
                         canvas.line(&[middle, nearest], Pen::new(Paint::Line, 1.0));
                     }
-                    canvas.label_stack(&labels, area, edge.tone);
+                    canvas.draw_label_stack(&labels, area, edge.tone);
                     let words = if has_handle {
                         format!("Policies from {} to {}", edge.from, edge.to)
                     } else {
                         words.clone()
                     };
-                    canvas.add_touch(area, &select, format!("{words}: {}", edge.labels.join(", ")));
+                    canvas.add_click_target(
+                        area,
+                        &select,
+                        format!("{words}: {}", edge.labels.join(", ")),
+                    );
                 });
             }
             if has_handle {
-                self.within(Key("handle", index as u64), |canvas| {
+                self.with_key(Key("handle", index as u64), |canvas| {
                     canvas.disc(middle, 5.5, Paint::Surface, Pen::thin(Paint::Line));
-                    canvas.add_touch(handle, &select, words);
+                    canvas.add_click_target(handle, &select, words);
                 });
             }
         }
@@ -165,8 +175,8 @@ impl Canvas<'_> {
         let font = self.style.font(13.5, true, Paint::Ink);
         let width =
             labels.iter().map(|label| font.width(label)).fold(0.0, f64::max) + font.size * 1.3;
-        let height = labels.len() as f64 * (font.size * 1.75 + 3.0).max(TARGET_MIN);
-        let step = self.u(12.0).max(8.0);
+        let height = labels.len() as f64 * (font.size * 1.75 + 3.0).max(CLICK_TARGET_SIZE_MIN);
+        let step = self.scaled(12.0).max(8.0);
         // Between stacked cards, a label has to clear half a card's width.
         let reach = if is_vertical { 20 } else { 13 };
         let offsets = (0..=reach)
@@ -181,25 +191,25 @@ impl Canvas<'_> {
             }
         });
         centres
-            .map(|centre| Rect::rect_around(centre, width, height))
+            .map(|centre| Rect::from_centre_size(centre, width, height))
             .find(|area| self.is_free(*area))
     }
 
-    fn label_stack(&mut self, labels: &[String], area: Rect, tone: Tone) {
+    fn draw_label_stack(&mut self, labels: &[String], area: Rect, tone: Tone) {
         let tone = if tone == Tone::Special { Tone::Plain } else { tone };
         let (font, pitch) =
             (self.style.font(13.5, true, palette(tone).text), area.height() / labels.len() as f64);
         for (index, label) in labels.iter().enumerate() {
             let at = Point { x: area.centre().x, y: area.top + (index as f64 + 0.5) * pitch };
             self.rect(
-                Rect::rect_around(at, font.width(label) + font.size * 1.3, pitch - 3.0),
+                Rect::from_centre_size(at, font.width(label) + font.size * 1.3, pitch - 3.0),
                 pitch,
                 Paint::Surface,
                 Pen::new(palette(tone).line, 1.2),
             );
             self.text(at, label, font, crate::stage::mark::Anchor::Middle);
         }
-        self.taken.push(area.inset(-2.0));
+        self.text_areas.push(area.inset(-2.0));
     }
 }
 

@@ -11,13 +11,13 @@ use crate::stage::style::Style;
 use cards::GroupSize;
 
 /// A slot of the graph with its area.
-struct Placed<'a> {
+struct PositionedSlot<'a> {
     slot: &'a GraphSlot,
     area: Rect,
     size: GroupSize,
 }
 
-/// Slots that stand across the flow: a column, or a row of an upright graph.
+/// A line of slots perpendicular to the flow: a column, or a row in a vertical graph.
 struct Rank<'a> {
     slots: Vec<(&'a GraphSlot, GroupSize)>,
     /// Extent of the rank in the direction of the flow.
@@ -30,62 +30,62 @@ struct Rank<'a> {
 const SCALE_MIN: f64 = 0.52;
 
 /// Returns a size as its extents along and across the flow.
-fn oriented(size: GroupSize, is_vertical: bool) -> (f64, f64) {
+fn flow_extents(size: GroupSize, is_vertical: bool) -> (f64, f64) {
     if is_vertical { (size.height, size.width) } else { (size.width, size.height) }
 }
 
 impl<'a> Style<'a> {
-    pub(super) fn graph(self, graph: &'a Graph) -> Frame<'a> {
+    pub(super) fn graph_frame(self, graph: &'a Graph) -> Frame<'a> {
         let smallest = Style { scale: SCALE_MIN, ..self };
         let is_vertical = self.is_upright
-            || smallest.flow_length(&smallest.ranks_of(graph, false), false) > self.width;
-        let ranks = self.ranks_of(graph, is_vertical);
+            || smallest.flow_length(&smallest.graph_ranks(graph, false), false) > self.width;
+        let ranks = self.graph_ranks(graph, is_vertical);
         let (length, gaps) = (self.flow_length(&ranks, is_vertical), ranks.len() as f64 - 1.0);
         let breadth = ranks
             .iter()
             .map(|rank| rank.breadth + self.slot_gap() * (rank.slots.len() as f64 - 1.0))
             .fold(0.0, f64::max);
         let frame = match is_vertical {
-            true => Frame::fixed(breadth, length).fill(1.0).slack(gaps * self.u(50.0)),
+            true => Frame::fixed(breadth, length).fill(1.0).slack(gaps * self.scaled(50.0)),
             // Labels may be placed above and below the cards.
             false => Frame::fixed(length, breadth)
-                .min_ideal_width(length + gaps * self.u(18.0))
-                .grow(1.0, gaps * self.u(220.0))
-                .slack(self.u(320.0)),
+                .min_ideal_width(length + gaps * self.scaled(18.0))
+                .grow(1.0, gaps * self.scaled(220.0))
+                .slack(self.scaled(320.0)),
         };
-        frame.behind(move |canvas, area| {
-            let placed = self.place(&ranks, area, is_vertical);
-            let groups: Vec<(&NodeGroup, &Placed<'_>)> = placed
+        frame.with_background(move |canvas, area| {
+            let placed = self.place_ranks(&ranks, area, is_vertical);
+            let groups: Vec<(&NodeGroup, &PositionedSlot<'_>)> = placed
                 .iter()
                 .filter_map(|placed| match placed.slot {
                     GraphSlot::Group(group) => Some((group, placed)),
                     GraphSlot::Lane(_) => None,
                 })
                 .collect();
-            groups.iter().for_each(|(group, placed)| canvas.group_frame(group, placed));
-            let paths = canvas.graph_lanes(graph, &placed, is_vertical);
-            groups.iter().for_each(|(group, placed)| canvas.group_cards(group, placed));
-            canvas.graph_labels(graph, &paths, is_vertical);
+            groups.iter().for_each(|(group, placed)| canvas.draw_group_frame(group, placed));
+            let paths = canvas.draw_graph_lanes(graph, &placed, is_vertical);
+            groups.iter().for_each(|(group, placed)| canvas.draw_group_cards(group, placed));
+            canvas.draw_graph_labels(graph, &paths, is_vertical);
         })
     }
 
     fn slot_gap(self) -> f64 {
-        self.u(16.0)
+        self.scaled(16.0)
     }
 
-    /// Returns the least extent in the direction of the flow.
+    /// Returns the minimum length of the graph in the direction of the flow.
     fn flow_length(self, ranks: &[Rank<'_>], is_vertical: bool) -> f64 {
-        let gap = self.u(if is_vertical { 54.0 } else { 50.0 }).max(28.0);
+        let gap = self.scaled(if is_vertical { 54.0 } else { 50.0 }).max(28.0);
         ranks.iter().map(|rank| rank.depth + gap).sum::<f64>() - gap
     }
 
-    /// Returns the ranks. A row that is too wide for an upright picture becomes several.
-    fn ranks_of(self, graph: &'a Graph, is_vertical: bool) -> Vec<Rank<'a>> {
+    /// Returns the ranks of a graph. In a vertical graph, a row that is too wide is split into several.
+    fn graph_ranks(self, graph: &'a Graph, is_vertical: bool) -> Vec<Rank<'a>> {
         let mut ranks: Vec<Rank<'a>> = Vec::new();
         for column in &graph.columns {
             for (index, slot) in column.iter().enumerate() {
                 let size = self.slot_size(slot, is_vertical);
-                let (depth, breadth) = oriented(size, is_vertical);
+                let (depth, breadth) = flow_extents(size, is_vertical);
                 let has_room = |rank: &&mut Rank<'_>| {
                     index > 0
                         && (!is_vertical
@@ -106,7 +106,12 @@ impl<'a> Style<'a> {
     }
 
     /// Spreads the ranks over an area, and centres each across the flow.
-    fn place(self, ranks: &[Rank<'a>], area: Rect, is_vertical: bool) -> Vec<Placed<'a>> {
+    fn place_ranks(
+        self,
+        ranks: &[Rank<'a>],
+        area: Rect,
+        is_vertical: bool,
+    ) -> Vec<PositionedSlot<'a>> {
         let (length, breadth) =
             if is_vertical { (area.height(), area.width()) } else { (area.width(), area.height()) };
         let rank_gap = (length - ranks.iter().map(|rank| rank.depth).sum::<f64>())
@@ -114,17 +119,21 @@ impl<'a> Style<'a> {
         let (mut placed, mut along) = (Vec::new(), 0.0);
         for rank in ranks {
             let gaps = rank.slots.len() as f64 - 1.0;
-            let gap = ((breadth - rank.breadth) / gaps.max(1.0)).min(self.u(70.0));
+            let gap = ((breadth - rank.breadth) / gaps.max(1.0)).min(self.scaled(70.0));
             let mut across = (breadth - rank.breadth - gap * gaps) / 2.0;
             for &(slot, size) in &rank.slots {
-                let (depth, extent) = oriented(size, is_vertical);
+                let (depth, extent) = flow_extents(size, is_vertical);
                 let depth = if matches!(slot, GraphSlot::Lane(_)) { rank.depth } else { depth };
                 let start = along + (rank.depth - depth) / 2.0;
                 let area = match is_vertical {
-                    true => Rect::rect_at(area.left + across, area.top + start, extent, depth),
-                    false => Rect::rect_at(area.left + start, area.top + across, depth, extent),
+                    true => {
+                        Rect::from_origin_size(area.left + across, area.top + start, extent, depth)
+                    }
+                    false => {
+                        Rect::from_origin_size(area.left + start, area.top + across, depth, extent)
+                    }
                 };
-                placed.push(Placed { slot, area, size });
+                placed.push(PositionedSlot { slot, area, size });
                 across += extent + gap;
             }
             along += rank.depth + rank_gap;

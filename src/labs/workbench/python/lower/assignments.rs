@@ -4,12 +4,12 @@ use ruff_python_ast::{Expr, ExprContext, Stmt, StmtAugAssign, Suite};
 use ruff_text_size::TextRange;
 
 use super::facts::ProgramFacts;
-use super::operators::{helper_name, slices};
+use super::operators::{helper_name, lower_slices};
 use super::syntax::{Temporaries, call, expression, name, rewrite_statements, statements, string};
 
 pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &Temporaries) {
     rewrite_statements(body, &mut |stmt, in_class| {
-        let mut lowered = Lowered {
+        let mut lowered = AssignmentLowerer {
             facts,
             temporaries,
             in_class,
@@ -35,7 +35,7 @@ pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &Temporaries) 
             }
             Stmt::AugAssign(it) => {
                 lowered.origin = it.range;
-                lowered.update(it);
+                lowered.augmented_assign(it);
             }
             Stmt::Delete(it) => {
                 lowered.origin = it.range;
@@ -52,7 +52,7 @@ pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &Temporaries) 
 }
 
 /// The statements that replace one statement.
-struct Lowered<'a> {
+struct AssignmentLowerer<'a> {
     facts: &'a ProgramFacts,
     temporaries: &'a Temporaries,
     in_class: bool,
@@ -60,7 +60,7 @@ struct Lowered<'a> {
     body: Suite,
 }
 
-impl Lowered<'_> {
+impl AssignmentLowerer<'_> {
     fn push(&mut self, template: &str, parts: &[Expr]) {
         self.body.extend(statements(self.origin, template, parts, vec![]));
     }
@@ -75,10 +75,11 @@ impl Lowered<'_> {
     fn assign(&mut self, target: Expr, value: Expr) {
         match target {
             Expr::Subscript(it) => {
-                self.push("__setitem(_0, _1, _2)", &[value, *it.value, slices(*it.slice)]);
+                self.push("__setitem(_0, _1, _2)", &[value, *it.value, lower_slices(*it.slice)]);
             }
             Expr::Attribute(it)
-                if !self.facts.is_plain || self.facts.special.contains(it.attr.as_str()) =>
+                if !self.facts.is_plain
+                    || self.facts.special_attributes.contains(it.attr.as_str()) =>
             {
                 self.push("__store(_0, _1, _2)", &[value, *it.value, string(&it.attr)]);
             }
@@ -102,7 +103,7 @@ impl Lowered<'_> {
         }
     }
 
-    fn update(&mut self, stmt: StmtAugAssign) {
+    fn augmented_assign(&mut self, stmt: StmtAugAssign) {
         let mut target = *stmt.target;
         let mut current = match &mut target {
             Expr::Attribute(it) if !it.value.is_name_expr() => {
@@ -111,12 +112,12 @@ impl Lowered<'_> {
             }
             Expr::Subscript(it) => {
                 *it.value = self.store_in_temporary((*it.value).clone());
-                *it.slice = self.store_in_temporary(slices((*it.slice).clone()));
+                *it.slice = self.store_in_temporary(lower_slices((*it.slice).clone()));
                 target.clone()
             }
             _ => target.clone(),
         };
-        read(&mut current);
+        set_load_context(&mut current);
         let operator = helper_name(stmt.op);
         let parts = [string(operator), name(&format!("__{operator}")), current, *stmt.value];
         self.assign(target, call("__update", parts));
@@ -124,7 +125,9 @@ impl Lowered<'_> {
 
     fn delete(&mut self, mut target: Expr) {
         match target {
-            Expr::Subscript(it) => self.push("__delitem(_0, _1)", &[*it.value, slices(*it.slice)]),
+            Expr::Subscript(it) => {
+                self.push("__delitem(_0, _1)", &[*it.value, lower_slices(*it.slice)])
+            }
             Expr::Attribute(it) => {
                 self.push("__builtin_delattr(_0, _1)", &[*it.value, string(&it.attr)]);
             }
@@ -132,7 +135,7 @@ impl Lowered<'_> {
             Expr::List(it) => it.elts.into_iter().for_each(|target| self.delete(target)),
             _ => {
                 let variable = target.clone();
-                read(&mut target);
+                set_load_context(&mut target);
                 self.push("_0\n_1 = __DELETED", &[target, variable]);
             }
         }
@@ -140,7 +143,7 @@ impl Lowered<'_> {
 }
 
 /// Turns a target into an expression that reads it.
-fn read(target: &mut Expr) {
+fn set_load_context(target: &mut Expr) {
     match target {
         Expr::Name(it) => it.ctx = ExprContext::Load,
         Expr::Attribute(it) => it.ctx = ExprContext::Load,

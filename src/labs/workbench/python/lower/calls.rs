@@ -12,27 +12,27 @@ pub enum Metering {
     /// The method takes constant time.
     Free,
     /// `runtime/calls.py` has its own `__invoke_` function for it.
-    Own,
+    Custom,
     /// This function of `runtime/calls.py` charges for it, and returns the arguments.
-    By(&'static str),
+    ChargedBy(&'static str),
 }
 
 /// The methods of the interpreter's types, and those that the runtime adds.
 pub const METHODS: [(Metering, &str); 6] = [
     (Metering::Free, "append appendleft popleft keys values items"),
     (
-        Metering::Own,
+        Metering::Custom,
         "extend insert sort join format elements popitem move_to_end difference_update intersection_update \
          symmetric_difference_update union intersection difference bit_length is_integer now",
     ),
-    (Metering::By("__key_arguments"), "get setdefault add"),
-    (Metering::By("__search_arguments"), "index count remove discard pop"),
+    (Metering::ChargedBy("__key_arguments"), "get setdefault add"),
+    (Metering::ChargedBy("__search_arguments"), "index count remove discard pop"),
     (
-        Metering::By("__deep_arguments"),
+        Metering::ChargedBy("__deep_arguments"),
         "issubset issuperset isdisjoint symmetric_difference most_common total",
     ),
     (
-        Metering::By("__method_arguments"),
+        Metering::ChargedBy("__method_arguments"),
         "reverse fromkeys clear copy update lower upper capitalize title swapcase casefold isalpha isdigit isalnum \
          isnumeric isspace islower isupper isascii isdecimal isidentifier istitle find rfind rindex startswith \
          endswith strip lstrip rstrip removeprefix removesuffix split rsplit splitlines partition rpartition replace \
@@ -58,7 +58,9 @@ impl CallRewriter<'_> {
     fn is_special(&self, attribute: &ExprAttribute) -> bool {
         let callee = attribute.value.as_call_expr().and_then(|call| identifier(&call.func));
         let name = attribute.attr.as_str();
-        callee == Some("__super") || name.starts_with("__") || self.0.special.contains(name)
+        callee == Some("__super")
+            || name.starts_with("__")
+            || self.0.special_attributes.contains(name)
     }
 
     /// Returns whether calling this attribute needs no helper.
@@ -68,7 +70,7 @@ impl CallRewriter<'_> {
             Some(metering) => metering == Metering::Free,
             None => facts.is_plain && facts.methods.contains(name),
         };
-        is_cheap && !self.is_special(method) && !facts.stored.contains(name)
+        is_cheap && !self.is_special(method) && !facts.assigned_attributes.contains(name)
     }
 }
 

@@ -9,18 +9,18 @@ use super::syntax::{
 
 pub fn lower(body: &mut Suite, temporaries: &Temporaries) {
     rewrite_statements(body, &mut |stmt, in_class| match stmt {
-        Stmt::FunctionDef(function) if in_class => method(function, temporaries),
+        Stmt::FunctionDef(function) if in_class => lower_method(function, temporaries),
         Stmt::FunctionDef(mut function) => {
             function.decorator_list.iter_mut().for_each(|it| wrap(&mut it.expression, "__fn"));
             [Stmt::FunctionDef(function)].into()
         }
-        Stmt::ClassDef(it) => class(it, temporaries),
+        Stmt::ClassDef(it) => lower_class(it, temporaries),
         _ => [stmt].into(),
     });
 }
 
 /// Applies the decorators of a method by assignments.
-fn method(mut function: StmtFunctionDef, temporaries: &Temporaries) -> Suite {
+fn lower_method(mut function: StmtFunctionDef, temporaries: &Temporaries) -> Suite {
     let (origin, own) = (function.range, name(&function.name));
     let (mut lowered, mut decorated) = (Suite::new(), own.clone());
     let decorators = std::mem::take(&mut function.decorator_list);
@@ -43,7 +43,7 @@ fn method(mut function: StmtFunctionDef, temporaries: &Temporaries) -> Suite {
     lowered
 }
 
-fn class(mut class: StmtClassDef, temporaries: &Temporaries) -> Suite {
+fn lower_class(mut class: StmtClassDef, temporaries: &Temporaries) -> Suite {
     // The temporaries of different modules have the same names.
     let token = string(&format!("{}{}", class.name, temporaries.next().trim_matches('_')));
     let (mut lowered, mut members) = (Suite::new(), Vec::new());

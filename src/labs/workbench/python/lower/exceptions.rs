@@ -4,7 +4,7 @@ use ruff_python_ast::{ExceptHandler, Expr, ExprContext, Stmt, StmtTry, Suite, Wi
 use ruff_text_size::TextRange;
 
 use super::syntax::{
-    Temporaries, branches, call, name, rewrite_statements, statements, take, wrap,
+    Temporaries, call, if_chain, name, rewrite_statements, statements, take, wrap,
 };
 
 pub fn lower(body: &mut Suite, temporaries: &Temporaries) {
@@ -20,7 +20,7 @@ pub fn lower(body: &mut Suite, temporaries: &Temporaries) {
             Stmt::Try(it) => merge_handlers(it, temporaries),
             Stmt::With(it) => {
                 let (origin, body) = (it.range, std::mem::take(&mut it.body));
-                let guard = |body, item: &WithItem| with(item, body, origin, temporaries);
+                let guard = |body, item: &WithItem| lower_with(item, body, origin, temporaries);
                 return it.items.iter().rev().fold(body, guard);
             }
             _ => {}
@@ -36,7 +36,7 @@ fn merge_handlers(stmt: &mut StmtTry, temporaries: &Temporaries) {
     for ExceptHandler::ExceptHandler(handler) in std::mem::take(&mut stmt.handlers) {
         let mut body = Suite::new();
         if let Some(bound) = &handler.name {
-            let parts = [target(bound), name(&error)];
+            let parts = [store_target(bound), name(&error)];
             body = statements(handler.range, "_0 = _1", &parts, vec![]);
         }
         body.extend(handler.body);
@@ -48,12 +48,12 @@ fn merge_handlers(stmt: &mut StmtTry, temporaries: &Temporaries) {
     let template = format!(
         "try: pass\nexcept __native_BaseException as {native}:\n {error} = __caught({native})\n BLOCK0"
     );
-    if let Stmt::Try(merged) = statements(origin, &template, &[], vec![branches(cases)]).remove(0) {
+    if let Stmt::Try(merged) = statements(origin, &template, &[], vec![if_chain(cases)]).remove(0) {
         stmt.handlers = merged.handlers;
     }
 }
 
-fn target(id: &str) -> Expr {
+fn store_target(id: &str) -> Expr {
     let mut target = name(id);
     if let Expr::Name(name) = &mut target {
         name.ctx = ExprContext::Store;
@@ -61,7 +61,7 @@ fn target(id: &str) -> Expr {
     target
 }
 
-fn with(item: &WithItem, body: Suite, origin: TextRange, temporaries: &Temporaries) -> Suite {
+fn lower_with(item: &WithItem, body: Suite, origin: TextRange, temporaries: &Temporaries) -> Suite {
     let [manager, is_open, error, unused] = [(); 4].map(|()| temporaries.next());
     let template = format!(
         "{manager} = _0
@@ -77,6 +77,6 @@ finally:
     if {is_open}:
         __exit({manager}, None)"
     );
-    let bound = item.optional_vars.as_deref().cloned().unwrap_or_else(|| target(&unused));
+    let bound = item.optional_vars.as_deref().cloned().unwrap_or_else(|| store_target(&unused));
     statements(origin, &template, &[item.context_expr.clone(), bound], vec![body])
 }

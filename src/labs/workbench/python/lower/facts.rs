@@ -19,7 +19,7 @@ const PLAIN_METHODS: [&str; 3] = ["__init__", "__repr__", "__str__"];
 #[derive(Default)]
 pub struct ProgramFacts {
     /// Every variable that is read.
-    pub used: Names,
+    pub read_variables: Names,
     /// Every attribute name.
     pub attributes: Names,
     /// Variables that are bound other than by `import` or a plain `def`.
@@ -29,20 +29,20 @@ pub struct ProgramFacts {
     /// Names that a plain `def` binds in a class.
     pub methods: Names,
     /// Attributes that are assigned to, and class variables.
-    pub stored: Names,
+    pub assigned_attributes: Names,
     /// Attributes that may be descriptors or deleted.
-    pub special: Names,
+    pub special_attributes: Names,
     /// Variables that are deleted.
-    pub deleted: Names,
+    pub deleted_variables: Names,
     /// The module that `import` binds to each name, or `None` if there are several.
     pub modules: BTreeMap<String, Option<String>>,
-    /// Whether the program has only classes without bases and operators, and imports none.
+    /// Whether the program uses no inheritance, operator overloading or reflection, and imports only preloaded modules.
     pub is_plain: bool,
 }
 
 impl ProgramFacts {
     /// Collects the facts of a module.
-    pub fn of(body: &[Stmt]) -> ProgramFacts {
+    pub fn collect(body: &[Stmt]) -> ProgramFacts {
         let mut facts = ProgramFacts { is_plain: true, ..ProgramFacts::default() };
         let mut members = Vec::new();
         inspect_all(body, &mut |node| match node {
@@ -57,7 +57,8 @@ impl ProgramFacts {
                 facts.add_statement(stmt);
             }
         });
-        let is_used = |name: &&str| facts.used.contains(*name) || facts.attributes.contains(*name);
+        let is_used =
+            |name: &&str| facts.read_variables.contains(*name) || facts.attributes.contains(*name);
         facts.is_plain &= !REFLECTION_NAMES.iter().any(is_used);
         facts
     }
@@ -91,16 +92,16 @@ impl ProgramFacts {
             Expr::Name(name) => {
                 let names = match name.ctx {
                     ExprContext::Store => &mut self.variables,
-                    ExprContext::Del => &mut self.deleted,
-                    ExprContext::Load | ExprContext::Invalid => &mut self.used,
+                    ExprContext::Del => &mut self.deleted_variables,
+                    ExprContext::Load | ExprContext::Invalid => &mut self.read_variables,
                 };
                 names.insert(name.id.to_string());
             }
             Expr::Attribute(attribute) => {
                 let name = attribute.attr.to_string();
                 match attribute.ctx {
-                    ExprContext::Store => self.stored.insert(name.clone()),
-                    ExprContext::Del => self.special.insert(name.clone()),
+                    ExprContext::Store => self.assigned_attributes.insert(name.clone()),
+                    ExprContext::Del => self.special_attributes.insert(name.clone()),
                     ExprContext::Load | ExprContext::Invalid => false,
                 };
                 self.attributes.insert(name);
@@ -120,21 +121,23 @@ impl ProgramFacts {
                 let name = method.name.as_str();
                 self.is_plain &= !name.starts_with("__") || PLAIN_METHODS.contains(&name);
                 let is_decorated = !method.decorator_list.is_empty();
-                let names = if is_decorated { &mut self.special } else { &mut self.methods };
+                let names =
+                    if is_decorated { &mut self.special_attributes } else { &mut self.methods };
                 names.insert(name.to_string());
                 self.add_parameters(&method.parameters);
             }
             Stmt::Assign(assign) => {
                 for name in assign.targets.iter().filter_map(Expr::as_name_expr) {
                     self.is_plain &= !name.id.starts_with("__");
-                    self.stored.insert(name.id.to_string());
+                    self.assigned_attributes.insert(name.id.to_string());
                     if assign.value.is_call_expr() {
-                        self.special.insert(name.id.to_string());
+                        self.special_attributes.insert(name.id.to_string());
                     }
                 }
             }
             Stmt::AnnAssign(assign) => {
-                self.stored.extend(assign.target.as_name_expr().map(|name| name.id.to_string()));
+                self.assigned_attributes
+                    .extend(assign.target.as_name_expr().map(|name| name.id.to_string()));
             }
             _ => self.add_statement(stmt),
         }

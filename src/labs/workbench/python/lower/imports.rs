@@ -7,32 +7,35 @@ use ruff_text_size::{Ranged, TextRange};
 
 use super::super::library::{self, Module};
 use super::facts::ProgramFacts;
-use super::refusals::{Refusal, missing_attribute, missing_module};
 use super::syntax::{
     identifier, name, rewrite_expressions, rewrite_statements, statements, string,
 };
+use super::unsupported::{UnsupportedConstruct, missing_attribute, missing_module};
 
 /// Modules that need no import.
 pub const PRELOADED_MODULES: [&str; 3] = ["time", "random", "signal"];
 
-pub fn lower(body: &mut Suite, facts: &mut ProgramFacts) -> Result<(), Refusal> {
+pub fn lower(body: &mut Suite, facts: &mut ProgramFacts) -> Result<(), UnsupportedConstruct> {
     let mut starred = Vec::new();
     rewrite_statements(body, &mut |stmt, _| match &stmt {
-        Stmt::Import(it) => it.names.iter().flat_map(|alias| import(alias, it.range)).collect(),
+        Stmt::Import(it) => {
+            it.names.iter().flat_map(|alias| lower_import(alias, it.range)).collect()
+        }
         Stmt::ImportFrom(it) => {
             let module = it.module.as_deref().unwrap_or_default();
             let mut bindings = Vec::new();
             for alias in &it.names {
                 if alias.name.as_str() == "*" {
                     let exports = library::module(module).into_iter().flat_map(Module::exports);
-                    let used: Vec<&str> = exports.filter(|it| facts.used.contains(*it)).collect();
+                    let used: Vec<&str> =
+                        exports.filter(|it| facts.read_variables.contains(*it)).collect();
                     starred.extend(used.iter().map(|name| name.to_string()));
                     bindings.extend(used.into_iter().map(|name| (name, name)));
                 } else if module != "__future__" {
                     bindings.push((&alias.name, alias.asname.as_ref().unwrap_or(&alias.name)));
                 }
             }
-            let bind = |(export, name)| import_from(module, export, name, it.range);
+            let bind = |(export, name)| lower_import_from(module, export, name, it.range);
             let pass = statements(it.range, "pass", &[], vec![]);
             pass.into_iter().chain(bindings.into_iter().flat_map(bind)).collect()
         }
@@ -42,36 +45,43 @@ pub fn lower(body: &mut Suite, facts: &mut ProgramFacts) -> Result<(), Refusal> 
     resolve_attributes(body, facts)
 }
 
-fn import(alias: &Alias, origin: TextRange) -> Suite {
+fn lower_import(alias: &Alias, origin: TextRange) -> Suite {
     let bound = name(alias.asname.as_ref().unwrap_or(&alias.name));
     match library::module(&alias.name) {
-        Some(module) => statements(origin, "_0 = _1", &[bound, name(&module.object())], vec![]),
-        None => fail(&missing_module(&alias.name), origin),
+        Some(module) => {
+            statements(origin, "_0 = _1", &[bound, name(&module.object_name())], vec![])
+        }
+        None => raise_import_error(&missing_module(&alias.name), origin),
     }
 }
 
-fn import_from(module: &str, export: &str, bound: &str, origin: TextRange) -> Suite {
+fn lower_import_from(module: &str, export: &str, bound: &str, origin: TextRange) -> Suite {
     let Some(module) = library::module(module) else {
-        return fail(&missing_module(module), origin);
+        return raise_import_error(&missing_module(module), origin);
     };
     match module.global(export) {
         Some(global) => statements(origin, "_0 = _1", &[name(bound), name(&global)], vec![]),
-        None => fail(&missing_attribute(module, export), origin),
+        None => raise_import_error(&missing_attribute(module, export), origin),
     }
 }
 
-/// An import that fails gets this far only inside `try`.
-fn fail(message: &str, origin: TextRange) -> Suite {
+/// Builds a statement that raises `ImportError`. Only imports inside `try` need it: other failing imports are rejected
+/// earlier.
+fn raise_import_error(message: &str, origin: TextRange) -> Suite {
     statements(origin, "raise __native_ImportError(_0)", &[string(message)], vec![])
 }
 
 /// Replaces `time.sleep` by the function itself wherever `time` can only be the module.
-fn resolve_attributes(body: &mut Suite, facts: &mut ProgramFacts) -> Result<(), Refusal> {
+fn resolve_attributes(
+    body: &mut Suite,
+    facts: &mut ProgramFacts,
+) -> Result<(), UnsupportedConstruct> {
     let (refusals, functions) = (RefCell::new(Vec::new()), RefCell::new(Vec::new()));
     rewrite_expressions(body, &|expr| {
         let Expr::Attribute(it) = &*expr else { return };
         let module = identifier(&it.value).and_then(|id| library::module(facts.module(id)?));
-        let Some(module) = module.filter(|_| !facts.stored.contains(it.attr.as_str())) else {
+        let Some(module) = module.filter(|_| !facts.assigned_attributes.contains(it.attr.as_str()))
+        else {
             return;
         };
         match module.global(&it.attr) {
@@ -81,7 +91,7 @@ fn resolve_attributes(body: &mut Suite, facts: &mut ProgramFacts) -> Result<(), 
             }
             None => {
                 let message = format!("AttributeError: {}", missing_attribute(module, &it.attr));
-                refusals.borrow_mut().push(Refusal { at: expr.start(), message });
+                refusals.borrow_mut().push(UnsupportedConstruct { offset: expr.start(), message });
             }
         }
     });

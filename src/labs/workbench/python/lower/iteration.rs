@@ -8,7 +8,7 @@ use super::syntax::{
     statements, wrap,
 };
 
-/// Built-ins that take every item, so that a list does as well as a generator and is faster.
+/// Built-ins that consume every item. Their generator argument can be replaced by a list, which is faster.
 const EXHAUSTING_BUILTINS: [&str; 7] = ["sum", "list", "set", "tuple", "sorted", "min", "max"];
 
 pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &Temporaries) {
@@ -24,7 +24,7 @@ pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &Temporaries) 
     });
     rewrite_expressions(body, &|expr| {
         if let Expr::Generator(generator) = expr {
-            *expr = lazy(generator.clone(), temporaries);
+            *expr = lower_generator(generator.clone(), temporaries);
         }
     });
     rewrite_expressions(body, &|expr| {
@@ -39,7 +39,7 @@ pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &Temporaries) 
         }
     });
     rewrite_statements(body, &mut |stmt, _| match stmt {
-        Stmt::For(it) => for_loop(it, temporaries),
+        Stmt::For(it) => lower_for_loop(it, temporaries),
         _ => [stmt].into(),
     });
 }
@@ -62,7 +62,7 @@ fn comprehension(element: Expr, clauses: Vec<Comprehension>) -> Expr {
     list
 }
 
-fn lazy(generator: ExprGenerator, temporaries: &Temporaries) -> Expr {
+fn lower_generator(generator: ExprGenerator, temporaries: &Temporaries) -> Expr {
     // `:=` assigns in the enclosing scope, which a lambda cannot do, so such a generator is evaluated eagerly.
     if contains(&Expr::Generator(generator.clone()), Expr::is_named_expr) {
         return call("__iter", [comprehension(*generator.elt, generator.generators)]);
@@ -80,7 +80,7 @@ fn lazy(generator: ExprGenerator, temporaries: &Temporaries) -> Expr {
     result
 }
 
-fn for_loop(stmt: StmtFor, temporaries: &Temporaries) -> Suite {
+fn lower_for_loop(stmt: StmtFor, temporaries: &Temporaries) -> Suite {
     let item = temporaries.next();
     let mut template = format!(
         "for {item} in __each(_0):

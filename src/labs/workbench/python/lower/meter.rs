@@ -3,7 +3,7 @@
 use ruff_python_ast::{Expr, Stmt, StmtAssign, Suite};
 use ruff_text_size::Ranged;
 
-use super::super::source::Lines;
+use super::super::source::LineIndex;
 use super::iteration::clauses_of;
 use super::syntax::{
     Node, blocks_of, expression, identifier, inspect, inspect_header, is_generated,
@@ -16,7 +16,7 @@ const NODES_PER_UNIT: usize = 6;
 const BRANCH_NODES_MAX: usize = 60;
 
 /// Stores the line number before each statement that may wait or fail.
-pub fn mark_lines(body: &mut Suite, lines: &Lines) {
+pub fn mark_lines(body: &mut Suite, lines: &LineIndex) {
     rewrite_statements(body, &mut |stmt, in_class| {
         // The statements that the other passes have added do not count.
         let mut is_marked = false;
@@ -26,7 +26,7 @@ pub fn mark_lines(body: &mut Suite, lines: &Lines) {
         });
         let mut marked = Suite::new();
         if is_marked && !in_class {
-            let template = format!("__line[0] = {}", lines.number(stmt.start()));
+            let template = format!("__line[0] = {}", lines.line_number(stmt.start()));
             marked = statements(stmt.range(), &template, &[], vec![]);
         }
         marked.push(stmt);
@@ -35,13 +35,13 @@ pub fn mark_lines(body: &mut Suite, lines: &Lines) {
 }
 
 /// Inserts the calls of `__tick`.
-pub fn count_work(body: &mut Suite) {
+pub fn insert_ticks(body: &mut Suite) {
     rewrite_expressions(body, &|expr| {
         if let Expr::Lambda(lambda) = expr {
-            let tick = tick(size(&lambda.body));
+            let tick = tick_call(node_count(&lambda.body));
             *lambda.body = expression(&format!("{tick} and _0"), [take(&mut lambda.body)]);
         } else if !clauses_of(expr).is_empty() {
-            let tick = expression(&tick(size(expr)), []);
+            let tick = expression(&tick_call(node_count(expr)), []);
             clauses_of(expr).iter_mut().for_each(|clause| clause.ifs.insert(0, tick.clone()));
         }
     });
@@ -49,11 +49,11 @@ pub fn count_work(body: &mut Suite) {
     body.iter_mut().for_each(|stmt| _ = meter_statement(stmt));
 }
 
-fn tick(nodes: usize) -> String {
+fn tick_call(nodes: usize) -> String {
     format!("__tick({})", 1 + nodes / NODES_PER_UNIT)
 }
 
-fn size(expr: &Expr) -> usize {
+fn node_count(expr: &Expr) -> usize {
     let mut nodes = 0;
     inspect(Node::Expr(expr), &mut |_| {
         nodes += 1;
@@ -77,7 +77,7 @@ fn meter_statement(stmt: &mut Stmt) -> usize {
         let inner: usize = block.iter_mut().map(meter_statement).sum();
         if (repeats && index == 0) || (inner > BRANCH_NODES_MAX && !is_class) {
             let origin = if repeats { origin } else { block[0].range() };
-            block.insert(0, statements(origin, &tick(header + inner), &[], vec![]).remove(0));
+            block.insert(0, statements(origin, &tick_call(header + inner), &[], vec![]).remove(0));
         } else {
             nodes += inner;
         }

@@ -14,26 +14,29 @@ mod iteration;
 mod meter;
 mod operators;
 mod patterns;
-pub mod refusals;
 mod strings;
 pub mod syntax;
+pub mod unsupported;
 
 use ruff_python_ast::Suite;
 
-use super::source::Lines;
+use super::source::LineIndex;
 use facts::ProgramFacts;
-use refusals::Refusal;
 use syntax::Temporaries;
+use unsupported::UnsupportedConstruct;
 
 pub use calls::{METHODS, Metering};
 pub use imports::PRELOADED_MODULES;
 
 /// Lowers a learner's program, and returns what it uses.
-pub fn program(body: &mut Suite, lines: &Lines) -> Result<ProgramFacts, Refusal> {
+pub fn lower_program(
+    body: &mut Suite,
+    lines: &LineIndex,
+) -> Result<ProgramFacts, UnsupportedConstruct> {
     let temporaries = Temporaries::default();
     patterns::lower(body, &temporaries);
     exceptions::lower(body, &temporaries);
-    let mut facts = ProgramFacts::of(body);
+    let mut facts = ProgramFacts::collect(body);
     imports::lower(body, &mut facts)?;
     lower_statements(body, &facts, &temporaries);
     meter::mark_lines(body, lines);
@@ -42,10 +45,10 @@ pub fn program(body: &mut Suite, lines: &Lines) -> Result<ProgramFacts, Refusal>
 }
 
 /// Lowers a module of the library, and returns what it uses. Its imports are those of the interpreter.
-pub fn library(body: &mut Suite) -> ProgramFacts {
+pub fn lower_library(body: &mut Suite) -> ProgramFacts {
     let temporaries = Temporaries::default();
     exceptions::lower(body, &temporaries);
-    let facts = ProgramFacts { is_plain: true, ..ProgramFacts::of(body) };
+    let facts = ProgramFacts { is_plain: true, ..ProgramFacts::collect(body) };
     lower_statements(body, &facts, &temporaries);
     lower_expressions(body, &facts, &temporaries);
     facts
@@ -61,5 +64,5 @@ fn lower_expressions(body: &mut Suite, facts: &ProgramFacts, temporaries: &Tempo
     strings::lower(body);
     operators::lower(body, facts, temporaries);
     calls::lower(body, facts);
-    meter::count_work(body);
+    meter::insert_ticks(body);
 }

@@ -26,17 +26,17 @@ pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &Temporaries) 
             };
             *expr = call("__unary", [string(helper), take(&mut it.operand)]);
         }
-        Expr::Compare(it) => *expr = comparison(it, facts, temporaries),
+        Expr::Compare(it) => *expr = lower_comparison(it, facts, temporaries),
         Expr::Subscript(it)
             if it.ctx.is_load() && !(facts.is_plain && it.slice.is_string_literal_expr()) =>
         {
-            *expr = call("__getitem", [take(&mut it.value), slices(take(&mut it.slice))]);
+            *expr = call("__getitem", [take(&mut it.value), lower_slices(take(&mut it.slice))]);
         }
-        Expr::Name(it) if it.ctx.is_load() && facts.deleted.contains(it.id.as_str()) => {
+        Expr::Name(it) if it.ctx.is_load() && facts.deleted_variables.contains(it.id.as_str()) => {
             let variable = string(&it.id);
             *expr = call("__defined", [take(expr), variable]);
         }
-        _ => meter_display(expr),
+        _ => meter_collection_literal(expr),
     });
 }
 
@@ -46,7 +46,7 @@ pub fn helper_name(operator: Operator) -> &'static str {
 }
 
 /// Returns a subscript as an expression that can be an argument.
-pub fn slices(mut key: Expr) -> Expr {
+pub fn lower_slices(mut key: Expr) -> Expr {
     match &mut key {
         Expr::Slice(it) => {
             let bounds = [&mut it.lower, &mut it.upper, &mut it.step];
@@ -56,7 +56,7 @@ pub fn slices(mut key: Expr) -> Expr {
             )
         }
         Expr::Tuple(it) => {
-            it.elts.iter_mut().for_each(|part| *part = slices(take(part)));
+            it.elts.iter_mut().for_each(|part| *part = lower_slices(take(part)));
             key
         }
         _ => key,
@@ -64,7 +64,7 @@ pub fn slices(mut key: Expr) -> Expr {
 }
 
 /// Charges for hashing keys and for unpacking with `*` and `**`.
-fn meter_display(expr: &mut Expr) {
+fn meter_collection_literal(expr: &mut Expr) {
     let weigh = |key: &mut Expr| match key {
         Expr::Starred(it) => wrap(&mut it.value, "__weighed"),
         _ if key.is_literal_expr() => {}
@@ -105,7 +105,11 @@ fn meter_display(expr: &mut Expr) {
     }
 }
 
-fn comparison(chain: &mut ExprCompare, facts: &ProgramFacts, temporaries: &Temporaries) -> Expr {
+fn lower_comparison(
+    chain: &mut ExprCompare,
+    facts: &ProgramFacts,
+    temporaries: &Temporaries,
+) -> Expr {
     let mut left = take(&mut chain.left);
     let mut tests = Vec::new();
     for (index, (operator, right)) in chain.ops.iter().zip(&mut chain.comparators).enumerate() {

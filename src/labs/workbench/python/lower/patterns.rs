@@ -3,7 +3,7 @@
 use ruff_python_ast::{Expr, Identifier, Pattern, Singleton, Stmt, Suite};
 
 use super::syntax::{
-    Temporaries, branches, call, expression, list, name, rewrite_statements, statements, string,
+    Temporaries, call, expression, if_chain, list, name, rewrite_statements, statements, string,
 };
 
 pub fn lower(body: &mut Suite, temporaries: &Temporaries) {
@@ -12,23 +12,25 @@ pub fn lower(body: &mut Suite, temporaries: &Temporaries) {
         let subject = temporaries.next();
         let mut lowered = statements(it.range, &format!("{subject} = _0"), &[*it.subject], vec![]);
         let cases = it.cases.into_iter().map(|case| {
-            let tests = [test(&case.pattern, name(&subject), temporaries)];
+            let tests = [match_condition(&case.pattern, name(&subject), temporaries)];
             let tests = tests.into_iter().chain(case.guard.map(|guard| *guard));
             (case.range, Some(join("and", tests)), case.body)
         });
-        lowered.extend(branches(cases.collect()));
+        lowered.extend(if_chain(cases.collect()));
         lowered
     });
 }
 
 /// Returns an expression that is true if `subject` matches, and that binds the pattern's names.
-fn test(pattern: &Pattern, subject: Expr, temporaries: &Temporaries) -> Expr {
+fn match_condition(pattern: &Pattern, subject: Expr, temporaries: &Temporaries) -> Expr {
     // `parts` is a call that returns one value for each inner pattern, or None.
     let destructure = |parts: Expr, inner: Vec<&Pattern>, rest: Option<&Identifier>| {
         let values = temporaries.next();
         let value = |index: usize| expression(&format!("{values}[{index}]"), []);
         let mut tests = vec![expression(&format!("({values} := _0) is not None"), [parts])];
-        tests.extend(inner.iter().enumerate().map(|(i, it)| test(it, value(i), temporaries)));
+        tests.extend(
+            inner.iter().enumerate().map(|(i, it)| match_condition(it, value(i), temporaries)),
+        );
         tests.extend(rest.map(|rest| bind(Some(rest), value(inner.len()))));
         join("and", tests)
     };
@@ -41,12 +43,16 @@ fn test(pattern: &Pattern, subject: Expr, temporaries: &Temporaries) -> Expr {
         },
         Pattern::MatchStar(it) => bind(it.name.as_ref(), subject),
         Pattern::MatchAs(it) => {
-            let inner = it.pattern.as_ref().map(|inner| test(inner, subject.clone(), temporaries));
+            let inner = it
+                .pattern
+                .as_ref()
+                .map(|inner| match_condition(inner, subject.clone(), temporaries));
             join("and", inner.into_iter().chain([bind(it.name.as_ref(), subject)]))
         }
-        Pattern::MatchOr(it) => {
-            join("or", it.patterns.iter().map(|one| test(one, subject.clone(), temporaries)))
-        }
+        Pattern::MatchOr(it) => join(
+            "or",
+            it.patterns.iter().map(|one| match_condition(one, subject.clone(), temporaries)),
+        ),
         Pattern::MatchSequence(it) => {
             let star = it.patterns.iter().position(Pattern::is_match_star);
             let star = star.map_or("None".into(), |index| index.to_string());

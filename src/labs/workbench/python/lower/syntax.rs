@@ -82,11 +82,11 @@ pub fn wrap(expr: &mut Expr, function: &str) {
 /// Builds an expression from a template in which `_0`, `_1`, … stand for `parts`.
 pub fn expression<const N: usize>(template: &str, parts: [Expr; N]) -> Expr {
     let mut built = parse_expression(template).expect("a template is valid").into_expr();
-    Rewriter(&|expr| fill(expr, &parts)).visit_expr(&mut built);
+    Rewriter(&|expr| fill_placeholder(expr, &parts)).visit_expr(&mut built);
     built
 }
 
-fn fill(expr: &mut Expr, parts: &[Expr]) {
+fn fill_placeholder(expr: &mut Expr, parts: &[Expr]) {
     let index = identifier(expr).and_then(|id| id.strip_prefix('_')?.parse::<usize>().ok());
     if let Some(part) = index.and_then(|index| parts.get(index)) {
         *expr = part.clone();
@@ -125,7 +125,7 @@ pub fn statements(
         }
         [stmt].into()
     });
-    rewrite_expressions(&mut built, &|expr| fill(expr, parts));
+    rewrite_expressions(&mut built, &|expr| fill_placeholder(expr, parts));
     let mut holes = holes.into_iter();
     rewrite_statements(&mut built, &mut |stmt, _| {
         let hole: Option<usize> = if stmt.is_expr_stmt() { holes.next().flatten() } else { None };
@@ -135,7 +135,7 @@ pub fn statements(
 }
 
 /// Builds an `if` statement with one branch for each test and body. The last test may be missing.
-pub fn branches(cases: Vec<(TextRange, Option<Expr>, Suite)>) -> Suite {
+pub fn if_chain(cases: Vec<(TextRange, Option<Expr>, Suite)>) -> Suite {
     let mut cases = cases.into_iter();
     let Some((origin, test, body)) = cases.next() else { return Suite::new() };
     let Some(test) = test else { return body };

@@ -24,20 +24,24 @@ pub struct GradingTask {
 
 /// The output of a [`GradingTask`]. It is empty if the submission's lesson has not been supplied.
 #[derive(Serialize, Deserialize)]
-pub struct Graded(Option<(Row, Fingerprint)>);
+pub struct GradingOutput(Option<(Row, Fingerprint)>);
 
 impl Task for GradingTask {
-    type Output = Graded;
+    type Output = GradingOutput;
 
     fn labs(&self) -> Vec<&'static str> {
         self.pending.labs(&self.own)
     }
 
-    async fn run(self) -> Graded {
+    async fn run(self) -> GradingOutput {
         let last = LAST_GRADER.take();
-        let keys = if last.own == self.own { last.keys } else { Default::default() };
-        let mut grading =
-            Grading { own: self.own, keys, waiting: [self.pending].into(), ..Grading::default() };
+        let keys = if last.custom_lessons == self.own { last.keys } else { Default::default() };
+        let mut grading = Grading {
+            custom_lessons: self.own,
+            keys,
+            waiting: [self.pending].into(),
+            ..Grading::default()
+        };
         let labs = catalogue::labs();
         while grading.advance(&labs) {
             pause().await;
@@ -46,13 +50,13 @@ impl Task for GradingTask {
         // Each name has its own seed, so those keys would accumulate without being reused.
         grading.keys.retain(|(_, seed), _| seed.is_none());
         LAST_GRADER.set(grading);
-        Graded(row)
+        GradingOutput(row)
     }
 
-    fn after_panic(&self) -> Option<Graded> {
+    fn after_panic(&self) -> Option<GradingOutput> {
         let row =
             self.pending.row("Faultline failed while replaying it: please report this".into());
-        Some(Graded(Some((row, Fingerprint::default()))))
+        Some(GradingOutput(Some((row, Fingerprint::default()))))
     }
 }
 
@@ -62,7 +66,12 @@ impl Job for Grading {
 
     fn upcoming(&self) -> impl Iterator<Item = GradingTask> {
         let task = |pending: &PendingSubmission| GradingTask {
-            own: self.own.iter().filter(|(own, _)| pending.may_belong_to(own)).cloned().collect(),
+            own: self
+                .custom_lessons
+                .iter()
+                .filter(|(own, _)| pending.may_belong_to(own))
+                .cloned()
+                .collect(),
             pending: pending.clone(),
         };
         self.waiting
@@ -71,7 +80,7 @@ impl Job for Grading {
             .take_while(|task| task.labs().iter().all(|lab| catalogue::find(lab).is_some()))
     }
 
-    fn accept(&mut self, Graded(row): Graded) {
+    fn accept(&mut self, GradingOutput(row): GradingOutput) {
         match (self.waiting.pop_front(), row) {
             (Some(pending), Some(row)) => _ = self.rows.insert(pending.number, row),
             (pending, _) => self.orphans.extend(pending),

@@ -10,59 +10,65 @@ use super::{Document, FILE_MAX, Intake, Source, is_hidden, markup};
 /// Maximum number of files in one archive.
 const ENTRIES_MAX: usize = 100_000;
 
-const DAMAGED: &str = "this archive or Word document is damaged: download it again";
-const TOO_LARGE: &str = "it unpacks to more than 256 MiB for one file or 512 MiB in all: unpack it and leave out the large files";
+const DAMAGED_MESSAGE: &str = "this archive or Word document is damaged: download it again";
+const TOO_LARGE_MESSAGE: &str = "it unpacks to more than 256 MiB for one file or 512 MiB in all: unpack it and leave out the large files";
 
 type Archive<'a> = ZipArchive<Cursor<&'a [u8]>>;
 
 impl Intake {
-    pub(super) fn archive(&mut self, source: &Source, bytes: &[u8]) -> Vec<Document> {
+    pub(super) fn read_archive(&mut self, source: &Source, bytes: &[u8]) -> Vec<Document> {
         let Ok(mut archive) = ZipArchive::new(Cursor::new(bytes)) else {
-            return source.with(Err(DAMAGED.into()));
+            return source.single_document(Err(DAMAGED_MESSAGE.into()));
         };
         if archive.len() > ENTRIES_MAX {
-            return source
-                .with(Err(format!("the archive has more than {ENTRIES_MAX} files: split it")));
+            return source.single_document(Err(format!(
+                "the archive has more than {ENTRIES_MAX} files: split it"
+            )));
         }
         if archive.index_for_name("xl/workbook.xml").is_some() {
-            return source.with(Err("this is an Excel workbook: save it as CSV".into()));
+            return source.single_document(Err("this is an Excel workbook: save it as CSV".into()));
         }
         let open_document =
             archive.index_for_name("mimetype").and(archive.index_for_name("content.xml"));
         if let Some(index) = archive.index_for_name("word/document.xml").or(open_document) {
             let xml = self.unpack(&mut archive, index);
-            return source
-                .with(xml.and_then(|xml| markup::office_text(&xml).ok_or(DAMAGED.into())));
+            return source.single_document(
+                xml.and_then(|xml| markup::office_text(&xml).ok_or(DAMAGED_MESSAGE.into())),
+            );
         }
         let mut documents = Vec::new();
         let mut is_empty = true;
         for index in 0..archive.len() {
-            let path = path_of(&mut archive, index);
+            let path = entry_path(&mut archive, index);
             if path.ends_with('/') || is_hidden(&path) {
                 continue;
             }
             is_empty = false;
-            let inner = source.inner(&path);
+            let inner = source.nested(&path);
             documents.extend(match self.unpack(&mut archive, index) {
                 Ok(bytes) => self.read(&inner, &bytes),
-                Err(why) => inner.with(Err(why)),
+                Err(why) => inner.single_document(Err(why)),
             });
         }
-        if is_empty { source.with(Err("the archive is empty".into())) } else { documents }
+        if is_empty {
+            source.single_document(Err("the archive is empty".into()))
+        } else {
+            documents
+        }
     }
 
     /// Decompresses an entry within the size limits, without trusting its declared size.
     fn unpack(&mut self, archive: &mut Archive<'_>, index: usize) -> Result<Vec<u8>, String> {
-        let mut entry = archive.by_index_raw(index).map_err(|_| DAMAGED)?;
+        let mut entry = archive.by_index_raw(index).map_err(|_| DAMAGED_MESSAGE)?;
         let limit = self.budget.min(FILE_MAX as usize);
         if entry.encrypted() {
             return Err("it is protected by a password: unpack it".into());
         }
         if entry.size().max(entry.compressed_size()) > limit as u64 {
-            return Err(TOO_LARGE.into());
+            return Err(TOO_LARGE_MESSAGE.into());
         }
         let mut packed = Vec::new();
-        entry.read_to_end(&mut packed).map_err(|_| DAMAGED)?;
+        entry.read_to_end(&mut packed).map_err(|_| DAMAGED_MESSAGE)?;
         self.budget -= packed.len();
         let bytes = match entry.compression() {
             CompressionMethod::STORE => return Ok(packed),
@@ -74,13 +80,18 @@ impl Intake {
             .budget
             .saturating_sub(bytes.as_ref().map_or_else(|error| error.output.len(), Vec::len));
         bytes.map_err(|error| {
-            if error.status == TINFLStatus::HasMoreOutput { TOO_LARGE } else { DAMAGED }.into()
+            if error.status == TINFLStatus::HasMoreOutput {
+                TOO_LARGE_MESSAGE
+            } else {
+                DAMAGED_MESSAGE
+            }
+            .into()
         })
     }
 }
 
 /// Returns the name of an entry. Tries UTF-8 first, because macOS uses it without setting the flag.
-fn path_of(archive: &mut Archive<'_>, index: usize) -> String {
+fn entry_path(archive: &mut Archive<'_>, index: usize) -> String {
     archive.by_index_raw(index).map_or_else(
         |_| format!("file {}", index + 1),
         |entry| str::from_utf8(entry.name_raw()).unwrap_or(entry.name()).to_string(),

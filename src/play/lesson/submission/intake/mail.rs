@@ -8,9 +8,9 @@ use super::{Document, Intake, Source, markup};
 
 impl Intake {
     /// Returns the documents in an email or a mailbox, or `None` if the file is neither.
-    pub(super) fn mails(&mut self, source: &Source, bytes: &[u8]) -> Option<Vec<Document>> {
+    pub(super) fn read_mails(&mut self, source: &Source, bytes: &[u8]) -> Option<Vec<Document>> {
         if has_mail_headers(bytes) {
-            return Some(self.mail(source, bytes));
+            return Some(self.read_mail(source, bytes));
         }
         let first_line_end =
             bytes.strip_prefix(b"From ").and(bytes.iter().position(|it| *it == b'\n'))?;
@@ -19,7 +19,7 @@ impl Intake {
             mails
                 .flat_map(|(index, mail)| {
                     let place = format!("{}, mail {}", source.place, index + 1);
-                    self.mail(&Source { place, ..source.clone() }, mail.contents())
+                    self.read_mail(&Source { place, ..source.clone() }, mail.contents())
                 })
                 .collect()
         })
@@ -27,19 +27,19 @@ impl Intake {
 
     /// Returns one document for an email together with its attachments. An attachment that holds several documents
     /// contributes them separately.
-    fn mail(&mut self, source: &Source, bytes: &[u8]) -> Vec<Document> {
+    fn read_mail(&mut self, source: &Source, bytes: &[u8]) -> Vec<Document> {
         let Some(mail) = MessageParser::default().parse(bytes) else {
-            return source.with(Err("this mail is damaged: save it again".into()));
+            return source.single_document(Err("this mail is damaged: save it again".into()));
         };
         let source = with_sender(source, &mail);
         let (mut text, mut problem, mut others) = (String::new(), None, Vec::new());
         for part in &mail.parts {
-            let attached = source.inner(part.attachment_name().unwrap_or("attachment"));
+            let attached = source.nested(part.attachment_name().unwrap_or("attachment"));
             let mut inside = match &part.body {
                 PartType::Multipart(_) => continue,
-                PartType::Html(html) => source.with(Ok(markup::html_text(html))),
+                PartType::Html(html) => source.single_document(Ok(markup::html_text(html))),
                 PartType::Text(text) if part.attachment_name().is_none() => {
-                    source.with(Ok(text.to_string()))
+                    source.single_document(Ok(text.to_string()))
                 }
                 _ => self.read(&attached, part.contents()),
             };
@@ -52,8 +52,8 @@ impl Intake {
                 None => others.extend(inside),
             }
         }
-        let mut documents =
-            source.with(problem.filter(|_| !has_submission(&text)).map_or(Ok(text), Err));
+        let mut documents = source
+            .single_document(problem.filter(|_| !has_submission(&text)).map_or(Ok(text), Err));
         documents.extend(others);
         documents
     }

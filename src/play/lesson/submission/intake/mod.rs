@@ -44,7 +44,7 @@ pub struct Source {
 
 impl Source {
     /// Returns the source of a file, including the student if the path follows Moodle's or Canvas's naming scheme.
-    pub fn of_path(path: &str) -> Source {
+    pub fn from_path(path: &str) -> Source {
         let is_number = |word: &str| !word.is_empty() && word.bytes().all(|it| it.is_ascii_digit());
         let moodle = path.split(['/', '\\']).find_map(|part| {
             let (name, id) = part.split_once("_assignsubmission_")?.0.rsplit_once('_')?;
@@ -69,12 +69,12 @@ impl Source {
     }
 
     /// Returns the source of a nested file. It belongs to the same student, unless its path identifies another.
-    fn inner(&self, path: &str) -> Source {
-        let (own, place) = (Source::of_path(path), format!("{}/{path}", self.place));
+    fn nested(&self, path: &str) -> Source {
+        let (own, place) = (Source::from_path(path), format!("{}/{path}", self.place));
         if own.id.is_empty() { Source { place, ..self.clone() } } else { Source { place, ..own } }
     }
 
-    fn with(&self, text: Result<String, String>) -> Vec<Document> {
+    fn single_document(&self, text: Result<String, String>) -> Vec<Document> {
         vec![Document { source: self.clone(), text }]
     }
 }
@@ -87,9 +87,9 @@ pub fn is_hidden(path: &str) -> bool {
 
 /// Returns the documents in a file. The result is empty only for one of Faultline's own output tables.
 pub fn documents(path: &str, bytes: &[u8]) -> Vec<Document> {
-    let source = Source::of_path(path);
+    let source = Source::from_path(path);
     if bytes.len() as u64 > FILE_MAX {
-        return source.with(Err(FILE_TOO_LARGE.into()));
+        return source.single_document(Err(FILE_TOO_LARGE.into()));
     }
     Intake { budget: UNPACKED_MAX, depth: 0 }.read(&source, bytes)
 }
@@ -103,30 +103,30 @@ struct Intake {
 impl Intake {
     fn read(&mut self, source: &Source, bytes: &[u8]) -> Vec<Document> {
         if self.depth > DEPTH_MAX {
-            return source.with(Err(format!(
+            return source.single_document(Err(format!(
                 "it is nested inside more than {DEPTH_MAX} archives or mails: unpack them"
             )));
         }
         if let Some(why) = unsupported_format_error(bytes) {
-            return source.with(Err(why.into()));
+            return source.single_document(Err(why.into()));
         }
         self.depth += 1;
-        let is_utf16 = utf16(bytes).is_some();
+        let is_utf16 = detect_utf16(bytes).is_some();
         let documents = if bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06") {
-            self.archive(source, bytes)
+            self.read_archive(source, bytes)
         } else if is_utf16 {
-            self.read(source, decoded(bytes).as_bytes())
+            self.read(source, decode_text(bytes).as_bytes())
         } else if let Some(documents) =
-            self.mails(source, bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes))
+            self.read_mails(source, bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes))
         {
             documents
         } else if [".csv", ".tsv"]
             .iter()
             .any(|ending| source.place.to_lowercase().ends_with(ending))
         {
-            table::form_rows(source, &decoded(bytes))
+            table::form_rows(source, &decode_text(bytes))
         } else {
-            source.with(Ok(markup::extract_text(&decoded(bytes))))
+            source.single_document(Ok(markup::extract_text(&decode_text(bytes))))
         };
         self.depth -= 1;
         documents
@@ -150,7 +150,7 @@ fn unsupported_format_error(bytes: &[u8]) -> Option<&'static str> {
     formats.into_iter().find(|(mark, _)| bytes.starts_with(mark)).map(|(_, why)| why)
 }
 
-fn utf16(bytes: &[u8]) -> Option<&'static Encoding> {
+fn detect_utf16(bytes: &[u8]) -> Option<&'static Encoding> {
     match bytes {
         [0xff, 0xfe, ..] | [1..=127, 0, 1..=127, 0, ..] => Some(UTF_16LE),
         [0xfe, 0xff, ..] | [0, 1..=127, 0, 1..=127, ..] => Some(UTF_16BE),
@@ -159,8 +159,8 @@ fn utf16(bytes: &[u8]) -> Option<&'static Encoding> {
 }
 
 /// Decodes a file as UTF-8 or UTF-16, then with the charset that it declares as HTML, or else as Windows-1252.
-pub fn decoded(bytes: &[u8]) -> Cow<'_, str> {
-    let (text, _, is_damaged) = utf16(bytes).unwrap_or(UTF_8).decode(bytes);
+pub fn decode_text(bytes: &[u8]) -> Cow<'_, str> {
+    let (text, _, is_damaged) = detect_utf16(bytes).unwrap_or(UTF_8).decode(bytes);
     if !is_damaged || Encoding::for_bom(bytes).is_some() {
         return text;
     }

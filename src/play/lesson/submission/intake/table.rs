@@ -6,7 +6,7 @@ use super::super::text::has_submission;
 use super::{Document, Source, markup};
 
 /// The start of each table that Faultline writes. Such a table may be in the same folder as the submissions.
-const OWN_HEADERS: [&str; 3] =
+const OUTPUT_TABLE_HEADERS: [&str; 3] =
     ["name,task,seed of the name,", "name,id,attempts,", "task,question,answered,"];
 
 /// The cells of a table.
@@ -47,7 +47,7 @@ impl Table {
     }
 }
 
-pub fn is_address(cell: &str) -> bool {
+pub fn is_email_address(cell: &str) -> bool {
     cell.split_once('@').is_some_and(|(user, host)| !user.is_empty() && host.contains('.'))
         && !cell.trim().contains(char::is_whitespace)
 }
@@ -56,7 +56,7 @@ pub fn is_address(cell: &str) -> bool {
 pub fn form_rows(source: &Source, text: &str) -> Vec<Document> {
     // Ignore Faultline's own output, including an empty file that is about to receive it.
     if text.is_empty() && source.id.is_empty()
-        || OWN_HEADERS.iter().any(|header| text.starts_with(header))
+        || OUTPUT_TABLE_HEADERS.iter().any(|header| text.starts_with(header))
     {
         return Vec::new();
     }
@@ -65,26 +65,26 @@ pub fn form_rows(source: &Source, text: &str) -> Vec<Document> {
         |row: &[String]| row.iter().filter(|cell| cell.contains(char::is_alphanumeric)).count();
     let texts: Vec<String> = rows.iter().map(|row| markup::extract_text(&row.join("\n"))).collect();
     let Some(first) = texts.iter().position(|text| has_submission(text)) else {
-        return source.with(Err("this table contains no submission".into()));
+        return source.single_document(Err("this table contains no submission".into()));
     };
     // This is a plain submission with a `.csv` or `.tsv` extension, which splitting into rows would break apart.
     if !texts[first].to_lowercase().contains("[digest")
         && rows.iter().all(|row| row.len() <= 3)
         && first == 0
     {
-        return source.with(Ok(text.into()));
+        return source.single_document(Ok(text.into()));
     }
     let widest = rows[..first].iter().map(|row| filled(row)).max().unwrap_or_default();
-    let header = rows[..first]
-        .iter()
-        .position(|row| filled(row) >= widest.min(2) && !row.iter().any(|cell| is_address(cell)));
+    let header = rows[..first].iter().position(|row| {
+        filled(row) >= widest.min(2) && !row.iter().any(|cell| is_email_address(cell))
+    });
     let below = rows.iter().zip(texts).enumerate().skip(header.map_or(0, |index| index + 1));
     below
         .filter(|(_, (row, _))| filled(row) > 0)
         .map(|(index, (row, text))| {
             let id = row
                 .iter()
-                .find(|cell| is_address(cell))
+                .find(|cell| is_email_address(cell))
                 .map_or_else(|| source.id.clone(), |it| it.trim().to_lowercase());
             let place = format!("{}, row {}", source.place, index + 1);
             Document { source: Source { place, id, ..source.clone() }, text: Ok(text) }

@@ -12,13 +12,13 @@ use url::Url;
 /// File contents by name.
 pub type Files = BTreeMap<String, Vec<u8>>;
 
-const CMI5: &str = "https://w3id.org/xapi/cmi5/context/";
+const CMI5_CONTEXT_IRI: &str = "https://w3id.org/xapi/cmi5/context/";
 const ACTIVITY: &str = "https://lms.example.org/activities/7";
 const REGISTRATION: &str = "5b0a38ba-1b5e-4a5c-8d8f-7c6e8f2b7c11";
 const TOKEN: &str = "dG9rZW4=";
 
 /// A server that runs until the process exits.
-pub struct Course {
+pub struct MockLms {
     pub url: String,
     records: Arc<Mutex<Records>>,
 }
@@ -27,46 +27,46 @@ pub struct Course {
 pub struct Records {
     files: Files,
     /// The launch data (§10), such as the pass mark and the launch mode.
-    pub launch: Value,
+    pub launch_data: Value,
     /// Whether the record store is unavailable.
     pub is_down: bool,
     /// Number of requests to the record store.
-    pub requests: usize,
+    pub request_count: usize,
     /// The rejected requests, each with the rule that it broke.
-    pub refused: Vec<String>,
+    pub rejections: Vec<String>,
     /// The statements of each visit.
     pub visits: Vec<Vec<Value>>,
     documents: BTreeMap<String, Value>,
-    is_token_given: bool,
+    is_token_issued: bool,
 }
 
 fn actor() -> Value {
     json!({ "objectType": "Agent", "account": { "homePage": "https://lms.example.org", "name": "42" } })
 }
 
-impl Course {
-    pub fn start(files: Files) -> Course {
+impl MockLms {
+    pub fn start(files: Files) -> MockLms {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a free port can be opened");
         let url = format!("http://{}/", listener.local_addr().expect("it has an address"));
         let records = Arc::new(Mutex::new(Records {
             files,
-            launch: json!({ "launchMode": "Normal", "moveOn": "Passed", "masteryScore": 1.0 }),
+            launch_data: json!({ "launchMode": "Normal", "moveOn": "Passed", "masteryScore": 1.0 }),
             is_down: false,
-            requests: 0,
-            refused: Vec::new(),
+            request_count: 0,
+            rejections: Vec::new(),
             visits: Vec::new(),
             documents: BTreeMap::new(),
-            is_token_given: false,
+            is_token_issued: false,
         }));
         let known = records.clone();
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
                 let known = known.clone();
                 // Ignore errors from a browser that closes its connection early.
-                thread::spawn(move || answer(&stream, &known));
+                thread::spawn(move || handle_connection(&stream, &known));
             }
         });
-        Course { url, records }
+        MockLms { url, records }
     }
 
     pub fn records(&self) -> MutexGuard<'_, Records> {
@@ -76,7 +76,7 @@ impl Course {
     /// Starts a visit and returns its cmi5 launch URL (§8.1).
     pub fn launch(&self) -> String {
         let mut records = self.records();
-        records.is_token_given = false;
+        records.is_token_issued = false;
         records.visits.push(Vec::new());
         let mut url = Url::parse(&self.url).and_then(|url| url.join("index.html")).expect("a URL");
         url.query_pairs_mut()
@@ -102,10 +102,10 @@ fn verb(statement: &Value) -> String {
 
 impl Records {
     /// Returns the context that every statement of a visit must include (§10.2.1).
-    fn template(&self) -> Value {
+    fn context_template(&self) -> Value {
         json!({
             "contextActivities": { "grouping": [{ "id": "urn:faultline:bully" }] },
-            "extensions": { (format!("{CMI5}extensions/sessionid")): format!("s-{}", self.visits.len()) },
+            "extensions": { (format!("{CMI5_CONTEXT_IRI}extensions/sessionid")): format!("s-{}", self.visits.len()) },
         })
     }
 
@@ -117,13 +117,13 @@ impl Records {
             return (200, file.clone());
         }
         if path == "token" && method == "POST" {
-            return match std::mem::replace(&mut self.is_token_given, true) {
+            return match std::mem::replace(&mut self.is_token_issued, true) {
                 false => json(200, json!({ "auth-token": TOKEN })),
                 true => json(200, json!({ "error-code": "1", "error-text": "Already in Use" })),
             };
         }
         let Some(resource) = path.strip_prefix("xapi/") else { return (404, Vec::new()) };
-        self.requests += 1;
+        self.request_count += 1;
         if self.is_down {
             return (503, Vec::new());
         }
@@ -132,13 +132,13 @@ impl Records {
         let asked = |name: &str| query.get(name).map(String::as_str).unwrap_or_default();
         let is_agent = serde_json::from_str::<Value>(asked("agent")).is_ok_and(|it| it == actor());
         match (method, resource) {
-            _ if broken.is_some() => self.refuse(broken.unwrap_or_default()),
+            _ if broken.is_some() => self.reject(broken.unwrap_or_default()),
             ("GET", "activities/state" | "agents/profile") if !is_agent => {
-                self.refuse("8.1.3: the actor")
+                self.reject("8.1.3: the actor")
             }
             ("GET", "activities/state") if asked("stateId") == "LMS.LaunchData" => {
-                let mut launch = self.launch.clone();
-                launch["contextTemplate"] = self.template();
+                let mut launch = self.launch_data.clone();
+                launch["contextTemplate"] = self.context_template();
                 json(200, launch)
             }
             ("GET", "activities/state") => match self.documents.get(asked("stateId")) {
@@ -158,26 +158,26 @@ impl Records {
                 // A player checks against stored statements, not against others in the same request.
                 let is_begun = self.visits.last().is_some_and(|visit| !visit.is_empty());
                 for statement in statements {
-                    if let Err(rule) = self.check(&statement, is_begun) {
-                        return self.refuse(&format!("{rule}: {statement}"));
+                    if let Err(rule) = self.validate_statement(&statement, is_begun) {
+                        return self.reject(&format!("{rule}: {statement}"));
                     }
                     self.visits.last_mut().expect("a visit was begun").push(statement);
                 }
                 json(200, json!([]))
             }
-            _ => self.refuse(&format!("{method} {url}")),
+            _ => self.reject(&format!("{method} {url}")),
         }
     }
 
-    fn refuse(&mut self, why: &str) -> (u16, Vec<u8>) {
-        self.refused.push(why.to_owned());
+    fn reject(&mut self, why: &str) -> (u16, Vec<u8>) {
+        self.rejections.push(why.to_owned());
         (403, Vec::new())
     }
 
     /// Validates a statement. The error names the rule that it breaks.
-    fn check(&self, said: &Value, is_begun: bool) -> Result<(), &'static str> {
+    fn validate_statement(&self, statement: &Value, is_begun: bool) -> Result<(), &'static str> {
         let holds = |holds: bool, rule: &'static str| if holds { Ok(()) } else { Err(rule) };
-        let verb_now = verb(said);
+        let verb_now = verb(statement);
         let verb_now = verb_now.as_str();
         let visit: Vec<String> = self.visits.last().into_iter().flatten().map(verb).collect();
         let ever: Vec<String> = self.visits.iter().flatten().map(verb).collect();
@@ -185,14 +185,17 @@ impl Records {
         let judged = ["passed", "failed"].contains(&verb_now);
         let moves_on = judged || verb_now == "completed";
 
-        let id = said["id"].as_str().unwrap_or_default();
+        let id = statement["id"].as_str().unwrap_or_default();
         let parts: Vec<usize> = id.split('-').map(str::len).collect();
         holds(parts == [8, 4, 4, 4, 12] && &id[14..15] == "4", "9.1: a UUID")?;
         let all = || self.visits.iter().flatten();
-        holds(all().all(|other| other["id"] != said["id"]), "9.1: an id of its own")?;
-        holds(said["actor"] == actor(), "9.2: the actor")?;
-        holds(said["object"]["id"] == ACTIVITY, "9.4: the object")?;
-        holds(said["timestamp"].as_str().is_some_and(|it| it.ends_with('Z')), "9.7: the time")?;
+        holds(all().all(|other| other["id"] != statement["id"]), "9.1: an id of its own")?;
+        holds(statement["actor"] == actor(), "9.2: the actor")?;
+        holds(statement["object"]["id"] == ACTIVITY, "9.4: the object")?;
+        holds(
+            statement["timestamp"].as_str().is_some_and(|it| it.ends_with('Z')),
+            "9.7: the time",
+        )?;
 
         holds(is_begun == (verb_now != "initialized"), "9.3: initialized comes first")?;
         holds(!had(&visit, "terminated"), "9.3: terminated comes last")?;
@@ -202,14 +205,14 @@ impl Records {
         holds(!once || !had(&ever, verb_now), "9.3: once in a registration")?;
         holds(verb_now != "failed" || !had(&ever, "passed"), "9.3: passed before")?;
         holds(
-            !moves_on || self.launch["launchMode"] == "Normal",
+            !moves_on || self.launch_data["launchMode"] == "Normal",
             "10.2.2: the visit does not count",
         )?;
 
-        let context = &said["context"];
+        let context = &statement["context"];
         holds(context["registration"] == REGISTRATION, "9.6.1: the registration")?;
-        let template = self.template();
-        let session = format!("{CMI5}extensions/sessionid");
+        let template = self.context_template();
+        let session = format!("{CMI5_CONTEXT_IRI}extensions/sessionid");
         let kept = context["extensions"][&session] == template["extensions"][&session]
             && context["contextActivities"]["grouping"]
                 == template["contextActivities"]["grouping"];
@@ -223,7 +226,7 @@ impl Records {
         let expected: &[&str] = if moves_on { &["cmi5", "moveon"] } else { &["cmi5"] };
         holds(categories == expected, "9.6.2: the categories")?;
 
-        let result = &said["result"];
+        let result = &statement["result"];
         let is = |value: Option<bool>| value.map_or(Value::Null, Value::Bool);
         let success = judged.then_some(verb_now == "passed");
         let completion = (verb_now == "completed").then_some(true);
@@ -231,19 +234,19 @@ impl Records {
         holds(result["completion"] == is(completion), "9.5.3: completion")?;
         let lasts = result["duration"].as_str().is_some_and(|it| it.starts_with("PT"));
         holds(lasts == (verb_now != "initialized"), "9.5.4: the duration")?;
-        let mark = &self.launch["masteryScore"];
+        let mark = &self.launch_data["masteryScore"];
         if let (Some(scaled), Some(mark_value)) =
             (result["score"]["scaled"].as_f64(), mark.as_f64())
         {
             holds((scaled >= mark_value) == (verb_now == "passed"), "9.3.4: the pass mark")?;
-            let told = &context["extensions"][format!("{CMI5}extensions/masteryscore")];
+            let told = &context["extensions"][format!("{CMI5_CONTEXT_IRI}extensions/masteryscore")];
             holds(told.as_f64() == Some(mark_value), "9.6.3.2: the pass mark is told")?;
         }
         holds(judged || result["score"].is_null(), "9.5.1: a score")
     }
 }
 
-fn answer(mut stream: &TcpStream, records: &Mutex<Records>) -> std::io::Result<()> {
+fn handle_connection(mut stream: &TcpStream, records: &Mutex<Records>) -> std::io::Result<()> {
     let mut reader = BufReader::new(stream);
     let mut lines = reader.by_ref().lines();
     let first = lines.next().transpose()?.unwrap_or_default();

@@ -5,13 +5,13 @@ use std::fs;
 use faultline::play::embed::package::{Item, Lessons};
 use serde_json::{Value, json};
 
-use super::{FRAME, Files, Learner, files_of};
+use super::{COURSE_PAGE_HTML, Files, Learner, unzip};
 
 const LESSON: &str = "lesson Majorities\nlab raft seed=1 load=0\nstep Five\nwhen agreed: ask How many of five?\n\
     right Three\nwrong Two\nanswer More than half.\nstep Seven\nask How many of seven?\n\
     right Four\nwrong Six\nanswer More than half again.\n";
 
-fn own_lesson() -> Item {
+fn custom_lesson() -> Item {
     let query = url::form_urlencoded::Serializer::new(String::new())
         .append_pair("script", LESSON)
         .finish()
@@ -19,13 +19,13 @@ fn own_lesson() -> Item {
     Item { title: "Majorities".into(), hash: format!("/embed/learn?{query}"), is_challenge: false }
 }
 
-fn built_in(id: &str, is_challenge: bool) -> Item {
+fn built_in_item(id: &str, is_challenge: bool) -> Item {
     Item { title: id.into(), hash: format!("/embed/learn/{id}"), is_challenge }
 }
 
 fn package(items: Vec<Item>) -> Files {
     let program = fs::read(browser::dist().join("faultline.html")).expect("it was built");
-    files_of(Lessons { title: "Week 1".into(), items }.zip(&program))
+    unzip(Lessons { title: "Week 1".into(), items }.zip(&program))
 }
 
 impl Learner {
@@ -42,30 +42,30 @@ impl Learner {
         learner
     }
 
-    fn opens_item(&self, number: usize, text: &str) {
+    fn open_item(&self, number: usize, text: &str) {
         self.page.eval(&format!("visit('item-{number}.html')"));
-        self.sees(text);
-        self.reads(" points.");
+        self.wait_for_lesson_text(text);
+        self.wait_for_text(" points.");
     }
 
-    fn sees(&self, text: &str) {
+    fn wait_for_lesson_text(&self, text: &str) {
         let lesson = "frames[0]?.frames[0]?.document.body?.innerText";
         self.page.wait_until(text, &format!("{lesson}?.includes({})", json!(text)));
     }
 
-    fn presses(&self, text: &str) {
+    fn click(&self, text: &str) {
         self.page.wait_until(text, &format!("!!control({})", json!(text)));
         self.page.eval(&format!("control({}).click()", json!(text)));
     }
 
-    fn answers(&self, choice: &str) {
-        self.presses(choice);
-        self.presses("That is my answer");
-        self.sees("You predicted");
+    fn submit_answer(&self, choice: &str) {
+        self.click(choice);
+        self.click("That is my answer");
+        self.wait_for_lesson_text("You predicted");
     }
 
     /// Returns the status and the score that the course has stored for an item.
-    fn result(&self, number: usize) -> Value {
+    fn stored_result(&self, number: usize) -> Value {
         let core = format!("stored['item-{number}.html'].core");
         self.page.eval(&format!("[{core}.lesson_status, {core}.score.raw]"))
     }
@@ -73,58 +73,61 @@ impl Learner {
 
 #[test]
 fn a_lesson_is_resumed_failed_and_then_passed() {
-    let learner = Learner::in_scorm_again(vec![own_lesson()]);
-    learner.opens_item(1, "How many of five?");
-    learner.leaves();
-    assert_eq!(learner.result(1), json!(["incomplete", ""]), "opening it earns nothing");
+    let learner = Learner::in_scorm_again(vec![custom_lesson()]);
+    learner.open_item(1, "How many of five?");
+    learner.leave();
+    assert_eq!(learner.stored_result(1), json!(["incomplete", ""]), "opening it earns nothing");
 
-    learner.opens_item(1, "How many of five?");
-    learner.answers("Three");
-    learner.reads("1 of 2 points.");
-    learner.presses("Next");
-    learner.sees("How many of seven?");
+    learner.open_item(1, "How many of five?");
+    learner.submit_answer("Three");
+    learner.wait_for_text("1 of 2 points.");
+    learner.click("Next");
+    learner.wait_for_lesson_text("How many of seven?");
     learner
         .page
         .wait_until("the step", "frames[0].frames[0].document.querySelector('.steps .done')");
     learner.page.next_frame();
-    learner.leaves();
-    assert_eq!(learner.result(1), json!(["incomplete", "50"]));
+    learner.leave();
+    assert_eq!(learner.stored_result(1), json!(["incomplete", "50"]));
 
-    learner.opens_item(1, "How many of seven?");
-    learner.answers("Six");
-    learner.reads("1 of 2 points. Not passed yet");
-    learner.leaves();
-    assert_eq!(learner.result(1), json!(["failed", "50"]));
+    learner.open_item(1, "How many of seven?");
+    learner.submit_answer("Six");
+    learner.wait_for_text("1 of 2 points. Not passed yet");
+    learner.leave();
+    assert_eq!(learner.stored_result(1), json!(["failed", "50"]));
 
-    learner.opens_item(1, "Majorities");
+    learner.open_item(1, "Majorities");
     learner.page.eval("frames[0].document.querySelector('#again').click()");
-    learner.reads("0 of 2 points.");
-    learner.answers("Three");
-    learner.presses("Next");
-    learner.answers("Four");
-    learner.reads("2 of 2 points. Passed.");
-    learner.leaves();
-    assert_eq!(learner.result(1), json!(["passed", "100"]));
+    learner.wait_for_text("0 of 2 points.");
+    learner.submit_answer("Three");
+    learner.click("Next");
+    learner.submit_answer("Four");
+    learner.wait_for_text("2 of 2 points. Passed.");
+    learner.leave();
+    assert_eq!(learner.stored_result(1), json!(["passed", "100"]));
 }
 
 #[test]
 fn each_item_of_a_week_has_its_own_result() {
-    let items =
-        vec![own_lesson(), built_in("quick-back", true), built_in("leader-in-the-minority", false)];
+    let items = vec![
+        custom_lesson(),
+        built_in_item("quick-back", true),
+        built_in_item("leader-in-the-minority", false),
+    ];
     let learner = Learner::in_scorm_again(items);
-    learner.opens_item(2, "shows only under high load");
-    learner.presses("Send test traffic");
-    learner.presses("Play");
-    learner.reads("5 of 5 points. Passed.");
-    learner.leaves();
+    learner.open_item(2, "shows only under high load");
+    learner.click("Send test traffic");
+    learner.click("Play");
+    learner.wait_for_text("5 of 5 points. Passed.");
+    learner.leave();
 
-    learner.opens_item(3, "How many can fail?");
-    learner.leaves();
-    learner.opens_item(1, "How many of five?");
-    learner.answers("Three");
-    learner.reads("1 of 2 points.");
-    learner.leaves();
-    let results = [1, 2, 3].map(|number| learner.result(number));
+    learner.open_item(3, "How many can fail?");
+    learner.leave();
+    learner.open_item(1, "How many of five?");
+    learner.submit_answer("Three");
+    learner.wait_for_text("1 of 2 points.");
+    learner.leave();
+    let results = [1, 2, 3].map(|number| learner.stored_result(number));
     assert_eq!(
         json!(results),
         json!([["incomplete", "50"], ["passed", "100"], ["incomplete", ""]])
@@ -133,17 +136,17 @@ fn each_item_of_a_week_has_its_own_result() {
 
 #[test]
 fn outside_a_course_a_package_says_that_nothing_is_recorded() {
-    let mut files = package(vec![own_lesson()]);
+    let mut files = package(vec![custom_lesson()]);
     files.extend(
-        super::unpacked(super::GRADED, super::LAB)
+        super::package_files(super::GRADED_ROUTE, super::MOCK_LAB_HTML)
             .into_iter()
             .filter(|(name, _)| name != "faultline.html"),
     );
-    let learner = Learner::new(FRAME, files);
+    let learner = Learner::new(COURSE_PAGE_HTML, files);
     for page in ["item-1.html", "index.html"] {
         learner.page.eval(&format!("visit('{page}')"));
         let text = "frames[0].document.body?.innerText.includes('nothing is recorded')";
         learner.page.wait_until("the warning", text);
-        learner.leaves();
+        learner.leave();
     }
 }

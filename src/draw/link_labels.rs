@@ -1,0 +1,65 @@
+//! Labels on links whose settings differ from the default.
+
+use faultline_sim::view::SceneLink;
+use faultline_sim::{NodeId, Scene};
+
+use super::ring::{Point, Rect, Ring, line, offset_sideways};
+use super::traffic::place_label;
+use faultline_play::words::link_differences;
+
+/// A positioned label on a link.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LinkNote {
+    /// The sender and the receiver of the link.
+    pub between: (NodeId, NodeId),
+    /// The middle of the text's baseline.
+    pub at: Point,
+    /// The settings that differ from the default.
+    pub text: String,
+    /// The label's bounding box.
+    pub rect: Rect,
+}
+
+/// Candidate positions along the link, as fractions of its length, best first.
+const LINK_FRACTIONS: [f64; 7] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.27, 0.73];
+
+/// Candidate sideways offsets, for a link that is too short for its label.
+const SIDE_OFFSETS: [f64; 5] = [0.0, 28.0, -28.0, 56.0, -56.0];
+
+/// Returns a label for each link with its own settings, or one for both directions if they are equal. A label that does
+/// not fit is omitted: the link is still dotted, and its accessible name includes the settings.
+pub fn link_notes(scene: &Scene, ring: &Ring) -> Vec<LinkNote> {
+    let mut notes: Vec<LinkNote> = Vec::new();
+    let mut taken: Vec<Rect> = Vec::new();
+    for link in scene.links.iter().filter(|link| link.settings.is_some()) {
+        let back = scene.links.iter().find(|back| (back.from, back.to) == (link.to, link.from));
+        let (own, other) =
+            (settings_text(scene, link), back.and_then(|back| settings_text(scene, back)));
+        let Some(text) = own.clone() else { continue };
+        let text = match own == other {
+            // The opposite direction has the same label.
+            true if link.from > link.to => continue,
+            true => text,
+            false => format!("{}→{} {text}", link.from, link.to),
+        };
+        let (from, to) = line(ring, link.from.min(link.to), link.from.max(link.to));
+        let place = |(side, share): (f64, f64)| {
+            let at = offset_sideways(from.towards(to, share), (from, to), side * ring.unit);
+            let (label, rect) = place_label(ring, at, text.clone(), &taken)?;
+            Some((Point { x: at.x, y: at.y + label.below }, rect))
+        };
+        if let Some((at, rect)) = SIDE_OFFSETS
+            .into_iter()
+            .flat_map(|side| LINK_FRACTIONS.map(|share| (side, share)))
+            .find_map(place)
+        {
+            taken.push(rect);
+            notes.push(LinkNote { between: (link.from, link.to), at, text, rect });
+        }
+    }
+    notes
+}
+
+fn settings_text(scene: &Scene, link: &SceneLink) -> Option<String> {
+    Some(link_differences(link.settings.as_ref()?, &scene.default_link))
+}

@@ -1,0 +1,144 @@
+//! A strip of pieces of work: saved, done since the checkpoint, lost in a crash, and still to do.
+
+use faultline_sim::stage::{Emblem, Pieces, Sign, Tone};
+
+use crate::stage::canvas::{Canvas, Pen};
+use crate::stage::frame::Frame;
+use crate::stage::glyphs::Glyph;
+use crate::stage::palette::Paint;
+use crate::stage::shapes::{bezier, point_along};
+use crate::stage::style::Style;
+use crate::{Point, Rect};
+
+impl<'a> Style<'a> {
+    pub(super) fn work_strip_frame(self, pieces: Pieces) -> Frame<'a> {
+        let frame = Frame::fixed(self.scaled(400.0), self.scaled(150.0) + 50.0)
+            .fill(8.0)
+            .slack(self.scaled(50.0));
+        frame.with_background(move |canvas, area| canvas.draw_work_strip(pieces, area))
+    }
+}
+
+impl Canvas<'_> {
+    fn draw_work_strip(&mut self, Pieces { saved, done, most }: Pieces, area: Rect) {
+        let (most, saved, slots) =
+            (most.max(done), saved.min(done), self.style.by_orientation(90_u64, 40));
+        // Each slot represents several pieces if the checkpoint and the crash would not both fit otherwise.
+        let each = ((most - saved) * 3 / 2).div_ceil(slots).next_power_of_two();
+        let first = ((most / each + 6).saturating_sub(slots)).div_ceil(slots / 5) * (slots / 5);
+        let pitch = area.width() / slots as f64;
+        let x = |count: u64| {
+            area.left + (count.div_ceil(each).saturating_sub(first)).min(slots) as f64 * pitch
+        };
+        let line = self.style.label_font(Tone::Plain).line_height();
+        let bottom = area.bottom - line - self.scaled(24.0);
+        let top = bottom - (area.height() * 0.3).min(self.scaled(72.0));
+        let parts = [
+            (
+                area.left,
+                x(saved),
+                Paint::Blue,
+                Pen::NONE,
+                format!("{saved} pieces saved"),
+                Tone::Special,
+            ),
+            (
+                x(saved),
+                x(done),
+                Paint::Doubt,
+                Pen::NONE,
+                format!(
+                    "{} {}",
+                    done - saved,
+                    if most > done { "redone" } else { "not saved yet" }
+                ),
+                Tone::Doubt,
+            ),
+            (
+                x(done),
+                x(most),
+                Paint::PaleBad,
+                Pen::new(Paint::Bad, 1.0).dashed(true),
+                format!("{} lost", most - done),
+                Tone::Bad,
+            ),
+            (x(most), area.right, Paint::Sunken, Pen::NONE, String::new(), Tone::Quiet),
+        ];
+        for (left, right, fill, pen, text, tone) in parts.into_iter().rev() {
+            let count = ((right - left) / pitch).round() as usize;
+            let slot = |index: usize| {
+                Rect::from_origin_size(
+                    left + (index as f64 + 0.14) * pitch,
+                    top,
+                    pitch * 0.72,
+                    bottom - top,
+                )
+            };
+            self.rects(&(0..count).map(slot).collect::<Vec<_>>(), pitch * 0.25, fill, pen);
+            if count > 0 && !text.is_empty() {
+                let (y, tick) = (bottom + self.scaled(16.0), self.scaled(6.0));
+                let corners = [
+                    (left + 1.0, y - tick),
+                    (left + 1.0, y),
+                    (right - 1.0, y),
+                    (right - 1.0, y - tick),
+                ];
+                self.line(&corners.map(|(x, y)| Point { x, y }), Pen::thin(Paint::Line));
+                self.try_text(
+                    Point { x: (left + right) / 2.0, y: area.bottom - line / 2.0 },
+                    &text,
+                    self.style.label_font(tone),
+                    area,
+                );
+            }
+        }
+        let size = self.scaled(44.0);
+        let post = |x: f64, rise: f64| [Point { x, y: bottom }, Point { x, y: top - rise }];
+        let (flag, crash) = (post(x(saved), size * 1.1), post(x(most), size * 0.8));
+        if saved > 0 {
+            self.line(&flag, Pen::new(Paint::Ink, self.scaled(3.6)));
+            self.glyph(
+                flag[1].moved(size * 0.29, 0.0),
+                size,
+                Glyph::Emblem(Emblem::Flag),
+                Paint::Ink,
+            );
+            let font = self.style.title_font(Tone::Plain);
+            let at =
+                flag[1].moved(-font.width("Checkpoint") / 2.0 - self.scaled(14.0), -size * 0.2);
+            self.try_text(at, "Checkpoint", font, Rect { right: flag[1].x, ..area });
+        }
+        if most > done {
+            self.line(&crash, Pen::new(Paint::Bad, 2.2));
+            self.sign(crash[1], size * 0.85, Sign::Fault);
+            let (from, to) =
+                (crash[1].moved(-size * 0.3, -size * 0.5), flag[1].moved(size * 0.5, -size * 0.6));
+            let lifted = |point: Point| Point { y: area.top, ..point };
+            let back = bezier(
+                [from, lifted(from.towards(to, 0.2)), lifted(from.towards(to, 0.8)), to],
+                24,
+            );
+            self.draw_arrow(&back, Pen::new(Paint::GoodInk, 2.4), self.scaled(9.0));
+            let (text, at) = (
+                if saved > 0 { "Back to the checkpoint" } else { "Back to the start" },
+                point_along(&back, 0.5).0,
+            );
+            let pill = self.pill_area(at, text, false);
+            if self.is_free(pill) && pill.width() < from.x - to.x {
+                self.draw_pill(at, text, (Tone::Good, false), None);
+            }
+            let font = self.style.label_font(Tone::Bad);
+            self.try_text(
+                crash[1].moved(size * 0.6 + font.width("Crash") / 2.0, 0.0),
+                "Crash",
+                font,
+                Rect { left: crash[1].x + size * 0.45, ..area },
+            );
+        }
+        let now = post(x(done), self.scaled(22.0).max(15.0));
+        self.line(&now, Pen::new(Paint::Ink, 2.0));
+        if self.is_free(self.pill_area(now[1], "Now", false)) {
+            self.draw_pill(now[1], "Now", (Tone::Plain, false), None);
+        }
+    }
+}

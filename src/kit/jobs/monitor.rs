@@ -1,0 +1,331 @@
+//! Checks the results of a job from outside the system.
+
+use std::borrow::Cow;
+
+use crate::Definition;
+use faultline_sim::world::StepKind;
+use faultline_sim::{Broken, Metric, NodeId, Outcome, RequestLog, Service, Span, Time, World};
+
+use super::client::Activity;
+use super::message::{Request, TaskId};
+use super::{Job, JobClient, JobView, LeaderState, Storage, node_index};
+
+/// Goal of the primary job: no accepted write is lost.
+pub const WRITES_KEPT: Definition = Definition {
+    name: "writes-kept",
+    means: "`job=primary`: the current leader has every write that was ever accepted.",
+};
+/// Goal of the lock job: writes reach the storage in token order.
+pub const IN_ORDER: Definition = Definition {
+    name: "in-order",
+    means: "`job=lock`: the storage has accepted no write of an earlier lock holder after one of a later holder.",
+};
+/// Goal of the tasks job: each task takes effect exactly once.
+pub const DONE_ONCE: Definition = Definition {
+    name: "done-once",
+    means: "`job=tasks`: every task that a worker took was done exactly once.",
+};
+/// Goal of the configuration job: reads are monotonic.
+pub const CONFIG_FORWARD: Definition = Definition {
+    name: "config-forward",
+    means: "`job=config`: no reader has used an older version after a newer one.",
+};
+
+/// Invariant of the lock job: fencing rejects every stale token.
+pub const FENCED: Definition = Definition {
+    name: "fenced",
+    means: "With fencing on, the storage accepts no write with a lower token than it has already seen.",
+};
+
+/// Observes a job throughout a run, for use in a lab's spec.
+#[derive(Clone, Debug)]
+pub struct JobMonitor {
+    clients: Vec<ClientSnapshot>,
+    /// Number of accepted writes.
+    accepted_writes: u64,
+    /// The time of the last accepted write, and the longest gap between two writes. That gap measures the failover
+    /// time.
+    accepted_at: Option<Time>,
+    longest_gap: Span,
+    /// The newest version whose publication was confirmed.
+    published_version: u32,
+    /// Number of reads that returned a version older than one confirmed before the read began.
+    stale_reads: u64,
+    /// Number of times that a reader used an older version after a newer one.
+    non_monotonic_reads: u64,
+    /// The tasks that workers have taken but that have had no effect yet.
+    tasks_in_progress: Vec<TaskId>,
+    /// Total number of completed requests and pieces of work.
+    completed: u64,
+}
+
+/// The state of a job client after its last step.
+#[derive(Clone, Debug, Default)]
+struct ClientSnapshot {
+    newest: u32,
+    /// The newest version that the client has ever used.
+    highest_version: u32,
+    done: u32,
+    /// The numbers of the client's accepted writes.
+    accepted: Vec<u32>,
+    /// The newest confirmed version at the time when the client began its read.
+    confirmed_at_read_start: u32,
+    is_reading: bool,
+    /// The client's request that is open in the request log, and when it was sent.
+    open_request: Option<(Request, Time)>,
+}
+
+impl JobMonitor {
+    /// Creates a monitor for the job clients of a new world.
+    pub fn new<P: JobView>(world: &World<P>) -> JobMonitor {
+        let clients = vec![ClientSnapshot::default(); world.roster().all('w').len()];
+        JobMonitor {
+            clients,
+            accepted_writes: 0,
+            accepted_at: None,
+            longest_gap: Span::ZERO,
+            published_version: 0,
+            stale_reads: 0,
+            non_monotonic_reads: 0,
+            tasks_in_progress: Vec::new(),
+            completed: 0,
+        }
+    }
+
+    /// Observes the last step and checks the fencing invariant. Returns immediately if there is no job.
+    pub fn observe<P: JobView>(&mut self, world: &World<P>) -> Result<(), Broken> {
+        let last = world.last();
+        let (Some(id), false) = (last.node, self.clients.is_empty()) else { return Ok(()) };
+        match id.letter() {
+            'w' => {
+                if last.happening == StepKind::Start {
+                    let seen = &mut self.clients[node_index(id)];
+                    (seen.newest, seen.highest_version, seen.done, seen.is_reading) =
+                        (0, 0, 0, false);
+                }
+                if let Some(job_client) = world.node(id).and_then(P::outsider) {
+                    self.observe_client(world, id, job_client);
+                }
+            }
+            's' => {}
+            _ => return Ok(()),
+        }
+        let Some(storage) = storage(world) else { return Ok(()) };
+        self.tasks_in_progress.retain(|task| !storage.effects.contains_key(task));
+        if P::jobs(world.config()).fencing && storage.late > 0 {
+            let why = format!("the storage accepted {} late writes", storage.late);
+            return Err(Broken { invariant: FENCED.name, why });
+        }
+        Ok(())
+    }
+
+    fn observe_client<P: JobView>(&mut self, world: &World<P>, id: NodeId, job_client: &JobClient) {
+        let job = P::jobs(world.config()).job;
+        let seen = &mut self.clients[node_index(id)];
+        let done = job_client.done > seen.done;
+        self.completed += u64::from(job_client.done.saturating_sub(seen.done));
+        match job {
+            Some(Job::Primary) if done => {
+                seen.accepted.push(job_client.newest);
+                self.accepted_writes += 1;
+                let since = self.accepted_at.replace(world.now());
+                let gap = since.map_or(Span::ZERO, |since| world.now().since(since));
+                self.longest_gap = self.longest_gap.max(gap);
+            }
+            Some(Job::Config) if done && id.number() == 1 => {
+                self.published_version = self.published_version.max(job_client.newest);
+            }
+            Some(Job::Config) if done => {
+                self.stale_reads += u64::from(job_client.newest < seen.confirmed_at_read_start);
+                self.non_monotonic_reads += u64::from(job_client.newest < seen.newest);
+            }
+            Some(Job::Tasks) if done => {
+                if let Activity::Working { task } = job_client.doing
+                    && !self.tasks_in_progress.contains(&task)
+                {
+                    self.tasks_in_progress.push(task);
+                }
+            }
+            Some(Job::Primary | Job::Config | Job::Lock | Job::Tasks) | None => {}
+        }
+        let asks =
+            matches!(job_client.doing, Activity::AwaitingAnswer { request: Request::Read, .. });
+        if asks && !seen.is_reading {
+            seen.confirmed_at_read_start = self.published_version;
+        }
+        seen.highest_version = seen.highest_version.max(job_client.newest);
+        (seen.newest, seen.done, seen.is_reading) = (job_client.newest, job_client.done, asks);
+    }
+
+    /// Returns the number of accepted writes that the leader lacks, or zero if there is no leader.
+    fn lost_writes<P: JobView>(&self, world: &World<P>) -> u64 {
+        let Some(state) = leader_state(world) else { return 0 };
+        let of = |(index, seen): (usize, &ClientSnapshot)| {
+            let writer = NodeId::new('w', index as u8 + 1);
+            let lost = seen.accepted.iter().filter(|number| !state.has_row(writer, **number));
+            lost.count() as u64
+        };
+        self.clients.iter().enumerate().map(of).sum()
+    }
+
+    /// Returns the number of tasks that were done twice or forgotten. A task is forgotten if no worker has it and the
+    /// current leader does not list it as open.
+    fn duplicated_or_lost_tasks<P: JobView>(&self, world: &World<P>) -> u64 {
+        let twice = storage(world).map_or(0, Storage::duplicated_tasks);
+        let Some(state) = leader_state(world) else { return twice };
+        let forgotten = |&&task: &&TaskId| {
+            let mut workers = world.living().filter_map(|(_, node)| node.outsider());
+            !state.has_open(task) && !workers.any(|worker| worker.works_on(task))
+        };
+        twice + self.tasks_in_progress.iter().filter(forgotten).count() as u64
+    }
+
+    /// Returns the longest period without an accepted write, including the current one.
+    fn longest_without_a_write<P: JobView>(&self, world: &World<P>) -> Span {
+        let now = self.accepted_at.map_or(Span::ZERO, |since| world.now().since(since));
+        self.longest_gap.max(now)
+    }
+
+    /// Returns how many wrong results the job's clients currently have.
+    fn wrong_results<P: JobView>(&self, world: &World<P>) -> u64 {
+        match P::jobs(world.config()).job {
+            None => 0,
+            Some(Job::Primary) => self.lost_writes(world),
+            // At most one client is affected: the one whose write was overwritten.
+            Some(Job::Lock) => {
+                u64::from(storage(world).is_some_and(|storage| storage.holds_late()))
+            }
+            Some(Job::Tasks) => self.duplicated_or_lost_tasks(world),
+            Some(Job::Config) => {
+                self.clients.iter().filter(|seen| seen.newest < seen.highest_version).count() as u64
+            }
+        }
+    }
+
+    /// Describes a temporary error in the job's result: a late write, which the lock holder's next write repairs, or a
+    /// reader's old version, which the next version replaces. Lasting damage is [recorded](JobMonitor::record) instead.
+    pub fn error<P: JobView>(&self, world: &World<P>) -> Option<Cow<'static, str>> {
+        let what = match P::jobs(world.config()).job? {
+            Job::Lock => "the storage holds a late write of an earlier lock holder",
+            Job::Config => "a reader got an older version than before",
+            Job::Primary | Job::Tasks => return None,
+        };
+        (self.wrong_results(world) > 0).then_some(what.into())
+    }
+
+    /// Returns the number of job clients.
+    pub fn users(&self) -> usize {
+        self.clients.len()
+    }
+
+    /// Reports the job clients' requests and any lasting damage. In the log, these clients have the indices from
+    /// `first` upwards.
+    pub fn record<P: JobView>(&mut self, world: &World<P>, first: usize, log: &mut RequestLog) {
+        let jobs = P::jobs(world.config());
+        let Some(job) = jobs.job else { return };
+        if let Some(node) = world.last().node.filter(|node| node.letter() == 'w') {
+            let (seen, client) = (&mut self.clients[node_index(node)], first + node_index(node));
+            let job_client = world.node(node).and_then(P::outsider);
+            let asks = job_client.and_then(|job_client| match job_client.doing {
+                Activity::AwaitingAnswer { request, since, .. } => Some((request, since)),
+                _ => None,
+            });
+            if std::mem::replace(&mut seen.open_request, asks) != asks {
+                let went_back = job == Job::Config && seen.newest < seen.highest_version;
+                match job_client {
+                    None => log.withdraw_all(client),
+                    Some(_) if went_back => log.answer(client as u64, Outcome::Wrong),
+                    Some(_) => log.answer(client as u64, Outcome::Correct),
+                }
+                if asks.is_some() {
+                    log.send(faultline_sim::Request::of(client, jobs.patience + jobs.patience));
+                }
+            }
+        }
+        // A loss can only be measured against the state of a current leader.
+        let (amount, what) = match job {
+            Job::Primary | Job::Tasks if leader_state(world).is_none() => return,
+            Job::Primary => (self.lost_writes(world), "accepted writes lost"),
+            Job::Tasks => (self.duplicated_or_lost_tasks(world), "tasks done twice or not at all"),
+            Job::Lock => {
+                (storage(world).map_or(0, |it| it.late), "writes after the lock had expired")
+            }
+            Job::Config => return,
+        };
+        log.set_damage(amount, || format!("{what}: {amount}"));
+    }
+
+    /// Returns how many clients are waiting too long or got a wrong result, or `None` without a job. Verdicts use
+    /// [`JobMonitor::record`] instead.
+    pub fn service<P: JobView>(&self, world: &World<P>) -> Option<Service> {
+        let jobs = P::jobs(world.config());
+        jobs.job?;
+        let total = self.clients.len() as u32;
+        let patience = jobs.patience + jobs.patience;
+        let waits = |id: NodeId| {
+            let job_client = world.node(id).and_then(P::outsider);
+            job_client.is_some_and(|job_client| match job_client.doing {
+                Activity::AwaitingAnswer { since, .. } => {
+                    world.clock(id).is_some_and(|now| now.since(since) > patience)
+                }
+                Activity::Idle
+                | Activity::HoldingLock { .. }
+                | Activity::LeaseChecked { .. }
+                | Activity::Writing { .. }
+                | Activity::Working { .. }
+                | Activity::Delivering { .. } => false,
+            })
+        };
+        let waiting = world.roster().all('w').iter().filter(|id| waits(**id)).count() as u64;
+        let failing = waiting.max(self.wrong_results(world)).min(u64::from(total)) as u32;
+        Some(Service { users: "users", failing, total, failed: failing > 0 })
+    }
+
+    /// Returns whether a job goal holds, or `None` if there is no such goal.
+    pub fn holds<P: JobView>(&self, goal: &str, world: &World<P>) -> Option<bool> {
+        Some(match goal {
+            "writes-kept" => self.lost_writes(world) == 0,
+            "in-order" => storage(world).is_none_or(|storage| storage.late == 0),
+            "done-once" => self.duplicated_or_lost_tasks(world) == 0,
+            "config-forward" => self.non_monotonic_reads == 0,
+            _ => return None,
+        })
+    }
+
+    /// Returns the job's two or three metrics, or none without a job.
+    pub fn metrics<P: JobView>(&self, world: &World<P>) -> Vec<Metric> {
+        let metric = |name, unit, value| Metric { name, unit, value };
+        let of_storage = |figure: fn(&Storage) -> u64| storage(world).map_or(0, figure);
+        match P::jobs(world.config()).job {
+            None => Vec::new(),
+            Some(Job::Primary) => vec![
+                metric("writes accepted", "writes", self.accepted_writes),
+                metric("writes lost", "writes", self.lost_writes(world)),
+                metric("longest without a write", "µs", self.longest_without_a_write(world).us()),
+            ],
+            Some(Job::Lock) => vec![
+                metric("late writes", "writes", of_storage(|storage| storage.late)),
+                metric("writes fenced off", "writes", of_storage(|storage| storage.fenced)),
+            ],
+            Some(Job::Tasks) => vec![
+                metric("tasks done", "tasks", of_storage(|storage| storage.effects.len() as u64)),
+                metric("done twice or not at all", "tasks", self.duplicated_or_lost_tasks(world)),
+            ],
+            Some(Job::Config) => vec![
+                metric("stale reads", "reads", self.stale_reads),
+                metric("reads that went back", "reads", self.non_monotonic_reads),
+            ],
+        }
+    }
+}
+
+fn storage<P: JobView>(world: &World<P>) -> Option<&Storage> {
+    let id = *world.roster().all('s').first()?;
+    world.nodes().find(|(node, ..)| *node == id).and_then(|(_, _, node)| node.storage())
+}
+
+/// Returns the job state of the current leader, if there is one.
+fn leader_state<P: JobView>(world: &World<P>) -> Option<&LeaderState> {
+    let in_charge = world.living().filter_map(|(_, node)| node.in_charge());
+    in_charge.max_by_key(|(rank, _)| *rank).map(|(_, state)| state)
+}

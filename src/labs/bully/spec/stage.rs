@@ -1,0 +1,112 @@
+//! The stage: nodes ordered by id, with the last election's ELECTION messages on one side and leader-to-follower arrows
+//! on the other.
+
+use faultline_sim::stage::{
+    Emblem, Figure, Part, PartKind, Route, Side, Sign, Stroke, Tone, When, Wire,
+};
+use faultline_sim::{Condition, NodeId, World};
+
+use super::Elector;
+use super::elections::Election;
+
+/// Maximum number of nodes for which captions fit.
+const CAPTIONED_NODES_MAX: usize = 6;
+
+/// Returns the stage's parts, or none if the leader has a job: its clients and storage need the ring layout.
+pub fn parts<P: Elector>(world: &World<P>, election: Option<&Election>) -> Vec<Part> {
+    let nodes = world.roster().all('n');
+    if nodes.len() < world.roster().ids().len() {
+        return Vec::new();
+    }
+    let mut wires = Vec::new();
+    for &node in nodes {
+        let leader =
+            world.node(node).and_then(Elector::known_leader).filter(|leader| *leader != node);
+        let announcer = election.and_then(|it| {
+            it.coordinator_pairs.iter().rfind(|(from, to)| *to == node && is_leader(world, *from))
+        });
+        let wire = match (leader, announcer) {
+            (Some(leader), _) if is_leader(world, leader) => {
+                Wire::new(leader, node, Stroke::Arrow, Tone::Special).link(leader, node)
+            }
+            (_, Some(&(leader, _))) if world.node(node).is_some() => {
+                Wire::new(leader, node, Stroke::Dashed, Tone::Special).link(leader, node)
+            }
+            (Some(leader), _) => {
+                Wire::new(leader, node, Stroke::Dashed, Tone::Quiet).link(leader, node)
+            }
+            (None, _) => continue,
+        };
+        wires.push(wire.route(Route::Over));
+    }
+    let asked = || {
+        election
+            .iter()
+            .flat_map(|it| &it.election_pairs)
+            .filter(|(from, _)| world.node(*from).is_some())
+    };
+    // In a large cluster the arcs would overlap, so draw only those of the lowest sender.
+    let only = asked().map(|(from, _)| *from).min().filter(|_| nodes.len() > CAPTIONED_NODES_MAX);
+    for &(from, to) in asked().filter(|(from, _)| only.is_none_or(|only| only == *from)) {
+        let wire = match world.reaches(from, to) {
+            true => Wire::new(from, to, Stroke::Arrow, Tone::Doubt).link(from, to),
+            false if world.node(to).is_none() => {
+                Wire::new(from, to, Stroke::Dashed, Tone::Quiet).link(from, to).sign(Sign::Wrong)
+            }
+            false => Wire::new(from, to, Stroke::Dashed, Tone::Quiet).sign(Sign::Wrong),
+        };
+        wires.push(wire.route(Route::Under));
+    }
+    let figures = nodes.iter().map(|node| figure(world, *node, nodes.len())).collect();
+    let legend = match only {
+        Some(only) => format!("Amber: in the last election, {only} asked all higher nodes"),
+        None if asked().next().is_some() => {
+            "Amber: in the last election, each asked all higher nodes".into()
+        }
+        None => String::new(),
+    };
+    let legend = Part::note(legend, Tone::Doubt).only(When::Wide);
+    [Part::of(PartKind::Ranks(figures)), legend]
+        .into_iter()
+        .chain(wires.into_iter().map(Wire::part))
+        .collect()
+}
+
+fn is_leader<P: Elector>(world: &World<P>, node: NodeId) -> bool {
+    world.node(node).is_some_and(|it| it.known_leader() == Some(node))
+}
+
+fn figure<P: Elector>(world: &World<P>, node: NodeId, count: usize) -> Part {
+    let disc = Figure::process(node).side(Side::Right);
+    let (disc, title, note, tone) = match world.node(node) {
+        None => (disc, format!("{node} is down"), String::new(), Tone::Bad),
+        Some(it) if it.is_acting_leader() => (
+            disc.tone(Tone::Special).emblem(Emblem::Crown),
+            "Leader".into(),
+            String::new(),
+            Tone::Special,
+        ),
+        Some(it) if it.is_electing() => {
+            (disc.tone(Tone::Doubt), "Candidate".into(), "asks higher nodes".into(), Tone::Doubt)
+        }
+        Some(it) => match it.known_leader() {
+            Some(leader) if leader == node => {
+                (disc.tone(Tone::Doubt), "Elected".into(), "has no majority".into(), Tone::Doubt)
+            }
+            Some(leader)
+                if world.condition(leader) == Some(Condition::Up)
+                    && world.reaches(leader, node) =>
+            {
+                (disc, "Follower".into(), format!("of {leader}"), Tone::Plain)
+            }
+            Some(leader) => (disc, "Follower".into(), format!("{leader} is silent"), Tone::Bad),
+            None if it.is_busy() => {
+                (disc.sign(Sign::Alert), "No leader".into(), String::new(), Tone::Bad)
+            }
+            None => (disc, "No leader".into(), String::new(), Tone::Bad),
+        },
+    };
+    let note_tone = if tone == Tone::Bad { Tone::Bad } else { Tone::Quiet };
+    if count > CAPTIONED_NODES_MAX { disc } else { disc.title(title, tone).note(note, note_tone) }
+        .node(node)
+}

@@ -1,0 +1,336 @@
+//! Seven detectors, each with eight settings, on the same heartbeats and the same network.
+//!
+//! An *instance* is one detector at one setting. All instances decide whether a node is up, and differ only in when
+//! they start to suspect it.
+
+use faultline_kit::Setup;
+use faultline_kit::config::ParamValue;
+use faultline_kit::detection::phi::{Settings, Shape};
+use faultline_kit::detection::watch::{Detector, Thresholds, Watch};
+use faultline_sim::{Span, Time};
+
+/// A failure detection algorithm.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// The course's loop, which counts one miss per interval and suspects at a threshold.
+    Loop,
+    /// A fixed timeout.
+    Timeout,
+    /// The mean interval plus a fixed margin (Chen, Toueg and Aguilera 2002).
+    Expected,
+    /// Phi accrual with the logistic approximation (Akka, Pekko).
+    Logistic,
+    /// Phi accrual with the normal distribution (Hayashibara et al. 2004).
+    Normal,
+    /// Phi accrual with the exponential distribution (Cassandra).
+    Exponential,
+    /// SWIM's probe: a ping, then indirect pings, then a number of periods of suspicion.
+    Probe,
+}
+
+/// Number of settings per detector, from fastest to slowest.
+pub const SETTING_COUNT: usize = 8;
+
+/// Number of combinations of detector and setting.
+pub const INSTANCE_COUNT: usize = Kind::ALL.len() * SETTING_COUNT;
+
+impl ParamValue for Kind {
+    fn chosen(setup: &Setup, params: &[&str]) -> Kind {
+        Kind::ALL[setup.param(params[0]) as usize]
+    }
+}
+
+/// Script names of the detectors, in the order of [`Kind::ALL`].
+pub const DETECTOR_NAMES: &[&str] = &[
+    "loop",
+    "timeout",
+    "expected-arrival",
+    "phi-logistic",
+    "phi-normal",
+    "phi-exponential",
+    "probe",
+];
+
+impl Kind {
+    pub const ALL: [Kind; 7] = [
+        Kind::Loop,
+        Kind::Timeout,
+        Kind::Expected,
+        Kind::Logistic,
+        Kind::Normal,
+        Kind::Exponential,
+        Kind::Probe,
+    ];
+
+    /// The detectors that set a deadline at each heartbeat.
+    const WITH_DEADLINE: [(Kind, Detector); 5] = [
+        (Kind::Timeout, Detector::Timeout),
+        (Kind::Expected, Detector::Expected),
+        (Kind::Logistic, Detector::Phi(Shape::Logistic)),
+        (Kind::Normal, Detector::Phi(Shape::Normal)),
+        (Kind::Exponential, Detector::Phi(Shape::Exponential)),
+    ];
+
+    pub fn word(self) -> &'static str {
+        DETECTOR_NAMES[self as usize]
+    }
+
+    /// Returns the corresponding deadline-based detector, or `None` for the loop and the probe.
+    pub fn deadline_detector(self) -> Option<Detector> {
+        Kind::WITH_DEADLINE.iter().find(|(kind, _)| *kind == self).map(|(_, detector)| *detector)
+    }
+}
+
+/// Later than any deadline.
+const NEVER: Time = Time(u64::MAX);
+
+/// A set of detector instances, one bit each.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct InstanceSet(u64);
+
+impl InstanceSet {
+    fn bit(kind: Kind, setting: usize) -> u64 {
+        1 << (kind as usize * SETTING_COUNT + setting)
+    }
+
+    /// Returns the mask of all settings of `kind`.
+    fn kind_mask(kind: Kind) -> u64 {
+        ((1 << SETTING_COUNT) - 1) << (kind as usize * SETTING_COUNT)
+    }
+
+    pub fn contains(self, kind: Kind, setting: usize) -> bool {
+        self.0 & InstanceSet::bit(kind, setting) != 0
+    }
+
+    pub fn count(self) -> u32 {
+        self.0.count_ones()
+    }
+
+    pub fn is_empty(self) -> bool {
+        self.0 == 0
+    }
+
+    /// Returns the indexes of the instances in the set; see [`instance_index`].
+    pub fn indexes(self) -> impl Iterator<Item = usize> {
+        (0..INSTANCE_COUNT).filter(move |index| self.0 >> index & 1 != 0)
+    }
+}
+
+/// Returns the index of a detector at one setting among all instances.
+pub fn instance_index(kind: Kind, setting: usize) -> usize {
+    kind as usize * SETTING_COUNT + setting
+}
+
+/// Returns how long the monitor waits for a node's first heartbeat before its silence counts.
+pub fn first_heartbeat_timeout(interval: Span) -> Span {
+    thresholds(Kind::Timeout, 0, interval, interval).phi.first_due()
+}
+
+/// Returns the timeout, margin and phi threshold for a setting.
+pub fn thresholds(kind: Kind, setting: usize, interval: Span, longest: Span) -> Thresholds {
+    const PHI_THRESHOLDS: [f64; SETTING_COUNT] = [0.5, 1.0, 2.0, 3.0, 5.0, 8.0, 12.0, 16.0];
+    const EXPONENTIAL_THRESHOLDS: [f64; SETTING_COUNT] = [0.5, 0.7, 0.9, 1.1, 1.3, 1.6, 2.0, 3.0];
+    let quarters = |count: u64| Span(interval.0 / 4 * count);
+    let step = setting as u64;
+    Thresholds {
+        timeout: quarters(5 + 3 * step),
+        margin: quarters(1 + 3 * step),
+        // The exponential distribution has a heavier tail, so the same timeout corresponds to a lower phi.
+        threshold: if kind == Kind::Exponential {
+            EXPONENTIAL_THRESHOLDS[setting]
+        } else {
+            PHI_THRESHOLDS[setting]
+        },
+        phi: Settings {
+            shape: Shape::Normal,
+            window: 60,
+            deviation_min: Span(interval.0 / 10),
+            pause: Span::ZERO,
+            estimate: interval,
+            longest,
+        },
+    }
+}
+
+/// Returns the longest silence that a detector tolerates at this setting, for any history of heartbeats.
+pub fn max_timeout(kind: Kind, setting: usize, interval: Span, longest: Span) -> Span {
+    let steps = |count: u64| Span(interval.0.saturating_mul(count));
+    match kind.deadline_detector() {
+        Some(detector) => {
+            Watch::max_timeout(detector, &thresholds(kind, setting, interval, longest))
+        }
+        // One tick that is not late yet, plus the required number of late ticks (HB-2).
+        None if kind == Kind::Loop => steps(setting as u64 + 2),
+        // Three terms: the period of the crash, whose probe was already answered; one unanswered period; and the
+        // periods of suspicion.
+        None => steps(setting as u64 + 3),
+    }
+}
+
+/// The state of all detector instances for one monitored node.
+#[derive(Clone, Debug)]
+pub struct Ensemble {
+    watch: Watch,
+    /// For each deadline-based detector: the number of settings that have timed out since the last heartbeat, and the
+    /// deadline of the next one.
+    deadlines: [(usize, Time); Kind::WITH_DEADLINE.len()],
+    suspecting: InstanceSet,
+    /// The loop's `failure_count`.
+    late_ticks: u64,
+    /// Number of consecutive periods without an answer to a probe.
+    unanswered_periods: u64,
+}
+
+impl Ensemble {
+    pub fn new() -> Ensemble {
+        Ensemble {
+            watch: Watch::default(),
+            deadlines: [(0, NEVER); Kind::WITH_DEADLINE.len()],
+            suspecting: InstanceSet::default(),
+            late_ticks: 0,
+            unanswered_periods: 0,
+        }
+    }
+
+    /// Returns the instances that suspect the node.
+    pub fn suspecting(&self) -> InstanceSet {
+        self.suspecting
+    }
+
+    /// Returns the earliest pending deadline, if any.
+    pub fn next_deadline(&self) -> Option<Time> {
+        let next = self.deadlines.iter().map(|(_, until)| *until).min();
+        next.filter(|next| *next < NEVER)
+    }
+
+    /// Returns whether no heartbeat has arrived, and the first one has not been marked overdue.
+    pub fn awaits_first_heartbeat(&self) -> bool {
+        self.watch.last().is_none()
+    }
+
+    /// Starts measuring the silence, because the first heartbeat is overdue.
+    pub fn mark_first_overdue(&mut self, now: Time, interval: Span, longest: Span) {
+        self.watch.expect(now, &thresholds(Kind::Timeout, 0, interval, longest));
+        self.reset_deadlines(interval, longest);
+    }
+
+    /// Records a heartbeat. Returns the instances that stop suspecting the node.
+    pub fn record_heartbeat(&mut self, now: Time, interval: Span, longest: Span) -> InstanceSet {
+        self.watch.beat(now, false, &thresholds(Kind::Timeout, 0, interval, longest));
+        self.reset_deadlines(interval, longest);
+        self.late_ticks = 0;
+        self.clear_suspicions(!InstanceSet::kind_mask(Kind::Probe))
+    }
+
+    /// Resets the deadlines of the deadline-based detectors.
+    fn reset_deadlines(&mut self, interval: Span, longest: Span) {
+        for index in 0..self.deadlines.len() {
+            self.deadlines[index] = (0, self.deadline(index, 0, interval, longest));
+        }
+    }
+
+    /// Returns the deadline of one setting. It is computed lazily, because most heartbeats arrive before even the
+    /// fastest setting times out.
+    fn deadline(&self, index: usize, setting: usize, interval: Span, longest: Span) -> Time {
+        let (kind, detector) = Kind::WITH_DEADLINE[index];
+        match self.watch.last() {
+            Some(last) if setting < SETTING_COUNT => {
+                let settings = thresholds(kind, setting, interval, longest);
+                last + self.watch.timeout(detector, &settings)
+            }
+            Some(_) | None => NEVER,
+        }
+    }
+
+    /// Applies the deadlines up to `now`. Returns the instances that start suspecting the node.
+    pub fn expire_deadlines(&mut self, now: Time, interval: Span, longest: Span) -> InstanceSet {
+        let mut due = 0;
+        for (index, (kind, _)) in Kind::WITH_DEADLINE.iter().enumerate() {
+            while self.deadlines[index].1 <= now {
+                let setting = self.deadlines[index].0;
+                due |= InstanceSet::bit(*kind, setting);
+                let next = self.deadline(index, setting + 1, interval, longest);
+                self.deadlines[index] = (setting + 1, next);
+            }
+        }
+        self.add_suspicions(due)
+    }
+
+    /// Runs one tick of the loop, which counts a miss if the last heartbeat is more than an interval old. Returns the
+    /// instances that start suspecting the node.
+    pub fn tick(&mut self, now: Time, interval: Span) -> InstanceSet {
+        let heard = self.watch.last();
+        if heard.is_none_or(|last| now.since(last) <= interval) {
+            self.late_ticks = 0;
+            return InstanceSet::default();
+        }
+        self.late_ticks += 1;
+        let most = self.late_ticks.min(SETTING_COUNT as u64) as usize;
+        self.add_suspicions((0..most).map(|setting| InstanceSet::bit(Kind::Loop, setting)).sum())
+    }
+
+    /// Records a period without an answer. Returns the instances that start suspecting the node.
+    pub fn record_unanswered_probe(&mut self) -> InstanceSet {
+        self.unanswered_periods += 1;
+        let most = self.unanswered_periods.saturating_sub(1).min(SETTING_COUNT as u64) as usize;
+        self.add_suspicions((0..most).map(|setting| InstanceSet::bit(Kind::Probe, setting)).sum())
+    }
+
+    /// Records an answered probe. Returns the instances that stop suspecting the node.
+    pub fn record_probe_answer(&mut self) -> InstanceSet {
+        self.unanswered_periods = 0;
+        self.clear_suspicions(InstanceSet::kind_mask(Kind::Probe))
+    }
+
+    fn add_suspicions(&mut self, mask: u64) -> InstanceSet {
+        let new = mask & !self.suspecting.0;
+        self.suspecting.0 |= mask;
+        InstanceSet(new)
+    }
+
+    fn clear_suspicions(&mut self, mask: u64) -> InstanceSet {
+        let old = mask & self.suspecting.0;
+        self.suspecting.0 &= !mask;
+        InstanceSet(old)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_slower_setting_never_suspects_before_a_faster_one() {
+        let (interval, longest) = (Span::from_ms(100), Span::from_ms(500));
+        let mut judges = Ensemble::new();
+        for beat in 0..40_u64 {
+            judges.record_heartbeat(Time(beat * 100_000 + beat % 5 * 9_000), interval, longest);
+        }
+        for index in 0..Kind::WITH_DEADLINE.len() {
+            let deadlines: Vec<Time> = (0..SETTING_COUNT)
+                .map(|it| judges.deadline(index, it, interval, longest))
+                .collect();
+            assert!(deadlines.is_sorted(), "{deadlines:?}");
+        }
+        for kind in Kind::ALL {
+            let bounds: Vec<Span> =
+                (0..SETTING_COUNT).map(|it| max_timeout(kind, it, interval, longest)).collect();
+            assert!(bounds.is_sorted(), "{kind:?}");
+        }
+    }
+
+    #[test]
+    fn each_instance_has_its_own_bit() {
+        let mut all = 0;
+        for kind in Kind::ALL {
+            for setting in 0..SETTING_COUNT {
+                assert_eq!(
+                    InstanceSet(InstanceSet::bit(kind, setting)).indexes().next(),
+                    Some(instance_index(kind, setting))
+                );
+                all |= InstanceSet::bit(kind, setting);
+            }
+        }
+        assert_eq!(InstanceSet(all).count() as usize, INSTANCE_COUNT);
+    }
+}

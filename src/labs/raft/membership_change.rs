@@ -1,0 +1,292 @@
+//! Membership changes: one server at a time, or several through a joint configuration. New servers first catch up as
+//! learners (Raft §6; dissertation §4).
+
+use faultline_sim::{Cx, NodeId, Time};
+
+use super::config::Changes;
+use super::log::{Entry, Index, Payload};
+use super::membership::Membership;
+use super::node::{LeaderExtensions, Node, Role, Server, ServerSet};
+use super::rules::Rule;
+use super::user_command::{AdminCommand, refuse_admin_command};
+use super::variants::Flaw;
+
+/// Maximum number of catch-up rounds before the change is aborted (dissertation §4.2.1: "for example, 10").
+const CATCH_UP_ROUNDS_MAX: u32 = 10;
+
+/// A membership change that is waiting for its new servers to catch up.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct PendingChange {
+    /// The voters after the change.
+    pub voters: ServerSet,
+    /// The log index that the new servers must reach in this round.
+    pub target_index: Index,
+    /// Start of this round, by the leader's clock.
+    pub round_started_at: Time,
+    /// Number of this round, starting at 1.
+    pub round: u32,
+}
+
+impl Server {
+    pub(super) fn on_change(&mut self, order: AdminCommand, cx: &mut Cx<'_, Node>) {
+        if let Some(why) = self.blocked_reason(order, cx) {
+            return refuse_admin_command(cx, || why);
+        }
+        let Membership { voters, learners, .. } = self.members;
+        let known: ServerSet = cx.all('n').iter().copied().collect();
+        let wanted = match order {
+            AdminCommand::Add(server) => voters.union(ServerSet::only(server)),
+            AdminCommand::Remove(server) => voters.without(ServerSet::only(server)),
+            AdminCommand::Voters(servers) => servers,
+            AdminCommand::Learn(_) | AdminCommand::Transfer(_) => voters,
+        };
+        let learner = match order {
+            AdminCommand::Learn(server) => ServerSet::only(server),
+            AdminCommand::Add(_)
+            | AdminCommand::Remove(_)
+            | AdminCommand::Voters(_)
+            | AdminCommand::Transfer(_) => ServerSet::default(),
+        };
+        let new_learners = match order {
+            AdminCommand::Remove(server) => learners.without(ServerSet::only(server)),
+            AdminCommand::Add(_)
+            | AdminCommand::Learn(_)
+            | AdminCommand::Voters(_)
+            | AdminCommand::Transfer(_) => learners.union(learner.without(voters)),
+        };
+        if let Some(why) = self.invalid_reason(wanted, new_learners, known, cx) {
+            return refuse_admin_command(cx, || why);
+        }
+        self.cancel_pending_change(order, cx);
+        let newcomers = wanted.without(voters);
+        if newcomers.is_empty() {
+            return self.propose_members(wanted, new_learners, cx);
+        }
+        // New servers catch up before they vote, so that they do not delay commits (§4.2.1).
+        let goal = self.disk.log.last_index();
+        let catch_up = PendingChange {
+            voters: wanted,
+            target_index: goal,
+            round_started_at: cx.now(),
+            round: 1,
+        };
+        cx.fire(Rule::CatchUpFirst, || {
+            format!("{newcomers} must first have all entries up to {goal}")
+        });
+        if let Role::Leader { leading, .. } = &mut self.role {
+            leading.pending_change = Some(catch_up);
+        }
+        let learners = new_learners.union(newcomers);
+        if learners != self.members.learners {
+            self.append_members(Membership { learners, ..self.members }, cx);
+        }
+        self.advance_change(cx);
+    }
+
+    /// Returns the reason why no change can start now, if there is one.
+    fn blocked_reason(&self, order: AdminCommand, cx: &Cx<'_, Node>) -> Option<String> {
+        if cx.config().changes == Changes::Off {
+            return Some("membership changes are switched off".into());
+        }
+        // The pending change is relative to the current membership. If another change came first, the two memberships
+        // might differ by two servers, and then their majorities need not overlap.
+        let newcomers = self.newcomers();
+        let withdraws = newcomers.iter().any(|newcomer| order == AdminCommand::Remove(newcomer));
+        if !newcomers.is_empty() && !withdraws {
+            return Some(format!("{newcomers} must first catch up, or be removed again"));
+        }
+        if let Some(target) = self.transfer_target() {
+            return Some(format!("leadership is being transferred to {target}"));
+        }
+        let at = self.members_index;
+        if at > self.commit || self.members.is_joint() {
+            return Some(format!("the last change, entry {at}, is not committed yet"));
+        }
+        // The dissertation's single-server change was first published without this check, and was unsafe (Ongaro on
+        // raft-dev, July 2015).
+        let own_term = self.disk.log.term(self.commit) == Some(self.disk.term);
+        if !own_term && !cx.config().has(Flaw::ChangeTooEarly) {
+            let term = self.disk.term;
+            return Some(format!("no entry of term {term} is committed yet"));
+        }
+        None
+    }
+
+    /// Returns the reason why the requested change is invalid or has no effect, if there is one.
+    fn invalid_reason(
+        &self,
+        wanted: ServerSet,
+        learners: ServerSet,
+        known: ServerSet,
+        cx: &Cx<'_, Node>,
+    ) -> Option<String> {
+        let Membership { voters, learners: now, .. } = self.members;
+        if wanted.is_empty() {
+            return Some("at least one server must keep its vote".into());
+        }
+        let unknown = wanted.union(learners).without(known);
+        if !unknown.is_empty() {
+            return Some(format!("there is no {unknown}"));
+        }
+        if wanted == voters && learners == now {
+            return Some(format!("the cluster is already {}", self.members));
+        }
+        let differ = wanted.without(voters).len() + voters.without(wanted).len();
+        (cx.config().changes == Changes::Single && differ > 1).then(|| {
+            format!("it changes {differ} servers; change one at a time, or use membership=joint")
+        })
+    }
+
+    /// Appends the requested configuration. All new servers must have caught up.
+    fn propose_members(&mut self, wanted: ServerSet, learners: ServerSet, cx: &mut Cx<'_, Node>) {
+        let Membership { voters, .. } = self.members;
+        let learners = learners.without(wanted);
+        let by_steps =
+            cx.config().changes == Changes::Joint && !cx.config().has(Flaw::ChangeAtOnce);
+        let outgoing = if by_steps && wanted != voters { voters } else { ServerSet::default() };
+        self.append_members(Membership { voters: wanted, outgoing, learners }, cx);
+    }
+
+    fn append_members(&mut self, members: Membership, cx: &mut Cx<'_, Node>) {
+        let (index, term) = (self.disk.log.last_index().next(), self.disk.term);
+        cx.fire(Rule::AppendMembers, || {
+            format!("the cluster is {members} from now on (entry {index})")
+        });
+        self.update_members(index, Payload::Members(members));
+        self.sync_followers(cx);
+        self.replicate(Entry { term, payload: Payload::Members(members) }, cx);
+    }
+
+    /// Adds and removes [`Progress`](super::node::Progress) records, so that there is one for each other member.
+    pub(super) fn sync_followers(&mut self, cx: &Cx<'_, Node>) {
+        let (me, now, last) = (cx.me(), cx.now(), self.disk.log.last_index());
+        let members = self.members.all();
+        let Role::Leader { followers, .. } = &mut self.role else { return };
+        followers.retain(|follower| members.contains(follower.id));
+        for id in members.iter().filter(|id| *id != me) {
+            let slot = followers.partition_point(|follower| follower.id < id);
+            if followers.get(slot).is_none_or(|follower| follower.id != id) {
+                followers.insert(slot, super::node::Progress::new(id, last, now));
+            }
+        }
+    }
+
+    /// Checks whether the new servers have caught up, and then starts another round or appends the change.
+    pub(super) fn advance_change(&mut self, cx: &mut Cx<'_, Node>) {
+        let Role::Leader { leading, .. } = &self.role else { return };
+        let Some(PendingChange { voters, target_index: goal, round_started_at: since, round }) =
+            leading.pending_change
+        else {
+            return;
+        };
+        let newcomers = voters.without(self.members.voters);
+        if newcomers.iter().any(|id| self.match_index(id) < goal)
+            || self.members_index > self.commit
+        {
+            return;
+        }
+        let (took, quick) = (cx.now().since(since), cx.config().election_min);
+        let (last, now) = (self.disk.log.last_index(), cx.now());
+        // A new server may be ahead of the round's goal. If it has the whole log, no further round is needed.
+        let behind = newcomers.iter().any(|id| self.match_index(id) < last);
+        let Role::Leader { leading, .. } = &mut self.role else { return };
+        if took > quick && behind {
+            leading.pending_change = Some(PendingChange {
+                voters,
+                target_index: last,
+                round_started_at: now,
+                round: round + 1,
+            });
+            return cx.fire(Rule::CatchUpRound, || {
+                format!(
+                    "round {round} took {took}, more than {quick}; the next goes up to entry {last}"
+                )
+            });
+        }
+        leading.pending_change = None;
+        cx.fire(Rule::CaughtUp, || format!("{newcomers} caught up in round {round}, in {took}"));
+        self.propose_members(voters, self.members.learners, cx);
+    }
+
+    /// Returns whether a change is waiting for new servers or is not fully committed.
+    pub(super) fn is_changing(&self) -> bool {
+        let waits = !self.newcomers().is_empty();
+        waits || self.members_index > self.commit || self.members.is_joint()
+    }
+
+    /// Returns the servers that will become voters once they have caught up.
+    fn newcomers(&self) -> ServerSet {
+        match &self.role {
+            Role::Leader {
+                leading: LeaderExtensions { pending_change: Some(wanted), .. }, ..
+            } => wanted.voters.without(self.members.voters),
+            Role::Leader { .. }
+            | Role::Follower
+            | Role::PreCandidate { .. }
+            | Role::Candidate { .. } => ServerSet::default(),
+        }
+    }
+
+    /// Cancels the pending change, because one of its new servers is being removed.
+    fn cancel_pending_change(&mut self, order: AdminCommand, cx: &mut Cx<'_, Node>) {
+        if let Role::Leader { leading, .. } = &mut self.role
+            && leading.pending_change.take().is_some()
+        {
+            cx.fire(Rule::GiveUpChange, || format!("`{order}` withdraws it"));
+        }
+    }
+
+    /// Aborts the change "if the new server is unavailable or is so slow that it will never catch up" (§4.2.1).
+    pub(super) fn abort_overdue_change(&mut self, cx: &mut Cx<'_, Node>) {
+        let (now, timeout) = (cx.now(), cx.config().election_max);
+        let Role::Leader { leading, .. } = &mut self.role else { return };
+        let Some(PendingChange { voters, round_started_at: since, round, .. }) =
+            leading.pending_change
+        else {
+            return;
+        };
+        let waited = now.since(since);
+        if round <= CATCH_UP_ROUNDS_MAX
+            && waited.us() <= timeout.us() * u64::from(CATCH_UP_ROUNDS_MAX)
+        {
+            return;
+        }
+        leading.pending_change = None;
+        let newcomers = voters.without(self.members.voters);
+        cx.fire(Rule::GiveUpChange, || {
+            format!("{newcomers} did not catch up in {waited} (round {round})")
+        });
+    }
+
+    /// Continues a change once the latest configuration is committed: leaves a joint configuration, or steps down if
+    /// this leader was removed (Raft §6).
+    pub(super) fn after_members_committed(&mut self, cx: &mut Cx<'_, Node>) {
+        if !self.is_leader() || self.members_index > self.commit {
+            return;
+        }
+        let members = self.members;
+        if members.is_joint() {
+            cx.fire(Rule::LeaveJoint, || {
+                format!("majorities of both clusters have entry {}", self.members_index)
+            });
+            let outgoing = ServerSet::default();
+            return self.append_members(Membership { outgoing, ..members }, cx);
+        }
+        if !members.voters.contains(cx.me()) {
+            cx.fire(Rule::StepDownRemoved, || {
+                format!("it is no longer in the cluster ({members})")
+            });
+            self.leader = None;
+            self.step_down(cx);
+        }
+    }
+
+    /// Returns true, and reports it, if this server is not a voter and so must not start an election.
+    pub(super) fn report_if_non_voter(&self, me: NodeId, cx: &mut Cx<'_, Node>) -> bool {
+        if self.may_campaign(me) {
+            return false;
+        }
+        cx.fire(Rule::NoVote, || format!("it has no vote; the cluster is {}", self.members));
+        true
+    }
+}

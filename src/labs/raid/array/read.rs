@@ -1,0 +1,266 @@
+//! The array's read path: requests chunks from the disks, marks silent disks as failed, and reconstructs missing
+//! chunks.
+
+use std::fmt;
+
+use faultline_kit::records::{Answer, Number};
+use faultline_sim::{Cx, NodeId, exactly};
+
+use super::super::code::{Chunk, Code};
+use super::super::message::{Msg, Sector, Stripe, Timer, format_chunk};
+use super::super::node::Node;
+use super::super::rules::Rule;
+use super::super::task::{ChunkStatus, Job, Task};
+use super::super::variants::Flaw;
+use super::{Array, RecordEvent};
+
+/// A reconstruction: the chunk of `disk` expressed as a weighted sum of other disks' chunks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reconstruction {
+    pub stripe: Stripe,
+    pub disk: NodeId,
+    pub terms: Vec<(u8, NodeId, Chunk)>,
+    pub result: Chunk,
+}
+
+impl fmt::Display for Reconstruction {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let terms =
+            self.terms.iter().map(|(factor, disk, _)| format_product(*factor, disk.to_string()));
+        let terms = terms.collect::<Vec<_>>().join(" + ");
+        write!(f, "{} = {terms} = {}", self.disk, format_chunk(self.result))
+    }
+}
+
+fn format_product(factor: u8, chunk: String) -> String {
+    if factor == 1 { chunk } else { format!("{factor}·{chunk}") }
+}
+
+impl Array {
+    /// Requests the `wanted` chunks, skipping those already requested and those on failed disks.
+    pub(super) fn request_chunks(
+        &self,
+        stripe: Stripe,
+        task: &mut Task,
+        wanted: &[usize],
+        cx: &mut Cx<'_, Node>,
+    ) {
+        for &chunk in wanted {
+            let disk = cx.config().disk_for_chunk(stripe, chunk);
+            if task.chunk_status[chunk] == ChunkStatus::NotRequested && self.is_up(disk) {
+                task.chunk_status[chunk] = ChunkStatus::Requested;
+                cx.send(disk, Msg::Get { stripe, task: task.number });
+            }
+        }
+    }
+
+    /// Stores the task, and either waits for outstanding chunks or continues with its next phase.
+    pub(super) fn advance(&mut self, stripe: Stripe, task: Task, cx: &mut Cx<'_, Node>) {
+        let waits = task.chunk_status.contains(&ChunkStatus::Requested);
+        self.tasks[usize::from(stripe)] = Some(task);
+        match waits {
+            true => cx.set_timer(Timer::DiskTimeout(stripe), exactly(cx.config().disk_timeout)),
+            false => self.on_chunks_collected(stripe, cx),
+        }
+    }
+
+    pub(super) fn on_chunk(
+        &mut self,
+        disk: NodeId,
+        stripe: Stripe,
+        number: u64,
+        sector: Option<Sector>,
+        old: bool,
+        cx: &mut Cx<'_, Node>,
+    ) {
+        let chunk = cx.config().chunk_index(stripe, disk);
+        let slot = &mut self.tasks[usize::from(stripe)];
+        let Some(task) = slot.as_mut().filter(|task| {
+            task.number == number && task.chunk_status[chunk] == ChunkStatus::Requested
+        }) else {
+            return cx.fire(Rule::IgnoreOldChunk, || {
+                format!("the request to {disk} is already complete")
+            });
+        };
+        let trusts = cx.config().has(Flaw::NoChecksums);
+        let is_intact =
+            |sector: &Sector| trusts || cx.config().sector(stripe, disk, sector.chunk) == *sector;
+        task.chunk_status[chunk] = match sector {
+            Some(sector) if is_intact(&sector) => {
+                cx.fire(Rule::ChunkIsGood, || {
+                    format!("{disk} returned {}", format_chunk(sector.chunk))
+                });
+                ChunkStatus::Received(sector.chunk)
+            }
+            Some(_) => {
+                cx.fire(Rule::ChunkIsDamaged, || {
+                    format!("the chunk of {disk} does not match its checksum")
+                });
+                cx.suspect(disk);
+                ChunkStatus::Missing
+            }
+            None if old => {
+                cx.fire(Rule::ChunkIsOld, || {
+                    format!("{disk} has missed the last write of this chunk")
+                });
+                ChunkStatus::Missing
+            }
+            None => {
+                cx.fire(Rule::ChunkIsLost, || format!("{disk} cannot read its sector"));
+                cx.suspect(disk);
+                ChunkStatus::Missing
+            }
+        };
+        if !task.chunk_status.contains(&ChunkStatus::Requested) {
+            cx.cancel_timer(Timer::DiskTimeout(stripe));
+            self.on_chunks_collected(stripe, cx);
+        }
+    }
+
+    /// Marks the disks that have not answered in time as failed, and continues the stripe's task without them.
+    pub fn on_timeout(&mut self, stripe: Stripe, cx: &mut Cx<'_, Node>) {
+        self.events.clear();
+        let Some(mut task) = self.tasks[usize::from(stripe)].take() else { return };
+        let silent = |chunk: &usize| {
+            task.chunk_status[*chunk] == ChunkStatus::Requested
+                || task.unconfirmed_writes.contains(chunk)
+        };
+        let silent: Vec<usize> = (0..task.chunk_status.len()).filter(silent).collect();
+        for &chunk in &silent {
+            let disk = cx.config().disk_for_chunk(stripe, chunk);
+            let timeout = cx.config().disk_timeout;
+            cx.fire(Rule::GiveUpDisk, || format!("{disk} has not answered for {timeout}"));
+            cx.suspect(disk);
+            let known = self.disk_state_mut(disk);
+            known.up = false;
+            if task.unconfirmed_writes.contains(&chunk) {
+                known.stale[usize::from(stripe)] = true;
+            }
+            task.chunk_status[chunk] = ChunkStatus::Missing;
+        }
+        self.save(cx);
+        let wrote = !task.unconfirmed_writes.is_empty();
+        task.unconfirmed_writes.clear();
+        self.tasks[usize::from(stripe)] = Some(task);
+        match wrote {
+            true => self.on_stripe_written(stripe, cx),
+            false => self.on_chunks_collected(stripe, cx),
+        }
+    }
+
+    /// Continues a task once every requested chunk has arrived or is known to be missing.
+    pub(super) fn on_chunks_collected(&mut self, stripe: Stripe, cx: &mut Cx<'_, Node>) {
+        let Some(task) = self.tasks[usize::from(stripe)].take() else { return };
+        match task.job {
+            Job::Read { client, record, number } => {
+                self.answer_read(stripe, task, (client, record, number), cx);
+            }
+            Job::Write { record, number, value, .. } => {
+                let (_, block) = cx.config().locate(record);
+                self.write(stripe, task, (record, number, value), block, cx);
+            }
+            Job::Rebuild(disk) => {
+                let chunk = cx.config().chunk_index(stripe, disk);
+                self.rebuild_chunk(stripe, task, chunk, cx);
+            }
+            Job::Replay(_) => panic!("the journal has all chunks"),
+        }
+    }
+
+    /// Returns a chunk, reconstructing it from the others if necessary. Returns `None` if too few are available.
+    pub(super) fn get_or_reconstruct(
+        &mut self,
+        stripe: Stripe,
+        task: &Task,
+        chunk: usize,
+        cx: &mut Cx<'_, Node>,
+    ) -> Option<Chunk> {
+        if let ChunkStatus::Received(found) = task.chunk_status[chunk] {
+            return Some(found);
+        }
+        let config = cx.config();
+        let equation = config.code().equation(chunk, &task.arrived_chunks())?;
+        let term = |&(it, factor): &(usize, u8)| {
+            (factor, config.disk_for_chunk(stripe, it), task.chunk(it))
+        };
+        let solved = Reconstruction {
+            stripe,
+            disk: config.disk_for_chunk(stripe, chunk),
+            terms: equation.iter().map(term).collect(),
+            result: Code::solve(&equation, |chunk| task.chunk(chunk)),
+        };
+        self.reconstruction_count += 1;
+        cx.fire(Rule::SolveEquation, || solved.to_string());
+        let result = solved.result;
+        self.last_reconstruction = Some(solved);
+        Some(result)
+    }
+
+    pub(super) fn answer_read(
+        &mut self,
+        stripe: Stripe,
+        mut task: Task,
+        (client, record, number): (NodeId, u8, Number),
+        cx: &mut Cx<'_, Node>,
+    ) {
+        let (_, block) = cx.config().locate(record);
+        if !task.requested_all && !matches!(task.chunk_status[block], ChunkStatus::Received(_)) {
+            // The block's own disk cannot provide it, so request the rest of the stripe.
+            task.requested_all = true;
+            let all: Vec<usize> = (0..task.chunk_status.len()).collect();
+            self.request_chunks(stripe, &mut task, &all, cx);
+            return self.advance(stripe, task, cx);
+        }
+        let lost = self.durable.lost[usize::from(record) - 1];
+        let found = if lost { None } else { self.get_or_reconstruct(stripe, &task, block, cx) };
+        let value = found.map(|chunk| u64::from(u16::from_be_bytes(chunk)));
+        self.events.push(RecordEvent::ReadAnswered(record, value));
+        match value {
+            Some(value) => {
+                cx.fire(Rule::AnswerRead, || format!("record {record} is {value}"));
+                cx.send(client, Msg::Answer(Answer::Value { record, number, value }));
+            }
+            None => {
+                cx.fire(Rule::CannotAnswer, || {
+                    format!(
+                        "{} chunks are not enough to compute record {record}",
+                        task.arrived_chunks().len()
+                    )
+                });
+                cx.send(client, Msg::Answer(Answer::Lost { record, number }));
+            }
+        }
+        let missing = task.chunk_status[block] == ChunkStatus::Missing;
+        match found {
+            // The disk is up and only this sector was bad, so write the chunk back.
+            Some(chunk) if missing && self.is_up(cx.config().disk_for_chunk(stripe, block)) => {
+                cx.fire(Rule::MendSector, || {
+                    "the disk is up, and only this sector was unreadable or damaged".into()
+                });
+                self.tasks[usize::from(stripe)] = Some(task);
+                self.write_chunks(stripe, &[(block, chunk)], None, cx);
+            }
+            Some(_) | None => self.start_next_job(stripe, cx),
+        }
+    }
+
+    /// Requests the missing chunks again before giving up, because a read error may be transient. If a disk has come
+    /// back meanwhile, it is being asked for the first time, so one more retry is allowed.
+    pub(super) fn retry_missing(&mut self, stripe: Stripe, mut task: Task, cx: &mut Cx<'_, Node>) {
+        cx.fire(Rule::LookAgain, || {
+            format!("{} available chunks are not enough", task.arrived_chunks().len())
+        });
+        let is_new = |chunk| {
+            task.chunk_status[chunk] == ChunkStatus::NotRequested
+                && self.is_up(cx.config().disk_for_chunk(stripe, chunk))
+        };
+        task.is_retried = !(0..task.chunk_status.len()).any(is_new);
+        task.chunk_status
+            .iter_mut()
+            .filter(|it| **it == ChunkStatus::Missing)
+            .for_each(|it| *it = ChunkStatus::NotRequested);
+        let all: Vec<usize> = (0..task.chunk_status.len()).collect();
+        self.request_chunks(stripe, &mut task, &all, cx);
+        self.advance(stripe, task, cx);
+    }
+}

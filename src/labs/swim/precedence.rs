@@ -1,0 +1,94 @@
+//! Precedence rules for membership updates (Das et al. 2002, §4.2).
+
+use super::message::Status;
+
+/// A status, and the incarnation to which it applies.
+pub type VersionedStatus = (Status, u64);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum UpdateEffect {
+    /// The member is alive, which overrides any suspicion or failure.
+    Revives,
+    /// A suspicion starts or restarts, and the member gets its full time to refute.
+    Suspects,
+    /// Another node confirms the current suspicion.
+    Confirms,
+    Fails,
+    /// A member already known as failed has failed in a later incarnation.
+    FailsAgain,
+    /// The update is about an older incarnation.
+    Stale,
+    NoChange,
+}
+
+/// Returns the effect of an update (first argument) on the stored status (second argument).
+pub fn update_effect(
+    (claimed, incarnation): VersionedStatus,
+    (held, known): VersionedStatus,
+) -> UpdateEffect {
+    let newer = incarnation > known;
+    match (claimed, held) {
+        (Status::Alive, _) if newer => UpdateEffect::Revives,
+        (Status::Alive, _) => UpdateEffect::NoChange,
+        (Status::Suspect | Status::Failed, _) if incarnation < known => UpdateEffect::Stale,
+        (Status::Suspect, Status::Alive) => UpdateEffect::Suspects,
+        (Status::Suspect, Status::Suspect) if newer => UpdateEffect::Suspects,
+        (Status::Suspect, Status::Suspect) => UpdateEffect::Confirms,
+        (Status::Suspect, Status::Failed) => UpdateEffect::NoChange,
+        (Status::Failed, Status::Alive | Status::Suspect) => UpdateEffect::Fails,
+        (Status::Failed, Status::Failed) if newer => UpdateEffect::FailsAgain,
+        (Status::Failed, Status::Failed) => UpdateEffect::NoChange,
+    }
+}
+
+/// Returns the incarnation with which a node refutes a claim about incarnation `against`.
+pub fn refuting_incarnation(own: u64, against: u64) -> u64 {
+    own.max(against + 1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Status::{Alive, Failed, Suspect};
+    use super::*;
+
+    /// Runs the cases of memberlist's state_test.go: stored status, update, and expected effect.
+    #[test]
+    fn update_precedence_matches_memberlist() {
+        for (case, held, claimed, expected) in [
+            ("AliveNode_SuspectNode, old", (Suspect, 1), (Alive, 1), UpdateEffect::NoChange),
+            ("AliveNode_SuspectNode, new", (Suspect, 1), (Alive, 2), UpdateEffect::Revives),
+            ("SuspectNode", (Alive, 1), (Suspect, 1), UpdateEffect::Suspects),
+            ("SuspectNode_DoubleSuspect", (Suspect, 1), (Suspect, 1), UpdateEffect::Confirms),
+            ("SuspectNode_OldSuspect", (Alive, 10), (Suspect, 1), UpdateEffect::Stale),
+            ("DeadNode", (Alive, 1), (Failed, 1), UpdateEffect::Fails),
+            ("DeadNode_OldDead", (Alive, 10), (Failed, 1), UpdateEffect::Stale),
+            ("DeadNode_AliveReplay", (Failed, 10), (Alive, 10), UpdateEffect::NoChange),
+        ] {
+            assert_eq!(update_effect(claimed, held), expected, "TestMemberList_{case}");
+        }
+    }
+
+    /// Follows memberlist's SuspectNode_Refute and DeadNode_Refute, where the claim is about the node's current
+    /// incarnation.
+    #[test]
+    fn a_refutation_raises_the_incarnation_only_once_per_claim() {
+        assert_eq!(refuting_incarnation(1, 1), 2);
+        assert_eq!(refuting_incarnation(1, 7), 8);
+        // A repeated claim is already refuted by the current incarnation.
+        assert_eq!(refuting_incarnation(2, 1), 2);
+    }
+
+    /// Das et al. 2002, §4.2: a suspicion of a later incarnation overrides an earlier one. memberlist treats it as a
+    /// confirmation, and keeps the earlier incarnation.
+    #[test]
+    fn a_suspicion_of_a_later_incarnation_restarts_the_timeout() {
+        assert_eq!(update_effect((Suspect, 2), (Suspect, 1)), UpdateEffect::Suspects);
+    }
+
+    /// In memberlist (TestMemberList_DeadNode_Double) the second failure is ignored, so *alive* (2) revives the node.
+    #[test]
+    fn an_update_from_between_two_failures_does_not_revive_the_node() {
+        assert_eq!(update_effect((Failed, 3), (Failed, 1)), UpdateEffect::FailsAgain);
+        assert_eq!(update_effect((Alive, 2), (Failed, 3)), UpdateEffect::NoChange);
+    }
+}

@@ -1,0 +1,109 @@
+//! A run's measurements, as tables, charts and metrics.
+
+use faultline_kit::design::{GoalStatus, PART_METRICS_TITLE};
+use faultline_sim::panel::{Line, Scale};
+use faultline_sim::{Metric, NodeId, Panel, Span, Time, Value, World};
+
+use crate::engine::{Counts, Node, Role};
+use crate::spec::SystemSpec;
+
+/// The chart of the first goal covers at most this many seconds.
+const CHART_SECONDS: u64 = 120;
+
+/// Returns a node's counts of the last complete second on its own clock.
+pub fn last_second(world: &World<Node>, id: NodeId, node: &Node) -> Counts {
+    node.base.meter.last_second(world.clock(id).unwrap_or_default())
+}
+
+/// Returns the metrics of the whole run, measured for the first goal.
+pub fn metrics(world: &World<Node>, spec: &SystemSpec) -> Vec<Metric> {
+    let tally = spec.trackers[0].tally(0..world.now().0 / 1_000_000 + 1);
+    let [median, _, tail] = spec.latencies.metrics();
+    vec![
+        Metric { name: "served in time", unit: "requests", value: tally.in_time },
+        Metric { name: "late or failed", unit: "requests", value: tally.total - tally.in_time },
+        median,
+        tail,
+    ]
+}
+
+/// Returns the panels: the goals, a table of per-node metrics, and the charts.
+pub fn panels(world: &World<Node>, spec: &SystemSpec) -> Vec<Panel> {
+    let design = &world.config().design;
+    let goals = spec.trackers.iter().map(|tracker| GoalStatus {
+        part: design.parts[tracker.goal.part].id,
+        share: tracker.goal.share,
+        within: tracker.goal.within,
+        total: tracker.window.total,
+        in_time: tracker.window.in_time,
+    });
+    let parts = Panel::Table {
+        title: PART_METRICS_TITLE,
+        columns: vec![
+            "node",
+            "calls",
+            "served",
+            "errors",
+            "latency, ms",
+            "busy",
+            "threads",
+            "waiting",
+            "hits",
+            "in rotation",
+        ],
+        rows: world.living().map(|(id, node)| node_row(world, id, node)).collect(),
+    };
+    let [latency, _] = spec.latencies.panels(world.now());
+    vec![GoalStatus::table(goals), parts, request_rate_chart(world, spec), latency]
+}
+
+fn node_row(world: &World<Node>, id: NodeId, node: &Node) -> Vec<Value> {
+    let counts = last_second(world, id, node);
+    let latency = counts.mean_latency().map(|latency| (latency.us() + 500) / 1_000);
+    let count = |count: usize| Some(count as u64);
+    let own = match &node.role {
+        Role::Server(server) => [
+            count(server.busy_threads()),
+            count(server.threads()),
+            count(server.waiting.len()),
+            None,
+            None,
+        ],
+        Role::Queue(queue) => [None, None, count(queue.backlog()), None, None],
+        Role::Cache(_) => [None, None, None, Some(counts.hits), None],
+        Role::Balancer(_) => {
+            [None, None, None, None, count(node.base.caller.routes[0].healthy_count())]
+        }
+        Role::Users(_) => [None; 5],
+    };
+    let numbers = [Some(counts.calls), Some(counts.served), Some(counts.errors), latency]
+        .into_iter()
+        .chain(own);
+    [Value::Node(id)]
+        .into_iter()
+        .chain(numbers.map(|number| number.map_or(Value::None, Value::Number)))
+        .collect()
+}
+
+fn request_rate_chart(world: &World<Node>, spec: &SystemSpec) -> Panel {
+    let tracker = &spec.trackers[0];
+    let end = tracker.evaluated_seconds(world.now());
+    let line = |name, is_demand: bool| {
+        let point = |second: u64| {
+            let tally = tracker.tally(second..second + 1);
+            (Time((second + 1) * 1_000_000), if is_demand { tally.total } else { tally.in_time })
+        };
+        Line {
+            name,
+            points: (end.saturating_sub(CHART_SECONDS)..end).map(point).collect(),
+            every: Some(Span::from_secs(1)),
+        }
+    };
+    let lines = vec![line("sent", true), line("served in time", false)];
+    Panel::Series {
+        title: "Requests per second",
+        scale: Scale::whole("requests/s"),
+        lines,
+        marks: Vec::new(),
+    }
+}

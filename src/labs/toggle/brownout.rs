@@ -1,0 +1,62 @@
+//! Brownout at the gateway: turns features off when threads run short.
+
+use faultline_kit::path::PathCx;
+
+use super::config::Config;
+use super::feature::{Feature, PAGE_FEATURES};
+use super::mechanism::{BrownoutOrder, DimmerDecision};
+use super::rules::Rule;
+use super::shop::{Gateway, Shop, fire};
+use super::variants::Flaw;
+
+impl Shop {
+    /// Ends a dimmer period, which may turn one feature off or restore one.
+    pub fn end_dimmer_period(&mut self, cx: PathCx<Self>) {
+        let (config, gateway) = (cx.config(), &mut self.gateway);
+        let order = turn_off_order(config);
+        let level = gateway.dimmer.level;
+        let shown = |feature: &Feature| !gateway.toggles[feature.index()].dimmed;
+        let page = config.page_time(PAGE_FEATURES.into_iter().filter(shown));
+        let back = level.checked_sub(1).map(|last| config.added_thread_time(order[last]));
+        let dim = gateway.dimmer.end_period(page, back);
+        gateway.apply_brownout(config);
+        match dim {
+            DimmerDecision::NoChange => {}
+            DimmerDecision::TurnOffOne => {
+                let feature = order[level];
+                let best_first = config.has(Flaw::BestFirst);
+                let rule = if best_first { Rule::BestFirst } else { Rule::GiveUp };
+                let (name, saved) = (feature.name(), config.added_thread_time(feature));
+                fire(cx, rule, || format!("without {name}, a page needs {saved} less thread time"));
+                cx.report_overload();
+            }
+            DimmerDecision::RestoreOne => {
+                let feature = order[level - 1];
+                fire(cx, Rule::TakeBack, || {
+                    format!("there are enough threads for {} again", feature.name())
+                });
+            }
+        }
+    }
+}
+
+impl Gateway {
+    /// Applies the dimmer's level to the toggles, using the currently configured order.
+    pub fn apply_brownout(&mut self, config: &Config) {
+        if config.order == BrownoutOrder::Never {
+            self.dimmer.level = 0;
+        }
+        for (index, feature) in turn_off_order(config).into_iter().enumerate() {
+            self.toggles[feature.index()].dimmed = index < self.dimmer.level;
+        }
+    }
+}
+
+/// Returns the page's features in the order in which they are turned off.
+fn turn_off_order(config: &Config) -> [Feature; 3] {
+    let mut order = config.order.sorted_features();
+    if config.has(Flaw::BestFirst) {
+        order.reverse();
+    }
+    order
+}

@@ -1,0 +1,128 @@
+//! The result of a program's `show()`.
+
+use std::rc::Rc;
+
+use faultline_sim::{NodeId, Value};
+use monty_types::MontyObject;
+
+use crate::computer::node_to_python;
+use crate::message::format_truncated;
+use crate::names::Names;
+
+/// Maximum length of a field as text, in characters.
+const TEXT_MAX: usize = 200;
+/// Field names that the node's own view already uses.
+const RESERVED_FIELDS: [&str; 5] = ["error", "printed", "warning", "role", "condition"];
+
+/// The fields that a program shows.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ReportedState {
+    pub leader: Option<NodeId>,
+    pub term: Option<u64>,
+    pub state: Option<String>,
+    /// All entries as (field name, key, value). There is no field name for `leader`, `term`, `state` or an invalid key.
+    entries: Rc<Vec<(Option<&'static str>, MontyObject, MontyObject)>>,
+}
+
+/// The state of a circuit breaker.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub enum BreakerState {
+    #[default]
+    Closed,
+    Open,
+    HalfOpen,
+}
+
+impl ReportedState {
+    /// Reads the result of `show()`. Also returns a description of a part that cannot be used.
+    pub fn parse(
+        result: MontyObject,
+        nodes: &[NodeId],
+        names: &mut Names,
+    ) -> (ReportedState, Option<String>) {
+        let (mut shown, mut entries, mut error) = (ReportedState::default(), Vec::new(), None);
+        let MontyObject::Dict(pairs) = result else {
+            let found = format_truncated(&result, 40);
+            return (shown, Some(format!("show() has to return a dictionary, not {found}")));
+        };
+        for (key, value) in pairs {
+            let name = format_truncated(&key, TEXT_MAX);
+            let mut expect = |what: &str| {
+                let found = format_truncated(&value, 40);
+                error = Some(format!("the \"{name}\" of show() has to be {what}, not {found}"));
+                None
+            };
+            let mut field = None;
+            match (name.as_str(), &value) {
+                ("leader" | "term" | "state", MontyObject::None) => {}
+                ("leader", _) => {
+                    let is_meant = |node: &&NodeId| match &value {
+                        MontyObject::String(name) => *name == node.to_string(),
+                        _ => node_to_python(**node) == value,
+                    };
+                    shown.leader = nodes.iter().find(is_meant).copied();
+                    if shown.leader.is_none() {
+                        field = expect("one of `nodes`, or None");
+                    }
+                }
+                ("term", MontyObject::Int(term @ 0..)) => shown.term = Some(*term as u64),
+                ("term", _) => field = expect("a whole number"),
+                ("state", _) => shown.state = Some(format_truncated(&value, TEXT_MAX)),
+                (name, _) if RESERVED_FIELDS.contains(&name) => {
+                    field = names.intern(&format!("own_{name}"))
+                }
+                (name, _) => {
+                    field = names.intern(&name.replace(' ', "_"));
+                    if field.is_none() {
+                        error = Some(format!(
+                            "\"{name}\" cannot be a field of show(): use at most 64 fixed names, each a short word"
+                        ));
+                    }
+                }
+            }
+            entries.push((field, key, value));
+        }
+        shown.entries = Rc::new(entries);
+        (shown, error)
+    }
+
+    /// Returns the fields other than `leader`, `term` and `state`.
+    pub fn custom_fields(&self) -> impl Iterator<Item = (&'static str, Value)> {
+        self.entries.iter().filter_map(|(field, _, value)| {
+            let name = (*field)?;
+            Some(match value {
+                MontyObject::None => (name, Value::None),
+                MontyObject::Bool(flag) => (name, Value::Flag(*flag)),
+                MontyObject::Int(number @ 0..) => (name, Value::Number(*number as u64)),
+                _ => (name, Value::Text(format_truncated(value, TEXT_MAX))),
+            })
+        })
+    }
+
+    /// Returns the dictionary as the program has built it.
+    pub fn to_python(&self) -> MontyObject {
+        MontyObject::Dict(
+            self.entries.iter().map(|(_, key, value)| (key.clone(), value.clone())).collect(),
+        )
+    }
+
+    /// Returns the state as that of a circuit breaker, if it is one.
+    pub fn breaker(&self) -> Option<BreakerState> {
+        match self.state.as_deref()?.to_ascii_lowercase().replace(['_', '-', ' '], "").as_str() {
+            "closed" => Some(BreakerState::Closed),
+            "open" => Some(BreakerState::Open),
+            "halfopen" => Some(BreakerState::HalfOpen),
+            _ => None,
+        }
+    }
+}
+
+impl BreakerState {
+    pub fn name(self) -> &'static str {
+        match self {
+            BreakerState::Closed => "closed",
+            BreakerState::Open => "open",
+            BreakerState::HalfOpen => "half-open",
+        }
+    }
+}

@@ -1,0 +1,252 @@
+//! The comparison table: metrics and verdicts of all runs, side by side.
+
+use crate::words::format_span;
+use faultline_sim::faults::FaultRecord;
+use faultline_sim::{Metric, Scene, Span};
+
+use super::{Comparison, Kind, Side, Tally};
+
+/// Cell text for a metric that does not apply to a run.
+pub const NOT_APPLICABLE: &str = "not applicable";
+
+/// One row of the table: a metric or verdict for all runs.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Figure {
+    /// The row's heading.
+    pub name: String,
+    /// One-sentence explanation, or empty if the name is self-explanatory.
+    pub means: String,
+    /// One cell per run.
+    pub cells: Vec<FigureCell>,
+    /// Whether the value differs between the runs.
+    pub differs: bool,
+    /// Whether this is one of the few key metrics shown next to each run.
+    pub main: bool,
+}
+
+/// The value of a metric or verdict in one run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FigureCell {
+    /// The formatted value, with its unit.
+    pub text: String,
+    /// Difference from the first run's value: `+12`.
+    pub difference: Option<String>,
+}
+
+/// The key metrics for labs with a leader, and the maximum number of key metrics shown next to a run.
+const KEY_METRICS: &[&str] =
+    &["Messages", "Without a leader", "Most leaders at once", "Writes lost", "Downtime"];
+const KEY_METRICS_MAX: usize = 4;
+
+/// The unit of a metric.
+#[derive(Clone, Copy)]
+enum Unit {
+    Count,
+    Time,
+}
+
+impl Comparison {
+    /// Returns whether all compared labs have leaders.
+    pub fn is_led(&self) -> bool {
+        let leads = |side: &Side| side.session.lab().selectors.iter().any(|s| s.name == "leader");
+        self.sides().iter().all(leads)
+    }
+
+    /// Returns the metrics up to the current time: first those computed the same way for every lab, then the labs' own.
+    pub fn figures(&self) -> Vec<Figure> {
+        let tally = |side: &Side| side.track.tally_at(side.session.clock());
+        let tallies: Vec<Tally> = self.sides().iter().map(tally).collect();
+        let scenes: Vec<Scene> = self.sides().iter().map(|side| side.session.scene()).collect();
+        let counted = |name: &str, means: &str, unit: Unit, of: fn(&Tally) -> u64| {
+            numeric_row(name, means, unit, tallies.iter().map(|tally| Some(of(tally))).collect())
+        };
+        let mut figures = Vec::new();
+        let clients = tallies.iter().any(|tally| tally.client_messages > 0);
+        // With a single server all messages involve clients, so this row is omitted.
+        if !clients || tallies.iter().any(|tally| tally.messages > 0) {
+            let means = "Messages between nodes, not counting clients.";
+            figures.push(counted("Messages", means, Unit::Count, |t| t.messages));
+        }
+        if clients {
+            let means = "Messages to and from clients.";
+            figures.push(counted("Messages of clients", means, Unit::Count, |t| t.client_messages));
+        }
+        if self.is_led() {
+            let of = |t: &Tally| t.leaderless.us();
+            let means = "Time during which no running node considered itself the leader.";
+            figures.push(counted("Without a leader", means, Unit::Time, of));
+            let means = "The largest number of nodes that considered themselves the leader at the same time.";
+            let of = |t: &Tally| u64::from(t.most_leaders);
+            figures.push(counted("Most leaders at once", means, Unit::Count, of));
+            let means = "Time during which two or more nodes considered themselves the leader.";
+            figures.push(counted("Time with two or more leaders", means, Unit::Time, |t| {
+                t.rivals.us()
+            }));
+        }
+        figures.extend(self.lost_writes(&scenes));
+        let means = "How long users were not served.";
+        figures.push(counted("Downtime", means, Unit::Time, |t| t.failing.us()));
+        let common = matches!(self.kind, Kind::Labs(_));
+        let own = lab_metrics(&scenes, common);
+        if self.is_led() || own.is_empty() {
+            let main = |figure: &&mut Figure| KEY_METRICS.contains(&figure.name.as_str());
+            figures
+                .iter_mut()
+                .filter(main)
+                .take(KEY_METRICS_MAX)
+                .for_each(|figure| figure.main = true);
+            figures.extend(own);
+        } else {
+            // The key metrics are the downtime, which was added last, and the lab's first few metrics.
+            let failed = figures.len() - 1;
+            figures.extend(own);
+            figures[failed..]
+                .iter_mut()
+                .take(KEY_METRICS_MAX)
+                .for_each(|figure| figure.main = true);
+        }
+        figures
+    }
+
+    /// Returns the verdicts at the current time: service, invariants, last fault, script and goals.
+    pub fn verdicts(&self) -> Vec<Figure> {
+        let scenes: Vec<Scene> = self.sides().iter().map(|side| side.session.scene()).collect();
+        let all = |name: &str, means: &str, say: &dyn Fn(&Side, &Scene) -> String| {
+            let texts = self.sides().iter().zip(&scenes);
+            text_row(name, means, texts.map(|(side, scene)| say(side, scene)).collect())
+        };
+        let mut verdicts = vec![
+            all("Service now", "", &|_, scene| describe_service(scene)),
+            all(
+                "Invariants",
+                "Properties that always hold in the corrected variant.",
+                &|_, scene| describe_violations(scene),
+            ),
+            all("Last fault", "", &|_, scene| describe_last_fault(&scene.faults)),
+            all("Script", "Whether the script ran as written.", &|side, _| {
+                describe_script_problems(side)
+            }),
+        ];
+        let first = self.sides()[0].session.lab();
+        let goals = first
+            .goals
+            .iter()
+            .filter(|goal| {
+                self.sides().iter().any(|side| side.session.current_run().applies(goal.name))
+            })
+            .filter(|goal| self.sides().iter().all(|side| side.session.holds(goal.name).is_some()));
+        verdicts.extend(goals.map(|goal| {
+            let name = goal.means.trim_end_matches('.');
+            all(name, "", &|side, _| match side.session.holds(goal.name) {
+                Some(true) => "yes".to_string(),
+                Some(false) | None => "no".to_string(),
+            })
+        }));
+        verdicts
+    }
+
+    /// Returns the row for acknowledged writes that were lost, when two labs are compared. It uses a lab's metric if
+    /// there is one, and its invariants otherwise.
+    fn lost_writes(&self, scenes: &[Scene]) -> Option<Figure> {
+        let Kind::Labs(pair) = self.kind else { return None };
+        let texts = scenes.iter().zip(pair.writes).map(|(scene, kept_by)| {
+            if let Some(metric) = scene.metrics.iter().find(|metric| metric.name == "writes lost") {
+                return metric.value.to_string();
+            }
+            let Some(kept_by) = kept_by else { return NOT_APPLICABLE.to_string() };
+            let broken = scene.violations.iter().find(|v| kept_by.contains(&v.invariant));
+            broken.map_or("0".to_string(), |v| format!("some: {} is broken", v.invariant))
+        });
+        let means = "Writes that were acknowledged to a client and then lost, as detected by the invariants. \
+            Not applicable to a lab without writes.";
+        Some(text_row("Writes lost", means, texts.collect()))
+    }
+}
+
+/// Returns the labs' own metrics, aligned by name. If `common` is true, only metrics that every run has are included.
+fn lab_metrics(scenes: &[Scene], common: bool) -> Vec<Figure> {
+    let mut figures: Vec<Figure> = Vec::new();
+    for metric in scenes.iter().flat_map(|scene| &scene.metrics) {
+        let name = format!("Lab: {}", metric.name);
+        if metric.name == "writes lost" || figures.iter().any(|known| known.name == name) {
+            continue;
+        }
+        let own = |scene: &Scene| {
+            let same = |other: &&Metric| (other.name, other.unit) == (metric.name, metric.unit);
+            scene.metrics.iter().find(same).map(|metric| metric.value)
+        };
+        let unit = if metric.unit == "µs" { Unit::Time } else { Unit::Count };
+        let values: Vec<Option<u64>> = scenes.iter().map(own).collect();
+        if !common || values.iter().all(Option::is_some) {
+            figures.push(numeric_row(&name, "", unit, values));
+        }
+    }
+    figures
+}
+
+fn numeric_row(name: &str, means: &str, unit: Unit, values: Vec<Option<u64>>) -> Figure {
+    let first = values.first().copied().flatten();
+    let cell = |(index, value): (usize, &Option<u64>)| FigureCell {
+        text: value.map_or("—".to_string(), |value| format_value(value, unit)),
+        difference: match (index, first, value) {
+            (0, _, _) | (_, None, _) | (_, _, None) => None,
+            (_, Some(first), Some(value)) => Some(signed_difference(first, *value, unit)),
+        },
+    };
+    let cells = values.iter().enumerate().map(cell).collect();
+    let differs = values.iter().any(|value| *value != first);
+    Figure { name: name.to_string(), means: means.to_string(), cells, differs, main: false }
+}
+
+fn text_row(name: &str, means: &str, texts: Vec<String>) -> Figure {
+    let differs = texts.iter().any(|text| *text != texts[0]);
+    let cells = texts.into_iter().map(|text| FigureCell { text, difference: None }).collect();
+    Figure { name: name.to_string(), means: means.to_string(), cells, differs, main: false }
+}
+
+fn format_value(value: u64, unit: Unit) -> String {
+    match unit {
+        Unit::Count => value.to_string(),
+        Unit::Time if value == 0 => "0 ms".to_string(),
+        Unit::Time => format_span(Span(value)),
+    }
+}
+
+fn signed_difference(first: u64, value: u64, unit: Unit) -> String {
+    if first == value {
+        return "same".to_string();
+    }
+    let sign = if value > first { '+' } else { '−' };
+    format!("{sign}{}", format_value(value.abs_diff(first), unit))
+}
+
+fn describe_service(scene: &Scene) -> String {
+    let service = &scene.service;
+    let word = if service.failed { "fails" } else { "works" };
+    match service.failing {
+        0 => word.to_string(),
+        failing => format!("{word}: {failing} of {} {} fail", service.total, service.users),
+    }
+}
+
+fn describe_violations(scene: &Scene) -> String {
+    let broken = scene.violations.iter().map(|v| format!("{} broken at {}", v.invariant, v.time));
+    let broken: Vec<String> = broken.collect();
+    if broken.is_empty() { "all hold".to_string() } else { broken.join("; ") }
+}
+
+fn describe_last_fault(faults: &[FaultRecord]) -> String {
+    let Some(fault) = faults.last() else { return "none".to_string() };
+    format!("{}: {}", fault.what, fault.stage().word())
+}
+
+fn describe_script_problems(side: &Side) -> String {
+    let here = (side.session.position(), side.session.clock());
+    let texts = side.session.problems().filter(|problem| (problem.step, problem.time) <= here);
+    let texts: Vec<&str> = texts.map(|problem| problem.message.as_str()).collect();
+    match texts.as_slice() {
+        [] => "ran as written".to_string(),
+        [only] => (*only).to_string(),
+        [first, rest @ ..] => format!("{first}; and {} more", rest.len()),
+    }
+}

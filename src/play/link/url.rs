@@ -1,0 +1,128 @@
+//! Lenient URL parsing, for links copied from HTML source or email, possibly with trailing punctuation.
+
+use percent_encoding::percent_decode_str;
+
+use crate::script::TEXT_MAX;
+use faultline_sim::StepIndex;
+
+use super::seal::Query;
+
+/// Punctuation that may follow a URL without being part of it.
+const TRAILING_PUNCTUATION: [char; 8] = ['.', ',', ';', '>', '"', '\'', '”', '’'];
+
+/// Returns the route in a URL, such as `/lab/raft?seed=42`: the text after `#`, or after `%23` if it was escaped.
+/// Returns `None` if there is no route.
+pub fn place(url: &str) -> Option<String> {
+    let url = url.trim().trim_end_matches(TRAILING_PUNCTUATION);
+    let (before, hash) = url.split_once('#').or_else(|| url.split_once("%23"))?;
+    // A program that escaped the `#` may have escaped the rest too.
+    let hash = if hash.contains('=') { hash.to_string() } else { decode(hash) };
+    if hash.starts_with('/') {
+        return Some(hash);
+    }
+    // On a lab's own landing page, the fragment holds only the query.
+    let (_, lab) = before.trim_end_matches('/').rsplit_once("/lab/")?;
+    Some(format!("/lab/{lab}?{hash}"))
+}
+
+/// Splits a query into decoded names and values. Never fails.
+pub fn pairs(query: &str) -> Query {
+    // A valid query is no longer than the longest script with every byte percent-encoded.
+    let query = if query.len() > 3 * TEXT_MAX { "" } else { query };
+    let pair = |part: &str| {
+        let (name, value) = part.split_once('=').unwrap_or((part, ""));
+        (decode(name), decode(value))
+    };
+    // HTML source writes `&` as `&amp;`.
+    let part = |mut part| {
+        while let Some(rest) = str::strip_prefix(part, "amp;") {
+            part = rest;
+        }
+        part
+    };
+    let mut pairs: Query =
+        query.split('&').map(part).filter(|part| !part.is_empty()).map(pair).collect();
+    if let Some((name, value)) = pairs.last_mut()
+        && !["f", "script"].contains(&name.as_str())
+        && !value.starts_with("lab ")
+    {
+        value.truncate(value.trim_end_matches(TRAILING_PUNCTUATION).len());
+    }
+    pairs
+}
+
+fn decode(text: &str) -> String {
+    percent_decode_str(text).decode_utf8_lossy().into_owned()
+}
+
+/// Returns a fragment such as `/lab/raft?seed=42` with its `at` parameter set to this position.
+pub fn opened_at(hash: &str, at: StepIndex) -> String {
+    let (path, query) = hash.split_once('?').unwrap_or((hash, ""));
+    let others = |part: &&str| !part.is_empty() && !part.starts_with("at=");
+    let mut parts: Vec<&str> = query.split('&').filter(others).collect();
+    let at = format!("at={at}");
+    // Insert it before the `end` marker, because truncation after the marker goes undetected.
+    let end = parts.iter().position(|part| *part == "end");
+    parts.insert(end.unwrap_or(parts.len()), &at);
+    format!("{path}?{}", parts.join("&"))
+}
+
+/// Returns a warning if the link was made with another version of Faultline.
+pub fn other_version(query: &[(String, String)]) -> Option<String> {
+    let (_, version) = query.iter().find(|(name, _)| name == "v")?;
+    let version = version.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
+    let own = env!("CARGO_PKG_VERSION");
+    (!version.is_empty() && version != own).then(|| {
+        format!("This link was made with Faultline {version:.20}. This is {own}: what it shows may differ.")
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_url_gives_its_route_however_it_was_copied() {
+        for address in [
+            "https://example.org/#/lab/raft?seed=42&f=k1@1000",
+            " https://example.org/#/lab/raft?seed=42&f=k1@1000. ",
+            "https://example.org/%23/lab/raft?seed=42&f=k1@1000",
+            "https://example.org/%23%2Flab%2Fraft%3Fseed%3D42%26f%3Dk1%401000",
+            "https://example.org/lab/raft/#seed=42&f=k1@1000",
+            "https://example.org/lab/raft/%23seed=42&f=k1@1000",
+        ] {
+            assert_eq!(place(address).as_deref(), Some("/lab/raft?seed=42&f=k1@1000"), "{address}");
+        }
+        assert_eq!(place("https://example.org/lab/raft"), None);
+        assert_eq!(place("hello"), None);
+    }
+
+    #[test]
+    fn html_escaped_ampersands_are_decoded() {
+        let query = pairs("seed=42&f=k1@1000&d=0123");
+        assert_eq!(pairs("seed=42&amp;f=k1@1000&amp;d=0123"), query);
+        assert_eq!(pairs("seed=42&amp;amp;f=k1@1000&amp;amp;d=0123."), query);
+    }
+
+    #[test]
+    fn opened_at_sets_the_position() {
+        for (hash, expected) in [
+            ("/lab/raft", "/lab/raft?at=7"),
+            ("/lab/raft?seed=4&at=54&theme=dark", "/lab/raft?seed=4&theme=dark&at=7"),
+            ("/lab/raft?sum=0&f=k1@1000&at=54&end&v=1", "/lab/raft?sum=0&f=k1@1000&at=7&end&v=1"),
+        ] {
+            assert_eq!(opened_at(hash, 7), expected);
+        }
+    }
+
+    #[test]
+    fn only_a_different_version_gives_a_warning() {
+        let said = |version: &str| other_version(&pairs(&format!("seed=1&v={version}")));
+        let own = env!("CARGO_PKG_VERSION");
+        assert_eq!(
+            (said(own), said(&format!("{own}.")), said(&format!("{own},%20"))),
+            (None, None, None)
+        );
+        assert!(said("9.9").is_some_and(|said| said.contains("Faultline 9.9.")));
+    }
+}

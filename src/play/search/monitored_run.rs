@@ -1,0 +1,180 @@
+//! Runs a simulation while monitoring a search target.
+
+use std::cell::Cell;
+
+use serde::{Deserialize, Serialize};
+
+use faultline_kit::{Run, Setup};
+use faultline_sim::{Input, NodeId, Span, StepIndex, Time, Violation};
+
+use super::aim::Aim;
+use super::coverage::Coverage;
+use super::repairs::{performs_repair, repair};
+use super::trace::Trace;
+use super::{Target, TimedInput};
+use crate::jobs::pause;
+
+/// Number of events in a slice of work.
+pub(super) const SLICE_EVENTS: u64 = 100;
+/// Maximum number of events in one run.
+const EVENTS_MAX: u64 = 200_000;
+
+/// The point at which a target was broken.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct Breach {
+    /// The step at which it became broken, and the time of that step.
+    pub step: StepIndex,
+    pub since: Time,
+    /// The time at which it had been broken for long enough. Equal to `since` for an invariant.
+    pub time: Time,
+}
+
+/// The reason why a run cannot continue.
+pub(super) enum StopReason {
+    Breach(Breach),
+    TooManyEvents,
+}
+
+pub(super) struct MonitoredRun<'a> {
+    pub run: Box<dyn Run>,
+    /// The setup, and the actions that the run has accepted.
+    pub trace: Trace,
+    /// The repairs of the faults that are present.
+    pub repairs: Vec<Input>,
+    pub coverage: Option<Coverage>,
+    /// The node of the latest notable step, and the number of such steps. Both need `coverage`.
+    pub focus: Option<NodeId>,
+    pub notable_steps: u64,
+    /// The number of steps since the last notable one.
+    pub routine_steps: u64,
+    target: Target,
+    failure_duration: Span,
+    outlasts_faults: bool,
+    /// The step and time since which the target has been missed.
+    missed_since: Option<(StepIndex, Time)>,
+    /// Counts the events of all runs of a task.
+    events: &'a Cell<u64>,
+}
+
+impl<'a> MonitoredRun<'a> {
+    /// Starts a run. Returns `None` if the setup is invalid.
+    pub fn start(setup: &Setup, aim: &Aim, events: &'a Cell<u64>) -> Option<MonitoredRun<'a>> {
+        let mut monitored = MonitoredRun {
+            run: setup.start().ok()?,
+            trace: Trace::new(setup.clone()),
+            repairs: Vec::new(),
+            coverage: None,
+            focus: None,
+            notable_steps: 0,
+            routine_steps: 0,
+            target: aim.target(setup.lab()),
+            failure_duration: aim.lasts,
+            outlasts_faults: aim
+                .promise(setup.lab())
+                .is_some_and(|promise| promise.outlasts_faults),
+            missed_since: None,
+            events,
+        };
+        monitored.check_target();
+        Some(monitored)
+    }
+
+    pub fn snapshot(&self) -> MonitoredRun<'a> {
+        let (trace, repairs, coverage) =
+            (self.trace.clone(), self.repairs.clone(), self.coverage.clone());
+        MonitoredRun { run: self.run.snapshot(), trace, repairs, coverage, ..*self }
+    }
+
+    /// Processes all events due by `time`.
+    pub async fn play(&mut self, time: Time) -> Result<(), StopReason> {
+        self.play_until(time, |_| false).await
+    }
+
+    /// Like [`play`](MonitoredRun::play), but stops early once `is_enough` holds. It finishes all events of that instant, so
+    /// that the time of the next action determines its position.
+    pub async fn play_until(
+        &mut self,
+        mut time: Time,
+        is_enough: impl Fn(&MonitoredRun) -> bool,
+    ) -> Result<(), StopReason> {
+        loop {
+            if let Some(&Violation { step, time, .. }) = self.target.violation(self.run.as_ref()) {
+                return Err(StopReason::Breach(Breach { step, since: time, time }));
+            }
+            if is_enough(self) {
+                time = self.run.now();
+            }
+            let next = self.run.next_at().filter(|next| *next <= time);
+            if let Some((step, since)) = self.missed_since
+                && next.unwrap_or(time).since(since) >= self.failure_duration
+            {
+                let time = (since + self.failure_duration).max(self.run.now());
+                return Err(StopReason::Breach(Breach { step, since, time }));
+            }
+            if next.is_none() {
+                self.run.wait_until(time);
+                return Ok(());
+            }
+            if self.run.next_step() >= EVENTS_MAX {
+                return Err(StopReason::TooManyEvents);
+            }
+            self.run.skip();
+            self.observe();
+            self.events.update(|events| events + 1);
+            if self.events.get().is_multiple_of(SLICE_EVENTS) {
+                pause().await;
+            }
+        }
+    }
+
+    /// Applies an input after the events that are due now. Returns whether the run accepted it.
+    pub async fn apply(&mut self, input: &Input) -> Result<bool, StopReason> {
+        let at = self.run.now();
+        self.play(at).await?;
+        if self.run.apply(input).is_err() {
+            return Ok(false);
+        }
+        self.trace.acts.push(TimedInput { at, input: input.clone() });
+        self.repairs.retain(|repair| !performs_repair(input, repair));
+        self.repairs
+            .extend(repair(input, &self.trace.setup).filter(|new| !self.repairs.contains(new)));
+        self.observe();
+        self.routine_steps = 0;
+        Ok(true)
+    }
+
+    /// Applies the actions up to `end`, and plays until then. An action that is no longer valid is skipped.
+    pub async fn replay(&mut self, acts: &[TimedInput], end: Time) -> Result<(), StopReason> {
+        pause().await;
+        for act in acts.iter().take_while(|act| act.at <= end) {
+            self.play(act.at).await?;
+            self.apply(&act.input).await?;
+        }
+        self.play(end).await
+    }
+
+    fn observe(&mut self) {
+        self.routine_steps += 1;
+        self.check_target();
+        let (run, Trace { setup, acts }) = (self.run.as_ref(), &self.trace);
+        if let Some(node) =
+            self.coverage.as_mut().and_then(|it| it.observe(run, setup.lab(), acts.len()))
+        {
+            self.focus = Some(node);
+            (self.notable_steps, self.routine_steps) = (self.notable_steps + 1, 0);
+        }
+    }
+
+    fn check_target(&mut self) {
+        let run = &self.run;
+        let missed = match self.target {
+            Target::Invariants | Target::Invariant(_) => return,
+            _ if self.outlasts_faults && !self.repairs.is_empty() => false,
+            Target::Users => run.service().failed,
+            Target::Goal(name) => run.holds(name) == Some(false),
+            Target::Not(name) => run.holds(name) == Some(true),
+        };
+        let here = (run.next_step().saturating_sub(1), run.now());
+        self.missed_since = missed.then(|| self.missed_since.unwrap_or(here));
+    }
+}

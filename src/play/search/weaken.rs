@@ -1,0 +1,118 @@
+//! Replaces the values in an action with milder, rounder ones.
+
+use faultline_kit::Setup;
+use faultline_sim::{Input, Latency, LinkSettings, Ppm, Span};
+
+/// Lists 0, 1, 2, 5, 10, 20, 50 and so on.
+pub(super) fn round_numbers() -> impl Iterator<Item = u64> {
+    let decades = (0..10).map(|exponent| 10u64.pow(exponent));
+    [0].into_iter().chain(decades.flat_map(|decade| [decade, 2 * decade, 5 * decade]))
+}
+
+/// Lists the round numbers from `least` that could replace `value`: the smaller ones in ascending order, and then
+/// `value` rounded up to one digit.
+fn replacements(value: u64, least: u64) -> impl Iterator<Item = u64> {
+    let decade = 10u64.pow(value.max(1).ilog10());
+    let smaller =
+        round_numbers().filter(move |round| (least.max(value / 100)..value).contains(round));
+    smaller.chain(Some(value.next_multiple_of(decade)).filter(move |up| *up != value))
+}
+
+fn milder_spans(span: Span) -> impl Iterator<Item = Span> {
+    replacements(span.us(), 1_000).map(Span)
+}
+
+fn milder_shares(share: Ppm) -> impl Iterator<Item = Ppm> {
+    replacements(share.0.into(), 10_000).map(|ppm| Ppm(ppm as u32))
+}
+
+/// Lists the alternatives to an action, the mildest first.
+pub(super) fn milder_inputs(input: &Input, setup: &Setup) -> Vec<Input> {
+    match *input {
+        Input::Slow(node, span) => milder_spans(span).map(|span| Input::Slow(node, span)).collect(),
+        Input::SlowDisk(node, span) => {
+            milder_spans(span).map(|span| Input::SlowDisk(node, span)).collect()
+        }
+        Input::Delay(message, span) => {
+            milder_spans(span).map(|span| Input::Delay(message, span)).collect()
+        }
+        Input::Skew(node, ppm) => {
+            let skews = replacements(ppm.unsigned_abs().into(), 1_000);
+            skews.map(|skew| Input::Skew(node, skew as i32 * ppm.signum())).collect()
+        }
+        Input::Link(from, to, link) => {
+            milder_links(link).map(|link| Input::Link(from, to, link)).collect()
+        }
+        Input::Fault(node, ref words) => {
+            milder_faults(words).map(|words| Input::Fault(node, words)).collect()
+        }
+        Input::Set(ref name, value)
+            if setup.lab().param(name).is_some_and(|param| param.choices.is_empty()) =>
+        {
+            milder_param_values(setup.param(name), value)
+                .into_iter()
+                .map(|value| Input::Set(name.clone(), value))
+                .collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn milder_links(link: LinkSettings) -> impl Iterator<Item = LinkSettings> {
+    let constant = if let Latency::Constant(span) = link.latency { span } else { Span::ZERO };
+    (milder_shares(link.loss).map(move |loss| LinkSettings { loss, ..link }))
+        .chain(
+            milder_shares(link.duplication)
+                .map(move |duplication| LinkSettings { duplication, ..link }),
+        )
+        .chain(
+            milder_shares(link.corruption)
+                .map(move |corruption| LinkSettings { corruption, ..link }),
+        )
+        .chain(
+            milder_spans(constant)
+                .map(move |span| LinkSettings { latency: Latency::Constant(span), ..link }),
+        )
+}
+
+/// Lists the alternatives to a lab-specific fault that ends with a duration or a percentage.
+fn milder_faults(words: &str) -> impl Iterator<Item = String> {
+    let (head, last) = words.rsplit_once(' ').unwrap_or_default();
+    let percent = last.strip_suffix('%').and_then(|number| number.parse().ok()).unwrap_or(0);
+    let span = if last.ends_with('s') { last.parse().unwrap_or_default() } else { Span::ZERO };
+    let values = replacements(percent, 1)
+        .map(|percent| format!("{percent}%"))
+        .chain(milder_spans(span).map(Span::to_script));
+    values.map(move |value| format!("{head} {value}"))
+}
+
+/// Lists the round values between a parameter's initial value and `value`, the nearest to the initial one first.
+fn milder_param_values(initial: u64, value: u64) -> Vec<u64> {
+    let between = initial.min(value) + 1..initial.max(value);
+    let mut values: Vec<u64> = round_numbers().filter(|round| between.contains(round)).collect();
+    values.sort_by_key(|round| round.abs_diff(initial));
+    values.extend(replacements(value, value).filter(|_| value != initial));
+    values
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn values_are_replaced_by_round_ones_and_the_mildest_comes_first() {
+        assert_eq!(replacements(167, 10).collect::<Vec<_>>(), [10, 20, 50, 100, 200]);
+        assert_eq!(replacements(0, 1).count(), 0);
+        assert_eq!(
+            milder_faults("failing 37%").collect::<Vec<_>>()[3..],
+            ["failing 10%", "failing 20%", "failing 40%"]
+        );
+        assert_eq!(
+            milder_faults("slow 0.0043s").map(|it| it[5..].parse()).collect::<Vec<_>>(),
+            [1, 2, 5].map(|ms| Ok(Span::from_ms(ms)))
+        );
+        assert_eq!(milder_faults("flip 1 3").count(), 0);
+        assert_eq!(milder_param_values(60, 437), [100, 200, 500]);
+        assert_eq!(milder_param_values(60, 5), [50, 20, 10]);
+    }
+}

@@ -1,0 +1,43 @@
+//! Restricts the learner's actions in a session, for example to those that an embedded frame's URL allows.
+
+use std::rc::Rc;
+
+use crate::script;
+use faultline_sim::{Input, InputError};
+
+use super::Session;
+
+/// Returns the reason why an input is forbidden, or `None` if it is allowed.
+pub type ActionFilter = Rc<dyn Fn(&Input) -> Option<String>>;
+
+impl Session {
+    /// Sets the filter for performing, editing and undoing actions. It does not apply to the followed script.
+    pub fn forbid(&mut self, forbids: ActionFilter) {
+        self.action_filter = Some(forbids);
+    }
+
+    /// Returns whether the filter allows an input.
+    pub fn permits(&self, input: &Input) -> bool {
+        self.check_permitted(input).is_ok()
+    }
+
+    /// Fails with the filter's reason if an input is forbidden.
+    pub(super) fn check_permitted(&self, input: &Input) -> Result<(), InputError> {
+        let why = self.action_filter.as_ref().and_then(|forbids| forbids(input));
+        why.map_or(Ok(()), |why| Err(InputError(why)))
+    }
+
+    /// Like `check_permitted`, for an action in script syntax. Any selector is replaced by an arbitrary node.
+    pub(super) fn check_text_permitted(&self, words: &str) -> Result<(), InputError> {
+        if self.action_filter.is_none() {
+            return Ok(());
+        }
+        self.check_permitted(&script::any_input(words, self.lab()).map_err(InputError)?)
+    }
+
+    /// Fails if the filter forbids editing the chip at this index.
+    pub fn permit_chip(&self, index: usize) -> Result<(), InputError> {
+        let chip = self.chips().into_iter().nth(index);
+        chip.map_or(Ok(()), |chip| self.check_text_permitted(&chip.words))
+    }
+}

@@ -1,0 +1,111 @@
+//! Exports a run, together with the rest of its script, so that it can be shared and resumed elsewhere.
+
+use crate::script::{Action, Line, Script, Trigger};
+use faultline_sim::{StepIndex, Time};
+
+use super::Session;
+
+impl Session {
+    /// Returns a script that resumes the current run where its computed part ends: the recorded inputs, then the
+    /// followed script's remaining lines.
+    ///
+    /// Expectations that were already checked stay in it, so that an exercise keeps its grade. Past firings of `every`
+    /// lines appear as plain actions, and the `every` lines are reactivated after them.
+    pub fn resumable(&self) -> Script {
+        let mut script = self.script();
+        let Some(following) = self.following() else { return script };
+        // Drop the recording's final `stop`.
+        script.lines.pop();
+        let (behind, left) = following.runner.lines();
+        let mut lines = self.with_expectations(script.lines);
+        let watches = behind.iter().filter(|line| matches!(line.trigger, Trigger::Every(_)));
+        lines.extend(watches.cloned());
+        lines.extend(left.iter().cloned());
+        // A relative first line counts from the script line before it, not from the last action, so make its time
+        // absolute.
+        if let (Some(first), Some(line)) =
+            (left.first(), lines.iter_mut().rev().nth(left.len().saturating_sub(1)))
+            && let Trigger::After(span) = first.trigger
+        {
+            line.trigger = Trigger::At(following.runner.done_at() + span);
+        }
+        renumber(&mut lines);
+        Script { lines, digest: None, ..script }
+    }
+
+    /// Returns the current run as a script for sharing, with all past and pending actions.
+    ///
+    /// After the script's last action, this is the exact recording with its digest and the script's expectations, so
+    /// that an exercise keeps its grade. Before that, an untouched script is returned as it is, and a changed one as in
+    /// [`Session::resumable`], without a digest because the end of the run is not yet known.
+    pub fn shared(&self) -> Script {
+        let following = self.following().filter(|following| following.runner.next_line().is_some());
+        if let Some(following) = following
+            && following.runner.lines().1.iter().any(|line| line.act != Action::Stop)
+        {
+            return match self.is_untouched() {
+                true => following.runner.script().clone(),
+                false => self.resumable(),
+            };
+        }
+        let mut script = self.script();
+        script.lines = self.with_expectations(script.lines);
+        renumber(&mut script.lines);
+        script
+    }
+
+    /// Merges the followed script's past expectations and captions into the lines of a recording.
+    fn with_expectations(&self, record: Vec<Line>) -> Vec<Line> {
+        let Some(following) = self.following() else { return record };
+        let behind = following.runner.completed_lines().iter().enumerate();
+        // A step's time differs between attempts, so keep a line's own time or condition as its trigger where it is
+        // known.
+        let timed = behind.scan(Some(Time::ZERO), |before, (index, line)| {
+            *before = match line.trigger {
+                Trigger::At(time) => Some(time),
+                Trigger::After(span) => before.map(|before| before + span),
+                Trigger::Every(_) => *before,
+                Trigger::Before(_) | Trigger::When(_) => None,
+            };
+            Some((index, line, *before))
+        });
+        let annotations = timed.filter(|(_, line, _)| line.is_expectation_or_caption()).filter_map(
+            |(index, line, time)| {
+                let at = following.completed_position(index)?;
+                let trigger = match (&line.trigger, time) {
+                    (Trigger::At(_) | Trigger::After(_), Some(time)) => Trigger::At(time),
+                    (Trigger::When(_), _) => line.trigger.clone(),
+                    _ => Trigger::Before(at),
+                };
+                Some((at, Line { trigger, ..line.clone() }))
+            },
+        );
+        // The final `stop` comes after all expectations and captions.
+        let steps = self.inputs().map(|recorded| recorded.step).chain([StepIndex::MAX]);
+        merge_by_position(annotations, steps.zip(record))
+    }
+}
+
+/// Numbers the lines from 2, because line 1 of a script is its setup.
+fn renumber(lines: &mut [Line]) {
+    for (index, line) in lines.iter_mut().enumerate() {
+        line.number = index + 2;
+    }
+}
+
+/// Merges two lists by position. At the same position, expectations and captions precede inputs.
+fn merge_by_position(
+    annotations: impl Iterator<Item = (StepIndex, Line)>,
+    inputs: impl Iterator<Item = (StepIndex, Line)>,
+) -> Vec<Line> {
+    let mut annotations = annotations.peekable();
+    let mut lines = Vec::new();
+    for (step, input) in inputs {
+        while let Some((_, annotation)) = annotations.next_if(|(at, _)| *at <= step) {
+            lines.push(annotation);
+        }
+        lines.push(input);
+    }
+    lines.extend(annotations.map(|(_, annotation)| annotation));
+    lines
+}

@@ -1,0 +1,231 @@
+//! Checks whether a suspicion is correct, and finds the fault that silenced the suspect.
+
+use crate::faults::{Alarm, RunPoint};
+use crate::id::{FaultId, NodeId, StepIndex};
+use crate::protocol::Reports;
+use crate::time::{Span, Time};
+use crate::view::{Condition, Look};
+
+use super::core::{Core, Link, Slot};
+use super::nodes::Nodes;
+
+/// Returns whether a node is a client. A client's suspicion is never a detection: only the system can detect a fault.
+fn is_client(nodes: &dyn Nodes, slot: usize) -> bool {
+    nodes.view(slot).is_some_and(|view| view.look == Look::Client)
+}
+
+impl Core {
+    /// Applies the reports of the node in `slot` to the ledger.
+    pub fn apply_reports(&mut self, nodes: &dyn Nodes, slot: usize, reports: &Reports) {
+        for words in &reports.activations {
+            self.activate_lab_faults(slot, words);
+        }
+        for (injected_in, how) in &reports.detections {
+            self.record_self_detection(slot, *injected_in, how);
+        }
+        for &(injected_in, cured) in &reports.dormant_changes {
+            self.update_dormant_fault(slot, injected_in, cured);
+        }
+        let mut explained = Vec::new();
+        for &(of, waited) in &reports.timeouts {
+            if self.record_timeout(nodes, slot, of, waited) {
+                explained.push(of);
+            }
+        }
+        for &of in &reports.doubts {
+            self.record_doubt(nodes, slot, of);
+        }
+        for &(of, suspected) in &reports.suspicions {
+            self.update_suspicion(nodes, slot, of, suspected, explained.contains(&of));
+        }
+        if let Some(how) = &reports.unattributed_detection {
+            self.ledger.detect(None, self.slots[slot].id, self.run_point(), &|| how.clone());
+        }
+        if reports.reports_overload {
+            self.ledger.detect_overload(self.slots[slot].id, self.run_point());
+        }
+    }
+
+    /// Records that a node starts or stops suspecting another. `is_explained` is true if the suspicion follows a
+    /// [timeout](Core::time_out) that has already detected a fault.
+    pub fn update_suspicion(
+        &mut self,
+        nodes: &dyn Nodes,
+        slot: usize,
+        of: NodeId,
+        suspected: bool,
+        is_explained: bool,
+    ) {
+        let suspects = &mut self.slots[slot].suspects;
+        let index = suspects.binary_search(&of);
+        match (suspected, index) {
+            (true, Err(index)) => suspects.insert(index, of),
+            (false, Ok(index)) => {
+                suspects.remove(index);
+                return;
+            }
+            (true, Ok(_)) | (false, Err(_)) => return,
+        }
+        let Some(suspect) = self.roster.slot(of) else { return };
+        let by = self.slots[slot].id;
+        let moment = self.run_point();
+        let (fault, step) = self.silence_cause(slot, suspect);
+        if let Some(record) = &mut self.record {
+            record.blames = record.blames.or(step);
+        }
+        if is_explained || is_client(nodes, slot) {
+            return;
+        }
+        if self.is_silent(nodes, suspect, slot) {
+            self.record_detection(fault, slot, suspect, &|| match by == of {
+                true => format!("{by} has found a fault in itself"),
+                false => format!("{by} suspects {of}"),
+            });
+        } else {
+            let RunPoint { time, step, .. } = moment;
+            // A node that has just answered is suspected because of its answer, not because of a silence.
+            let has_answered = self.links[self.link_index(suspect, slot)].last_delivery == self.now;
+            let fault =
+                fault.or_else(|| self.ledger.newest_harmful_fault().filter(|_| has_answered));
+            self.ledger.record_false_alarm(Alarm { by, of, time, step, fault }, moment);
+        }
+    }
+
+    /// Records a tentative suspicion, which counts as a detection if it is correct.
+    pub fn record_doubt(&mut self, nodes: &dyn Nodes, slot: usize, of: NodeId) {
+        let Some(suspect) = self.roster.slot(of) else { return };
+        if self.is_silent(nodes, suspect, slot) {
+            let (by, (fault, _)) = (self.slots[slot].id, self.silence_cause(slot, suspect));
+            self.record_detection(fault, slot, suspect, &|| format!("{by} suspects {of}"));
+        }
+    }
+
+    /// Records that a node's request has had no answer for `waited`. Returns whether a fault explains the timeout.
+    pub fn record_timeout(
+        &mut self,
+        nodes: &dyn Nodes,
+        slot: usize,
+        of: NodeId,
+        waited: Span,
+    ) -> bool {
+        let Some(suspect) = self.roster.slot(of) else { return false };
+        let sent_at = Time(self.now.0.saturating_sub(self.slots[slot].clock.global_span(waited).0));
+        let target = &self.slots[suspect];
+        let recent_fault =
+            target.ended_fault.filter(|(_, ended)| *ended >= sent_at).map(|(fault, _)| fault);
+        let fault =
+            self.blocking_fault(slot, suspect).or(self.disturbing_fault(slot, suspect, sent_at));
+        let hangs_by =
+            || self.newest_triggered_fault(suspect).filter(|_| nodes.has_active_fault(suspect));
+        let Some(fault) = fault.or(recent_fault).or(target.slow_by).or_else(hangs_by) else {
+            return false;
+        };
+        let by = self.slots[slot].id;
+        self.record_detection(Some(fault), slot, suspect, &|| {
+            format!("{by} times out waiting for {of}")
+        });
+        true
+    }
+
+    /// Records the detection of a fault, and of the other active faults in the same node.
+    fn record_detection(
+        &mut self,
+        fault: Option<FaultId>,
+        slot: usize,
+        suspect: usize,
+        note: &dyn Fn() -> String,
+    ) {
+        let (by, moment) = (self.slots[slot].id, self.run_point());
+        let mut faults: Vec<_> = self.active_lab_faults(suspect).map(Some).collect();
+        if !faults.contains(&fault) {
+            faults = vec![fault];
+        }
+        faults.into_iter().for_each(|fault| self.ledger.detect(fault, by, moment, note));
+    }
+
+    /// Returns the fault that currently prevents `suspect` from answering the node in `slot`.
+    fn blocking_fault(&self, slot: usize, suspect: usize) -> Option<FaultId> {
+        let cut = |from, to| self.links[self.link_index(from, to)].cut_by;
+        let own = self.slots[suspect].down_by.or_else(|| self.newest_active_lab_fault(suspect));
+        own.or(cut(suspect, slot)).or(cut(slot, suspect))
+    }
+
+    /// Returns the latest fault that has lost or delayed a message between two nodes at or after `since`.
+    fn disturbing_fault(&self, slot: usize, suspect: usize, since: Time) -> Option<FaultId> {
+        let links = [self.link_index(suspect, slot), self.link_index(slot, suspect)];
+        let disturbances = links.into_iter().filter_map(|link| self.links[link].last_disturbance);
+        let latest = disturbances.max_by_key(|(_, time)| *time);
+        latest.filter(|(_, time)| *time >= since).map(|(fault, _)| fault)
+    }
+
+    /// Returns whether `suspect` cannot answer `by`, so that suspecting it is correct.
+    pub fn is_silent(&self, nodes: &dyn Nodes, suspect: usize, by: usize) -> bool {
+        let target = &self.slots[suspect];
+        let inbound = &self.links[self.link_index(suspect, by)];
+        let outbound = &self.links[self.link_index(by, suspect)];
+        // The node is still busy with an event.
+        let hangs = target.busy_until > self.now;
+        let recent_fault = self.ended_fault(target, inbound).is_some();
+        target.condition != Condition::Up
+            || !target.lab_faults.is_empty()
+            || nodes.has_active_fault(suspect)
+            || nodes.overloaded(suspect)
+            || inbound.cut_by.is_some()
+            || outbound.cut_by.is_some()
+            || ((hangs || recent_fault) && inbound.last_loss.is_none())
+    }
+
+    /// Returns a fault that has ended but still explains a suspicion. Either no message has arrived since it ended, or
+    /// it ended so recently that earlier requests may be unanswered or answered wrongly.
+    fn ended_fault(&self, target: &Slot, inbound: &Link) -> Option<FaultId> {
+        let (fault, ended) = target.ended_fault?;
+        let explains = ended >= inbound.last_delivery || self.now.since(ended) < self.ledger.settle;
+        explains.then_some(fault)
+    }
+
+    /// Returns why the node in `slot` has not heard from `suspect`: the fault, and the step that "why?" leads to.
+    fn silence_cause(&self, slot: usize, suspect: usize) -> (Option<FaultId>, Option<StepIndex>) {
+        let target = &self.slots[suspect];
+        let inbound = &self.links[self.link_index(suspect, slot)];
+        let outbound = &self.links[self.link_index(slot, suspect)];
+        let begun = |fault: FaultId| (Some(fault), self.injection_step(fault));
+        if let Some(fault) = self.blocking_fault(slot, suspect) {
+            return begun(fault);
+        }
+        for link in [inbound, outbound] {
+            match link.last_loss {
+                Some((_, Some(fault))) => return begun(fault),
+                Some((step, None)) => return (None, Some(step)),
+                None => {}
+            }
+        }
+        if let Some(fault) = self.ended_fault(target, inbound) {
+            return begun(fault);
+        }
+        let lasting = target.slow_by.or(target.slow_disk_by).or(target.skew_by);
+        let altered = self.link_settings(suspect, slot).1.or(self.link_settings(slot, suspect).1);
+        let recently = Time(self.now.0.saturating_sub(self.ledger.settle.0));
+        let delayed = self.disturbing_fault(slot, suspect, recently);
+        match lasting.or(altered).or(self.slots[slot].skew_by).or(delayed) {
+            Some(fault) => begun(fault),
+            None => (None, None),
+        }
+    }
+
+    /// Returns the step that injected a fault, if the ledger still has its record.
+    fn injection_step(&self, fault: FaultId) -> Option<StepIndex> {
+        let record = self.ledger.faults().find(|record| record.id == fault);
+        record.map(|record| record.introduced().step)
+    }
+
+    /// Makes the "why?" trace lead from the current step to a fault.
+    pub fn blame(&mut self, fault: FaultId) {
+        if self.record.is_none() {
+            return;
+        }
+        let step = self.injection_step(fault);
+        if let Some(record) = &mut self.record {
+            record.blames = record.blames.or(step);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+//! A collapsible section whose contents are rendered only while it is open.
+
+use yew::prelude::{Html, MouseEvent, Properties, component, html, use_state};
+
+/// Properties of [`Collapsible`].
+#[derive(PartialEq, Properties)]
+pub struct CollapsibleProps {
+    pub summary: &'static str,
+    /// Distinguishes sections with the same summary for screen readers.
+    #[prop_or_default]
+    pub subject: &'static str,
+    /// The contents. A component here does no work while the section is closed.
+    pub children: Html,
+}
+
+/// A `<details>` element that mounts its children only while it is open.
+#[component]
+pub fn Collapsible(CollapsibleProps { summary, subject, children }: &CollapsibleProps) -> Html {
+    let open = use_state(|| false);
+    let toggle = {
+        let open = open.clone();
+        move |event: MouseEvent| {
+            event.prevent_default();
+            open.set(!*open);
+        }
+    };
+    let name = (!subject.is_empty()).then(|| format!("{summary}: {subject}"));
+    html! {
+        <details class="as-table" open={*open}>
+            <summary onclick={toggle} aria-label={name}>{ *summary }</summary>
+            if *open { { children.clone() } }
+        </details>
+    }
+}

@@ -1,0 +1,299 @@
+//! Classroom mode: large text, support for a presenter remote, and a show of hands before and after peer discussion.
+
+use gloo_events::EventListener;
+use wasm_bindgen::JsCast;
+use web_sys::KeyboardEvent;
+use yew::html::Scope;
+use yew::prelude::{Callback, Event, Html, MouseEvent, classes, html};
+
+use faultline_play::lesson::{CardView, QuestionView};
+use faultline_play::link::pairs;
+
+use crate::browser;
+use crate::chunk::lazy_view;
+use crate::share::SHARE;
+use crate::state::Msg;
+use crate::widgets::{Icon, dialog};
+
+use super::card::code_lines;
+use super::{Lesson, LessonMsg};
+
+/// Query parameters that turn on classroom mode.
+const CLASSROOM_PARAMS: &str = "class=on&theme=projector";
+
+/// Classroom state for the current card.
+#[derive(Default)]
+pub struct Classroom {
+    /// Votes per answer, before and after the discussion.
+    votes: [Vec<u32>; 2],
+    pub has_discussed: bool,
+    /// Whether the task's solution has been shown.
+    pub has_seen_solution: bool,
+    /// Whether the run and its outcome are hidden.
+    pub is_hidden: bool,
+    /// Whether the QR code of the lesson's link is shown.
+    pub shows_qr_code: bool,
+}
+
+pub enum ClassroomMsg {
+    /// Advances to the next stage. A presenter remote has a single button for this.
+    Next,
+    Back,
+    /// Hides the run, or shows it again.
+    Hide,
+    /// Adds one vote for an answer.
+    Hand(usize),
+    /// Sets the number of votes for an answer.
+    Hands(usize, u32),
+    Code(bool),
+}
+
+/// Returns the URL's query parameters.
+fn query() -> Vec<(String, String)> {
+    let hash = browser::hash();
+    pairs(hash.split_once('?').map_or("", |(_, query)| query))
+}
+
+/// Returns whether the URL turns on classroom mode.
+pub fn is_enabled() -> bool {
+    query().iter().any(|(name, value)| name == "class" && value == "on")
+}
+
+/// Returns the URL's display parameters, currently only the theme.
+pub fn display_params() -> Vec<(String, String)> {
+    query().into_iter().filter(|(name, _)| name == "theme").collect()
+}
+
+/// Returns this lesson's route, with or without classroom mode.
+fn route(for_class: bool) -> String {
+    let hash = browser::hash();
+    let (place, query) = hash.split_once('?').unwrap_or((&hash, ""));
+    let is_own =
+        |part: &&str| !part.is_empty() && !CLASSROOM_PARAMS.split('&').any(|own| own == *part);
+    let mut parts: Vec<&str> = query.split('&').filter(is_own).collect();
+    if for_class {
+        parts.push(CLASSROOM_PARAMS);
+    }
+    if parts.is_empty() { place.to_string() } else { format!("{place}?{}", parts.join("&")) }
+}
+
+/// Listens for a presenter remote's keys, and for the digit keys that count votes. `has_open_question` returns whether a question is
+/// open.
+pub fn listen(
+    has_open_question: impl Fn() -> bool + 'static,
+    handler: Callback<ClassroomMsg>,
+) -> EventListener {
+    browser::on_key(move |event| {
+        if let Some(msg) = message_for_key(&event, has_open_question()) {
+            event.prevent_default();
+            event.stop_immediate_propagation();
+            handler.emit(msg);
+        }
+    })
+}
+
+fn message_for_key(event: &KeyboardEvent, has_open_question: bool) -> Option<ClassroomMsg> {
+    if event.ctrl_key() || event.meta_key() || event.alt_key() || browser::dialog_is_open() {
+        return None;
+    }
+    match event.key().as_str() {
+        "PageDown" => Some(ClassroomMsg::Next),
+        "PageUp" => Some(ClassroomMsg::Back),
+        _ if browser::is_typing() => None,
+        "b" | "." => Some(ClassroomMsg::Hide),
+        key if has_open_question => match key.parse::<usize>() {
+            Ok(answer @ 1..=9) => Some(ClassroomMsg::Hand(answer - 1)),
+            Ok(_) | Err(_) => None,
+        },
+        _ => None,
+    }
+}
+
+impl Classroom {
+    /// Returns the CSS classes for classroom mode.
+    pub fn css_classes(&self) -> &'static str {
+        if self.is_hidden { "in-class hushed" } else { "in-class" }
+    }
+
+    /// Sets an answer's votes in the current round, or adds one if `hands` is `None`. Ignores answers that do not
+    /// exist.
+    pub fn record_votes(&mut self, question: &QuestionView, answer: usize, hands: Option<u32>) {
+        let round = &mut self.votes[usize::from(self.has_discussed)];
+        round.resize(question.offers.len(), 0);
+        if let Some(counted) = round.get_mut(answer) {
+            *counted = hands.unwrap_or(*counted + 1);
+        }
+    }
+
+    fn votes(&self, round: usize, answer: usize) -> u32 {
+        self.votes[round].get(answer).copied().unwrap_or(0)
+    }
+
+    fn has_voted(&self, round: usize) -> bool {
+        self.votes[round].iter().any(|hands| *hands > 0)
+    }
+
+    /// Returns the index of the answer with the most votes in the latest round.
+    pub fn most_voted(&self) -> usize {
+        let round = &self.votes[usize::from(self.has_voted(1))];
+        let most = round.iter().max().copied().unwrap_or(0);
+        round.iter().position(|hands| *hands == most).unwrap_or(0)
+    }
+}
+
+type Link = Scope<Lesson>;
+
+fn on<E: 'static>(link: &Link, msg: impl Fn(E) -> ClassroomMsg + 'static) -> Callback<E> {
+    link.callback(move |event| LessonMsg::Class(msg(event)))
+}
+
+/// Renders a question with the votes for each answer.
+pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) -> Html {
+    let outcome = question.outcome.as_ref();
+    let is_open = question.chosen.is_none();
+    let offers = question.offers.iter().enumerate().map(|(answer, (text, code))| {
+        let is_so = outcome.is_some_and(|outcome| outcome.so == *text);
+        html! {
+            <li class={classes!("vote", is_so.then_some("reached"))}>
+                <span>
+                    if is_so { { Icon::Check.html() }<span class="unseen">{ "So it is: " }</span> }
+                    { text }{ code_lines(code) }
+                </span>
+                { vote_counts(class, answer, is_open, link) }
+            </li>
+        }
+    });
+    let now = match (outcome, is_open, class.has_discussed) {
+        (Some(_), ..) => "",
+        (None, false, _) => "Now watch what happens.",
+        (None, true, false) => "Which is it? Raise your hands.",
+        (None, true, true) => "Talk about it with your neighbour. Then raise your hands again.",
+    };
+    html! {
+        <div class="lesson-ask">
+            <p class="asked-of">{ &question.text }</p>
+            <ol class="votes">{ for offers }</ol>
+            <p role="status">{ now }</p>
+            <>{ for outcome.into_iter().flat_map(|it| &it.answer).map(|text| html! { <p class="result">{ text }</p> }) }</>
+        </div>
+    }
+}
+
+/// Renders an answer's votes: the counts of finished rounds, and an input for the open one.
+fn vote_counts(class: &Classroom, answer: usize, is_open: bool, link: &Link) -> Html {
+    let now = usize::from(class.has_discussed);
+    let onchange = on(link, move |event: Event| {
+        ClassroomMsg::Hands(answer, browser::target_value(&event).trim().parse().unwrap_or(0))
+    });
+    let counted = (0..2).filter(|round| class.has_voted(*round) && !(is_open && *round == now));
+    html! {
+        <span class="hands number">
+            <>{ for counted.map(|round| html! {
+                <span><span class="soft">{ ["before ", "after "][round] }</span>{ class.votes(round, answer).to_string() }</span>
+            }) }</>
+            if is_open {
+                <input type="number" min="0" value={class.votes(now, answer).to_string()} {onchange}
+                    aria-label={format!("Hands for answer {}", answer + 1)} />
+            }
+        </span>
+    }
+}
+
+/// The action of the remote's forward button.
+#[derive(Clone, Copy)]
+pub enum Next {
+    /// Starts the discussion and the second round of voting.
+    Discuss,
+    /// Commits the class's answer and plays the run to its outcome.
+    Reveal,
+    ToAnswer,
+    ShowHow,
+    Card,
+}
+
+impl Next {
+    fn label(self) -> &'static str {
+        match self {
+            Next::Discuss => "Talk about it",
+            Next::Reveal => "See what happens",
+            Next::ToAnswer => "Go to the answer",
+            Next::ShowHow => "Show how",
+            Next::Card => "Next",
+        }
+    }
+}
+
+/// Returns the forward button's current action, or `None` at the end of the lesson.
+pub fn next_action(shown: &CardView, class: &Classroom) -> Option<Next> {
+    match &shown.question {
+        Some(question) if question.chosen.is_none() => {
+            // There is one discussion, and only after a first vote.
+            let talks = !class.has_discussed && class.has_voted(0);
+            Some(if talks { Next::Discuss } else { Next::Reveal })
+        }
+        Some(question) if question.outcome.is_none() => Some(Next::ToAnswer),
+        _ if !shown.is_done && !class.has_seen_solution => Some(Next::ShowHow),
+        _ => (!shown.is_last).then_some(Next::Card),
+    }
+}
+
+/// Renders the presenter's navigation buttons.
+pub fn navigation(shown: &CardView, class: &Classroom, link: &Link) -> Html {
+    let button = |class: &'static str, msg: fn(MouseEvent) -> ClassroomMsg, body: Html| {
+        html! { <button type="button" class={classes!("button", class)} onclick={on(link, msg)}>{ body }</button> }
+    };
+    let hide = if class.is_hidden { "Show" } else { "Hide" };
+    html! {
+        <nav class="lesson-ways" aria-label="Through the lesson">
+            if !shown.is_first { { button("quiet", |_| ClassroomMsg::Back, "Back".into()) } }
+            { button("quiet", |_| ClassroomMsg::Hide, hide.into()) }
+            <span class="spread" />
+            if let Some(next) = next_action(shown, class) {
+                { button("main", |_| ClassroomMsg::Next, next.label().into()) }
+            }
+        </nav>
+    }
+}
+
+/// Returns the menu item that opens this lesson in classroom mode.
+pub fn menu_item() -> Html {
+    let item = crate::widgets::menu::Item::new(Icon::Board, "In class");
+    item.description("Large letters, a clicker, and a count of hands").link(&route(true))
+}
+
+/// Renders the buttons that show the QR code and end classroom mode.
+pub fn header_buttons(link: &Link) -> Html {
+    let code = on(link, |_: MouseEvent| ClassroomMsg::Code(true));
+    html! {
+        <>
+            <button type="button" class="button quiet small" onclick={code}>{ "QR code" }</button>
+            <a class="button quiet small" href={format!("#{}", route(false))}>{ "End" }</a>
+        </>
+    }
+}
+
+/// Renders a full-screen QR code of the lesson's link.
+pub fn qr_code_dialog(link: &Link) -> Html {
+    let url = browser::absolute_url(&route(false));
+    let closes = link.clone();
+    let close = Callback::from(move |_: Msg| {
+        closes.send_message(LessonMsg::Class(ClassroomMsg::Code(false)))
+    });
+    let code = lazy_view(vec![&SHARE], move || (SHARE.get().qr_code)(&url));
+    html! { <div class="wall">{ dialog("Take this lesson yourself", &close, code) }</div> }
+}
+
+/// Makes the card's text as large as possible without scrolling, which a presenter remote cannot do.
+pub fn fit_card() {
+    let card = browser::find(".in-class .lesson-card");
+    let Some(card) = card.and_then(|card| card.dyn_into::<web_sys::HtmlElement>().ok()) else {
+        return;
+    };
+    for factor in ["1", ".92", ".84", ".77", ".7", ".64", ".58"] {
+        // Setting a custom property cannot fail.
+        let _ = card.style().set_property("--fit", factor);
+        if card.scroll_height() <= card.client_height() + 1 {
+            break;
+        }
+    }
+}

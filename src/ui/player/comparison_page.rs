@@ -1,0 +1,145 @@
+//! The comparison page: the points of divergence, the stages and diagrams side by side, and the tables.
+
+use yew::prelude::{Context, Html, MouseEvent, html};
+
+use faultline_play::compare::{Kind, NOT_APPLICABLE, story_for};
+use faultline_play::words::{format_clock, summary};
+use faultline_sim::Time;
+
+use crate::highlight;
+use crate::state::{ComparisonMsg, Msg, PlaybackMsg};
+use crate::widgets::{Icon, prose};
+
+use super::Player;
+use super::comparison::ComparisonState;
+
+impl Player {
+    pub fn comparison_page(&self, ctx: &Context<Player>) -> Html {
+        let Some(comparison_state) = &self.comparison_state else { return html! {} };
+        let count = self.views.len();
+        html! {
+            <div key="runs" class="compare lab" data-layout={self.screen.layout.id()} data-count={count.to_string()} data-inside={self.panels.side_open.to_string()}
+                data-playing={self.playback.is_playing().to_string()}>
+                { self.bar(ctx, self.comparison_subject(comparison_state)) }
+                <main class="compare-main">
+                    <h1 class="unseen">{ self.title() }</h1>
+                    <div class="compare-screen">
+                        { self.comparison_header(comparison_state) }
+                        <div class="compare-sides">
+                            { for (0..count).map(|side| self.run_column(comparison_state, side)) }
+                        </div>
+                        <section class="compare-dock" id="region-acts" tabindex="-1" aria-label="Actions in all runs">{ self.dock() }</section>
+                    </div>
+                    { self.tables(comparison_state) }
+                </main>
+                { self.timeline() }
+                if self.panels.dialog.is_none() { { self.toasts() } }
+                { self.dialog(ctx) }
+            </div>
+        }
+    }
+
+    /// Renders the comparison's description, and buttons that seek to where the runs diverge.
+    fn comparison_header(&self, comparison_state: &ComparisonState) -> Html {
+        let about = match self.runs.kind {
+            Kind::Labs(pair) => match comparison_state.request.story {
+                Some(id) => story_for(pair, Some(id)).shows,
+                None => pair.summary,
+            },
+            Kind::Setups => {
+                "The same actions at the same times and the same random seed, with different settings. Your actions apply to all runs."
+            }
+            Kind::Runs => "Your runs, from the same beginning. Your actions apply to all of them.",
+        };
+        let first = comparison_state.differences.first().and_then(|first| Some(first.as_ref()?.0));
+        let parting = comparison_state.divergence.as_ref().map(|parting| parting.time);
+        let parting = parting.filter(|time| first != Some(*time) && *time > Time::ZERO);
+        html! {
+            <section class="compare-head" id="region-head" tabindex="-1" aria-label="Where the runs diverge">
+                <p class="compare-about">{ about }</p>
+                <div class="row partings">
+                    if let Kind::Labs(_) = self.runs.kind {
+                        <button type="button" class="button small" onclick={self.dispatch(0).reform(|_: MouseEvent| Msg::Versus(ComparisonMsg::Measure))}>
+                            { Icon::Table.html() }{ "Measure the course’s table" }
+                        </button>
+                    }
+                    <>{ for first.into_iter().map(|time| self.seek_button(time, "First difference")) }</>
+                    <>{ for parting.into_iter().map(|time| self.seek_button(time, "First different outcome")) }</>
+                </div>
+                { self.caption() }
+            </section>
+        }
+    }
+
+    /// Renders a button that seeks to a named time.
+    fn seek_button(&self, time: Time, name: &'static str) -> Html {
+        let onclick =
+            self.dispatch(0).reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::ToTime(time)));
+        html! {
+            <button type="button" class="button small" {onclick} title="Go there">
+                { Icon::Flag.html() }<span>{ name }</span>{ " " }<span class="number">{ format_clock(time) }</span>
+            </button>
+        }
+    }
+
+    fn run_column(&self, comparison_state: &ComparisonState, side: usize) -> Html {
+        let run = &self.runs.sides()[side];
+        let view = &self.views[side];
+        let outcome = run.outcome();
+        let (onpointerover, onfocusin) = highlight::listeners(&self.dispatch(side));
+        let fate = if outcome.failed || outcome.broken > 0 { "ill" } else { "well" };
+        let difference = comparison_state.differences.get(side).cloned().flatten();
+        html! {
+            <section class="compare-side" aria-label={run.name.clone()} tabindex="-1" data-side={side.to_string()} {onpointerover} {onfocusin}>
+                <header class="compare-side-head">
+                    <h2>{ &run.name }</h2>
+                    <p class="small soft">{ prose(&run.what) }</p>
+                    <p class="compare-outcome" data-fate={fate}>{ outcome.words(self.runs.is_led()) }</p>
+                </header>
+                <p class="compare-parted">
+                    if let Some((time, words)) = difference {
+                        { Icon::Flag.html() }<span class="number">{ format_clock(time) }</span><span>{ words }</span>
+                    }
+                </p>
+                <p class="unseen">{ summary(&view.panel_data.scene) }</p>
+                <div class="compare-stage">{ self.stage(side) }</div>
+                if self.panels.side_open {
+                    { counters(comparison_state, side) }
+                    <div class="diagram-region compare-diagram" role="group" aria-label={format!("{}, messages to scale", run.name)}>
+                        { self.diagram(side, view.measured.1, view.node_refs.1.clone()) }
+                    </div>
+                }
+            </section>
+        }
+    }
+}
+
+/// Renders the main metrics of one run.
+fn counters(comparison_state: &ComparisonState, side: usize) -> Html {
+    html! {
+        <dl class="counters">
+            { for comparison_state.metrics.iter().filter(|figure| figure.main).map(|figure| {
+                let cell = figure.cells.get(side);
+                html! {
+                    <div class={if figure.differs { "differs" } else { "same" }} title={figure.means.clone()}>
+                        <dt>{ &figure.name }</dt>
+                        <dd class="number">
+                            { cell.map(|cell| short_metric(&cell.text)) }
+                            if let Some(difference) = cell.and_then(|cell| cell.difference.as_ref()).filter(|_| figure.differs) {
+                                <span class="soft small">{ format!(" {difference}") }</span>
+                            }
+                        </dd>
+                    </div>
+                }
+            }) }
+        </dl>
+    }
+}
+
+/// Renders a metric compactly: "not applicable" becomes a dash.
+fn short_metric(text: &str) -> Html {
+    if text == NOT_APPLICABLE {
+        return html! { <><span aria-hidden="true">{ "–" }</span><span class="unseen">{ text }</span></> };
+    }
+    html! { <>{ text }</> }
+}

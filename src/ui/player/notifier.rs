@@ -1,0 +1,136 @@
+//! The player's screen reader announcements and toasts. [`Announcer`](faultline_play::announce) paces the
+//! announcements.
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::AttrValue;
+
+use faultline_play::RunId;
+use faultline_play::announce::{Announcer, Level};
+use faultline_play::link::{Link, Look};
+use faultline_play::narrate::capital;
+
+use crate::browser;
+use crate::chunk::{AnyChunk, LOAD_ERROR};
+use crate::share::SHARE;
+use crate::state::{Msg, NotifyMsg, Toast};
+
+use super::{Player, Redraw};
+
+pub struct Notifier {
+    announcer: Announcer,
+    /// Verbosity of announcements during playback.
+    pub level: Level,
+    /// The last announcement, with a counter that makes a repeated text count as new.
+    pub last_announcement: (u64, AttrValue),
+    /// The current toast. It stays until it is dismissed or the user acts again.
+    pub toast: Option<Toast>,
+}
+
+impl Notifier {
+    pub fn new(level: Level) -> Notifier {
+        Notifier {
+            announcer: Announcer::default(),
+            level,
+            last_announcement: Default::default(),
+            toast: None,
+        }
+    }
+
+    /// Announces the result of a user's action.
+    pub fn announce(&mut self, text: &str) {
+        let text = self.announcer.answer(text, now());
+        self.announce_text(text);
+    }
+
+    /// Announces in full a text that the user requested.
+    pub fn announce_in_full(&mut self, text: String) {
+        let text = self.announcer.report(text, now());
+        self.announce_text(text);
+    }
+
+    /// Announces playback events once an announcement is due. `last` describes the latest of `count` new events.
+    pub fn announce_events(&mut self, last: Option<String>, count: u64) {
+        let text = match last {
+            Some(last) => self.announcer.happened(last, count, now()),
+            None => self.announcer.due(now()),
+        };
+        text.into_iter().for_each(|text| self.announce_text(text));
+    }
+
+    fn announce_text(&mut self, text: String) {
+        self.last_announcement = (self.last_announcement.0 + 1, text.into());
+    }
+
+    /// Shows an informational toast without announcing it.
+    pub fn show_toast(&mut self, text: String, run: Option<RunId>) {
+        self.toast = Some(Toast { text, is_error: false, run });
+    }
+
+    /// Shows an informational toast and announces it.
+    pub fn notify(&mut self, text: String) {
+        self.announce(&text);
+        self.show_toast(text, None);
+    }
+
+    /// Shows and announces the reason why a request was rejected.
+    pub fn show_error(&mut self, why: &str) {
+        let text = to_sentence(why);
+        self.announce(&text);
+        self.toast = Some(Toast { text, is_error: true, run: None });
+    }
+}
+
+impl Player {
+    pub fn handle_notify(&mut self, msg: NotifyMsg) -> Redraw {
+        match msg {
+            NotifyMsg::Confirm(text) => self.notifier.notify(text),
+            NotifyMsg::ShowError(why) => self.notifier.show_error(&why),
+            NotifyMsg::Dismiss => self.notifier.toast = None,
+            NotifyMsg::Copy(text, what) => self.copy(&text, what),
+            NotifyMsg::CopyLink => self.copy_link(),
+        }
+        Redraw::All
+    }
+
+    /// Copies a link to the current position, downloading the share chunk first if necessary.
+    fn copy_link(&self) {
+        if SHARE.is_loaded() {
+            let link = Link { look: Look::default(), ..self.current_link(self.session(0)) };
+            return self.copy(&(SHARE.get().share_url)(&link), "link");
+        }
+        let dispatch = self.dispatch(0);
+        spawn_local(async move {
+            dispatch.emit(Msg::Say(if SHARE.fetch().await {
+                NotifyMsg::CopyLink
+            } else {
+                NotifyMsg::ShowError(LOAD_ERROR.into())
+            }));
+        });
+    }
+
+    pub fn copy(&self, text: &str, what: &'static str) {
+        let dispatch = self.dispatch(0);
+        browser::copy_to_clipboard(text, move |done| {
+            dispatch.emit(Msg::Say(match done {
+                true => NotifyMsg::Confirm(format!("{} copied.", capital(what))),
+                false => NotifyMsg::ShowError(format!(
+                    "the browser did not allow it: select the {what} and copy it by hand"
+                )),
+            }));
+        });
+    }
+}
+
+/// Capitalizes a clause and ends it with a full stop, unless it has final punctuation.
+pub fn to_sentence(clause: &str) -> String {
+    let mut text = capital(clause);
+    if !text.ends_with(['.', '!', '?']) {
+        text.push('.');
+    }
+    text
+}
+
+/// Returns the monotonic time in whole milliseconds.
+fn now() -> u64 {
+    browser::now_ms() as u64
+}

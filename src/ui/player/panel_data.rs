@@ -1,0 +1,198 @@
+//! View data for one run's panels and bars, derived from its session.
+
+use std::collections::BTreeMap;
+
+use faultline_draw::sequence::{Sequence, SequenceOptions};
+use faultline_play::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink};
+use faultline_sim::{Panel, Scene, Step, StepIndex};
+
+use crate::panels::{EventDescription, RuleFiring};
+use crate::shared::Shared;
+use crate::state::{LogRow, Tab};
+
+/// Number of past events searched for each rule's last firing when the rules panel opens.
+const FIRING_SEARCH_STEPS: u64 = 5_000;
+
+/// Maximum number of events in the sequence diagram, before and after the current position.
+const SEQUENCE_STEPS: (u64, u64) = (600, 60);
+
+pub struct PanelData {
+    pub sequence: Shared<Sequence>,
+    /// The scene that the panels show. During playback it may lag slightly behind the stage.
+    pub scene: Shared<Scene>,
+    pub metrics: Shared<Vec<Panel>>,
+    samples: Samples,
+    pub log: Shared<Vec<LogRow>>,
+    finder: Finder,
+    /// Whether the log search has events left to check.
+    pub is_searching: bool,
+    /// The most recent events, for the tables dialog.
+    pub recent_events: Shared<Vec<LogRow>>,
+    /// The causal chain shown last. Cleared by an action or a new selection.
+    pub causal_chain: Shared<Vec<WhyLink>>,
+    pub script: Shared<String>,
+    /// Number of actions in the run when `script` was last updated.
+    script_action_count: usize,
+    pub fired: Shared<Vec<RuleFiring>>,
+    firings: Firings,
+    /// The current event.
+    pub event: Shared<EventDescription>,
+    pub chips: Shared<Vec<Chip>>,
+    /// The session's saved runs.
+    pub runs: Shared<Vec<RunTab>>,
+}
+
+/// The data that the open panels and dialogs need.
+pub struct PanelNeeds<'a> {
+    pub tab: Option<Tab>,
+    /// Whether the tables dialog is open.
+    pub tables: bool,
+    pub filter: &'a LogFilter,
+    /// Options for the sequence diagram; `None` if the diagram is drawn to scale.
+    pub sequence: Option<SequenceOptions>,
+    /// The step that the "Why?" panel explains, if the user chose one.
+    pub explained_step: Option<StepIndex>,
+    /// The step under the pointer.
+    pub hovered_step: Option<StepIndex>,
+    pub playing: bool,
+}
+
+impl PanelData {
+    pub fn new(scene: &Shared<Scene>) -> PanelData {
+        PanelData {
+            sequence: Shared::new(Sequence::default()),
+            scene: scene.clone(),
+            metrics: Shared::new(Vec::new()),
+            samples: Samples::default(),
+            log: Shared::new(Vec::new()),
+            finder: Finder::default(),
+            is_searching: false,
+            recent_events: Shared::new(Vec::new()),
+            causal_chain: Shared::new(Vec::new()),
+            script: Shared::new(String::new()),
+            script_action_count: 0,
+            fired: Shared::new(Vec::new()),
+            firings: Firings::default(),
+            event: Shared::new(EventDescription::default()),
+            chips: Shared::new(Vec::new()),
+            runs: Shared::new(Vec::new()),
+        }
+    }
+
+    /// Records the current metrics for their charts.
+    pub fn sample(&mut self, session: &Session, scene: &Scene) {
+        let run = session.run_id();
+        if self.samples.is_other(run) {
+            self.samples.open(run, session.left(), session.metrics_known());
+        }
+        self.samples.note(scene.time, &scene.metrics);
+    }
+
+    /// Updates the data for the bars and the overview. `scene` is the current scene.
+    pub fn update(&mut self, session: &mut Session, scene: &Shared<Scene>) {
+        self.scene = scene.clone();
+        self.metrics.update(self.samples.panels(&scene.metrics));
+        self.chips.update(session.chips());
+        self.runs.update(session.runs());
+    }
+
+    /// Updates the data for the open panel and the tables dialog.
+    pub fn update_open_panels(&mut self, session: &mut Session, wanted: &PanelNeeds) {
+        if wanted.tables {
+            self.recent_events.update(LogRow::recent(session));
+        }
+        self.is_searching = false;
+        let focus = wanted.hovered_step.or_else(|| session.position().checked_sub(1));
+        match wanted.tab {
+            Some(Tab::Diagram) if let Some(options) = wanted.sequence => {
+                let position = session.position();
+                self.update_event(session, position.checked_sub(1));
+                let end = session.end().0.min(position + SEQUENCE_STEPS.1);
+                let steps = session.steps(position.saturating_sub(SEQUENCE_STEPS.0)..end);
+                self.sequence.update(Sequence::new(session.lab(), &self.scene, &steps, options));
+            }
+            Some(Tab::Log) => {
+                self.update_event(session, focus);
+                self.update_log(session, wanted.filter);
+            }
+            Some(Tab::Rules) => {
+                self.update_event(session, focus);
+                self.update_firings(session, focus);
+            }
+            // Keep the chain while the user hovers over its events to locate them.
+            Some(Tab::Why) if wanted.hovered_step.is_none() || self.causal_chain.is_empty() => {
+                if let Some(step) = wanted.explained_step.or(focus) {
+                    self.causal_chain.update(session.why(step));
+                }
+            }
+            // During playback, update only after an action: text that changes constantly cannot be selected.
+            Some(Tab::Script)
+                if !wanted.playing || self.script_action_count != session.inputs().len() =>
+            {
+                self.script_action_count = session.inputs().len();
+                self.script.update(session.shared().to_string());
+            }
+            Some(_) | None => {}
+        }
+    }
+
+    pub fn clear_causal_chain(&mut self) {
+        self.causal_chain.update(Vec::new());
+    }
+
+    /// Updates the log with the matching events found so far around the current position.
+    fn update_log(&mut self, session: &mut Session, filter: &LogFilter) {
+        self.is_searching = self.finder.look(session, filter);
+        let steps = self.finder.around(session.position());
+        self.log.update(steps.filter_map(|step| LogRow::for_step(session, step)).collect());
+    }
+
+    /// Updates the description of the current event.
+    fn update_event(&mut self, session: &mut Session, focus: Option<StepIndex>) {
+        let step = focus.and_then(|step| session.step_at(step));
+        let event = step.map(|step| EventDescription {
+            time: step.time,
+            sentence: session.sentence(&step),
+            rules: step.fired.iter().map(|fired| (fired.rule, fired.because.clone())).collect(),
+        });
+        self.event.update(event.unwrap_or_default());
+    }
+
+    /// Updates the last firing of each rule. Firings in the `focus` step take precedence.
+    fn update_firings(&mut self, session: &mut Session, focus: Option<StepIndex>) {
+        let (run, position) = (session.run_id(), session.position());
+        if self.firings.run != Some(run) || self.firings.until > position {
+            self.firings = Firings { run: Some(run), ..Firings::default() };
+        }
+        let from = self.firings.until.max(position.saturating_sub(FIRING_SEARCH_STEPS));
+        for step in session.steps(from..position) {
+            record_firings(&mut self.firings.last, &step, false);
+        }
+        self.firings.until = position;
+        let mut last = self.firings.last.clone();
+        if let Some(step) = focus.and_then(|focus| session.step_at(focus)) {
+            record_firings(&mut last, &step, true);
+        }
+        self.fired.update(last.into_values().collect());
+    }
+}
+
+/// The last firing of each rule, updated incrementally as the run advances.
+#[derive(Default)]
+struct Firings {
+    run: Option<RunId>,
+    /// The position up to which steps have been scanned.
+    until: StepIndex,
+    last: BTreeMap<&'static str, RuleFiring>,
+}
+
+fn record_firings(last: &mut BTreeMap<&'static str, RuleFiring>, step: &Step, now: bool) {
+    for firing in &step.fired {
+        let because = firing.because.clone();
+        let (step, time, node) = (step.index, step.time, step.node);
+        last.insert(
+            firing.rule,
+            RuleFiring { rule: firing.rule, reason: because, step, time, node, is_current: now },
+        );
+    }
+}

@@ -1,0 +1,145 @@
+//! The print layout: a lab's fault chain, stage, diagram, actions and link on one page.
+//!
+//! The stage and the diagram are laid out again at their printed size, so that their text stays readable. A comparison
+//! is printed as tables.
+
+use yew::prelude::{Html, html};
+
+use faultline_play::words::format_clock;
+
+use crate::browser;
+use crate::chunk::AnyChunk;
+use crate::settings::Theme;
+use crate::share::SHARE;
+use crate::state::{self, Dialog, Layout};
+
+use super::{Player, Redraw};
+
+/// Printed width and height of the stage and the diagram, in CSS pixels. A4 and Letter both fit 700 by 960 in total.
+/// These sizes must match the style sheet.
+const STAGE_SIZE: (f64, f64) = (700.0, 350.0);
+const DIAGRAM_SIZE: (f64, f64) = (700.0, 210.0);
+
+/// Maximum number of actions printed. The link includes all of them.
+const ACTIONS_MAX: usize = 20;
+
+/// The sizes, layout and theme that differ between screen and print.
+pub struct MediaLayout {
+    stage: (f64, f64),
+    diagram: (f64, f64),
+    layout: Layout,
+    theme: Option<String>,
+}
+
+impl Player {
+    /// Switches to the print layout (`true`) or back. An open dialog is printed unchanged.
+    pub fn set_printing(&mut self, begins: bool) -> Redraw {
+        if !begins {
+            let screen = self.saved_screen_layout.take().map(|screen| self.swap_layout(screen));
+            let tables = std::mem::take(&mut self.panels.printing);
+            if tables {
+                self.panels.dialog = None;
+            }
+            return if screen.is_some() || tables { Redraw::All } else { Redraw::Nothing };
+        }
+        if self.panels.dialog.is_some() || self.saved_screen_layout.is_some() {
+            return Redraw::Nothing;
+        }
+        if self.runs.is_alone() {
+            self.playback.pause();
+            let paper = MediaLayout {
+                stage: STAGE_SIZE,
+                diagram: DIAGRAM_SIZE,
+                layout: Layout::Medium,
+                theme: Some(Theme::Light.id().to_string()),
+            };
+            self.saved_screen_layout = Some(self.swap_layout(paper));
+        } else {
+            self.open_dialog(Dialog::Table);
+            self.panels.printing = true;
+        }
+        Redraw::All
+    }
+
+    /// Defers a resize that arrives during printing until the screen layout is restored. Returns whether it consumed
+    /// `msg`.
+    pub fn defer_resize_while_printing(&mut self, msg: &state::BrowserEvent) -> bool {
+        let Some(screen) = &mut self.saved_screen_layout else { return false };
+        match *msg {
+            state::BrowserEvent::Stage(width, height) => screen.stage = (width, height),
+            state::BrowserEvent::Diagram(width, height) => screen.diagram = (width, height),
+            state::BrowserEvent::Resized => {}
+            state::BrowserEvent::Hidden(_)
+            | state::BrowserEvent::Fetched
+            | state::BrowserEvent::Print(_)
+            | state::BrowserEvent::UpdateUrl => {
+                return false;
+            }
+        }
+        true
+    }
+
+    /// Applies a layout and returns the previous one.
+    fn swap_layout(&mut self, next: MediaLayout) -> MediaLayout {
+        let view = &mut self.views[0];
+        let before = MediaLayout {
+            stage: view.stage_size,
+            diagram: view.diagram_size,
+            layout: self.screen.layout,
+            theme: browser::root_attribute("data-theme"),
+        };
+        view.resize_stage(next.stage);
+        view.resize_diagram(next.diagram);
+        self.screen.layout = next.layout;
+        browser::set_root_attribute("data-theme", next.theme.as_deref());
+        browser::invalidate_units();
+        before
+    }
+
+    /// Renders the printed header: the lab, its setup and the current time.
+    pub fn print_header(&self) -> Html {
+        if self.saved_screen_layout.is_none() {
+            return html! {};
+        }
+        let session = self.session(0);
+        let scenario = self.scenario.and_then(|id| session.lab().scenario(id));
+        html! {
+            <header class="paper-head">
+                <h2>
+                    { session.lab().title }
+                    if let Some(scenario) = scenario { { format!(": {}", scenario.title) } }
+                </h2>
+                <p class="number">{ format!("at {}", format_clock(session.clock())) }</p>
+                <code>{ session.setup().to_string() }</code>
+            </header>
+        }
+    }
+
+    /// Renders the printed footer: the actions and a link to the run.
+    pub fn print_footer(&self) -> Html {
+        if self.saved_screen_layout.is_none() {
+            return html! {};
+        }
+        let session = self.session(0);
+        let chips = self.views[0].panel_data.chips.iter().filter(|chip| chip.refused.is_none());
+        let mut acts: Vec<String> =
+            chips.map(|chip| format!("{} {}", format_clock(chip.time), chip.words)).collect();
+        // Also list the script's remaining lines, which are part of the experiment.
+        if let (Some(script), Some(next)) = (session.followed(), session.waits_for()) {
+            let left = script.lines.iter().filter(|line| line.number >= next.number);
+            acts.extend(left.map(|line| format!("then {line}")));
+        }
+        let more = acts.len().saturating_sub(ACTIONS_MAX);
+        html! {
+            <footer class="paper-foot">
+                <section>
+                    <h2>{ "Actions" }</h2>
+                    if acts.is_empty() { <p>{ "Nothing yet." }</p> }
+                    <ol>{ for acts.iter().take(ACTIONS_MAX).map(|act| html! { <li>{ act.clone() }</li> }) }</ol>
+                    if more > 0 { <p>{ format!("… and {more} more: the link has them all.") }</p> }
+                </section>
+                if SHARE.is_loaded() { { (SHARE.get().print_view)(&self.current_link(self.session(0))) } }
+            </footer>
+        }
+    }
+}

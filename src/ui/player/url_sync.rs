@@ -1,0 +1,159 @@
+//! Keeps the URL in sync with the run, so that copying it or reloading the page loses nothing.
+//!
+//! Updates are throttled: browsers reject frequent URL changes, and encoding thousands of actions takes time.
+
+use gloo_timers::callback::Timeout;
+use wasm_bindgen_futures::spawn_local;
+
+use faultline_play::Session;
+use faultline_play::compare::Side;
+use faultline_play::link::{Link, Look, opened_at};
+use faultline_sim::StepIndex;
+
+use crate::browser;
+use crate::chunk::AnyChunk;
+use crate::settings::Theme;
+use crate::share::SHARE;
+use crate::state::{BrowserEvent, Msg};
+
+use super::{COMPARE, Player};
+
+/// Delay before updating the URL, in milliseconds: after an action, after a seek, and during playback.
+const DELAY_AFTER_ACTION_MS: u32 = 0;
+const DELAY_AFTER_SEEK_MS: u32 = 300;
+const DELAY_WHILE_PLAYING_MS: u32 = 1_000;
+
+/// Maximum fraction of the time that may be spent on updating the URL.
+const TIME_FRACTION_MAX: f64 = 1.0 / 20.0;
+
+pub struct UrlState {
+    /// The hash that the lab was opened with, if it was entirely valid. It is reused until the user acts.
+    pub initial_hash: Option<String>,
+    /// The display options in that hash.
+    pub look: Look,
+    /// The state of each run that the URL currently encodes.
+    encoded: Vec<RunSummary>,
+    /// Timer for the next update, and its delay in milliseconds.
+    update_timer: Option<(Timeout, u32)>,
+    /// Duration of the last update, in milliseconds.
+    last_update_ms: f64,
+}
+
+/// A summary of a run for detecting a stale URL: its id, its number of actions and its position.
+#[derive(Clone, Copy, PartialEq)]
+struct RunSummary {
+    run: u32,
+    action_count: usize,
+    position: StepIndex,
+}
+
+impl RunSummary {
+    fn of(side: &Side) -> RunSummary {
+        let session = side.session();
+        RunSummary {
+            run: session.run_id().0,
+            action_count: session.inputs().len(),
+            position: session.position(),
+        }
+    }
+}
+
+impl UrlState {
+    /// Returns the URL state for runs that have just been opened.
+    pub fn new(sides: &[Side]) -> UrlState {
+        UrlState {
+            initial_hash: None,
+            look: Look::default(),
+            encoded: sides.iter().map(RunSummary::of).collect(),
+            update_timer: None,
+            last_update_ms: 0.0,
+        }
+    }
+
+    /// Removes the theme from the URL if the user has switched to a different one.
+    pub fn on_theme_change(&mut self, theme: Theme) {
+        if self.look.theme.as_ref().is_some_and(|id| id != theme.id()) {
+            self.look.theme = None;
+            self.initial_hash = None;
+        }
+    }
+}
+
+impl Player {
+    /// Schedules a URL update if the runs have changed. Does nothing if a host controls the player.
+    pub fn sync_url(&mut self) {
+        if self.host.is_some() || self.is_preparing() {
+            return;
+        }
+        let encoded: Vec<RunSummary> = self.runs.sides().iter().map(RunSummary::of).collect();
+        if encoded == self.url_state.encoded {
+            return;
+        }
+        let acted = encoded.len() != self.url_state.encoded.len()
+            || encoded
+                .iter()
+                .zip(&self.url_state.encoded)
+                .any(|(new, old)| (new.run, new.action_count) != (old.run, old.action_count));
+        // Keep the URL of an untouched lab during playback, so that a copy of it also starts playing.
+        if self.playback.is_playing()
+            && self.url_state.initial_hash.is_some()
+            && self.session(0).is_untouched()
+        {
+            return;
+        }
+        let wait = match (acted, self.playback.is_playing()) {
+            (true, false) => DELAY_AFTER_ACTION_MS,
+            (true, true) | (false, false) => DELAY_AFTER_SEEK_MS,
+            (false, true) => DELAY_WHILE_PLAYING_MS,
+        };
+        let wait = wait.max((self.url_state.last_update_ms / TIME_FRACTION_MAX) as u32);
+        if self.url_state.update_timer.as_ref().is_none_or(|(_, before)| wait < *before) {
+            let dispatch = self.dispatch(0);
+            let write = move || dispatch.emit(Msg::Screen(BrowserEvent::UpdateUrl));
+            self.url_state.update_timer = Some((Timeout::new(wait, write), wait));
+        }
+    }
+
+    /// Writes the run's actions and position to the address bar.
+    pub fn write_url(&mut self) {
+        self.url_state.update_timer = None;
+        let begun = browser::now_ms();
+        if let Some(hash) = self.hash() {
+            browser::replace_hash(&hash);
+            self.url_state.encoded = self.runs.sides().iter().map(RunSummary::of).collect();
+            self.url_state.last_update_ms = browser::now_ms() - begun;
+        }
+    }
+
+    /// Returns the hash that reproduces the current state, or `None` while the share chunk is still loading.
+    fn hash(&self) -> Option<String> {
+        let [side] = self.runs.sides() else { return Some((COMPARE.get().route)(self)) };
+        let session = side.session();
+        if let (Some(opened), true) = (&self.url_state.initial_hash, session.is_untouched()) {
+            return Some(match session.position() == self.playback.initial_position.0 {
+                true => opened.clone(),
+                false => opened_at(opened, session.position()),
+            });
+        }
+        if !SHARE.is_loaded() {
+            let dispatch = self.dispatch(0);
+            spawn_local(async move {
+                if SHARE.fetch().await {
+                    dispatch.emit(Msg::Screen(BrowserEvent::UpdateUrl));
+                }
+            });
+            return None;
+        }
+        Some((SHARE.get().route)(&self.current_link(session)))
+    }
+
+    /// Returns a link to a run, with all its actions and its current position.
+    pub fn current_link(&self, session: &Session) -> Link {
+        // A run without actions needs no script.
+        let link = match session.followed().is_none() && session.inputs().len() == 0 {
+            true => Link::new(session.setup().clone()),
+            false => Link::of_script(&session.shared(), None),
+        };
+        Link { at: Some(session.position()), look: self.url_state.look.clone(), ..link }
+    }
+}

@@ -1,0 +1,70 @@
+//! The speed menu: how fast time runs, how far a step goes, and how much the timeline shows.
+
+use yew::prelude::{Callback, Html, InputEvent, Properties, component, html};
+
+use faultline_play::labels;
+
+use crate::browser;
+use crate::state::{Msg, PlaybackMsg, SPEEDS, Stride};
+use crate::widgets::menu::segmented_control;
+use crate::widgets::{Icon, Menu};
+
+const STRIDES: [(Stride, &str); 3] =
+    [(Stride::Event, "Event"), (Stride::Message, "Message"), (Stride::Change, "Change")];
+
+/// Properties of [`SpeedMenu`].
+#[derive(PartialEq, Properties)]
+pub struct SpeedMenuProps {
+    /// The speed, as an index into [`SPEEDS`].
+    pub speed: usize,
+    /// Whether the scenario's own speed is in effect; `None` if there is no scenario.
+    pub rhythm: Option<bool>,
+    pub stride: Stride,
+    /// Whether the timeline shows only the time around the playhead.
+    pub is_around: bool,
+    pub dispatch: Callback<Msg>,
+}
+
+/// The speed menu.
+#[component]
+pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
+    let (speed, play) = (props.speed, props.dispatch.reform(Msg::Play));
+    let word = if props.rhythm == Some(true) {
+        "Scenario speed".into()
+    } else {
+        labels::speed(SPEEDS[speed])
+    };
+    let set_rhythm = play
+        .reform(move |is_own| if is_own { PlaybackMsg::Rhythm } else { PlaybackMsg::Speed(speed) });
+    let oninput = play.reform(move |event: InputEvent| {
+        PlaybackMsg::Speed(browser::target_value(&event).parse().unwrap_or(speed))
+    });
+    let filled = format!("--from:0;--to:{:.3}", speed as f64 / (SPEEDS.len() - 1) as f64);
+    html! {
+        <Menu class="pace end up" name={format!("Speed: {word}")} label={html! { <>{ word }{ Icon::Down.html() }</> }}>
+            <div class="speed">
+                if let Some(is_own) = props.rhythm {
+                    { segmented_control("Speed", [(true, "Scenario speed"), (false, "Fixed")], &is_own, &set_rhythm) }
+                }
+                <div class="setting">
+                    <span aria-hidden="true">{ "1 s on screen is" }</span>
+                    <span class="value" aria-hidden="true">{ SPEEDS[speed].to_string() }</span>
+                    <div class="slider" ~style={filled}>
+                        <input type="range" min="0" max={(SPEEDS.len() - 1).to_string()} value={speed.to_string()} {oninput}
+                            aria-label="1 s on screen is" aria-valuetext={SPEEDS[speed].to_string()} />
+                    </div>
+                </div>
+                <hr />
+            </div>
+            <div class="stride">
+                <p class="eyebrow">{ "Back and Step move by one" }</p>
+                { segmented_control("Back and Step move by one", STRIDES, &props.stride, &play.reform(PlaybackMsg::Stride)) }
+            </div>
+            <div class="zoom">
+                <hr />
+                <p class="eyebrow">{ "Zoom" }</p>
+                { segmented_control("Zoom", [(false, "Whole run"), (true, "Around the playhead")], &props.is_around, &play.reform(PlaybackMsg::ZoomToPlayhead)) }
+            </div>
+        </Menu>
+    }
+}

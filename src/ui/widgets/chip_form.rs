@@ -1,0 +1,219 @@
+//! The dialog for editing or adding one action of the script, in a form or as text.
+
+use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html};
+
+use faultline_draw::{ActionField, FieldKind, GROUPS, action_fields, action_text};
+use faultline_kit::Lab;
+use faultline_play::script::{ACTS, Line, Trigger, read_line, values};
+use faultline_play::{Chip, ChipEdit};
+use faultline_sim::Time;
+
+use crate::browser;
+use crate::state::{ChipMsg, Edit, Msg, NotifyMsg};
+
+use super::Icon;
+
+/// Properties of [`ChipForm`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct ChipFormProps {
+    /// The action's index and its chip; `None` when adding an action.
+    pub chip: Option<(usize, Chip)>,
+    /// Names of all nodes.
+    pub nodes: Vec<String>,
+    pub now: Time,
+    pub lab: &'static Lab,
+    pub dispatch: Callback<Msg>,
+}
+
+/// The form that edits or adds an action.
+#[component]
+pub fn ChipForm(props: &ChipFormProps) -> Html {
+    match &props.chip {
+        Some((index, chip)) => edit_view(props, *index, chip),
+        None => add_form(props),
+    }
+}
+
+fn edit_view(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
+    let act = |words: &'static str, icon: Icon, msg: ChipAction| {
+        let onclick = props.dispatch.reform(move |_: MouseEvent| msg.msg(index));
+        html! {
+            <button type="button" class="button" {onclick}>{ icon.html() }{ words }</button>
+        }
+    };
+    html! {
+        <div class="stack" key={format!("{} {}", chip.words, chip.time)}>
+            if let Some(why) = &chip.refused {
+                <p class="notice">{ format!("Not done: {why}.") }</p>
+            }
+            if chip.scripted {
+                <p class="soft">{ "A line of the scenario did this. If you change it, it becomes your own action." }</p>
+            }
+            <div class="row">
+                { act("Earlier", Icon::Back, ChipAction::Move(-1)) }
+                { act("Later", Icon::Step, ChipAction::Move(1)) }
+                { act("Go there", Icon::Flag, ChipAction::GoTo) }
+                { act("Delete", Icon::Cross, ChipAction::Delete) }
+            </div>
+            { fields_form(props, index, chip) }
+            { text_form(props, index, chip) }
+        </div>
+    }
+}
+
+/// The operations of the dialog's buttons.
+#[derive(Clone, Copy)]
+enum ChipAction {
+    Move(i8),
+    GoTo,
+    Delete,
+}
+
+impl ChipAction {
+    fn msg(self, index: usize) -> Msg {
+        Msg::Edit(Edit::Chip(match self {
+            ChipAction::Move(by) => ChipMsg::Move(index, by),
+            ChipAction::GoTo => ChipMsg::GoTo(index),
+            ChipAction::Delete => ChipMsg::Change(index, ChipEdit::Delete),
+        }))
+    }
+}
+
+/// Parses a time such as `1.25 s`. A decimal without a unit means seconds, as the page displays them. An integer
+/// without a unit, such as `1250`, is ambiguous and is rejected.
+fn parse_time(text: &str) -> Result<Time, String> {
+    values::time(text, if text.contains(['.', ',']) { "s" } else { "" })
+}
+
+fn fields_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
+    let fields = action_fields(&chip.words, &props.nodes);
+    let all = fields.clone();
+    let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        let value = |index: usize| browser::field_value(&event, &format!("field{index}"));
+        let mut values = Vec::new();
+        for index in 0..all.len() {
+            values.push(value(index));
+        }
+        let words = action_text(&all, &values);
+        match parse_time(&browser::field_value(&event, "time")) {
+            Ok(time) => {
+                Msg::Edit(Edit::Chip(ChipMsg::Change(index, ChipEdit::Change { time, words })))
+            }
+            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+        }
+    });
+    html! {
+        <form class="stack" {onsubmit}>
+            <div class="row act-fields">
+                <label class="field"><span>{ "At" }</span>
+                    <input type="text" class="number" name="time" aria-label="At, time" ~defaultValue={chip.time.to_script()} autofocus=true />
+                </label>
+                <>{ for fields.iter().enumerate().map(|(index, field)| field_input(props, index, field)) }</>
+                <button type="submit" class="button main">{ "Change" }</button>
+            </div>
+        </form>
+    }
+}
+
+fn field_input(props: &ChipFormProps, index: usize, field: &ActionField) -> Html {
+    let name = format!("field{index}");
+    let choice = |options: &[&str]| {
+        html! {
+            <select name={name.clone()}>
+                { for options.iter().map(|option| html! {
+                    <option value={option.to_string()} selected={*option == field.value}>
+                        { if option.is_empty() { "–" } else { option } }
+                    </option>
+                }) }
+            </select>
+        }
+    };
+    let entry = match field.kind {
+        FieldKind::Verb => choice(&compatible_verbs(&field.value)),
+        FieldKind::Node => choice(&props.nodes.iter().map(String::as_str).collect::<Vec<_>>()),
+        FieldKind::Group => choice(&[GROUPS[0], GROUPS[1], GROUPS[2], ""]),
+        FieldKind::Text | FieldKind::Setting => html! {
+            <input type="text" name={name.clone()} ~defaultValue={field.value.clone()} />
+        },
+    };
+    html! { <label class="field"><span>{ &field.label }</span>{ entry }</label> }
+}
+
+/// Returns the verbs that take the same arguments as `verb`, including `verb` itself.
+fn compatible_verbs(verb: &str) -> Vec<&str> {
+    const COMPATIBLE_VERBS: [&[&str]; 4] = [
+        &["crash", "restart", "wipe", "pause", "resume"],
+        &["slow", "slow-disk"],
+        &["cut", "heal"],
+        &["drop", "duplicate", "hurry", "corrupt"],
+    ];
+    let group = COMPATIBLE_VERBS.iter().find(|group| group.contains(&verb));
+    group.map_or_else(|| vec![verb], |group| group.to_vec())
+}
+
+fn text_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
+    let line = format!("{} {}", chip.time.to_script(), chip.words);
+    let lab = props.lab;
+    let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        let line = browser::field_value(&event, "line");
+        match parse_line(&line, lab) {
+            Ok((time, words)) => {
+                Msg::Edit(Edit::Chip(ChipMsg::Change(index, ChipEdit::Change { time, words })))
+            }
+            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+        }
+    });
+    html! {
+        <form class="acts-form wide" {onsubmit}>
+            <label class="field"><span>{ "As text" }</span>
+                <input type="text" name="line" ~defaultValue={line} />
+            </label>
+            <button type="submit" class="button">{ "Change to this" }</button>
+        </form>
+    }
+}
+
+/// Parses a script line such as `1.250s crash n1`.
+fn parse_line(line: &str, lab: &'static Lab) -> Result<(Time, String), String> {
+    let Line { trigger, act, .. } = read_line(line, lab)?;
+    match trigger {
+        Trigger::At(time) => Ok((time, act.to_string())),
+        Trigger::After(_) | Trigger::Before(_) | Trigger::When(_) | Trigger::Every(_) => {
+            Err("start the line with a time, as in 1.25s crash n1".to_string())
+        }
+    }
+}
+
+fn add_form(props: &ChipFormProps) -> Html {
+    let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        let words = browser::field_value(&event, "words").trim().to_string();
+        match parse_time(&browser::field_value(&event, "time")) {
+            Ok(time) => Msg::Edit(Edit::Chip(ChipMsg::Add(time, words))),
+            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+        }
+    });
+    html! {
+        <>
+            <form class="row act-fields" {onsubmit}>
+                <label class="field"><span>{ "At" }</span>
+                    <input type="text" class="number" name="time" aria-label="At, time" ~defaultValue={props.now.to_script()} />
+                </label>
+                <label class="field"><span>{ "Do" }</span>
+                    <input type="text" name="words" ~defaultValue={"crash leader".to_string()} autofocus=true />
+                </label>
+                <button type="submit" class="button main">{ "Add" }</button>
+            </form>
+            <details>
+                <summary>{ "Available actions" }</summary>
+                <dl class="claims">
+                    { for ACTS.iter().map(|act| html! {
+                        <div><dt><code>{ act.name }</code></dt><dd>{ act.means }</dd></div>
+                    }) }
+                </dl>
+            </details>
+        </>
+    }
+}

@@ -1,0 +1,174 @@
+//! The dialog for choosing what to compare the current run with.
+
+use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html};
+
+use faultline_kit::{Lab, Setup, Variant, VariantKind};
+use faultline_play::compare::pairs::available_pairs;
+use faultline_play::compare::suggestions::{Suggestion, suggestions};
+use faultline_play::script::change_setup;
+
+use crate::browser;
+use crate::route::{compare_hash, find_listing};
+use crate::state::{ComparisonMsg, Msg, NotifyMsg};
+
+use super::prose;
+
+/// Properties of [`CompareDialog`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct CompareDialogProps {
+    pub setup: Setup,
+    pub dispatch: Callback<Msg>,
+}
+
+/// The choice of a setup to compare the run with.
+#[component]
+pub fn CompareDialog(props: &CompareDialogProps) -> Html {
+    let setup = props.setup.clone();
+    let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        match setup_from_form(&setup, &event) {
+            Ok(setup) => Msg::Versus(ComparisonMsg::With(setup, None)),
+            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+        }
+    });
+    let lab = props.setup.lab();
+    let seed = props.setup.seed + 1;
+    html! {
+        <>
+            <ul class="suggestions">{ for suggestions(&props.setup).into_iter().map(|it| suggestion(props, it)) }</ul>
+            { lab_comparisons(lab) }
+            <h3>{ "Your actions with another variant" }</h3>
+            { main_variants(props) }
+            <form class="stack" {onsubmit}>
+                <h3>{ "Other settings, or another seed" }</h3>
+                <div class="params">
+                    <label class="field"><span>{ "Parameter" }</span>
+                        <select name="param">
+                            <option value="">{ "none" }</option>
+                            <>{ for lab.params.iter().map(|param| {
+                                let now = param.text(props.setup.param(param.name));
+                                html! { <option value={param.name}>{ format!("{} (now {now} {})", param.label, param.unit) }</option> }
+                            }) }</>
+                        </select>
+                    </label>
+                    <label class="field"><span>{ "Its other value" }</span><input name="value" inputmode="numeric" /></label>
+                    <label class="field"><span>{ "More of them, or another seed" }</span>
+                        <input name="more" placeholder={format!("name=value seed={seed}")} autocomplete="off" />
+                    </label>
+                </div>
+                <div class="row"><button type="submit" class="button main">{ "Compare settings" }</button></div>
+            </form>
+            { mutations(props) }
+        </>
+    }
+}
+
+fn suggestion(
+    props: &CompareDialogProps,
+    Suggestion { title, shows, setup, witness }: Suggestion,
+) -> Html {
+    let onclick = props
+        .dispatch
+        .reform(move |_: MouseEvent| Msg::Versus(ComparisonMsg::With(setup.clone(), witness)));
+    html! { <li><button type="button" {onclick}><b>{ title }</b>{ " " }<small>{ prose(&shows) }</small></button></li> }
+}
+
+/// Returns the other variants: only the mutations, or all except the mutations.
+fn other_variants(
+    props: &CompareDialogProps,
+    mutations: bool,
+) -> impl Iterator<Item = &'static Variant> {
+    let own = props.setup.variant().name;
+    let wanted = move |variant: &&Variant| {
+        variant.name != own && (variant.kind == VariantKind::Mutation) == mutations
+    };
+    props.setup.lab().variants.iter().filter(wanted)
+}
+
+/// Lists the main variants to compare with: as printed and corrected.
+fn main_variants(props: &CompareDialogProps) -> Html {
+    html! { <ul class="stack">{ for other_variants(props, false).map(|variant| self::variant(props, variant)) }</ul> }
+}
+
+/// Lists the mutations, each of which has one deliberate bug.
+fn mutations(props: &CompareDialogProps) -> Html {
+    let count = other_variants(props, true).count();
+    if count == 0 {
+        return html! {};
+    }
+    html! {
+        <details>
+            <summary>{ format!("{count} mutations, each with one deliberate bug") }</summary>
+            <ul class="stack">{ for other_variants(props, true).map(|variant| self::variant(props, variant)) }</ul>
+        </details>
+    }
+}
+
+/// Renders the buttons that compare with a variant, either on the current actions or on one of its witnesses.
+fn variant(props: &CompareDialogProps, variant: &Variant) -> Html {
+    let mut setup = props.setup.clone();
+    if setup.set_variant(variant.name).is_err() {
+        return html! {};
+    }
+    let here = setup.clone();
+    let onclick = props
+        .dispatch
+        .reform(move |_: MouseEvent| Msg::Versus(ComparisonMsg::With(here.clone(), None)));
+    html! {
+        <li class="stack compare-variant">
+            <div class="row">
+                <button type="button" class="button" {onclick}>{ format!("Compare with {}", variant.name) }</button>
+                <span class="small soft">{ prose(variant.what) }</span>
+            </div>
+            if !variant.witnesses.is_empty() {
+                <details class="small">
+                    <summary>{ "On a script that shows the difference" }</summary>
+                    <ul>
+                        { for variant.witnesses.iter().map(|witness| {
+                            let setup = setup.clone();
+                            let onclick = props.dispatch.reform(move |_: MouseEvent| {
+                                Msg::Versus(ComparisonMsg::With(setup.clone(), Some(witness)))
+                            });
+                            html! {
+                                <li><button type="button" class="button small quiet compare-witness" {onclick}>
+                                    { format!("{}: {}", witness.flaw, witness.shows) }
+                                </button></li>
+                            }
+                        }) }
+                    </ul>
+                </details>
+            }
+        </li>
+    }
+}
+
+/// Links to comparisons with other labs that solve the same problem.
+fn lab_comparisons(lab: &Lab) -> Html {
+    let own = available_pairs().filter(|pair| pair.labs.contains(&lab.id));
+    html! {
+        <>
+            { for own.map(|pair| {
+                let titles = pair.labs.map(|id| find_listing(id).map_or(id, |lab| lab.title)).join(" | ");
+                html! {
+                    <section class="stack">
+                        <h3>{ "Another algorithm" }</h3>
+                        <p><a class="button" href={format!("#{}", compare_hash(pair.id, &[]))}>{ titles }</a>{ " " }{ pair.summary }</p>
+                    </section>
+                }
+            }) }
+        </>
+    }
+}
+
+fn setup_from_form(setup: &Setup, event: &SubmitEvent) -> Result<Setup, String> {
+    let mut other = setup.clone();
+    let field = |name: &str| browser::field_value(event, name).trim().to_string();
+    if let Some(param) = setup.lab().param(&field("param")) {
+        other.set_param(param.name, param.read(&field("value"))?)?;
+    }
+    change_setup(&mut other, &field("more"))?;
+    if other == *setup {
+        return Err("choose a parameter and another value for it, or another seed".to_string());
+    }
+    Ok(other)
+}

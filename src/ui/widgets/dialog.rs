@@ -1,0 +1,239 @@
+//! The dialog frame, and three dialogs: keyboard help, the fault list, and sending a command to a node.
+
+use yew::prelude::{Callback, Event, Html, MouseEvent, Properties, SubmitEvent, component, html};
+
+use faultline_kit::Lab;
+use faultline_play::announce::Level;
+use faultline_play::embed::options::Motion;
+use faultline_play::strip::{STAGES, stage_meaning, strip_row};
+use faultline_sim::faults::FaultRecord;
+use faultline_sim::{NodeId, Scene};
+
+use crate::browser;
+use crate::keys::{BINDINGS, Binding, Chord, Scope};
+use crate::settings::{Settings, Theme, read_motion};
+use crate::shared::Shared;
+use crate::state::{Edit, Msg, PanelMsg, PlaybackMsg, SelectionMsg};
+
+use super::{Icon, icon_button, prose, spoken_name};
+
+/// Renders a modal `<dialog>`, which the caller must open. Escape or the close button closes it and restores the focus.
+pub fn dialog(title: &'static str, dispatch: &Callback<Msg>, body: Html) -> Html {
+    let closed = dispatch.reform(|_: Event| Msg::Show(PanelMsg::Open(None)));
+    // Closing natively fires the same `close` event as Escape does.
+    let close = Callback::from(|event: MouseEvent| browser::close_dialog(&event));
+    html! {
+        <dialog onclose={closed} aria-labelledby="dialog-title">
+            <div class="dialog-head">
+                <h2 id="dialog-title">{ title }</h2>
+                { icon_button("button square quiet", Icon::Cross, "Close", close) }
+            </div>
+            <div class="dialog-body">{ body }</div>
+        </dialog>
+    }
+}
+
+/// Properties of [`Help`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct HelpProps {
+    pub settings: Settings,
+    pub set_settings: Callback<Settings>,
+    /// Whether the help is for a comparison, which lacks some shortcuts.
+    pub several: bool,
+}
+
+/// The keyboard map and the accessibility settings.
+#[component]
+pub fn Help(props: &HelpProps) -> Html {
+    let settings = props.settings.clone();
+    let onchange = props.set_settings.reform(move |event: Event| Settings {
+        character_keys_enabled: browser::is_checked(&event),
+        ..settings.clone()
+    });
+    let settings = props.settings.clone();
+    let announce = props.set_settings.reform(move |event: Event| Settings {
+        announce: Level::read(&browser::target_value(&event)).unwrap_or(Level::KeyEvents),
+        ..settings.clone()
+    });
+    let settings = props.settings.clone();
+    let theme = props.set_settings.reform(move |event: Event| Settings {
+        theme: Theme::from_id(&browser::target_value(&event)).unwrap_or(Theme::Auto),
+        ..settings.clone()
+    });
+    let settings = props.settings.clone();
+    let motion = props.set_settings.reform(move |event: Event| Settings {
+        motion: read_motion(&browser::target_value(&event)),
+        ..settings.clone()
+    });
+    html! {
+        <>
+            <label class="field row">
+                <span>{ "Colours and sizes" }</span>
+                <select onchange={theme}>
+                    { for Theme::ALL.into_iter().map(|theme| html! {
+                        <option value={theme.id()} selected={theme == props.settings.theme}>{ theme.label() }</option>
+                    }) }
+                </select>
+            </label>
+            <label class="field row">
+                <span>{ "Motion" }</span>
+                <select onchange={motion}>
+                    { for [(Motion::Auto, "Automatic"), (Motion::Reduce, "Still"), (Motion::Full, "Moving")].into_iter().map(|(motion, word)| html! {
+                        <option value={motion.word()} selected={motion == props.settings.motion}>{ word }</option>
+                    }) }
+                </select>
+            </label>
+            <label class="field row">
+                <span>{ "Screen reader announcements during playback" }</span>
+                <select onchange={announce}>
+                    { for Level::ALL.into_iter().map(|level| html! {
+                        <option value={level.id()} selected={level == props.settings.announce}>{ level.word() }</option>
+                    }) }
+                </select>
+            </label>
+            <label class="check">
+                <input type="checkbox" checked={props.settings.character_keys_enabled} {onchange} />
+                { "Single letters are keys while the stage has the focus" }
+            </label>
+            <>{ for Scope::ALL.into_iter().map(|scope| keyboard_map(scope, props.several)) }</>
+        </>
+    }
+}
+
+fn keyboard_map(scope: Scope, several: bool) -> Html {
+    let has = |binding: &&Binding| {
+        let counts = |chord: &Chord| !several || chord.command.applies_to_comparison();
+        binding.scope == scope && binding.keys.iter().all(counts)
+    };
+    let bindings: Vec<&Binding> = BINDINGS.iter().filter(has).collect();
+    if bindings.is_empty() {
+        return html! {};
+    }
+    html! {
+        <section class="stack">
+            <h2 class="keys-head">{ scope.heading() }</h2>
+            <dl class="keys">
+                { for bindings.into_iter().map(|binding| html! {
+                    <div><dt><kbd>{ binding.label }</kbd></dt><dd>{ binding.description }</dd></div>
+                }) }
+            </dl>
+        </section>
+    }
+}
+
+/// Properties of [`FaultList`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct FaultListProps {
+    pub scene: Shared<Scene>,
+    pub dispatch: Callback<Msg>,
+}
+
+/// The list of the run's faults.
+#[component]
+pub fn FaultList(props: &FaultListProps) -> Html {
+    html! {
+        <>
+            if props.scene.faults.is_empty() { <p>{ "There is no fault yet." }</p> }
+            if !props.scene.faults.is_empty() { { fault_table(&props.scene, &props.dispatch) } }
+            <h3>{ "Definitions" }</h3>
+            { stage_definitions() }
+            <p><a href="#/glossary" target="_blank" rel="noopener">{ "All words, in a page of their own" }</a></p>
+        </>
+    }
+}
+
+/// Renders the definitions of the fault stages.
+pub fn stage_definitions() -> Html {
+    html! {
+        <dl class="terms">
+            { for STAGES.into_iter().map(|stage| html! {
+                <div>
+                    <dt>{ Icon::of_stage(stage).html() }{ stage.word() }</dt>
+                    <dd>{ stage_meaning(stage) }</dd>
+                </div>
+            }) }
+        </dl>
+    }
+}
+
+/// Renders a table of the faults, with the time at which each reached each stage.
+pub fn fault_table(scene: &Scene, dispatch: &Callback<Msg>) -> Html {
+    html! {
+        <div class="scroll" tabindex="0">
+            <table class="table">
+                <thead><tr>
+                    <th>{ "Fault" }</th><th>{ "Introduced" }</th><th>{ "Reached" }</th>
+                    <th><span class="unseen">{ "Show" }</span></th>
+                </tr></thead>
+                <tbody>
+                    { for scene.faults.iter().enumerate().map(|(index, fault)| row(dispatch, index, fault)) }
+                </tbody>
+            </table>
+        </div>
+    }
+}
+
+fn row(dispatch: &Callback<Msg>, index: usize, fault: &FaultRecord) -> Html {
+    let show = dispatch.reform(move |_: MouseEvent| Msg::Choose(SelectionMsg::Fault(Some(index))));
+    let row = strip_row(Some(fault));
+    let reached = row.cells.iter().chain(&row.exit).filter_map(|cell| {
+        let reached = cell.reached.as_ref()?;
+        let position = cell.shown_at.unwrap_or(reached.step) + 1;
+        let seek = dispatch.reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::ToStep(position)));
+        Some(html! {
+            <li><button type="button" class="chip" onclick={seek} title={reached.note.clone()}>
+                { Icon::of_stage(cell.stage).html() }{ cell.stage.word() }
+                <span class="soft number">{ cell.when() }</span>
+                <span class="unseen">{ ": go there" }</span>
+            </button></li>
+        })
+    });
+    html! {
+        <tr>
+            <td><code>{ fault.what.clone() }</code></td>
+            <td class="number">{ fault.introduced().time.to_string() }</td>
+            <td>
+                <ul class="row">{ for reached }</ul>
+            </td>
+            <td>
+                <button type="button" class="button small" onclick={show}>
+                    { "Show" }<span class="unseen">{ format!(" {} on the timeline", fault.id) }</span>
+                </button>
+            </td>
+        </tr>
+    }
+}
+
+/// Properties of [`CommandDialog`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct CommandDialogProps {
+    pub lab: &'static Lab,
+    pub node: NodeId,
+    pub dispatch: Callback<Msg>,
+}
+
+/// The form that sends a command to a node.
+#[component]
+pub fn CommandDialog(props: &CommandDialogProps) -> Html {
+    let node = props.node;
+    let commands = props.lab.commands_of(node);
+    let example = commands.first().map_or(String::new(), |claim| claim.example());
+    let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        Msg::Edit(Edit::Ask(node, browser::field_value(&event, "words")))
+    });
+    html! {
+        <form class="stack" {onsubmit}>
+            <label class="field">
+                <span>{ format!("Request from {}", spoken_name(node)) }</span>
+                <input type="text" name="words" ~defaultValue={example} autofocus=true />
+            </label>
+            <dl class="claims">
+                { for commands.iter().map(|claim| html! {
+                    <div><dt><code>{ claim.name }</code></dt><dd>{ prose(claim.means) }</dd></div>
+                }) }
+            </dl>
+            <div class="row"><button type="submit" class="button main">{ "Send" }</button></div>
+        </form>
+    }
+}

@@ -1,0 +1,214 @@
+//! Forms for actions with numeric parameters: slowdown, clock skew and link settings.
+
+use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html};
+
+use faultline_kit::{Definition, Lab};
+use faultline_play::labels;
+use faultline_play::script::values;
+use faultline_sim::{Input, LinkSettings, NodeId, Scene};
+
+use crate::browser;
+use crate::shared::Shared;
+use crate::state::{Edit, Msg, NotifyMsg};
+
+use super::{prose, short, spoken_name};
+
+/// Renders an uncontrolled text field: the DOM holds its value until the form is submitted.
+fn input(label: &'static str, field: &'static str, value: String, name: String) -> Html {
+    html! {
+        <label class="field">
+            <span>{ label }</span>
+            <input type="text" class="number" name={field} aria-label={name} ~defaultValue={value} />
+        </label>
+    }
+}
+
+/// Renders buttons that fill a field with common values.
+pub fn presets(field: &'static str, values: &'static [&'static str]) -> Html {
+    html! {
+        <div class="row presets">
+            { for values.iter().map(|value| {
+                let onclick =
+                    Callback::from(move |event: MouseEvent| browser::set_field_value(&event, field, value));
+                html! { <button type="button" class="button small" {onclick}>{ *value }</button> }
+            }) }
+        </div>
+    }
+}
+
+/// Properties of [`NodeForm`].
+#[derive(PartialEq, Properties)]
+pub struct NodeFormProps {
+    pub node: NodeId,
+    pub lab: &'static Lab,
+    pub down: bool,
+    pub dispatch: Callback<Msg>,
+}
+
+/// Preset delays. The first removes the slowdown, and the second is the default.
+const DELAY_PRESETS: &[&str] = &["0s", "50ms", "200ms", "1s"];
+/// Preset clock skews, in percent.
+const SKEW_PRESETS: &[&str] = &["0", "5", "-5", "20"];
+
+/// The form with the faults of a node.
+#[component]
+pub fn NodeForm(props: &NodeFormProps) -> Html {
+    let id = props.node;
+    if props.down {
+        return html! {};
+    }
+    let name = spoken_name(id);
+    html! {
+        <section class="facts">
+            <h2>{ "Disturb it" }</h2>
+            { action_form(props, "Each event takes", DELAY_PRESETS, format!("Slow {name}"), |id, text| {
+                values::span(text, "").map(|span| Input::Slow(id, span))
+            }) }
+            { action_form(props, "Each write takes", DELAY_PRESETS, format!("Slow disk of {name}"), |id, text| {
+                values::span(text, "").map(|span| Input::SlowDisk(id, span))
+            }) }
+            { action_form(props, "Clock off by, %", SKEW_PRESETS, format!("Skew clock of {name}"), |id, text| {
+                values::skew(text, "%").map(|ppm| Input::Skew(id, ppm))
+            }) }
+            <>{ for props.lab.faults_of(id).into_iter().map(|claim| lab_fault(props, claim)) }</>
+        </section>
+    }
+}
+
+/// Renders a form with one numeric field. `read` turns its text into an input.
+fn action_form(
+    props: &NodeFormProps,
+    label: &'static str,
+    values: &'static [&'static str],
+    words: String,
+    read: fn(NodeId, &str) -> Result<Input, String>,
+) -> Html {
+    let id = props.node;
+    let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        match read(id, &browser::field_value(&event, "number")) {
+            Ok(input) => Msg::Edit(Edit::Act(vec![input])),
+            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+        }
+    });
+    html! {
+        <form class="acts-form" {onsubmit}>
+            { input(label, "number", values[1].to_string(), format!("{words}: {label}")) }
+            <div class="row">
+                { presets("number", values) }
+                <button type="submit" class="button small main">{ words }</button>
+            </div>
+        </form>
+    }
+}
+
+/// Renders the form for a lab-specific fault. If the fault takes arguments, the form has a text field.
+fn lab_fault(props: &NodeFormProps, claim: &'static Definition) -> Html {
+    let id = props.node;
+    let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        Msg::Edit(Edit::Act(vec![Input::Fault(
+            id,
+            browser::field_value(&event, "words").trim().to_string(),
+        )]))
+    });
+    let is_fixed = !claim.name.contains(' ');
+    let (kind, label) = match is_fixed {
+        true => ("hidden", labels::action(props.lab, &format!("fault {id} {}", claim.name))),
+        false => ("text", format!("Inject into {}", spoken_name(id))),
+    };
+    html! {
+        <form class="row" {onsubmit}>
+            <input type={kind} name="words" aria-label={format!("Fault: {}", claim.name)} ~defaultValue={claim.example()} />
+            <button type="submit" class="button small">
+                { label }
+            </button>
+            <span class="small soft">{ prose(claim.means) }</span>
+        </form>
+    }
+}
+
+/// Properties of [`LinkForm`].
+#[derive(PartialEq, Properties)]
+pub struct LinkFormProps {
+    pub scene: Shared<Scene>,
+    pub a: NodeId,
+    pub b: NodeId,
+    pub dispatch: Callback<Msg>,
+}
+
+/// The form with the faults of a link.
+#[component]
+pub fn LinkForm(props: &LinkFormProps) -> Html {
+    let (a, b) = (props.a, props.b);
+    let now = link_settings(&props.scene, a, b);
+    let default = props.scene.default_link;
+    let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        let mut settings = default;
+        let set = |name: &str| {
+            settings.set(&values::link_setting(name, &browser::field_value(&event, name)))
+        };
+        match ["latency", "loss", "duplication", "corruption"].into_iter().try_for_each(set) {
+            Ok(()) => {
+                Msg::Edit(Edit::Act(inputs(&browser::field_value(&event, "way"), a, b, settings)))
+            }
+            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+        }
+    });
+    let (first, second) = (short(a), short(b));
+    let choice = |value: &'static str, words: String| {
+        html! {
+            <label class="check">
+                <input type="radio" name="way" {value} ~defaultChecked={value == "both"} />{ words }
+            </label>
+        }
+    };
+    html! {
+        <>
+            <p class="inspect-head"><strong>{ format!("link {first} to {second}") }</strong></p>
+            <form class="facts" {onsubmit}>
+                <h2>{ "Effects on messages" }</h2>
+                <div class="acts-form two">
+                    { input("Latency: 10ms, 5ms..15ms, pareto:5ms,1.5", "latency", now.latency.to_string(), "Latency".into()) }
+                    { input("Loses", "loss", now.loss.to_string(), "Loss".into()) }
+                    { input("Sends twice", "duplication", now.duplication.to_string(), "Duplication".into()) }
+                    { input("Damages", "corruption", now.corruption.to_string(), "Corruption".into()) }
+                </div>
+                { preset_group("Latency", "latency", &["5ms", "50ms", "20ms..200ms", "1s"]) }
+                { preset_group("Loses", "loss", &["0%", "10%", "30%", "100%"]) }
+                { preset_group("Sends twice", "duplication", &["0%", "10%", "50%"]) }
+                <fieldset>
+                    <legend class="unseen">{ "Direction" }</legend>
+                    { choice("both", "both ways".into()) }
+                    { choice("there", format!("only {first} → {second}")) }
+                    { choice("back", format!("only {second} → {first}")) }
+                </fieldset>
+                <button type="submit" class="button main">{ "Apply to the link" }</button>
+            </form>
+        </>
+    }
+}
+
+fn preset_group(label: &'static str, field: &'static str, values: &'static [&'static str]) -> Html {
+    html! {
+        <div class="row" role="group" aria-label={label}>
+            <span class="small soft preset-label">{ label }</span>{ presets(field, values) }
+        </div>
+    }
+}
+
+/// Returns the inputs that apply `settings` to one or both directions of a link.
+fn inputs(way: &str, a: NodeId, b: NodeId, settings: LinkSettings) -> Vec<Input> {
+    let (there, back) = (Input::Link(a, b, settings), Input::Link(b, a, settings));
+    match way {
+        "there" => vec![there],
+        "back" => vec![back],
+        _ => vec![there, back],
+    }
+}
+
+fn link_settings(scene: &Scene, a: NodeId, b: NodeId) -> LinkSettings {
+    let own = scene.links.iter().find(|link| (link.from, link.to) == (a, b));
+    own.and_then(|link| link.settings).unwrap_or(scene.default_link)
+}

@@ -1,0 +1,193 @@
+//! Drop-down menus and their items. On a phone, a menu opens as a bottom sheet.
+
+use gloo_events::EventListener;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::browser;
+
+use super::Icon;
+
+/// Selector of the focusable elements in a menu.
+const FOCUSABLE_SELECTOR: &str = ".menu :is(a, button, input, select, textarea):not(:disabled)";
+
+#[derive(Properties, PartialEq)]
+pub struct MenuProps {
+    /// The content of the button.
+    pub label: Html,
+    /// The button's accessible name, if its content is not descriptive enough.
+    #[prop_or_default]
+    pub name: Option<AttrValue>,
+    #[prop_or(classes!("button", "quiet"))]
+    pub button: Classes,
+    /// Where the menu opens: `end` aligns its right edge, `up` puts it above the button.
+    #[prop_or_default]
+    pub class: Classes,
+    #[prop_or_default]
+    pub onopen: Callback<()>,
+    pub children: Html,
+}
+
+/// A button with a drop-down menu. The menu closes on Escape, when an item is chosen, and when the user clicks or
+/// focuses outside it.
+#[component]
+pub fn Menu(props: &MenuProps) -> Html {
+    let is_open = use_state_eq(|| false);
+    let (root, button) = (use_node_ref(), use_node_ref());
+    use_effect_with(*is_open, {
+        let (root, is_open) = (root.clone(), is_open.clone());
+        move |&opened| {
+            let root = root.cast::<Element>().filter(|_| opened);
+            let listeners = root.map(|root| {
+                browser::fit_into_window(&root, ".menu");
+                ["pointerdown", "focusin"].map(|kind| {
+                    let (root, is_open) = (root.clone(), is_open.clone());
+                    EventListener::new(&browser::document(), kind, move |event| {
+                        if !browser::is_within(event, &root) {
+                            is_open.set(false);
+                        }
+                    })
+                })
+            });
+            move || drop(listeners)
+        }
+    });
+    // Focus the button before an item opens a dialog, so that closing the dialog returns the focus to it.
+    let close = {
+        let (is_open, button) = (is_open.clone(), button.clone());
+        move || {
+            button.cast::<Element>().inspect(|button| _ = browser::try_focus(button));
+            is_open.set(false);
+        }
+    };
+    let toggle = {
+        let (is_open, onopen) = (is_open.clone(), props.onopen.clone());
+        move |_: MouseEvent| {
+            if !*is_open {
+                onopen.emit(());
+            }
+            is_open.set(!*is_open);
+        }
+    };
+    let choose = {
+        let close = close.clone();
+        move |event: MouseEvent| {
+            if browser::closest(&event, ".item:not(.stays)").is_some() {
+                close();
+            }
+        }
+    };
+    let onkeydown = {
+        let (opened, root) = (*is_open, root.clone());
+        move |event: KeyboardEvent| {
+            let is_field = browser::focus_is_in("[type=range], select, textarea");
+            match (event.key().as_str(), root.cast::<Element>()) {
+                ("Escape", _) if opened => close(),
+                (key @ ("ArrowDown" | "ArrowUp"), Some(root)) if opened && !is_field => {
+                    browser::focus_next(&root, FOCUSABLE_SELECTOR, key == "ArrowDown");
+                }
+                _ => return,
+            }
+            event.prevent_default();
+            event.stop_propagation();
+        }
+    };
+    html! {
+        <div class={classes!("menu-anchor", props.class.clone())} ref={root} {onkeydown}>
+            <button type="button" class={props.button.clone()} ref={button} onclick={toggle}
+                aria-label={props.name.clone()} aria-expanded={is_open.to_string()}>
+                { props.label.clone() }
+            </button>
+            if *is_open {
+                <div class="menu" onclick={choose}>{ props.children.clone() }</div>
+            }
+        </div>
+    }
+}
+
+/// Builder for a menu item.
+pub struct Item {
+    icon: Icon,
+    text: AttrValue,
+    description: &'static str,
+    note: AttrValue,
+    is_current: bool,
+}
+
+impl Item {
+    pub fn new(icon: Icon, text: impl Into<AttrValue>) -> Item {
+        Item {
+            icon,
+            text: text.into(),
+            description: "",
+            note: AttrValue::default(),
+            is_current: false,
+        }
+    }
+
+    /// Adds a description below the label.
+    pub fn description(self, about: &'static str) -> Item {
+        Item { description: about, ..self }
+    }
+
+    /// Adds a short note on the right, such as a duration or a shortcut.
+    pub fn note(self, aside: impl Into<AttrValue>) -> Item {
+        Item { note: aside.into(), ..self }
+    }
+
+    /// Marks the item as the current one.
+    pub fn current(self, is_current: bool) -> Item {
+        Item { is_current, ..self }
+    }
+
+    /// Renders the item as a button, which is disabled if there is no callback.
+    pub fn button(self, onclick: impl Into<Option<Callback<MouseEvent>>>) -> Html {
+        let onclick = onclick.into();
+        html! {
+            <button type="button" class="item" disabled={onclick.is_none()} {onclick}
+                aria-current={self.is_current.then_some("true")}>{ self.content() }</button>
+        }
+    }
+
+    /// Renders the item as a link to a route.
+    pub fn link(self, hash: &str) -> Html {
+        html! {
+            <a class="item" href={format!("#{hash}")} aria-current={self.is_current.then_some("true")}>
+                { self.content() }
+            </a>
+        }
+    }
+
+    fn content(&self) -> Html {
+        html! {
+            <>
+                { self.icon.html() }
+                <span>{ self.text.clone() }if !self.description.is_empty() { <small>{ self.description }</small> }</span>
+                if !self.note.is_empty() {
+                    <small class="aside">{ self.note.clone() }</small>
+                }
+            </>
+        }
+    }
+}
+
+/// Renders a segmented control: a row of buttons, one of which is selected.
+pub fn segmented_control<T: Clone + PartialEq + 'static>(
+    name: &'static str,
+    options: impl IntoIterator<Item = (T, &'static str)>,
+    chosen: &T,
+    choose: &Callback<T>,
+) -> Html {
+    let segment = |(value, word): (T, &'static str)| {
+        let is_chosen = (value == *chosen).to_string();
+        let onclick = choose.reform(move |_: MouseEvent| value.clone());
+        html! { <button type="button" data-segment={word} aria-pressed={is_chosen} {onclick}>{ word }</button> }
+    };
+    html! { <div class="segments" role="group" aria-label={name}>{ for options.into_iter().map(segment) }</div> }
+}
+
+/// Renders a labelled on/off switch.
+pub fn switch(name: &'static str, is_on: bool, set: &Callback<bool>) -> Html {
+    let onclick = set.reform(move |_: MouseEvent| !is_on);
+    html! { <button type="button" class="toggle" role="switch" aria-checked={is_on.to_string()} {onclick}>{ name }</button> }
+}

@@ -1,0 +1,115 @@
+//! The "More" dialog: further actions on the selection, such as firing a timer or adding a delay.
+
+use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html};
+
+use faultline_kit::Lab;
+use faultline_play::script::values;
+use faultline_play::words::{SceneExt, format_span};
+use faultline_sim::view::{SceneNode, SceneTimer};
+use faultline_sim::{Condition, Input, MsgId, Scene};
+
+use crate::browser;
+use crate::shared::Shared;
+use crate::state::{Edit, Msg, NotifyMsg, Selection};
+
+use super::forms::presets;
+use super::{LinkForm, NodeForm, spoken_name};
+
+/// Properties of [`MoreActions`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct MoreActionsProps {
+    pub scene: Shared<Scene>,
+    pub selection: Selection,
+    pub lab: &'static Lab,
+    pub dispatch: Callback<Msg>,
+}
+
+/// Further actions on the selection.
+#[component]
+pub fn MoreActions(props: &MoreActionsProps) -> Html {
+    let (scene, dispatch) = (props.scene.clone(), props.dispatch.clone());
+    match props.selection {
+        Selection::Node(id) => {
+            props.scene.node(id).map_or_else(no_selection_notice, |node| node_actions(props, node))
+        }
+        Selection::Link(a, b) => html! { <LinkForm {scene} {a} {b} {dispatch} /> },
+        Selection::Message(id) => message_actions(props, id),
+        Selection::Nothing | Selection::Request(_) => no_selection_notice(),
+    }
+}
+
+fn no_selection_notice() -> Html {
+    html! { <p>{ "Select a node, a link or a message first." }</p> }
+}
+
+fn node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
+    let timer = |timer: &SceneTimer| {
+        let input = Input::FireTimer(node.id, timer.name.clone());
+        let fire =
+            props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Act(vec![input.clone()])));
+        html! {
+            <li class="row">
+                <button type="button" class="button small" onclick={fire}>
+                    { format!("Fire {} timer of {}", timer.name, spoken_name(node.id)) }
+                </button>
+                <span class="soft small">{ format!("due in {}", format_span(timer.due.since(props.scene.time))) }</span>
+            </li>
+        }
+    };
+    let timers = node.condition != Condition::Down && !node.timers.is_empty();
+    html! {
+        <>
+            if timers {
+                <section class="facts">
+                    <h2>{ "Timers" }</h2>
+                    <ul class="stack">{ for node.timers.iter().map(timer) }</ul>
+                </section>
+            }
+            <NodeForm
+                node={node.id}
+                lab={props.lab}
+                down={node.condition == Condition::Down}
+                dispatch={props.dispatch.clone()}
+            />
+            if node.condition == Condition::Down {
+                <p>{ format!("{} is down. Restart it to inject further faults.", node.id) }</p>
+            }
+        </>
+    }
+}
+
+fn message_actions(props: &MoreActionsProps, id: MsgId) -> Html {
+    let act = |words: &'static str, input: Input| {
+        let onclick =
+            props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Act(vec![input.clone()])));
+        html! { <button type="button" class="button small" {onclick}>{ words }</button> }
+    };
+    let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        let text = browser::field_value(&event, "number");
+        match values::span(&text, "") {
+            Ok(span) => Msg::Edit(Edit::Act(vec![Input::Delay(id, span)])),
+            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+        }
+    });
+    html! {
+        <>
+            <p><strong>{ format!("message {}", id.0) }</strong></p>
+            <form class="acts-form" {onsubmit}>
+                <label class="field"><span>{ "Later by" }</span>
+                    <input type="text" class="number" name="number" ~defaultValue={"50ms".to_string()} autofocus=true />
+                </label>
+                <div class="row">
+                    { presets("number", &["10ms", "50ms", "200ms", "1s"]) }
+                    <button type="submit" class="button small main">{ "Delay it" }</button>
+                </div>
+            </form>
+            <div class="row">
+                { act("Drop", Input::Drop(id)) }
+                { act("Duplicate", Input::Duplicate(id)) }
+                { act("Damage", Input::Corrupt(id)) }
+                { act("Deliver now", Input::Hurry(id)) }
+            </div>
+        </>
+    }
+}

@@ -1,0 +1,187 @@
+//! The control for one setting: a label, an editable value with its unit, and a slider.
+
+use yew::prelude::*;
+
+use faultline_kit::{Lab, Param};
+use faultline_play::labels;
+use faultline_play::narrate::capital;
+use faultline_play::script::values;
+
+use crate::browser;
+
+/// A parameter and its current value.
+pub type ParamSetting = (&'static Param, u64);
+
+#[derive(Properties, PartialEq)]
+pub struct SettingProps {
+    /// The lab, which labels the choices.
+    pub lab: &'static Lab,
+    /// One parameter, or the two ends of a range.
+    pub params: Vec<ParamSetting>,
+    /// Receives the new value, or an error if the typed text is invalid.
+    pub onchange: Callback<Result<ParamSetting, String>>,
+}
+
+/// Groups parameters into settings: `NAME_min` and a following `NAME_max` share one.
+pub fn group_params(params: &[ParamSetting]) -> Vec<Vec<ParamSetting>> {
+    let is_range = |low: &ParamSetting, high: &ParamSetting| {
+        low.0
+            .name
+            .strip_suffix("_min")
+            .is_some_and(|stem| high.0.name.strip_suffix("_max") == Some(stem))
+    };
+    params.chunk_by(is_range).map(<[ParamSetting]>::to_vec).collect()
+}
+
+/// Renders the choices of a parameter as the options of a drop-down list, with `value` selected.
+pub fn options(lab: &Lab, param: &Param, value: u64) -> Html {
+    let chosen = param.text(value);
+    let option = |word: &&'static str| {
+        html! { <option value={*word} selected={*word == chosen}>{ labels::choice(lab, param, word) }</option> }
+    };
+    html! { <>{ for param.choices.iter().map(option) }</> }
+}
+
+#[component]
+pub fn Setting(props: &SettingProps) -> Html {
+    // Index and current value of the thumb being dragged.
+    let dragged = use_state_eq(|| None::<(usize, u64)>);
+    let (param, value) = props.params[0];
+    let read = |param: &'static Param| {
+        let dragged = dragged.clone();
+        props.onchange.reform(move |event: Event| {
+            dragged.set(None);
+            values::param(param, &browser::target_value(&event)).map(|value| (param, value))
+        })
+    };
+    if !param.choices.is_empty() {
+        return html! {
+            <label class="setting act-load">
+                <span>{ param.label }</span>
+                <select onchange={read(param)}>
+                    { options(props.lab, param, value) }
+                </select>
+            </label>
+        };
+    }
+    let steps = slider_stops(&props.params);
+    let shown = |index: usize| {
+        dragged.filter(|(own, _)| *own == index).map_or(props.params[index].1, |it| it.1)
+    };
+    let step_of = |index: usize| steps.partition_point(|step| *step < shown(index));
+    let slider = |(index, &(param, _)): (usize, &ParamSetting)| {
+        let value_at = {
+            let steps = steps.clone();
+            move |event: &Event| {
+                steps[browser::target_value(event)
+                    .parse::<usize>()
+                    .unwrap_or_default()
+                    .min(steps.len() - 1)]
+            }
+        };
+        let oninput = {
+            let (dragged, value_at) = (dragged.clone(), value_at.clone());
+            move |event: InputEvent| dragged.set(Some((index, value_at(&event))))
+        };
+        let dragged = dragged.clone();
+        let onchange = props.onchange.reform(move |event: Event| {
+            dragged.set(None);
+            Ok((param, value_at(&event)))
+        });
+        html! {
+            <input type="range" min="0" max={(steps.len() - 1).to_string()} value={step_of(index).to_string()}
+                aria-label={param.label} aria-valuetext={labels::setting(param, shown(index))} {oninput} {onchange} />
+        }
+    };
+    let share = |index: usize| step_of(index) as f64 / (steps.len() - 1).max(1) as f64;
+    let (name, filled, output) = match props.params[..] {
+        [_, (high, _)] => {
+            let name = capital(param.label.split_once(' ').map_or(param.label, |(_, rest)| rest));
+            (
+                name,
+                (share(0), share(1)),
+                html! { <span class="value">{ format!("{}–{} {}", shown(0), shown(1), high.unit) }</span> },
+            )
+        }
+        _ => {
+            let (text, unit) = (shown(0).to_string(), param.unit);
+            let name = if unit.is_empty() {
+                format!("{}, number", param.label)
+            } else {
+                format!("{}, {unit}", param.label)
+            };
+            let field = html! {
+                <span class="value">
+                    <input type="text" inputmode="numeric" maxlength="40" ~style={format!("--digits:{}", text.len())}
+                        value={text.clone()} aria-label={name} onchange={read(param)} />
+                    { unit }
+                </span>
+            };
+            (param.label.to_string(), (0.0, share(0)), field)
+        }
+    };
+    html! {
+        <div class="setting act-load" role="group" aria-label={name.clone()}>
+            <span aria-hidden="true" title={name.clone()}>{ name }</span>
+            { output }
+            <div class="slider" ~style={format!("--from:{:.3};--to:{:.3}", filled.0, filled.1)}>
+                { for props.params.iter().enumerate().map(slider) }
+            </div>
+        </div>
+    }
+}
+
+/// Returns a slider's stops: every value of a small range, otherwise round values. The limits, the defaults and the
+/// current values are always included.
+fn slider_stops(params: &[ParamSetting]) -> Vec<u64> {
+    let (least, greatest) = (params[0].0.range.0, params[params.len() - 1].0.range.1);
+    let mut steps: Vec<u64> = match greatest - least {
+        0..=30 => (least..=greatest).collect(),
+        _ if greatest == 100 => (0..=100).step_by(5).collect(),
+        _ => {
+            let decades = std::iter::successors(Some(1_u64), |decade| decade.checked_mul(10));
+            decades
+                .flat_map(|decade| {
+                    [10, 15, 20, 30, 50, 70].map(|step| decade.saturating_mul(step) / 10)
+                })
+                .collect()
+        }
+    };
+    // Limit a range slider to values near its defaults, so that its two thumbs do not overlap. The setup dialog
+    // accepts any value.
+    let (least, greatest) = match params {
+        [(low, from), (high, to)] => (
+            least.max(low.default / 8).min(*from),
+            greatest.min(high.default.saturating_mul(5)).max(*to),
+        ),
+        _ => (least, greatest),
+    };
+    steps.extend(
+        params.iter().flat_map(|(param, value)| [*value, param.default]).chain([least, greatest]),
+    );
+    steps.retain(|step| (least..=greatest).contains(step));
+    steps.sort_unstable();
+    steps.dedup();
+    steps
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    static LOW: Param = Param::of("wait_ms_min", "Shortest wait", "ms", (1, 400), 150);
+    static HIGH: Param = Param::of("wait_ms_max", "Longest wait", "ms", (2, 400), 300);
+
+    #[test]
+    fn the_two_ends_of_a_range_share_a_setting() {
+        let sizes =
+            |params: &[ParamSetting]| group_params(params).iter().map(Vec::len).collect::<Vec<_>>();
+        assert_eq!(sizes(&[(&LOW, 1), (&HIGH, 2)]), [2]);
+        assert_eq!(sizes(&[(&HIGH, 2), (&LOW, 1)]), [1, 1]);
+    }
+
+    #[test]
+    fn slider_stops_include_round_values_and_the_current_value() {
+        assert_eq!(slider_stops(&[(&LOW, 123)])[10..], [70, 100, 123, 150, 200, 300, 400]);
+    }
+}

@@ -1,0 +1,159 @@
+//! The setup dialog: a run's variant, seed and parameters.
+
+use yew::prelude::{Callback, Event, Html, MouseEvent, Properties, SubmitEvent, component, html};
+
+use faultline_kit::{Lab, Param, Setup, Variant, VariantKind};
+use faultline_play::script::values;
+use faultline_sim::Input;
+
+use crate::browser;
+use crate::state::{Edit, Msg, NotifyMsg};
+
+use super::{options, prose};
+
+/// Properties of [`SetupDialog`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct SetupDialogProps {
+    pub setup: Setup,
+    pub dispatch: Callback<Msg>,
+}
+
+/// The form with all settings of a run.
+#[component]
+pub fn SetupDialog(props: &SetupDialogProps) -> Html {
+    let setup = props.setup.clone();
+    let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        match setup_from_form(&setup, &event) {
+            Ok(setup) => Msg::Edit(Edit::Load(setup)),
+            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+        }
+    });
+    html! {
+        <form class="stack" {onsubmit}>
+            { variants(&props.setup) }
+            { seed(props.setup.seed) }
+            <div class="params">
+                { for props.setup.lab().params.iter().map(|param| field(props, param)) }
+            </div>
+            <div class="row">
+                <button type="submit" class="button main">{ "Restart with these settings" }</button>
+                <span class="soft small">{ "Settings that can change during a run have their own button." }</span>
+            </div>
+        </form>
+    }
+}
+
+fn setup_from_form(old: &Setup, event: &Event) -> Result<Setup, String> {
+    let mut setup = old.clone();
+    setup.seed = values::whole(&browser::field_value(event, "seed"))
+        .map_err(|why| format!("seed: {why}"))?;
+    setup.set_variant(&browser::field_value(event, "variant"))?;
+    for param in setup.lab().params {
+        setup.set_param(
+            param.name,
+            values::param(param, &browser::field_value(event, param.name))?,
+        )?;
+    }
+    setup.start().map(|_| setup)
+}
+
+fn variants(setup: &Setup) -> Html {
+    let option = |variant: &'static Variant| {
+        let chosen = setup.variant().name == variant.name;
+        html! {
+            <label class="choice">
+                <input type="radio" name="variant" value={variant.name} ~defaultChecked={chosen} />
+                <span>
+                    <strong>{ variant.name.replace('-', " ") }</strong>
+                    <span class="soft">{ prose(variant.what) }</span>
+                </span>
+            </label>
+        }
+    };
+    let broken = |variant: &&Variant| variant.kind == VariantKind::Mutation;
+    let (broken, usual): (Vec<&'static Variant>, Vec<_>) =
+        setup.lab().variants.iter().partition(broken);
+    let open = setup.variant().kind == VariantKind::Mutation;
+    html! {
+        <fieldset class="stack">
+            <legend>{ "Variant" }</legend>
+            <>{ for usual.into_iter().map(option) }</>
+            if !broken.is_empty() {
+                <details {open}>
+                    <summary>{ format!("{} variants with a deliberate bug", broken.len()) }</summary>
+                    <>{ for broken.into_iter().map(option) }</>
+                </details>
+            }
+        </fieldset>
+    }
+}
+
+fn seed(seed: u64) -> Html {
+    let another = Callback::from(|event: MouseEvent| {
+        let seed = (js_sys::Math::random() * 10_000.0) as u64;
+        browser::set_field_value(&event, "seed", &seed.to_string());
+    });
+    html! {
+        <div class="param">
+            <label class="field">
+                <span>{ "Seed: the same seed and the same actions give the same run" }</span>
+                <input class="number" type="text" inputmode="numeric" name="seed" ~defaultValue={seed.to_string()} />
+            </label>
+            <button type="button" class="button" onclick={another}>{ "New random seed" }</button>
+        </div>
+    }
+}
+
+fn field(props: &SetupDialogProps, param: &'static Param) -> Html {
+    let live = param.live.then(|| {
+        let onclick = props.dispatch.reform(move |event: MouseEvent| {
+            match values::param(param, &browser::field_value(&event, param.name)) {
+                Ok(value) => Msg::Edit(Edit::Act(vec![Input::Set(param.name.to_string(), value)])),
+                Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+            }
+        });
+        html! {
+            <button type="button" class="button" {onclick}>
+                { "Set now" }<span class="unseen">{ format!(": {}", param.label) }</span>
+            </button>
+        }
+    });
+    let value = props.setup.param(param.name);
+    let entry = if param.choices.is_empty() {
+        number_field(param, value)
+    } else {
+        choice_field(props.setup.lab(), param, value)
+    };
+    html! {
+        <div class="param">
+            <label class="field">
+                { entry }
+                <span>{ prose(param.meaning) }</span>
+            </label>
+            { live }
+        </div>
+    }
+}
+
+fn number_field(param: &Param, value: u64) -> Html {
+    let (least, greatest) = param.range;
+    let unit = if param.unit.is_empty() { String::new() } else { format!(", {}", param.unit) };
+    html! {
+        <>
+            <span><strong>{ param.label }</strong>{ format!("{unit}; {least} to {greatest}") }</span>
+            <input class="number" type="text" inputmode="numeric" name={param.name} ~defaultValue={value.to_string()} />
+        </>
+    }
+}
+
+fn choice_field(lab: &Lab, param: &Param, value: u64) -> Html {
+    html! {
+        <>
+            <span><strong>{ param.label }</strong></span>
+            <select name={param.name}>
+                { options(lab, param, value) }
+            </select>
+        </>
+    }
+}

@@ -1,0 +1,258 @@
+//! The stage's contents as tables, for screen readers and for printing.
+
+use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
+
+use faultline_play::words::{
+    SceneExt, format_clock, format_metric, format_span, link_differences, node_states,
+};
+use faultline_sim::view::{Flight, SceneLink, SceneNode};
+use faultline_sim::{Condition, Input, NodeId, Panel, Scene};
+
+use crate::browser;
+use crate::pictures::table;
+use crate::shared::Shared;
+use crate::state::{Edit, LogRow, Msg, PlaybackMsg};
+
+use super::dialog::fault_table;
+
+/// Properties of [`TableDialog`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct TableDialogProps {
+    pub scene: Shared<Scene>,
+    /// The most recent events.
+    pub log: Shared<Vec<LogRow>>,
+    pub dispatch: Callback<Msg>,
+}
+
+/// The run's state as tables.
+#[component]
+pub fn TableDialog(props: &TableDialogProps) -> Html {
+    let print = Callback::from(|_: MouseEvent| browser::print());
+    html! {
+        <>
+            <p>{ faultline_play::words::summary(&props.scene) }</p>
+            { nodes(props) }
+            { links(props) }
+            { messages(props) }
+            if !props.scene.faults.is_empty() {
+                <section class="stack">
+                    <h3>{ "Faults" }</h3>
+                    { fault_table(&props.scene, &props.dispatch) }
+                </section>
+            }
+            { metrics(props) }
+            <>{ for props.scene.panels.iter().map(|part| panel_table(part.title().to_string(), part)) }</>
+            <>{ for props.scene.nodes.iter().flat_map(|node| node.panels.iter().map(|part| {
+                panel_table(format!("{}: {}", node.id, part.title()), part)
+            })) }</>
+            { timeline(props) }
+            <div class="row">
+                <button type="button" class="button print" onclick={print}>{ "Print these tables" }</button>
+            </div>
+        </>
+    }
+}
+
+fn action_button(props: &TableDialogProps, words: String, input: Input) -> Html {
+    let onclick =
+        props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Act(vec![input.clone()])));
+    html! { <button type="button" class="button small" {onclick}>{ words }</button> }
+}
+
+fn nodes(props: &TableDialogProps) -> Html {
+    html! {
+        <section class="stack">
+            <h3>{ "Nodes" }</h3>
+            <div class="scroll" tabindex="0"><table class="table">
+                <thead><tr>
+                    <th>{ "Node" }</th><th>{ "Role" }</th><th>{ "State" }</th><th>{ "Condition" }</th>
+                    <th>{ "Believes" }</th><th>{ "Next timer" }</th><th>{ "Suspects" }</th><th>{ "Actions" }</th>
+                </tr></thead>
+                <tbody>{ for props.scene.nodes.iter().map(|node| node_row(props, node)) }</tbody>
+            </table></div>
+        </section>
+    }
+}
+
+fn node_row(props: &TableDialogProps, node: &SceneNode) -> Html {
+    let id = node.id;
+    let suspects: Vec<String> = node.suspects.iter().map(NodeId::to_string).collect();
+    let acts = match node.condition {
+        Condition::Up => html! { <>
+            { action_button(props, format!("Kill {id}"), Input::Crash(id)) }
+            { action_button(props, format!("Pause {id}"), Input::Pause(id)) }
+        </> },
+        Condition::Paused => html! { <>
+            { action_button(props, format!("Kill {id}"), Input::Crash(id)) }
+            { action_button(props, format!("Resume {id}"), Input::Resume(id)) }
+        </> },
+        Condition::Down => action_button(props, format!("Restart {id}"), Input::Restart(id)),
+    };
+    html! {
+        <tr>
+            <th scope="row">{ id.to_string() }</th>
+            <td>{ node.view.role }</td>
+            <td>{ fields(node) }</td>
+            <td>{ condition(node) }</td>
+            <td>{ beliefs(node) }</td>
+            <td class="number">{ next_timer(props, node) }</td>
+            <td>{ suspects.join(", ") }</td>
+            <td><div class="row">{ acts }</div></td>
+        </tr>
+    }
+}
+
+/// Formats a node's state fields, such as `term 4, leader n2`.
+fn fields(node: &SceneNode) -> String {
+    let fields = node.view.fields.iter();
+    let words = fields.map(|field| format!("{} {}", field.name.replace('_', " "), field.value));
+    words.collect::<Vec<_>>().join(", ")
+}
+
+/// Describes a node's abnormal states, or its condition if there are none.
+fn condition(node: &SceneNode) -> String {
+    let states = node_states(node);
+    if states.is_empty() { node.condition.word().to_string() } else { states.join(", ") }
+}
+
+/// Renders a node's or the lab's panel as a titled table.
+fn panel_table(title: String, panel: &Panel) -> Html {
+    html! { <section class="stack"><h3>{ title }</h3>{ table(panel) }</section> }
+}
+
+/// Formats a node's beliefs, each marked right or wrong.
+fn beliefs(node: &SceneNode) -> String {
+    let words = node.beliefs.iter().map(|belief| {
+        let verdict = if belief.right { "right" } else { "wrong" };
+        format!("{} {} ({verdict})", belief.about, belief.believes)
+    });
+    words.collect::<Vec<_>>().join(", ")
+}
+
+fn next_timer(props: &TableDialogProps, node: &SceneNode) -> Option<String> {
+    let next = node.timers.iter().min_by_key(|timer| timer.due)?;
+    Some(format!("{} in {}", next.name, format_span(next.due.since(props.scene.time))))
+}
+
+/// Renders the run's metrics.
+fn metrics(props: &TableDialogProps) -> Html {
+    html! {
+        <section class="stack">
+            <h3>{ "The run so far" }</h3>
+            <div class="scroll" tabindex="0"><table class="table">
+                <tbody>{ for props.scene.metrics.iter().map(|metric| html! {
+                    <tr><th scope="row">{ metric.name }</th><td class="number">{ format_metric(metric) }</td></tr>
+                }) }</tbody>
+            </table></div>
+        </section>
+    }
+}
+
+/// Renders the links as a matrix, with a row per sender and a column per receiver.
+fn links(props: &TableDialogProps) -> Html {
+    let ids: Vec<NodeId> = props.scene.nodes.iter().map(|node| node.id).collect();
+    html! {
+        <section class="stack">
+            <h3>{ "Links, from the row to the column" }</h3>
+            <div class="scroll" tabindex="0"><table class="table matrix">
+                <thead><tr>
+                    <td></td>
+                    <>{ for ids.iter().map(|id| html! { <th>{ id.to_string() }</th> }) }</>
+                </tr></thead>
+                <tbody>
+                    { for ids.iter().map(|&from| html! {
+                        <tr>
+                            <th scope="row">{ from.to_string() }</th>
+                            <>{ for ids.iter().map(|&to| html! { <td>{ link(props, from, to) }</td> }) }</>
+                        </tr>
+                    }) }
+                </tbody>
+            </table></div>
+        </section>
+    }
+}
+
+fn link(props: &TableDialogProps, from: NodeId, to: NodeId) -> Html {
+    if from == to {
+        return html! {};
+    }
+    let cut = props.scene.is_cut(from, to);
+    let its = |link: &&SceneLink| (link.from, link.to) == (from, to);
+    let settings = props.scene.links.iter().find(its).and_then(|link| link.settings.as_ref());
+    let settings = settings.map(|settings| link_differences(settings, &props.scene.default_link));
+    let input = if cut { Input::Heal(from, to) } else { Input::Cut(from, to) };
+    let onclick =
+        props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Act(vec![input.clone()])));
+    html! {
+        <button type="button" class="button small" aria-pressed={cut.to_string()} {onclick}>
+            <span class="unseen">{ format!("From {from} to {to}: ") }</span>
+            { if cut { "cut" } else { "open" } }{ settings.map(|words| format!(", {words}")) }
+        </button>
+    }
+}
+
+fn messages(props: &TableDialogProps) -> Html {
+    if props.scene.messages.is_empty() {
+        return html! { <p>{ "No message is on its way." }</p> };
+    }
+    html! {
+        <section class="stack">
+            <h3>{ "Messages on their way" }</h3>
+            <div class="scroll" tabindex="0"><table class="table">
+                <thead><tr>
+                    <th>{ "Message" }</th><th>{ "Kind" }</th><th>{ "From" }</th><th>{ "To" }</th>
+                    <th>{ "Content" }</th><th>{ "Action" }</th>
+                </tr></thead>
+                <tbody>{ for props.scene.messages.iter().map(|flight| message(props, flight)) }</tbody>
+            </table></div>
+        </section>
+    }
+}
+
+/// Renders the recent events, latest first, each with a button that seeks to it.
+fn timeline(props: &TableDialogProps) -> Html {
+    let row = |row: &LogRow| {
+        let position = row.step + 1;
+        let go =
+            props.dispatch.reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::ToStep(position)));
+        html! {
+            <tr>
+                <td class="number">{ format_clock(row.time) }</td>
+                <td>{ row.node.map_or_else(String::new, |node| node.to_string()) }</td>
+                <td>{ &row.text }</td>
+                <td><button type="button" class="button small" onclick={go}>
+                    { "Go there" }<span class="unseen">{ format!(": event {}", row.step) }</span>
+                </button></td>
+            </tr>
+        }
+    };
+    html! {
+        <section class="stack">
+            <h3>{ "What happened, latest first" }</h3>
+            <div class="scroll" tabindex="0"><table class="table">
+                <thead><tr>
+                    <th>{ "Time" }</th><th>{ "Node" }</th><th>{ "Event" }</th>
+                    <th><span class="unseen">{ "Action" }</span></th>
+                </tr></thead>
+                <tbody>{ for props.log.iter().rev().map(row) }</tbody>
+            </table></div>
+        </section>
+    }
+}
+
+fn message(props: &TableDialogProps, flight: &Flight) -> Html {
+    let message = &flight.message;
+    html! {
+        <tr>
+            <th scope="row">{ message.id.to_string() }</th>
+            <td>{ message.kind }</td>
+            <td>{ message.from.to_string() }</td>
+            <td>{ message.to.to_string() }</td>
+            <td>{ message.text.to_string() }</td>
+            <td><div class="row">
+                { action_button(props, format!("Drop {}", message.id), Input::Drop(message.id)) }
+                { action_button(props, format!("Deliver {} now", message.id), Input::Hurry(message.id)) }
+            </div></td>
+        </tr>
+    }
+}

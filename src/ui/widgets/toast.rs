@@ -1,0 +1,41 @@
+//! Toasts: short notifications, such as a rejected action or a forked run.
+
+use yew::prelude::{Callback, Html, MouseEvent, Properties, classes, component, html};
+
+use crate::state::{Edit, Msg, NotifyMsg, Toast};
+
+use super::{Icon, icon_button};
+
+/// Properties of [`Toasts`].
+#[derive(PartialEq, Properties)]
+pub struct ToastsProps {
+    pub toast: Option<Toast>,
+    pub dispatch: Callback<Msg>,
+}
+
+/// The area that shows the current toast.
+#[component]
+pub fn Toasts(props: &ToastsProps) -> Html {
+    html! {
+        <div class="toasts">
+            if let Some(toast) = &props.toast { { view(props, toast) } }
+        </div>
+    }
+}
+
+fn view(props: &ToastsProps, toast: &Toast) -> Html {
+    let close = props.dispatch.reform(|_: MouseEvent| Msg::Say(NotifyMsg::Dismiss));
+    let back = toast.run.map(|run| {
+        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Switch(run)));
+        html! {
+            <button type="button" class="button small" {onclick}>{ format!("Back to {}", run.name()) }</button>
+        }
+    });
+    html! {
+        <div class={classes!("notice", (!toast.is_error).then_some("plain"))}>
+            <p>{ toast.text.clone() }</p>
+            { back }
+            { icon_button("button small square quiet", Icon::Cross, "Dismiss", close) }
+        </div>
+    }
+}

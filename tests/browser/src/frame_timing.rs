@@ -1,0 +1,130 @@
+//! Measures frame times and input latency with five Raft nodes, fifty SWIM members, and a thousand requests per second.
+
+use crate::Page;
+use serde_json::Value;
+
+/// Duration of a frame measurement, in milliseconds.
+const MEASURE_MS: u32 = 5_000;
+
+/// The buttons that are pressed in turn to measure input latency.
+const MEASURED_BUTTONS: [&str; 6] =
+    ["Play", "Pause", "Step back", "Step", "Kill node 1", "Restart node 1"];
+
+/// Number of presses of each button.
+const PRESSES_PER_BUTTON: usize = 10;
+
+/// The slider position of real-time speed.
+const REAL_TIME_SLIDER_POSITION: &str = "9";
+
+/// Measures Raft with the CPU slowed down by the factor `slower`. Returns `(name, nanoseconds)` for the mean frame, the
+/// longest frame, and the 95th percentile of the time from a press to the next paint.
+pub fn measure_raft(slower: u32) -> Vec<(String, f64)> {
+    let page = Page::open_with_motion("#/lab/raft?at=50");
+    page.click("Node 1,…");
+    page.throttle_cpu(f64::from(slower));
+    page.click("Play");
+    let frames = page.eval_async(&frame_times_js());
+    page.click("Pause");
+    let answers = page.eval_async(&format!(
+        "const times = [], names = {MEASURED_BUTTONS:?};
+         const button = (name) => [...document.querySelectorAll('button')]
+           .find(button => (button.getAttribute('aria-label') ?? button.textContent.trim()) === name);
+         const press = () => {{
+           const pressed = button(names[times.length % names.length]);
+           const begin = performance.now();
+           pressed.click();
+           requestAnimationFrame(() => {{
+             const port = new MessageChannel();
+             port.port1.onmessage = () => {{
+               times.push(performance.now() - begin);
+               if (times.length < {PRESSES_PER_BUTTON} * names.length) setTimeout(press, 100); else done(times);
+             }};
+             port.port2.postMessage(null);
+           }});
+         }};
+         press();"
+    ));
+    let (frames, mut answers) = (to_f64_vec(&frames), to_f64_vec(&answers));
+    answers.sort_by(f64::total_cmp);
+    let mean = frames.iter().sum::<f64>() / frames.len() as f64;
+    let longest = frames.iter().copied().fold(0.0, f64::max);
+    let answer = answers[answers.len() * 95 / 100];
+    [("frame", mean), ("longest-frame", longest), ("press-to-picture", answer)]
+        .map(|(name, ms)| (format!("page/{slower}x-slower/{name}"), ms * 1e6))
+        .to_vec()
+}
+
+/// Measures fifty SWIM members, one of which crashes, with the CPU slowed down by the factor `slower`. Returns
+/// `(name, nanoseconds)` for the mean, 95th percentile and longest frame.
+pub fn measure_fifty_members(slower: u32) -> Vec<(String, f64)> {
+    let page = Page::open_with_motion("#/lab/swim?scenario=fifty-nodes&at=1500");
+    page.throttle_cpu(f64::from(slower));
+    page.click("Play");
+    let mut frames = to_f64_vec(&page.eval_async(&frame_times_js()));
+    frames.sort_by(f64::total_cmp);
+    let mean = frames.iter().sum::<f64>() / frames.len() as f64;
+    let (most, longest) = (frames[frames.len() * 95 / 100], frames[frames.len() - 1]);
+    [("frame", mean), ("most-frames", most), ("longest-frame", longest)]
+        .map(|(name, ms)| (format!("page/{slower}x-slower/swim-50/{name}"), ms * 1e6))
+        .to_vec()
+}
+
+/// Measures a circuit breaker at a thousand requests per second. Returns `(name, nanoseconds)` for the work per frame
+/// at real-time speed, and for ten simulated minutes without drawing. Work is the CPU time of the page's thread, so
+/// other processes do not affect it.
+pub fn measure_heavy_traffic() -> Vec<(String, f64)> {
+    let script = "lab breaker seed=1 rate=1000 threads=100\n60s stop\n";
+    let page = Page::open_with_motion(
+        "#/lab/breaker?at=1&script=lab%20breaker%20seed%3D1%20rate%3D1000%20threads%3D100",
+    );
+    page.set_speed(REAL_TIME_SLIDER_POSITION);
+    page.click("Play");
+    page.enable_cpu_metrics();
+    page.eval_async("setTimeout(done, 2000)");
+    let parts = ["TaskDuration", "ScriptDuration", "RecalcStyleDuration", "LayoutDuration"];
+    let work = || parts.map(|part| page.metric(part));
+    let before = work();
+    let frames = page.eval_async(&format!(
+        "const end = performance.now() + {MEASURE_MS}; let frames = 0;
+         const frame = now => {{
+           frames += 1;
+           if (now < end) requestAnimationFrame(frame); else done(frames);
+         }};
+         requestAnimationFrame(frame);"
+    ));
+    let after = work();
+    let frames = frames.as_f64().expect("a number of frames");
+    let name = |what: &str| format!("page/1000-requests-a-second/{what}");
+    let mut all = vec![(name("frame"), f64::from(MEASURE_MS) * 1e6 / frames)];
+    for (index, part) in ["work", "of-it-script", "of-it-style", "of-it-layout"].iter().enumerate()
+    {
+        all.push((name(part), (after[index] - before[index]) * 1e9 / frames));
+    }
+    page.click("Pause");
+    page.choose("Experiments", "Run many seeds…");
+    page.set_value("Script that is played with each seed", script);
+    page.set_value("Seeds", "10");
+    let before = page.metric("TaskDuration");
+    page.set_timeout(std::time::Duration::from_secs(120));
+    page.click("Run them");
+    page.wait_for_text("All 10 runs are finished.");
+    all.push((name("ten-minutes"), (page.metric("TaskDuration") - before) * 1e9));
+    all
+}
+
+fn to_f64_vec(list: &Value) -> Vec<f64> {
+    list.as_array().into_iter().flatten().filter_map(Value::as_f64).collect()
+}
+
+/// Returns a script that collects the duration of each frame, in milliseconds.
+fn frame_times_js() -> String {
+    format!(
+        "const frames = []; let last; const end = performance.now() + {MEASURE_MS};
+         const frame = now => {{
+           if (last !== undefined) frames.push(now - last);
+           last = now;
+           if (now < end) requestAnimationFrame(frame); else done(frames);
+         }};
+         requestAnimationFrame(frame);"
+    )
+}

@@ -1,0 +1,310 @@
+//! Basic use of a lab with the pointer.
+
+use browser::Page;
+use faultline::play::REPLAY_MAX;
+
+/// Returns the number of the current leader.
+fn leader(page: &Page) -> String {
+    let controls = page.controls();
+    let leader = controls.iter().find(|control| control.name.contains(", leader,"));
+    let name = &leader.expect("somebody leads").name;
+    name.trim_start_matches("Node ").split(',').next().unwrap().to_string()
+}
+
+/// Returns the number of a node that is not the leader.
+fn follower(page: &Page) -> String {
+    if leader(page) == "1" { "2".to_string() } else { "1".to_string() }
+}
+
+#[test]
+fn a_newcomer_kills_the_leader_in_one_click_and_sees_it_recover() {
+    let page = Page::open("#/lab/raft");
+    let killed = leader(&page);
+    page.kill(&killed);
+    page.control(&format!("Fault n{killed} crashed…"));
+    let name = page.control(&format!("Node {killed},…")).name;
+    assert!(name.contains("crashed") && !name.contains("leader"), "{name}");
+    page.next_change();
+    page.next_change();
+    page.set_speed("8");
+    page.click("Play");
+    page.control("Recovered…");
+    page.click("Pause");
+    assert_ne!(leader(&page), killed);
+    page.restart(&killed);
+    assert!(page.control(&format!("Node {killed},…")).name.contains(", up"));
+}
+
+#[test]
+fn steps_go_forward_and_back() {
+    let page = Page::open("#/lab/raft");
+    let start = page.position();
+    page.click("Step");
+    assert_eq!(page.position(), start + 1);
+    page.next_message();
+    let there = page.position();
+    assert!(there > start + 1);
+    page.click("Step back");
+    assert_eq!(page.position(), there - 1);
+    page.choose("Raft Free play", "Start this run again");
+    assert_eq!(page.position(), start);
+}
+
+#[test]
+fn a_link_is_cut_in_one_or_both_directions_and_healed() {
+    let page = Page::open("#/lab/raft");
+    page.click("Link 1 to 2, open");
+    page.click("Cut link 1 to 2");
+    page.control("Link 1 to 2, cut both ways");
+    page.click("Repair link 1 to 2");
+    page.control("Link 1 to 2, open");
+    page.click("Cut only 2 → 1");
+    page.control("Link 1 to 2, cut from 2 to 1");
+}
+
+#[test]
+fn the_link_form_sets_loss_and_latency() {
+    let page = Page::open("#/lab/raft");
+    page.click("Link 1 to 2, open");
+    page.open_tab("State");
+    page.set_value("Loss", "40%");
+    page.set_value("Latency", "200ms");
+    page.click("Apply to the link");
+    page.control("Link 1 to 2, open, 1 to 2: latency=200ms loss=40%…");
+    page.set_value("Loss", "many");
+    page.click("Apply to the link");
+    page.wait_for_text("is not a percentage");
+}
+
+#[test]
+fn link_settings_are_labelled_for_each_direction() {
+    let page = Page::open("#/lab/raft");
+    for act in ["link n1 n2 latency=40ms", "link n2 n1 latency=5ms..15ms loss=30%"] {
+        page.choose("Playhead…", "Add an action at…");
+        page.set_value("Do", act);
+        page.click("Add");
+    }
+    let words =
+        page.eval("[...document.querySelectorAll('.tie-words')].map(text => text.textContent)");
+    assert_eq!(words, serde_json::json!(["n1→n2 40ms", "n2→n1 loss 30%"]));
+}
+
+#[test]
+fn a_partition_is_built_by_clicking_nodes() {
+    let page = Page::open("#/lab/raft");
+    page.click("Split the network");
+    assert!(page.control("Apply partition").disabled);
+    page.click("Node 1…");
+    page.click("Node 2…");
+    page.click("Apply partition");
+    page.control("Link 1 to 2, open");
+    page.control("Link 1 to 3, cut both ways");
+    let regions =
+        "[...document.querySelectorAll('.region-words')].map(text => text.textContent).join()";
+    assert_eq!(page.eval(regions), "2 of 5 nodes,3 of 5 nodes");
+    page.click("Heal the network");
+    page.control("Link 1 to 3, open");
+    assert_eq!(page.eval(regions), "");
+}
+
+#[test]
+fn a_selected_message_can_be_dropped() {
+    let page = Page::open("#/lab/raft");
+    page.next_message();
+    let controls = page.controls();
+    let message = controls.iter().find(|control| control.name.starts_with("Message "));
+    let name = message.expect("something is on its way").name.clone();
+    let number = name.trim_start_matches("Message ").split(',').next().unwrap();
+    // Messages may overlap, so select this one by focus, as a keyboard user would.
+    page.eval(&format!("document.querySelector('[data-hit=m{number}]').focus()"));
+    page.click(&format!("Drop message {number}"));
+    assert!(page.control(&format!("Message {number},…")).name.ends_with("dropped"));
+}
+
+#[test]
+fn an_action_after_a_rewind_saves_the_earlier_run() {
+    let page = Page::open("#/lab/raft");
+    let (first, second) = (leader(&page), follower(&page));
+    page.kill(&first);
+    page.next_change();
+    page.next_change();
+    page.click("Step back");
+    page.kill(&second);
+    page.wait_for_text("The earlier run is saved as Run A");
+    assert_eq!(crate::run_count_and_current_name(&page).1, "Run B");
+    page.choose("Experiments", "Run A…");
+    page.control(&format!("Fault n{first} crashed…"));
+    page.choose("Experiments", "Run B…");
+    page.wait_for_action(&format!("crash n{second}"));
+}
+
+#[test]
+fn the_last_fault_can_be_undone() {
+    let page = Page::open("#/lab/raft");
+    let node = follower(&page);
+    page.kill(&node);
+    page.click("Undo");
+    page.wait_for_text("Run A still has it");
+    assert!(page.control(&format!("Node {node},…")).name.contains(", up"));
+}
+
+#[test]
+fn the_fired_rule_is_marked_and_the_why_tab_shows_the_fault() {
+    let page = Page::open("#/lab/raft");
+    let killed = leader(&page);
+    page.kill(&killed);
+    for _ in 0..6 {
+        page.next_change();
+        if page.text().contains("becomes a candidate") {
+            break;
+        }
+    }
+    page.open_tab("Rules");
+    page.wait_until("a marked rule", "document.querySelector('.rule[aria-current=step]')");
+    page.open_tab("Why");
+    page.wait_for_text("crash");
+    page.open_tab("Script");
+    page.wait_until(
+        "the script",
+        &format!("document.querySelector('textarea.script').value.includes('crash n{killed}')"),
+    );
+}
+
+#[test]
+fn a_script_in_a_url_reproduces_the_run() {
+    let page = Page::open("#/lab/raft");
+    page.kill(leader(&page));
+    page.open_tab("Script");
+    page.wait_until("the script", "!!document.querySelector('textarea.script')");
+    let script = page.eval("document.querySelector('textarea.script').value");
+    let script = script.as_str().unwrap().to_string();
+    let at = page.position();
+    let hash = page.eval(&format!(
+        "'#/lab/raft?at={at}&script=' + encodeURIComponent({})",
+        serde_json::json!(script)
+    ));
+    let other = Page::open(hash.as_str().unwrap());
+    assert_eq!(other.position(), at);
+    other.open_tab("Script");
+    other.wait_until(
+        "the same script",
+        &format!(
+            "document.querySelector('textarea.script').value.startsWith({})",
+            serde_json::json!(script.lines().take(2).collect::<Vec<_>>().join("\n"))
+        ),
+    );
+}
+
+#[test]
+fn an_invalid_link_shows_the_error_and_the_alternatives() {
+    let page = Page::open("#/lab/nope");
+    page.wait_for_text("There is no lab called “nope”");
+    page.click("Raft");
+    page.control("Play");
+    page.goto("#/lab/raft?nodes=99&colour=red");
+    page.wait_for_text("`nodes` goes from 3 to 25");
+    page.wait_for_text("has no `colour`");
+    page.goto("#/nowhere");
+    page.wait_for_text("leads nowhere");
+}
+
+#[test]
+fn the_page_recovers_from_a_panic() {
+    let page = Page::open("#/lab/raft?seed=7");
+    let at = page.position() + 1;
+    page.goto("#/");
+    page.goto(&format!("#/lab/raft?seed=7&fail={at}"));
+    page.click("Step");
+    page.wait_for_text(&format!("The simulation stopped at event {at}"));
+    assert!(
+        page.text().contains("seed 7")
+            || page.eval("document.querySelector('textarea').value").to_string().contains("seed 7")
+    );
+    assert!(page.has_control("Copy report"));
+    page.click("Restart from the last snapshot");
+    page.control("Play");
+    assert_eq!(page.position(), at - 1, "it goes on where it was, before the event that failed");
+
+    // A scenario applies its own actions, and the report must include them.
+    let story = "#/lab/raft?scenario=leader-crash";
+    page.goto("#/");
+    page.goto(story);
+    page.set_speed("8");
+    page.click("Play");
+    page.control("Restart n3");
+    page.click("Pause");
+    let at = page.position() + 50;
+    page.goto("#/");
+    page.goto(&format!("{story}&fail={at}"));
+    page.set_speed("8");
+    page.click("Play");
+    page.wait_for_text("The simulation stopped at event");
+    let title = page.text_of("h1");
+    let failed: u64 = title.rsplit(' ').next().unwrap().parse().unwrap();
+    assert!(failed >= at, "{title}");
+    let report = page.eval("document.querySelector('textarea').value").to_string();
+    assert!(report.contains("crash n3"), "{report}");
+    page.click("Restart from the last snapshot");
+    page.control("Play");
+    assert_eq!(page.position(), failed - 1, "not where somebody acted last");
+    assert!(!page.console_errors().is_empty(), "the console tells it, too");
+}
+
+#[test]
+fn the_page_recovers_from_a_wasm_trap() {
+    let page = Page::open("#/lab/raft?seed=7");
+    page.kill(1);
+    assert_wasm_trap_is_reported(&page, "crash n1");
+    page.click("Start again");
+    page.control("Play");
+    assert!(page.route().contains("crash%20n1"), "{}", page.route());
+
+    // For a comparison, the report describes one run, with the seed from its scenario.
+    page.goto("#/");
+    page.goto("#/compare/bully-raft?story=leader-crash");
+    page.wait_until("the runs", "document.querySelector('.compare .play')?.disabled === false");
+    assert_wasm_trap_is_reported(&page, "lab bully seed=");
+    page.click("Start again");
+    page.control("Play");
+}
+
+/// Simulates running out of memory, and asserts that the crash report contains the cause and `expected`.
+fn assert_wasm_trap_is_reported(page: &Page, expected: &str) {
+    let error = "new ErrorEvent('error', { error: new WebAssembly.RuntimeError('no memory') })";
+    page.eval(&format!("dispatchEvent({error})"));
+    page.wait_for_text("Faultline stopped");
+    let text = page.text();
+    assert!(text.contains("no memory") && text.contains(expected), "{text}");
+}
+
+#[test]
+fn a_link_far_into_a_run_opens_at_the_replay_limit() {
+    let page = Page::open("#/lab/raft?seed=1&at=900000");
+    page.wait_for_text("The link points to a later moment");
+    assert_eq!(page.position(), REPLAY_MAX);
+}
+
+#[test]
+fn a_selection_is_cleared_by_touch_or_by_clicking_the_background() {
+    let page = Page::blank();
+    page.set_size(390, 844);
+    page.goto("#/lab/raft");
+    page.touch_tap("Node 2…");
+    assert!(!page.has_control("Split the network"), "the acts are those of the node");
+    page.touch_tap("Deselect");
+    page.touch_tap("Split the network");
+    page.control("Apply partition");
+
+    page.set_size(1280, 800);
+    page.goto("#/");
+    page.goto("#/lab/raft");
+    page.click("Node 2…");
+    let corner = page.eval(
+        "(box => [box.x + 6, box.y + 6])(document.querySelector('.stage').getBoundingClientRect())",
+    );
+    let corner = (corner[0].as_f64().unwrap(), corner[1].as_f64().unwrap());
+    for kind in ["mousePressed", "mouseReleased"] {
+        page.mouse(kind, corner);
+    }
+    page.control("Split the network");
+}

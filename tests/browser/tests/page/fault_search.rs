@@ -1,0 +1,86 @@
+//! "Break it for me": the page searches for a failure, in Web Workers where it can, and replays it.
+
+use browser::Page;
+
+/// Counts the page's workers in `window.workers`, and pretends that the machine has this many cores.
+fn watch_workers(page: &Page, cores: u32) {
+    page.eval(&format!(
+        "(Object.defineProperty(navigator, 'hardwareConcurrency', {{ value: {cores} }}),
+          window.workers = {{ started: 0, stopped: 0, answers: 0 }},
+          window.Worker = class extends Worker {{
+            constructor(...given) {{ super(...given); workers.started++; this.addEventListener('message', () => workers.answers++); }}
+            terminate() {{ workers.stopped++; super.terminate(); }}
+          }}, true)"
+    ));
+}
+
+fn search(page: &Page) -> String {
+    page.choose("Experiments", "Break it for me…");
+    page.click("Break it");
+    page.control("Replay");
+    page.text_of(".search-result")
+}
+
+#[test]
+fn a_found_failure_opens_at_its_time_and_the_previous_run_is_kept() {
+    let page = Page::open("#/lab/raft?variant=two-votes");
+    page.kill(2);
+    assert!(search(&page).contains("were both elected in term"));
+    page.click("Go to the failure");
+    page.wait_for_text("A promise is broken");
+    assert!(!page.has_control("Break it"), "the dialog is closed");
+    // The earlier run is unchanged, and can be reopened in one step.
+    page.choose("Experiments", "Run A…");
+    page.wait_for_action("crash n2");
+}
+
+#[test]
+fn the_search_targets_the_labs_invariant_by_default_and_replays_the_violation() {
+    let page = Page::open_with_motion("#/lab/bully?seed=1");
+    assert!(search(&page).contains("After a partition"));
+    assert_eq!(
+        page.eval("document.querySelector('dialog select').selectedOptions[0].textContent"),
+        "Elect two leaders at once"
+    );
+    page.click("Replay");
+    page.wait_until(
+        "the failure",
+        "/Split brain/.test(document.querySelector('.headline').textContent)",
+    );
+}
+
+#[test]
+fn the_result_is_the_same_with_any_number_of_workers_or_none() {
+    let result = |cores: u32, script: &str| {
+        let page = Page::open("#/lab/ecc?seed=1");
+        watch_workers(&page, cores);
+        page.eval(script);
+        (search(&page), page.eval("workers.answers > 0"))
+    };
+    let (expected, has_used_workers) = result(1, "true");
+    assert_eq!(has_used_workers, true);
+    assert_eq!(result(3, "true"), (expected.clone(), true.into()));
+    let forbid =
+        "(window.Worker = class { constructor() { throw new Error('forbidden'); } }, true)";
+    assert_eq!(result(3, forbid), (expected, false.into()));
+}
+
+#[test]
+fn a_search_uses_all_cores_and_stopping_it_ends_the_workers() {
+    let page = Page::open("#/lab/raft");
+    watch_workers(&page, 2);
+    page.choose("Experiments", "Break it for me…");
+    let index = page.eval("[...document.querySelectorAll('dialog option')].find(it => it.textContent === 'Violate any invariant').value");
+    page.set_value("What to break", index.as_str().expect("it is a text"));
+    page.click("Break it");
+    page.wait_for_text("nothing broken so far");
+    page.click("Erase disks too…");
+    page.wait_until(
+        "the box is ticked, and the search goes on",
+        "!!document.querySelector('dialog input:checked') && !!document.querySelector('dialog progress') && workers.answers > 4",
+    );
+    page.click("Stop");
+    page.wait_for_text("Nothing broke in");
+    assert_eq!(page.eval("`${workers.started} ${workers.stopped}`"), "2 2");
+    assert!(page.has_control("Keep searching"));
+}

@@ -1,0 +1,178 @@
+//! On arrival, a visitor sees a running lab, a large picture and few controls, at every window size.
+
+use browser::{Browser, Page, Storage};
+use serde_json::json;
+
+const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
+
+/// A script that lists the labels of the visible controls outside the picture and the editor.
+const VISIBLE_CONTROLS_JS: &str = "[...document.querySelectorAll('a, button, select, input[type=range]')]
+    .filter(it => it.checkVisibility({ opacityProperty: true }) && !it.closest('.stage, .chain, .skip, .workbench, .side.design') && !it.matches('input + input'))
+    .map(it => (it.closest('.setting') ?? it).textContent.trim())";
+
+/// A script that lists the elements that overflow the window or overlap each other.
+const MISPLACED_ELEMENTS_JS: &str = "(() => {
+    const parts = [...document.querySelectorAll('header.bar > :not(.spread), .say, .stage, .dock > :not(.presets), .chain b, .status, .transport > *, .track, .pace')]
+        .filter(it => it.checkVisibility() && it.clientWidth + it.getBoundingClientRect().width > 4)
+        .map(it => ({ name: it.textContent.slice(0, 30) || it.className, box: it.getBoundingClientRect() }));
+    const found = parts.filter(({ box }) => box.left < 0 || box.right > innerWidth || box.bottom > innerHeight).map(it => `${it.name} leaves`);
+    parts.forEach(({ name, box: a }, index) => parts.slice(index + 1).forEach(({ name: other, box: b }) => {
+        if (a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom) found.push(`${name} on ${other}`);
+    }));
+    return found;
+})()";
+
+fn open(page: &Page, lab: &str, (width, height): (u32, u32)) {
+    page.goto("#/about");
+    page.set_size(width, height);
+    page.goto(&format!("#/lab/{lab}?seed=1"));
+    page.wait_until("the picture", "!!document.querySelector('.stage text')");
+    page.next_frame();
+}
+
+#[test]
+fn a_lab_runs_on_arrival_and_after_a_fault() {
+    let page = Page::open_with_motion("#/lab/raft?seed=1");
+    page.control("Pause");
+    page.click("Kill n4, the leader");
+    page.control("Detected by n…");
+    assert!(page.has_control("Pause"));
+}
+
+#[test]
+fn a_lab_starts_paused_with_reduced_motion_in_a_frame_or_at_a_linked_position() {
+    Page::open("#/lab/raft?seed=1").control("Play");
+    for route in ["#/embed/lab/raft?seed=1", "#/lab/raft?seed=1&at=60"] {
+        let page = Page::open_with_motion(route);
+        page.control("Step");
+        page.next_frame();
+        assert!(page.has_control("Play"), "{route}");
+    }
+}
+
+#[test]
+fn the_leader_on_the_front_page_is_killed_and_replaced() {
+    let page = Page::open_with_motion("#/");
+    let leader = "document.querySelector('.live .node.leader.up')?.dataset.id";
+    page.wait_until("a leader", leader);
+    let first = page.eval(leader);
+    page.click("Kill the leader");
+    page.wait_until("another leader", &format!("{leader} && {leader} !== {first}"));
+    page.click(&format!("Restart {}", first.as_str().expect("it is a name")));
+    page.wait_until("five servers", "document.querySelectorAll('.live .node.up').length === 5");
+}
+
+#[test]
+fn on_arrival_there_are_few_labelled_controls_and_the_picture_fills_half_the_window() {
+    let page = Page::blank();
+    for lab in crate::sample::labs() {
+        for size in SIZES {
+            open(&page, lab.id, size);
+            let controls: Vec<String> =
+                serde_json::from_value(page.eval(VISIBLE_CONTROLS_JS)).unwrap();
+            let has_words = controls.iter().all(|words| !words.is_empty());
+            assert!(has_words && controls.len() <= 20, "{} at {size:?}: {controls:?}", lab.id);
+            // In the two labs with an editor, the picture shares its space with it.
+            let share = "[...document.querySelectorAll('.stage, .workbench, .side.design')]
+                .reduce((sum, it) => sum + it.clientWidth * it.clientHeight / innerWidth / innerHeight, 0)";
+            let share = page.eval(share).as_f64().unwrap();
+            assert!(share >= 0.5, "{} at {size:?}: {share}", lab.id);
+        }
+    }
+}
+
+#[test]
+fn nothing_overlaps_or_leaves_the_window_with_a_selection_or_while_partitioning() {
+    let page = Page::blank();
+    let mut found = Vec::new();
+    for lab in crate::sample::labs() {
+        for size in SIZES {
+            let mut look = |state: &str| {
+                (0..2).for_each(|_| page.next_frame());
+                let misplaced = page.eval(MISPLACED_ELEMENTS_JS);
+                if misplaced != json!([]) {
+                    found.push(format!("{} at {size:?}, {state}: {misplaced}", lab.id));
+                }
+            };
+            open(&page, lab.id, size);
+            look("on arrival");
+            page.eval("document.querySelector('[data-node]')?.click()");
+            look("with a selection");
+            page.eval("document.querySelector('.dock .done')?.click()");
+            if !page.has_control("Split the network") {
+                page.eval("document.querySelector('.more > button').click()");
+            }
+            page.click("Split the network");
+            look("while partitioning");
+        }
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn the_side_panel_stays_open_or_closed_after_a_reload() {
+    let page = Page::open("#/lab/raft?seed=1");
+    for is_open in [true, false] {
+        page.click("button:Look inside");
+        page.reload();
+        assert_eq!(page.control("button:Look inside").checked, Some(is_open));
+        assert_eq!(page.has_control("tab:Messages"), is_open);
+    }
+}
+
+#[test]
+fn heartbeats_are_folded_until_the_reader_unfolds_them() {
+    let page = Page::open("#/lab/raft?seed=1&clients=0&at=150");
+    page.open_tab("Messages");
+    let rows = || {
+        page.eval("document.querySelectorAll('.sequence .arrow.routine').length").as_u64().unwrap()
+    };
+    page.wait_for_text("rounds of heartbeats from n4");
+    let folded = rows();
+    page.click("Fold heartbeats");
+    assert!(rows() > folded + 10 && !page.text().contains("rounds of heartbeats"));
+}
+
+#[test]
+fn the_timeline_shows_the_whole_scenario_before_it_is_played() {
+    let page = Page::open("#/lab/raft?scenario=leader-crash");
+    let ahead = "[...document.querySelectorAll('.marker.ahead')].map(it => it.ariaLabel.split(' at ')[0]).slice(-2).join()";
+    page.wait_until("what is to come", &format!("{ahead} === 'Kill n3,Restart n3'"));
+}
+
+#[test]
+fn the_bundled_font_is_loaded() {
+    let page = Page::open("#/lab/raft?seed=1");
+    page.wait_until("Inter", "[...document.fonts].some(font => font.family.includes('Inter') && font.status === 'loaded')");
+}
+
+/// Plays a lab and the first step of a lesson.
+fn play_lab_and_lesson(browser: Browser) {
+    let page = Page::blank_in(browser, Storage::Allowed);
+    page.goto("#/lab/raft?seed=1&at=60");
+    page.click("Kill n4, the leader");
+    page.set_speed("9");
+    page.click("Play");
+    page.wait_for_text("(term 2)");
+    page.click("Pause");
+    assert_eq!(page.eval(MISPLACED_ELEMENTS_JS), json!([]));
+
+    page.goto("#/learn/leader-in-the-minority");
+    for rung in ["Give me a hint", "Show me where to look", "Show me how"] {
+        page.click(rung);
+    }
+    if page.has_control("Play") {
+        page.click("Play");
+    }
+    page.wait_for_text("Three. A write is safe");
+    page.click("Next");
+    page.wait_for_text("Two sides");
+}
+
+#[test]
+fn a_lab_and_a_lesson_are_played_in_other_browsers() {
+    play_lab_and_lesson(Browser::Firefox);
+    if crate::sample::is_full_run() {
+        play_lab_and_lesson(Browser::WebKit);
+    }
+}

@@ -1,0 +1,141 @@
+//! Completes lessons and challenges by keyboard, on a desktop and on a phone. The exhaustive run covers all of them.
+//!
+//! The expected card texts of [`LESSONS_WITH_TRANSCRIPTS`] are in `narration/`. `FAULTLINE_UPDATE=1` rewrites them; review the diff
+//! afterwards.
+
+use std::fs;
+use std::path::Path;
+
+use browser::Page;
+use faultline::play::lesson::{CHALLENGES, LESSONS, Listed, text_of};
+
+use crate::sample::exercises;
+
+fn activate_by_keyboard(page: &Page, name: &str) {
+    page.tab_to(name);
+    page.press("Enter");
+}
+
+/// Picks the first choice and waits for the outcome.
+fn submit_first_choice(page: &Page) {
+    let first = page.eval("document.querySelector('.offer > span').firstChild.textContent");
+    page.tab_to(&format!("{}…", first.as_str().expect("there are choices")));
+    page.press("Space");
+    activate_by_keyboard(page, "That is my answer");
+    page.wait_until("the answer", "document.querySelector('#lesson-outcome')");
+}
+
+/// Plays a task's solution at the highest speed.
+fn play_solution(page: &Page) {
+    for hint in ["Give me a hint", "Show me where to look"] {
+        if page.eval(&format!("document.querySelector('.hints .button').textContent === '{hint}'"))
+            == true
+        {
+            activate_by_keyboard(page, hint);
+        }
+    }
+    activate_by_keyboard(page, "Show me how");
+    // A phone has no speed control.
+    if page.has_control("Speed: …") {
+        activate_by_keyboard(page, "Speed: …");
+        page.tab_to("1 s on screen is");
+        page.press("End");
+        page.press("Escape");
+    }
+    activate_by_keyboard(page, "Play");
+    page.wait_until("the goals", "document.querySelector('.lesson-ways .main, .ending')");
+}
+
+/// A script that returns a card's text, from its heading to its last button.
+const CARD_TEXT_JS: &str = "(() => {
+    const card = document.querySelector('.lesson-card');
+    const lines = card.innerText.split('\\n').map(line => line.trim()).filter(line => line);
+    return lines.slice(lines.indexOf(card.querySelector('h2').innerText)).join('\\n    ');
+})()";
+
+/// Completes a lesson or challenge, and returns the text of all its cards.
+fn complete_exercise(page: &Page, listed: &Listed) -> String {
+    let mut transcript = String::new();
+    let mut tell = |key: &str| {
+        let card = page.eval(CARD_TEXT_JS);
+        transcript.push_str(&format!("{key}\n    {}\n", card.as_str().expect("there is a card")));
+    };
+    page.goto("#/about");
+    page.goto(&format!("#/learn/{}", listed.id));
+    page.wait_until("the first card", "document.querySelector('#lesson-heading')");
+    loop {
+        tell("Next");
+        let has = |part: &str| page.eval(&format!("!!document.querySelector('{part}')")) == true;
+        if has(".offer") {
+            submit_first_choice(page);
+            tell("That is my answer");
+        } else if has(".hints .button") {
+            play_solution(page);
+            tell("Show me how");
+        }
+        if page.has_control("All lessons") {
+            return transcript;
+        }
+        let card = "document.querySelector('.lesson-card').textContent";
+        let before = page.eval(card).to_string();
+        activate_by_keyboard(page, "Next");
+        page.wait_until("the next card", &format!("{card} !== {before}"));
+    }
+}
+
+fn complete_exercises(size: (u32, u32), tasks: Vec<&Listed>) {
+    let page = Page::blank();
+    page.set_size(size.0, size.1);
+    page.set_media("prefers-reduced-motion", "reduce");
+    // A programming assignment has no card. `workbench.rs` plays one in its editor.
+    let is_assignment = |listed: &&Listed| {
+        listed.lab == "workbench"
+            && text_of(listed.id).is_some_and(|it| it.contains("allow program"))
+    };
+    for listed in tasks.into_iter().filter(|listed| !is_assignment(listed)) {
+        let transcript = complete_exercise(&page, listed);
+        if size == DESKTOP_SIZE && LESSONS_WITH_TRANSCRIPTS.contains(&listed.id) {
+            assert_matches_transcript(listed.id, &transcript);
+        }
+        assert_eq!(page.console_errors(), Vec::<String>::new(), "{}", listed.id);
+    }
+}
+
+/// The lessons whose full text is compared with a transcript.
+const LESSONS_WITH_TRANSCRIPTS: [&str; 3] =
+    ["leader-in-the-minority", "the-queue-that-serves-nobody", "a-quiet-night-and-a-sale"];
+
+fn assert_matches_transcript(id: &str, transcript: &str) {
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("narration/{id}.txt"));
+    if std::env::var_os("FAULTLINE_UPDATE").is_some() {
+        fs::write(&file, transcript).expect("the file can be written");
+    }
+    let written = fs::read_to_string(&file).expect("the transcript is there");
+    assert_eq!(transcript, written, "{id}: FAULTLINE_UPDATE=1 writes it anew");
+}
+
+const DESKTOP_SIZE: (u32, u32) = (1440, 900);
+const PHONE_SIZE: (u32, u32) = (390, 844);
+
+#[test]
+fn lessons_are_done_by_keyboard_on_a_desktop() {
+    complete_exercises(DESKTOP_SIZE, exercises(LESSONS, &LESSONS_WITH_TRANSCRIPTS));
+}
+
+#[test]
+fn lessons_are_done_by_keyboard_on_a_phone() {
+    complete_exercises(PHONE_SIZE, exercises(LESSONS, &["no-answer", "any-two-of-four"]));
+}
+
+#[test]
+fn challenges_are_won_by_keyboard_on_a_desktop() {
+    complete_exercises(
+        DESKTOP_SIZE,
+        exercises(CHALLENGES, &["twice-as-much", "one-crash-too-many"]),
+    );
+}
+
+#[test]
+fn challenges_are_won_by_keyboard_on_a_phone() {
+    complete_exercises(PHONE_SIZE, exercises(CHALLENGES, &["nobody-leads", "two-winners"]));
+}

@@ -1,0 +1,100 @@
+//! Printing.
+
+use browser::Page;
+use serde_json::{Value, json};
+
+/// Returns the number of printed pages, for a paper size in inches.
+pub fn printed_page_count(page: &Page, (width, height): (f64, f64)) -> u64 {
+    let paper = json!({ "paperWidth": width, "paperHeight": height, "preferCSSPageSize": true });
+    let printed = page.cdp("Page.printToPDF", paper);
+    let count = format!("atob({}).match(/\\/Type \\/Page\\b/g).length", printed["data"]);
+    page.eval(&count).as_u64().expect("it is a number")
+}
+
+pub const A4: (f64, f64) = (8.27, 11.69);
+pub const LETTER: (f64, f64) = (8.5, 11.0);
+
+/// Returns the first class of each visible element that matches one of these selectors.
+fn visible_classes(page: &Page, parts: &[&str]) -> Vec<String> {
+    let list = parts.join(", ");
+    let seen = page.eval(&format!(
+        "[...document.querySelectorAll('{list}')].filter((part) => part.checkVisibility()).map((part) => part.classList[0])"
+    ));
+    serde_json::from_value(seen).expect("they are names")
+}
+
+#[test]
+fn a_lab_prints_on_one_sheet_with_a_qr_code() {
+    let acts = (0..30).map(|place| format!("{}5@{}", ["k", "r"][place % 2], 1_000 + 300 * place));
+    let acts = acts.collect::<Vec<_>>().join("~");
+    for route in ["#/lab/raft?seed=42".to_string(), format!("#/lab/bully?f={acts}~e@12000&at=400")]
+    {
+        let page = Page::open(&route);
+        page.wait_until(
+            "what draws the code to be fetched",
+            // A build without chunks has nothing more to load.
+            "((parts) => parts.some((part) => part.includes('/share.')) || !parts.some((part) => part.includes('/chunks.'))) \
+             (performance.getEntriesByType('resource').map(({ name }) => name))",
+        );
+        assert_eq!(
+            (printed_page_count(&page, A4), printed_page_count(&page, LETTER)),
+            (1, 1),
+            "{route}"
+        );
+        page.eval("dispatchEvent(new Event('beforeprint'))");
+        page.cdp("Emulation.setEmulatedMedia", json!({ "media": "print" }));
+        page.wait_until("the sheet", "!!document.querySelector('.paper-foot .qr')");
+        let parts = ["stories", "stage", "diagram-surface", "paper-head", "paper-foot", "qr"];
+        let classes: Vec<String> = parts.iter().map(|part| format!(".{part}")).collect();
+        let classes: Vec<&str> = classes.iter().map(String::as_str).collect();
+        let mut there = visible_classes(&page, &classes);
+        there.sort();
+        let mut all = parts.to_vec();
+        all.sort();
+        assert_eq!(there, all, "{route}");
+        assert_eq!(
+            visible_classes(&page, &["header.bar", ".transport", ".dock", ".side", ".toasts"]),
+            [""; 0]
+        );
+        page.cdp("Emulation.setEmulatedMedia", json!({ "media": "" }));
+        page.eval("dispatchEvent(new Event('afterprint'))");
+        page.wait_until("the page as it was", "!document.querySelector('.paper-foot')");
+        page.control("Play");
+    }
+}
+
+#[test]
+fn open_tables_are_printed_in_full() {
+    let page = Page::open("#/lab/raft?seed=1");
+    page.kill(4);
+    page.choose("Menu", "Everything as tables");
+    page.wait_until("the tables", "document.querySelector('dialog[open] table')");
+    page.eval("dispatchEvent(new Event('beforeprint'))");
+    page.cdp("Emulation.setEmulatedMedia", json!({ "media": "print" }));
+    page.next_frame();
+    let others = [
+        "header.bar",
+        ".stories",
+        ".stage",
+        ".diagram-region",
+        ".transport",
+        ".side",
+        "dialog .button",
+    ];
+    assert_eq!(
+        visible_classes(&page, &others),
+        [""; 0],
+        "the tables are printed, and the diagram below them"
+    );
+    let titles = page.eval("[...document.querySelectorAll('dialog h3')].map(h => h.textContent)");
+    let titles: Vec<&str> = titles.as_array().unwrap().iter().flat_map(Value::as_str).collect();
+    for title in
+        ["Nodes", "Messages on their way", "Faults", "n1: log", "What happened, latest first"]
+    {
+        assert!(titles.contains(&title), "{title}: {titles:?}");
+    }
+    let cut = page.eval(
+        "[...document.querySelectorAll('dialog .scroll')].filter(part => part.scrollWidth > part.clientWidth + 1 && getComputedStyle(part).overflowX !== 'visible').length",
+    );
+    assert_eq!(cut, 0, "nothing is cut off at the edge of the paper");
+}

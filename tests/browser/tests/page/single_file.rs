@@ -1,0 +1,119 @@
+//! The single-file build, opened from disk in Chromium and Firefox, and included in a course package.
+
+use browser::{Browser, Page, Storage};
+use std::fs;
+use std::path::PathBuf;
+
+fn single_file_path() -> PathBuf {
+    let file = browser::dist().join("faultline.html");
+    assert!(file.is_file(), "`cargo xtask build` makes {}", file.display());
+    file
+}
+
+/// A script that captures downloads instead of saving them.
+const CAPTURE_DOWNLOADS_JS: &str = "(() => { window.saved = {}; let last; \
+    window.URL.createObjectURL = (blob) => (last = blob, 'blob:none'); \
+    window.HTMLAnchorElement.prototype.click = function () { saved[this.download] = last; }; })()";
+
+fn assert_opens_and_plays(browser: Browser) {
+    let file = single_file_path();
+    let bytes = fs::metadata(&file).expect("it was built").len();
+    // The Python interpreter is a third of this size.
+    assert!((100_000..=6_000_000).contains(&bytes), "{bytes} bytes");
+    let page = Page::blank_in(browser, Storage::Allowed);
+    page.goto_url(&format!("file://{}#/lab/raft?seed=1", file.display()));
+    page.next_change();
+    page.click("Step");
+    page.click("Play");
+    page.click("Pause");
+
+    // The PNG export of the diagram is not blank.
+    page.eval(CAPTURE_DOWNLOADS_JS);
+    page.open_share();
+    page.click("tab:File");
+    page.click("Diagram .png");
+    page.wait_until("the picture", "!!saved['raft.png']");
+    let colours = page.eval_async(
+        "createImageBitmap(saved['raft.png']).then((picture) => { \
+           const canvas = Object.assign(document.createElement('canvas'), { width: picture.width, height: picture.height }); \
+           const context = canvas.getContext('2d'); context.drawImage(picture, 0, 0); \
+           const { data } = context.getImageData(0, 0, picture.width, picture.height); \
+           const colours = new Set(); for (let at = 0; at < data.length; at += 4) colours.add((data[at] << 16) | (data[at + 1] << 8) | data[at + 2]); \
+           done([picture.width, colours.size]); })",
+    );
+    assert_eq!(colours[0], 2_400);
+    assert!(colours[1].as_u64() > Some(20), "{colours}");
+    // The Rust source of the rules is in the file.
+    page.press("Escape");
+    page.open_tab("Rules");
+    page.click("Rust source");
+    page.wait_until("a source", "document.querySelectorAll('.source .code span').length > 10");
+    // The catalogue's thumbnails are in the file too.
+    page.eval("location.hash = '#/'");
+    let labs = faultline::labs::LISTING.len();
+    let pictures = "[...document.querySelectorAll('[id^=course-] .thumb svg')].filter((picture) => picture.children.length > 1).length";
+    page.wait_until("every lab's picture", &format!("{pictures} === {labs}"));
+    let loaded = page.eval("performance.getEntriesByType('resource').map(({ name }) => name).filter((name) => !/^(data|blob):/.test(name))");
+    assert_eq!(loaded, serde_json::json!([]), "nothing is fetched");
+    assert_eq!(page.console_errors(), [""; 0]);
+}
+
+#[test]
+fn the_single_file_plays_a_lab_without_a_server() {
+    assert_opens_and_plays(Browser::Chromium);
+}
+
+#[test]
+fn the_single_file_plays_a_lab_without_a_server_in_firefox() {
+    assert_opens_and_plays(Browser::Firefox);
+}
+
+#[test]
+fn the_share_dialog_saves_the_single_file_and_a_course_package() {
+    single_file_path();
+    let page = Page::open("#/lab/bully?seed=1&f=k5@1000~5s_expect_agreed~6s_stop");
+    page.eval(CAPTURE_DOWNLOADS_JS);
+    page.open_share();
+    page.click("tab:File");
+    page.click("All of Faultline in one file…");
+    page.wait_until("the file", "saved['faultline.html']?.size > 100000");
+    page.click("tab:Embed");
+    page.click("From the start…");
+    page.click("View only");
+    page.set_value("Title", "Who is next?");
+    page.set_value("Task for the learner", "Kill the leader.");
+    page.click("Save for a course…");
+    let package = "Object.entries(saved).find(([name]) => /^faultline-bully-[0-9a-f]{8}.zip$/.test(name))?.[1]";
+    page.wait_until("the package", &format!("{package}?.size > 100000"));
+    let inside = page.eval_async(&format!(
+        "{package}.text().then((text) => done(['imsmanifest.xml', 'cmi5.xml', 'tincan.xml', 'index.html', 'lms.js', \
+         'faultline.html#/embed/lab/bully?sum=', '&amp;seed=1&amp;f=k5@1000', '<title>Who is next?</title>', 'Kill the leader.', \
+         'Every live node follows'].filter((part) => !text.includes(part))))"
+    ));
+    assert_eq!(inside, serde_json::json!([]), "all of these are in the package");
+}
+
+#[test]
+fn the_single_file_can_save_a_copy_of_itself() {
+    let page = Page::blank();
+    page.goto_url(&format!("file://{}#/lab/bully?seed=1", single_file_path().display()));
+    page.open_share();
+    page.eval(CAPTURE_DOWNLOADS_JS);
+    page.click("tab:File");
+    page.click("All of Faultline in one file…");
+    page.wait_until("the file", "saved['faultline.html']?.size > 100000");
+    let copy = page.eval_async("saved['faultline.html'].text().then(done)");
+    let copied = browser::repo_root().join("target/browser/copy.html");
+    fs::create_dir_all(copied.parent().expect("it lies in a folder")).expect("it can be made");
+    fs::write(&copied, copy.as_str().expect("it is a text")).expect("it can be written");
+    page.goto_url(&format!("file://{}#/lab/raft?seed=1", copied.display()));
+    page.click("Step");
+}
+
+/// The size limit is enforced by this test rather than by the build, so that it cannot fail an installation with
+/// another compiler. A third of the file is the Python interpreter.
+#[test]
+fn the_single_file_is_small_enough_to_mail() {
+    let size = std::fs::metadata(browser::dist().join("faultline.html")).unwrap().len();
+    assert!(size <= 6_000_000, "{size} bytes");
+}

@@ -1,0 +1,167 @@
+//! A learner submits their work, and a teacher grades it in the page.
+
+use browser::Page;
+
+/// Solves the challenge by changing one setting, and waits until the other seeds have passed too.
+fn solve_challenge(page: &Page) {
+    page.wait_for_text("all features stay on");
+    page.set_value("Turns off first", "worth-per-ms");
+    page.click("Play");
+    page.wait_for_text("what gives the least value for the time it takes");
+}
+
+/// Returns the submission text for this name.
+fn submission_text(page: &Page, name: &str) -> String {
+    page.choose("Menu", "Hand in");
+    page.set_value("Your name", name);
+    page.click("Make the text");
+    page.wait_until("the text", "document.querySelector('.hand-in textarea')");
+    let text = page.eval("document.querySelector('.hand-in textarea').value");
+    text.as_str().expect("it is a text").to_string()
+}
+
+fn grade_table_cells(page: &Page) -> Vec<String> {
+    let cells = page
+        .eval("[...document.querySelectorAll('.grade td')].map(cell => cell.textContent.trim())");
+    let cells = cells.as_array().expect("there is a table").iter();
+    cells.map(|cell| cell.as_str().unwrap_or_default().to_string()).collect()
+}
+
+#[test]
+fn a_challenge_is_solved_submitted_and_graded() {
+    let page = Page::open("#/learn/what-goes-first");
+    solve_challenge(&page);
+    let text = submission_text(&page, "Ada <b>Lovelace</b>");
+    assert!(text.contains("[goals: 2 of 2]\n[seeds: 4 of 4]"), "{text}");
+    page.goto("#/grade");
+    page.wait_for_text("Give out a task");
+    let other = text.replace("[goals: 2 of 2]", "[goals: 1 of 2]").replace("Ada", "Bob");
+    page.set_value(
+        "Or paste texts, one below the other",
+        &format!("{text}\nAnd this one:\n{other}"),
+    );
+    page.click("Grade these");
+    page.wait_for_text("1 of 2 match their replay.");
+    let cells = grade_table_cells(&page);
+    let task = "What goes first?";
+    assert_eq!(
+        cells[..7],
+        ["Ada <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "right", "Bob <b>Lovelace</b>"]
+    );
+    assert_eq!(cells[10..16], ["Bob <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "wrong"]);
+    page.click("Clear");
+    page.eval(&format!(
+        "(() => {{ const dataTransfer = new DataTransfer(); \
+         dataTransfer.items.add(new File([{text:?}], 'ada.txt')); \
+         dataTransfer.items.add(new File(['I was ill.'], 'bob.txt')); \
+         document.querySelector('.grade-in').dispatchEvent(new DragEvent('drop', {{ dataTransfer, bubbles: true, cancelable: true }})) }})()"
+    ));
+    page.wait_for_text("1 of 2 match their replay.");
+    page.wait_for_text("bob.txt: it contains no submission");
+    assert_eq!(page.console_errors(), Vec::<String>::new());
+}
+
+#[test]
+fn work_survives_a_reload_until_it_is_deleted() {
+    let page = Page::open("#/learn/what-goes-first");
+    solve_challenge(&page);
+    page.reload();
+    page.wait_for_text("all features stay on");
+    let text = submission_text(&page, "Ada");
+    assert!(text.contains("[goals: 2 of 2]"), "{text}");
+    page.click("Did somebody else work here before you?");
+    page.click("Delete it and begin anew");
+    page.wait_until("a new page", "!document.querySelector('.hand-in')");
+    page.wait_for_text("all features stay on");
+    let text = submission_text(&page, "Bob");
+    assert!(text.contains("[goals: 0 of 2]"), "{text}");
+    assert_eq!(page.console_errors(), Vec::<String>::new());
+}
+
+#[test]
+fn the_seed_can_be_derived_from_the_learners_name() {
+    let page = Page::open("#/grade");
+    page.set_value("Task", "nobody-leads");
+    page.click("Each learner's name gives the seed: everybody has another run, and what was copied need not work");
+    page.wait_until(
+        "the link",
+        "[...document.querySelectorAll('input')].some(it => it.value.endsWith('/learn/nobody-leads?seed=name'))",
+    );
+    page.goto("#/learn/nobody-leads?seed=name");
+    page.wait_for_text("everybody gets a different run");
+    page.set_value("Your name", "Ada Lovelace");
+    page.click("Begin");
+    page.wait_for_text("Leave five healthy servers");
+    let text = submission_text(&page, "Ada Lovelace");
+    assert!(text.contains("[seed: "), "{text}");
+    assert_eq!(page.console_errors(), Vec::<String>::new());
+}
+
+#[test]
+fn a_custom_lesson_is_played_and_submitted() {
+    let lesson = "challenge Two left\nlab raft seed=3 load=0\nwhen agreed: try Crash somebody.\nallow crash\n\
+        goal not agreed: Nobody leads.\nsolution crash leader\n";
+    let page = Page::open("#/about");
+    page.eval(&format!(
+        "(() => {{ const data = new DataTransfer(); data.setData('text/plain', {lesson:?}); \
+         document.body.dispatchEvent(new ClipboardEvent('paste', {{ clipboardData: data, bubbles: true, cancelable: true }})) }})()"
+    ));
+    page.wait_for_text("Crash somebody.");
+    let text = submission_text(&page, "Ada");
+    assert!(text.contains("[lesson: two-left "), "{text}");
+    assert_eq!(page.console_errors(), Vec::<String>::new());
+}
+
+#[test]
+fn a_moodle_archive_is_graded_into_a_gradebook_csv() {
+    let page = Page::open("#/grade");
+    let choose = |input: usize, name: &str, bytes: &[u8]| {
+        page.eval(&format!(
+            "(() => {{ const list = new DataTransfer(); list.items.add(new File([new Uint8Array({bytes:?})], '{name}')); \
+             const input = document.querySelectorAll('.grade-in [type=file]')[{input}]; input.files = list.files; \
+             input.dispatchEvent(new Event('change', {{ bubbles: true }})); }})()"
+        ));
+    };
+    page.control("Grade these");
+    choose(0, "moodle.zip", include_bytes!("../../../grading/moodle.zip"));
+    page.wait_for_text("4 of 4 match their replay.");
+    choose(2, "sheet.csv", b"Identifier,Full name,Grade,Maximum Grade\nParticipant 4712,Li Lei,,10\nParticipant 5,Ann Away,,10\n");
+    page.wait_for_text("nothing was submitted");
+    page.eval(
+        "(URL.createObjectURL = (blob) => (blob.text().then((text) => window.saved = text), 'blob:none'), HTMLAnchorElement.prototype.click = () => {})",
+    );
+    page.click("Save for the gradebook (.csv)");
+    page.wait_until(
+        "the sheet",
+        "/4712,Li Lei,[0-9.]+,10\\s+Participant 5,Ann Away,,10/.test(window.saved)",
+    );
+}
+
+#[test]
+fn homework_shows_no_solution_and_keeps_each_learners_work() {
+    let page = Page::open("#/learn/what-goes-first");
+    page.set_size(1440, 1000);
+    page.choose("Menu", "Share, embed or package");
+    page.click("Homework: ask for the learner's name, and show no solutions");
+    let link = "[...document.querySelectorAll('input')].some(it => it.value.endsWith('/learn/what-goes-first?homework=1'))";
+    page.wait_until("the link", link);
+    page.goto("#/learn/what-goes-first?homework=1");
+    let begin = |name: &str| {
+        page.wait_for_text("Write your name");
+        page.set_value("Your name", name);
+        page.click("Begin");
+        page.wait_for_text(&format!("Working as {name}"));
+    };
+    begin("Ada");
+    page.click("Give me a hint");
+    page.click("Show me where to look");
+    assert!(!page.text().contains("Show me how"));
+    solve_challenge(&page);
+    page.click("Not you?");
+    begin("Bob");
+    assert!(submission_text(&page, "Bob").contains("[goals: 0 of 2]"));
+    page.press("Escape");
+    page.click("Not you?");
+    begin("Ada");
+    assert!(submission_text(&page, "Ada").contains("[goals: 2 of 2]"));
+}

@@ -1,0 +1,295 @@
+//! The page under unusual conditions: no storage, a hidden tab, larger text, reduced motion and a run of 100,000 steps.
+
+use browser::Page;
+use serde_json::json;
+
+/// Returns a page that runs `script` before its own scripts.
+fn page_with_init_script(script: &str) -> Page {
+    let page = Page::blank();
+    page.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": script }));
+    page
+}
+
+#[test]
+fn the_page_works_silently_with_storage_blocked() {
+    let page = page_with_init_script(
+        "Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('blocked', 'SecurityError'); } });",
+    );
+    page.goto("#/");
+    page.choose_theme("Dark");
+    page.wait_until("the theme", "document.documentElement.dataset.theme === 'dark'");
+    page.goto("#/lab/raft?seed=1");
+    page.kill(4);
+    page.control("Fault n4 crashed…");
+}
+
+#[test]
+fn with_full_storage_a_choice_lasts_for_the_visit() {
+    let page = page_with_init_script(
+        "Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError'); };",
+    );
+    page.goto("#/");
+    page.choose_theme("High contrast");
+    page.wait_until("the theme", "document.documentElement.dataset.theme === 'contrast'");
+    page.goto("#/about");
+    assert_eq!(page.eval("document.documentElement.dataset.theme"), "contrast");
+}
+
+/// A script that counts requests for animation frames and timers.
+const COUNT_TIMER_REQUESTS_JS: &str = "globalThis.asked = 0;
+    for (const name of ['requestAnimationFrame', 'setTimeout', 'setInterval']) {
+        const own = globalThis[name];
+        globalThis[name] = (...given) => { asked += 1; return own(...given); };
+    }";
+
+/// Waits until nothing but this wait requests frames or timers.
+fn wait_until_idle(page: &Page) {
+    page.eval("(globalThis.quiet = 0, globalThis.before = 0)");
+    page.wait_until(
+        "nothing is asked for any more",
+        "(quiet = asked - before === 1 ? quiet + 1 : 0, before = asked, quiet >= 30)",
+    );
+}
+
+#[test]
+fn a_hidden_tab_pauses_shows_a_notice_and_becomes_idle() {
+    for route in ["#/lab/raft?seed=1", "#/compare/bully-raft?story=minority-cut&at=2000"] {
+        let page = page_with_init_script(COUNT_TIMER_REQUESTS_JS);
+        page.goto(route);
+        page.wait_until("it to be ready", "!document.querySelector('.play')?.disabled");
+        page.click("Play");
+        page.wait_until("frames", "asked > 20");
+        page.eval(
+            "(Object.defineProperty(document, 'hidden', { value: true }),
+              document.dispatchEvent(new Event('visibilitychange')))",
+        );
+        page.control("Play");
+        page.wait_for_text("Paused because the page was hidden");
+        wait_until_idle(&page);
+    }
+}
+
+#[test]
+fn an_untouched_page_becomes_idle() {
+    for route in
+        ["#/", "#/lab/breaker", "#/compare/bully-raft?story=minority-cut&at=2000", "#/about"]
+    {
+        let page = page_with_init_script(COUNT_TIMER_REQUESTS_JS);
+        page.goto(route);
+        page.wait_until("it to be ready", "!document.querySelector('.play')?.disabled");
+        wait_until_idle(&page);
+    }
+}
+
+#[test]
+fn the_course_has_a_thumbnail_per_lab_and_filters_by_fault_kind() {
+    let page = Page::open("#/");
+    let labs = faultline::labs::LISTING;
+    let shown = || {
+        page.eval("new Set([...document.querySelectorAll('[id^=course-] .thumb')].map(it => it.innerHTML)).size")
+    };
+    assert_eq!(shown(), labs.len());
+    page.click("Overload");
+    let loaded = labs.iter().filter(|lab| lab.breaks[2]).count();
+    assert!(loaded > 0 && shown() == loaded, "{loaded} labs have a load to turn up");
+}
+
+#[test]
+fn the_first_failure_is_three_clicks_from_the_front_page() {
+    let page = Page::open("#/");
+    page.click("Open the Raft lab");
+    page.click("Kill n…");
+    page.click("Play");
+    page.wait_until("the failure", "document.querySelector('.reached[data-stage-name=failure]')");
+}
+
+#[test]
+fn the_tables_have_every_node_link_message_and_event_and_their_actions() {
+    let page = Page::open("#/lab/raft?seed=1");
+    page.next_message();
+    page.choose("Menu", "Everything as tables");
+    let text = page.text_of("dialog");
+    for part in ["Nodes", "Links", "Messages on their way", "Kill n1"] {
+        assert!(text.contains(part), "{part}: {text}");
+    }
+    page.click("Kill n1");
+    page.control("Restart n1");
+    page.wait_until(
+        "the event",
+        "document.querySelector('dialog').innerText.includes('n1 crashes')",
+    );
+}
+
+#[test]
+fn the_legend_explains_the_fault_chain_terms() {
+    let page = Page::open("#/lab/raft?seed=1");
+    page.choose("Menu", "What the marks mean");
+    for word in ["latent", "masked", "false alarm", "failure", "Users notice"] {
+        page.wait_for_text(word);
+    }
+}
+
+#[test]
+fn the_fault_chain_shows_a_false_alarm_without_an_injected_fault() {
+    let page = Page::open("#/lab/heartbeat?seed=1&threshold=1&loss_percent=20&at=2000");
+    page.control("False alarm…");
+}
+
+#[test]
+fn with_reduced_motion_messages_stand_still_but_the_diagram_advances() {
+    let page = Page::blank();
+    page.set_media("prefers-reduced-motion", "reduce");
+    page.goto("#/lab/raft?seed=1");
+    page.open_diagram();
+    page.next_message();
+    let shift = "document.querySelector('[data-moving]').getAttribute('transform') + document.querySelector('[data-present]').getAttribute('transform')";
+    page.eval(&format!("globalThis.before = {shift}"));
+    page.click("Play");
+    page.wait_until("the diagram to move", &format!("{shift} !== before"));
+    let places = "[...document.querySelectorAll('[data-mover]')].map(m => [m.dataset.mover, m.getAttribute('transform')])";
+    page.eval(&format!("(globalThis.seen = {{}}, globalThis.moved = 0, globalThis.look = () => {{
+        for (const [id, at] of {places}) {{ if (seen[id] && seen[id] !== at) moved += 1; seen[id] = at; }}
+        requestAnimationFrame(look); }}, look())"));
+    page.wait_until("some messages", "Object.keys(seen).length > 5");
+    assert_eq!(page.eval("moved"), 0, "a message has one place while time runs");
+}
+
+#[test]
+fn an_ongoing_fault_extends_to_the_present_without_new_events() {
+    let page = Page::open("#/lab/raft?seed=1");
+    page.open_diagram();
+    page.click("Kill n4, the leader");
+    page.click("Play");
+    // No event triggers a redraw until the crash is detected, since one second on screen is 50 simulated ms. A busy
+    // machine may draw the bar and the line a frame apart, so use the upper quartile.
+    let off = page.eval_async(
+        "const edge = (css, side) => document.querySelector(css).getBoundingClientRect()[side];
+        const off = [];
+        const look = () => {
+            off.push(Math.abs(edge('.fault-bar .bar', 'bottom') - edge('.present-line', 'top')));
+            if (off.length < 60) requestAnimationFrame(look); else done(off.sort((a, b) => a - b)[45]);
+        };
+        requestAnimationFrame(look);",
+    );
+    assert!(off.as_f64().is_some_and(|off| off < 4.0), "the bar ends {off} px from the present");
+}
+
+#[test]
+fn at_400_percent_zoom_the_playback_controls_scroll_away() {
+    let page = Page::blank();
+    page.set_size(320, 180);
+    page.goto("#/lab/raft?seed=1");
+    page.control("Play");
+    let seen = "(bar => bar.top < innerHeight && bar.bottom > 0)(document.querySelector('.transport').getBoundingClientRect())";
+    page.eval("document.querySelector('.stage').scrollIntoView()");
+    assert_eq!(page.eval(seen), false, "the stage has the window to itself");
+    page.eval("document.querySelector('.transport').scrollIntoView()");
+    assert_eq!(page.eval(seen), true);
+}
+
+/// A script that lists the parts of the stage and the diagram that are missing or do not use system colours.
+const NON_SYSTEM_COLOURS_JS: &str = "(() => {
+    const probe = document.querySelector('.stage').appendChild(document.createElement('i'));
+    const own = ['Canvas', 'CanvasText', 'GrayText', 'LinkText', 'Highlight', 'HighlightText']
+        .flatMap(name => (probe.style.color = name, [name.toLowerCase(), getComputedStyle(probe).color]));
+    probe.remove();
+    const parts = [
+        ['.node .body', 'fill'], ['.node.follower .body', 'stroke'], ['.tie line:not(.reach)', 'stroke'], ['.node-words', 'fill'],
+        ['.lane', 'stroke'], ['.slant .shaft', 'stroke'], ['.lane-id', 'color'], ['.tick-words', 'fill'],
+    ];
+    return parts.flatMap(([part, paint]) => {
+        const colours = [...document.querySelectorAll(part)].map(one => getComputedStyle(one)[paint]);
+        const all = colours.length > 0 && colours.every(colour => own.includes(colour));
+        return all ? [] : [`${part}, ${paint}: ${colours}`];
+    });
+})()";
+
+#[test]
+fn forced_colours_apply_to_the_stage_and_the_diagram() {
+    let page = Page::blank();
+    page.set_media("forced-colors", "active");
+    page.goto("#/lab/raft?seed=1");
+    page.kill(4);
+    page.next_change();
+    page.open_diagram();
+    assert_eq!(page.eval(NON_SYSTEM_COLOURS_JS), json!([]));
+}
+
+#[test]
+fn wcag_text_spacing_clips_nothing() {
+    let page = Page::blank();
+    for (width, height) in [(1440, 900), (390, 844)] {
+        page.set_size(width, height);
+        page.goto("");
+        page.goto("#/lab/raft?seed=1");
+        page.kill(4);
+        page.eval(
+            "(() => { const sheet = new CSSStyleSheet();
+                sheet.replaceSync('* { line-height: 1.5 !important; letter-spacing: 0.12em !important; word-spacing: 0.16em !important }');
+                document.adoptedStyleSheets = [sheet]; })()",
+        );
+        page.next_frame();
+        assert_eq!(
+            page.eval("document.documentElement.scrollWidth <= innerWidth"),
+            true,
+            "{width}"
+        );
+        let cut = page.eval(
+            "[...document.querySelectorAll('button:not(.spot), .tab, .chain b, h2')]
+                .filter(part => part.checkVisibility() && part.scrollHeight > part.clientHeight + 4 && getComputedStyle(part).overflowY === 'hidden')
+                .map(part => part.textContent)",
+        );
+        assert_eq!(cut, json!([]), "{width}");
+    }
+}
+
+#[test]
+fn a_run_of_100_000_steps_is_stepped_and_scrubbed_smoothly() {
+    let page = Page::open("#/lab/raft?seed=1&at=50000");
+    page.set_timeout(std::time::Duration::from_secs(60));
+    // Play the second half at the highest speed.
+    page.set_speed("11");
+    page.click("Play");
+    page.wait_until(
+        "100,000 steps",
+        "Number(document.querySelector('.scrubber').ariaValueText.match(/ of (\\d+)/)[1]) >= 100000",
+    );
+    page.click("Pause");
+    let times = page.eval_async(
+        "const slider = document.querySelector('.scrubber');
+         const set = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value').set;
+         const times = [];
+         const shares = [0.99, 0.98, 0.5, 0.501, 0.01, 0.75, 0.999, 0.12345, 0.6789, 1];
+         const places = shares.map(share => Math.floor(share * slider.max));
+         const next = () => {
+           if (!places.length) return done(times);
+           const begin = performance.now();
+           set.call(slider, places.shift());
+           slider.dispatchEvent(new Event('input', { bubbles: true }));
+           requestAnimationFrame(() => setTimeout(() => { times.push(performance.now() - begin); next(); }));
+         };
+         next();",
+    );
+    let mut times: Vec<f64> = times.as_array().unwrap().iter().filter_map(|t| t.as_f64()).collect();
+    times.sort_by(f64::total_cmp);
+    eprintln!("a seek among 100,000 steps, in ms: {times:.0?}");
+    assert!(times[times.len() / 2] < 250.0, "{times:?}");
+}
+
+#[test]
+fn a_lab_is_never_drawn_at_the_wrong_size() {
+    let page = Page::open("#/about");
+    page.eval(
+        "(globalThis.seen = new Set(), function look() {
+            for (const part of document.querySelectorAll('.stage-picture')) {
+                const own = part.parentElement.clientWidth;
+                seen.add(`${part.getAttribute('class')} ${Math.abs(part.getAttribute('width') - own) < 2}`);
+            }
+            requestAnimationFrame(look);
+        }(), location.hash = '#/lab/raft')",
+    );
+    page.wait_until("the stage", "seen.size >= 1");
+    page.control("Play");
+    let seen = page.eval("[...seen].sort()");
+    assert_eq!(seen, json!(["stage-picture true"]));
+}

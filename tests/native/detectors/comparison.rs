@@ -1,0 +1,128 @@
+//! All detectors on the same heartbeats and faults, over many seeds.
+
+use faultline::sim::Panel;
+use faultline::sim::panel::Curve;
+
+use super::run;
+
+/// Returns the curves of the panel "Detection time and false alarms" at the end of a run. Each detector has one point
+/// per setting, in order of increasing timeout: the mean detection time in ms, and the false alarms per 100,000
+/// heartbeats. Returns `None` if any setting detected nothing.
+fn curves(text: &str, seed: u64) -> Option<Vec<Curve>> {
+    let scene = run(text, seed).run.scene();
+    let Some(Panel::Curve { curves, .. }) = scene.panels.first() else {
+        panic!("the lab shows a curve");
+    };
+    let whole = curves.len() == 7 && curves.iter().all(|curve| curve.points.len() == 8);
+    whole.then(|| curves.clone())
+}
+
+/// A script that loses 20 % of messages and crashes all nodes, for longer than the longest timeout.
+const CRASH_ALL_SCRIPT: &str = "lab detectors seed=1 nodes=4 loss_percent=20\n\
+    4s crash n1\n4.1s crash n2\n4.2s crash n3\n4.3s crash n4\n8s stop\n";
+
+/// For every detector, a longer timeout detects more slowly and raises fewer false alarms.
+///
+/// The false alarms are ordered in every run, not only on average. All settings receive the same heartbeats, and in any
+/// silence a longer timeout expires after a shorter one. No node restarts here, so each false alarm of a longer timeout
+/// implies an earlier one of a shorter timeout. Detection times are ordered only on average, because a setting that
+/// already suspects a node when it crashes records no detection.
+#[test]
+fn a_longer_timeout_detects_more_slowly_and_never_raises_more_false_alarms() {
+    let mut runs = 0_u64;
+    let mut times: Vec<(&str, [u64; 8])> = Vec::new();
+    for seed in 0..100 {
+        let Some(curves) = curves(CRASH_ALL_SCRIPT, seed) else { continue };
+        runs += 1;
+        for (place, Curve { name, points }) in curves.iter().enumerate() {
+            assert!(points.is_sorted_by(|a, b| a.1 >= b.1), "seed {seed}, {name}: {points:?}");
+            if times.len() <= place {
+                times.push((name, [0; 8]));
+            }
+            times[place].1.iter_mut().zip(points).for_each(|(sum, (took, _))| *sum += took);
+        }
+    }
+    assert!(runs > 90, "only {runs} runs have all points");
+    for (name, sums) in times {
+        assert!(sums.is_sorted_by(|a, b| a < b), "{name}: {sums:?}");
+    }
+}
+
+/// With loss rate p and exact intervals, a detector that tolerates k − 1 consecutive losses raises an alarm for each
+/// run of k or more: p^k(1 − p) per heartbeat (HB-7). The loop with threshold m has k = m. For a fixed timeout of t
+/// intervals, k is the smallest number with k + 1 > t. The timeouts here are 1.25, 2.75 and 3.5 intervals.
+///
+/// A run of losses prevents others from starting during it, so the count varies less than for independent draws, whose
+/// standard deviation is below the square root of the expected value.
+#[test]
+fn false_alarms_of_the_loop_and_the_timeout_match_the_closed_form() {
+    let text = "lab detectors seed=1 nodes=1 loss_percent=20 jitter_ms=0 latency_ms_min=2 \
+                latency_ms_max=2\n60s crash n1\n+5s stop\n";
+    let wanted = [("loop", 0, 1), ("loop", 1, 2), ("loop", 2, 3), ("timeout", 0, 1)];
+    let wanted = [&wanted[..], &[("timeout", 2, 2), ("timeout", 3, 3)]].concat();
+    let mut sums = vec![0; wanted.len()];
+    let mut runs = 0;
+    for seed in 0..140 {
+        let Some(curves) = curves(text, seed) else { continue };
+        runs += 1;
+        for (sum, (name, setting, _)) in sums.iter_mut().zip(&wanted) {
+            let curve = curves.iter().find(|curve| curve.name == *name).expect("it is there");
+            *sum += curve.points[*setting].1;
+        }
+    }
+    assert!(runs >= 100, "only {runs} runs have all points");
+    // 600 heartbeats in each run.
+    let beats = 600.0 * f64::from(runs);
+    for (sum, (name, setting, k)) in sums.into_iter().zip(wanted) {
+        let alarms = sum as f64 / 100_000.0 * 600.0;
+        let expected = beats * 0.2_f64.powi(k) * 0.8;
+        // Allow four standard deviations, plus 0.2 % for the ends of the runs and for rounding.
+        let band = 4.0 * expected.sqrt() + 0.002 * expected;
+        let off = (alarms - expected).abs();
+        assert!(off <= band, "{name} {setting}: {alarms} alarms, not {expected} ± {band}");
+    }
+}
+
+/// n1 is alive but cut off from the monitor, so it stays suspected, as does the crashed n2. Only the probe detector is
+/// accurate, because it asks other nodes that can reach n1.
+#[test]
+fn suspecting_a_cut_off_node_makes_a_detector_inaccurate() {
+    let text = "lab detectors seed=1 jitter_ms=5 latency_ms_max=3 setting=4\n2s cut n1 m1\n\
+                +1s crash n2\n+20s stop\n";
+    let panels = run(text, 1).run.scene().panels;
+    let classes = panels.iter().find(|panel| panel.title() == "Completeness and accuracy");
+    let rows = classes.expect("the lab shows them").table().rows;
+    assert_eq!(rows.len(), 7);
+    for row in rows {
+        let [name, class] = [&row[0], &row[1]].map(|value| value.to_string());
+        let expected = if name == "probe" { "perfect (P)" } else { "strong (S)" };
+        assert_eq!(class, expected, "{name}");
+    }
+}
+
+/// At first only the monitor cannot reach n1, and later no node can.
+#[test]
+fn a_probe_correctly_trusts_a_node_that_others_can_reach() {
+    let text = "lab detectors seed=1 detector=probe setting=3\n3s cut n1 m1\n\
+                +5s expect all-judged-right\n+1ms partition n1 | n2 n3 n4 m1\n\
+                +2s expect suspected n1\n+1ms expect all-judged-right\n+1ms stop\n";
+    for seed in 0..20 {
+        let outcome = run(text, seed);
+        assert!(
+            outcome.is_success(),
+            "seed {seed}: {:?} {:?}",
+            outcome.problems,
+            outcome.violations
+        );
+    }
+}
+
+/// The corrected probe detects n1's second crash within the stated time, and the mutation never does.
+#[test]
+fn a_probe_must_detect_within_its_stated_time() {
+    let crashes = "2s crash n1\n+2s restart n1\n+1s crash n1\n+5s stop\n";
+    for (variant, late) in [("corrected", false), ("watches-once", true)] {
+        let text = format!("lab detectors seed=1 detector=probe variant={variant}\n{crashes}");
+        assert_eq!(run(&text, 1).has_broken("suspects-the-dead"), late, "{variant}");
+    }
+}

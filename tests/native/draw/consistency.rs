@@ -1,0 +1,89 @@
+//! The picture, the headline, the fault chain and the settings describe the same moment in the same way.
+
+use faultline::draw::stage::{MarkShape, Sign, picture};
+use faultline::labs::{phi, raft};
+use faultline::play::chain::chain;
+use faultline::play::headline::headline;
+use faultline::play::{Script, Session};
+use faultline::sim::{Look, Scene, Time};
+
+fn scene(script: &str, ms: u64) -> Scene {
+    let script: Script = script.parse().expect("the script is valid");
+    let mut session = Session::play_script(&script).expect("the setup is valid");
+    session.seek_time(Time(ms * 1_000));
+    session.scene()
+}
+
+/// Returns the texts of the desktop picture, each followed by a space.
+fn texts(scene: &Scene) -> String {
+    let marks = picture(scene, 1_376.0, 520.0).marks;
+    let texts = marks.into_iter().filter_map(|mark| match mark.ink {
+        MarkShape::Text { text, .. } => Some(text + " "),
+        _ => None,
+    });
+    texts.collect()
+}
+
+#[test]
+fn the_fault_chain_marks_a_detected_error_as_past() {
+    let error_at = |ms| {
+        let scene = scene("lab phi seed=1\n5s crash n1", ms);
+        let [_, error, ..] = chain(&phi::LAB, scene.faults.first());
+        (error.detail, texts(&scene).contains("Suspects n1"))
+    };
+    assert_eq!(error_at(5_100), ("m1 still trusts n1, which it cannot hear".into(), false));
+    assert_eq!(
+        error_at(8_000),
+        ("at first, m1 still trusts n1, which it cannot hear".into(), true)
+    );
+}
+
+#[test]
+fn a_flipped_bit_is_not_shown_as_detected_before_it_is_read() {
+    let script = "lab ecc seed=1 read_ms=60000 write_ms=600000 scrub_ms=0\n\
+                  1s fault s1 flip 1 5\n2s command c1 read 1";
+    let shows_detection = |scene: &Scene| {
+        let marks = picture(scene, 1_376.0, 520.0).marks;
+        marks.iter().any(|mark| matches!(mark.ink, MarkShape::Sign { sign: Sign::Seen, .. }))
+    };
+    let (unread, read) = (scene(script, 1_500), scene(script, 2_100));
+    assert!(texts(&unread).contains("Not read yet"), "{}", texts(&unread));
+    assert!(texts(&read).contains("Flip bit 5 back"), "{}", texts(&read));
+    assert_eq!((shows_detection(&unread), shows_detection(&read)), (false, true));
+}
+
+#[test]
+fn a_steady_load_is_shown_at_its_configured_rate() {
+    for lab in ["shed", "breaker", "bulkhead", "retry"] {
+        for ms in [3_000, 3_090, 4_990] {
+            let texts = texts(&scene(&format!("lab {lab} seed=1 rate=40"), ms));
+            assert!(texts.contains("Users 40 calls/s"), "{lab} at {ms} ms: {texts}");
+        }
+    }
+    let texts = texts(&scene("lab health seed=1", 5_600));
+    assert!(texts.contains("Users 40 pages/s"), "{texts}");
+    let overloaded = scene("lab shed seed=1 policy=bounded threads=1 work_ms=50 rate=40", 4_990);
+    let more = headline(&faultline::labs::shed::LAB, &overloaded).more;
+    assert!(more.starts_with("The load is 40 calls/s, and the capacity is 20."), "{more}");
+}
+
+#[test]
+fn the_headline_names_the_first_leader_as_soon_as_it_is_elected() {
+    let mut crowned = 0;
+    for ms in 195..215 {
+        let scene = scene("lab raft seed=1", ms);
+        let has_crown = scene.nodes.iter().any(|node| node.view.look == Look::Leader);
+        let text = headline(&raft::LAB, &scene).text;
+        assert_eq!(text == "n4 is the leader (term 1).", has_crown, "at {ms} ms: {text}");
+        crowned += u32::from(has_crown);
+    }
+    assert_eq!(crowned, 14);
+}
+
+#[test]
+fn a_phone_shows_the_retries_of_the_retry_storm() {
+    let storm = faultline::labs::system::LAB.scenario("retry-storm").expect("the scenario exists");
+    let marks = picture(&scene(storm.script, 1_000), 358.0, 272.0).marks;
+    let is_label = |ink: &MarkShape| matches!(ink, MarkShape::Text { text, .. } if text.starts_with("2 retries"));
+    assert!(marks.iter().any(|mark| is_label(&mark.ink)));
+}

@@ -1,0 +1,162 @@
+//! The parts of the lab page: the fault chain, the sequence diagram, captions, logs and the timeline.
+
+use faultline::draw::sequence::{RowContent, Sequence, SequenceOptions};
+use faultline::draw::timeline::{TimeScale, group_overlapping};
+use faultline::draw::{Ring, caption, log_rows};
+
+use faultline::labs::{ALL, Setup, raft};
+use faultline::play::Session;
+use faultline::play::chain::chain;
+use faultline::play::compare::suggestions::suggestions;
+use faultline::sim::{NodeId, Time};
+
+/// Returns a Raft session with seed 1, whose first leader is n4, after running these script lines until `ms`.
+fn raft_session_at(lines: &str, ms: u64) -> Session {
+    let text = format!("lab raft seed=1 {lines}\n{ms}ms stop\n");
+    let mut session = Session::play_script(&text.parse().unwrap()).unwrap();
+    session.seek_time(Time(ms * 1_000));
+    session
+}
+
+#[test]
+fn the_chain_reaches_its_stages_in_the_order_of_the_run() {
+    let reached = |ms| {
+        let scene = raft_session_at("\n1s crash n4", ms).scene();
+        let steps = chain(&raft::LAB, scene.faults.first());
+        assert_eq!(steps[0].detail, "n4 crashed");
+        steps
+            .iter()
+            .filter(|step| step.reached.is_some())
+            .map(|step| step.title)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(reached(1_010), ["Fault", "Error"]);
+    assert!(reached(3_000).contains(&"Detected"));
+}
+
+#[test]
+fn heartbeats_are_folded_but_a_crash_never_is() {
+    let mut session = raft_session_at("clients=0\n1s crash n4", 1_001);
+    let (scene, steps) = (session.scene(), session.steps(0..session.position()));
+    let rows = |folds| {
+        let options = SequenceOptions { folds, unfolded: None, selected: None };
+        Sequence::new(&raft::LAB, &scene, &steps, options).step_rows
+    };
+    let folded: Vec<String> = rows(true).iter().map(|row| row.description()).collect();
+    assert!(folded[folded.len() - 2].ends_with("rounds of heartbeats from n4"), "{folded:#?}");
+    assert_eq!(folded[folded.len() - 1], "Kill n4");
+    assert!(rows(false).iter().all(|row| !matches!(row.content, RowContent::Folded { .. })));
+}
+
+#[test]
+fn a_caption_gives_a_nodes_role_and_leader() {
+    let lines = |session: Session, id: &str| {
+        let (scene, id) = (session.scene(), id.parse::<NodeId>().unwrap());
+        let ring = Ring::from_scene(&scene, 1_376.0, 550.0, 1.0);
+        let node = scene.nodes.iter().find(|node| node.id == id).unwrap();
+        caption(&scene, &ring, node, ring.seat_of(id).unwrap())
+            .into_iter()
+            .map(|line| line.text)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(lines(raft_session_at("", 900), "n4"), ["Leader", "term 1"]);
+    assert_eq!(lines(raft_session_at("", 900), "n1"), ["Follower", "follows n4"]);
+    assert_eq!(
+        lines(raft_session_at("\n1s crash n4", 1_010), "n4"),
+        ["n4 is down", "was the leader"]
+    );
+}
+
+#[test]
+fn a_partition_is_two_regions_on_a_desktop_and_on_a_phone() {
+    let scene = raft_session_at("\n1s partition n1 n4 | n2 n3 n5", 1_010).scene();
+    for (width, height) in [(1_376.0, 550.0), (976.0, 430.0), (358.0, 460.0)] {
+        let ring = Ring::from_scene(&scene, width, height, 1.0);
+        let texts: Vec<&str> = ring.regions.iter().map(|region| region.text.as_str()).collect();
+        assert_eq!(texts, ["2 of 5 nodes", "3 of 5 nodes"], "{width}");
+    }
+}
+
+#[test]
+fn a_write_to_a_leader_in_the_minority_is_in_two_logs_and_committed_in_none() {
+    let scene =
+        raft_session_at("clients=0\n1s partition n1 n4 | n2 n3 n5\n+1ms command n4 put x 7", 1_100)
+            .scene();
+    let holders: Vec<(String, bool)> = log_rows(&scene)
+        .iter()
+        .filter_map(|row| {
+            Some((
+                row.node.to_string(),
+                row.cells.iter().find(|cell| cell.text == "x=7")?.is_committed,
+            ))
+        })
+        .collect();
+    assert_eq!(holders, [("n1".to_string(), false), ("n4".to_string(), false)]);
+}
+
+#[test]
+fn a_crashed_leaders_log_shows_its_unreplicated_write() {
+    let lines = "clients=0\n1s command n4 put x 1\n+200ms partition n4 | n1 n2 n3 n5\n\
+        +1ms command n4 put y 9\n+10ms crash n4";
+    let rows = log_rows(&raft_session_at(lines, 1_220).scene());
+    let row = rows.iter().find(|row| row.is_down).expect("n4 is down");
+    let cells: Vec<_> = row.cells.iter().map(|it| (it.text.as_str(), it.is_committed)).collect();
+    assert_eq!(cells, [("no-op", true), ("x=1", true), ("y=9", false)]);
+}
+
+#[test]
+fn the_records_of_a_job_fit_the_cells_of_the_log() {
+    for job in ["primary", "lock", "tasks", "config"] {
+        let rows = log_rows(&raft_session_at(&format!("job={job}"), 3_000).scene());
+        let texts: Vec<&str> = rows[0].cells.iter().map(|cell| cell.text.as_str()).collect();
+        assert!(!texts.is_empty() && texts.iter().all(|it| !it.contains('…')), "{job}: {texts:?}");
+    }
+}
+
+#[test]
+fn the_trace_of_the_detectors_has_the_last_heartbeats_long_after_a_crash() {
+    let script = "lab detectors seed=1\n2s crash n1\n30s stop\n".parse().unwrap();
+    let mut session = Session::play_script(&script).unwrap();
+    session.seek_time(Time(30_000_000));
+    let scene = session.scene();
+    let ticks = scene.stage.parts[0].inner(false).into_iter().find_map(|part| match &part.what {
+        faultline::sim::stage::PartKind::Ticks(ticks) => Some(ticks),
+        _ => None,
+    });
+    let ticks = ticks.expect("the first row has the trace");
+    assert!(ticks.heard.len() > 10 && ticks.silence.starts_with("28"), "{ticks:?}");
+}
+
+#[test]
+fn failed_requests_appear_on_the_timeline_only_after_the_fault() {
+    let scene = raft_session_at(
+        "think_ms=100 client_timeout_ms=120\n1s crash n4\n+0ms crash n1\n+0ms crash n2",
+        5_000,
+    )
+    .scene();
+    let scale = TimeScale::for_run(scene.time, None);
+    assert_eq!(scale.to, Time(5_000_000));
+    let bars = scale.bars(&scene.requests, 900.0);
+    assert!(bars.iter().any(|bar| bar.left < 0.2 && bar.served > 0.0));
+    assert!(bars.iter().any(|bar| bar.left > 0.2 && bar.failed > 0.0));
+    assert!(bars.iter().all(|bar| bar.left < 0.22 || bar.served == 0.0));
+}
+
+#[test]
+fn overlapping_markers_are_clustered() {
+    assert_eq!(group_overlapping(&[0.0, 30.0, 45.0, 200.0], 40.0), [0..2, 2..3, 3..4]);
+}
+
+#[test]
+fn every_lab_has_a_picture_a_tagline_and_two_or_three_comparisons() {
+    for lab in ALL {
+        assert!(
+            roxmltree::Document::parse(lab.thumbnail).is_ok() && !lab.tagline.is_empty(),
+            "{}",
+            lab.id
+        );
+        let offered = suggestions(&Setup::new(lab, 1));
+        assert!((2..=3).contains(&offered.len()), "{}: {}", lab.id, offered.len());
+        assert!(offered.iter().all(|it| it.setup.start().is_ok()), "{}", lab.id);
+    }
+}

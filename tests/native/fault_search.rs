@@ -1,0 +1,235 @@
+//! The search for failing runs finds known flaws with few actions, and reports when it finds nothing.
+
+use faultline::labs::{Setup, find};
+use faultline::play::search::{Counterexample, Plan, RUNS, Search, Target, promises};
+use faultline::play::{Limits, Outcome, Script, run_script};
+
+/// Returns a search plan for the setup in a script's first line.
+fn plan(setup: &str, target: &str) -> Plan {
+    let script: Script = setup.parse().expect("the set-up is right");
+    let target = Target::read(target, script.setup.lab()).expect("the lab has this");
+    Plan { target, runs: 2_000, ..Plan::new(script.setup) }
+}
+
+fn run_search(plan: Plan) -> Search {
+    let mut hunt = Search::new(plan).expect("the plan makes sense");
+    while hunt.advance(1_000_000) {}
+    hunt
+}
+
+fn find_counterexample(setup: &str, target: &str) -> Counterexample {
+    let hunt = run_search(plan(setup, target));
+    hunt.found().unwrap_or_else(|| panic!("{setup}, {target}: {}", hunt.nothing_found())).clone()
+}
+
+fn replay(found: &Counterexample, variant: &str) -> Outcome {
+    let script: Script = found.to_string().parse().expect("what is printed can be read");
+    let script = script.with_variant(variant).expect("the lab has this variant");
+    run_script(&script, Limits::default()).expect("it starts")
+}
+
+/// A setup, the invariant that it violates, and the number of actions in its witness.
+const KNOWN_VIOLATIONS: [(&str, &str, usize); 5] = [
+    ("lab raft variant=two-votes", "one-leader-a-term", 2),
+    ("lab raft nodes=3 variant=no-log-check", "leader-completeness", 6),
+    ("lab saga variant=no-keys", "done-once", 1),
+    ("lab bully variant=waits-for-ever", "no-wait-without-timer", 3),
+    ("lab replication primary=on variant=same-epoch", "one-writer-an-epoch", 2),
+];
+
+#[test]
+fn a_flaw_is_found_with_few_actions_and_its_script_reproduces_it() {
+    for (setup, invariant, acts) in KNOWN_VIOLATIONS {
+        let found = find_counterexample(setup, invariant);
+        assert!(found.acts.len() <= 2 * acts, "{setup} takes {acts} acts, not\n{found}");
+        let flawed = replay(&found, found.setup.variant().name);
+        assert!(flawed.has_broken(invariant), "{found}");
+        assert_eq!(flawed.violations[0].step, found.step, "{found}");
+        let corrected = replay(&found, "corrected");
+        assert!(!corrected.has_broken(invariant), "{found}");
+    }
+}
+
+#[test]
+fn a_goal_is_missed_for_the_requested_time_and_only_by_the_flawed_variant() {
+    let found = find_counterexample("lab ecc variant=no-write-back scrub_ms=0", "all-right");
+    assert_eq!(found.is_survived, Some(true));
+    assert_eq!(found.end.since(found.time), faultline::play::search::DEFAULT_FAILURE_DURATION);
+    let flawed = replay(&found, "no-write-back");
+    assert!(!flawed.holds("all-right") && flawed.problems.is_empty(), "{:?}", flawed.problems);
+    assert!(replay(&found, "corrected").holds("all-right"), "{found}");
+}
+
+#[test]
+fn a_correct_service_fails_under_faults_that_it_does_not_tolerate() {
+    let found = find_counterexample("lab raft clients=2", "users");
+    assert_eq!(found.is_survived, None);
+    // The search must not attack the clients, which would trivially leave them unserved.
+    let harmed: Vec<String> = found.acts.iter().map(|act| act.input.to_string()).collect();
+    assert!(!harmed.is_empty() && !harmed.iter().any(|act| act.contains(" c")), "{harmed:?}");
+    assert!(replay(&found, "corrected").scene().service.failed, "{found}");
+}
+
+#[test]
+fn the_result_does_not_depend_on_how_the_search_is_sliced() {
+    for (setup, target, is_found) in [
+        ("lab raft nodes=3 variant=no-log-check", "invariants", true),
+        ("lab shed", "users", true),
+        ("lab raft", "invariants", false),
+    ] {
+        let plan = Plan { runs: 60, ..plan(setup, target) };
+        let whole = run_search(plan.clone());
+        let mut pieces = Search::new(plan).expect("the plan makes sense");
+        while pieces.advance(137) {}
+        assert_eq!(pieces.progress(), whole.progress(), "{setup}");
+        let text = |hunt: &Search| hunt.found().map(Counterexample::to_string);
+        assert_eq!(text(&whole).is_some(), is_found, "{setup}");
+        assert_eq!(text(&pieces), text(&whole));
+    }
+}
+
+#[test]
+fn an_unsuccessful_search_reports_its_effort_and_can_continue() {
+    let mut hunt = run_search(Plan { runs: 20, ..plan("lab raft", "invariants") });
+    let (runs, events) = (hunt.progress().runs, hunt.progress().events);
+    assert_eq!((runs, hunt.found().is_none()), (20, true));
+    assert!(events > 1_000, "{events}");
+    let said = hunt.nothing_found();
+    assert!(said.contains("20 runs") && said.contains(&format!("{events} events")), "{said}");
+    hunt.resume(5);
+    while hunt.advance(1_000_000) {}
+    assert_eq!(hunt.progress().runs, 25);
+}
+
+#[test]
+fn the_likely_target_is_among_the_offered_ones() {
+    for lab in faultline::labs::ALL {
+        for variant in lab.variants {
+            let mut setup = Setup::new(lab, 1);
+            setup.set_variant(variant.name).expect("it is in the table");
+            let offered = Target::offered(&setup).expect("the defaults make sense");
+            let likely = Target::likely(&setup);
+            assert!(offered.contains(&likely), "{setup}: {likely} is not in {offered:?}");
+            for target in offered {
+                assert_eq!(Target::read(&target.to_string(), lab), Ok(target));
+            }
+        }
+    }
+}
+
+#[test]
+fn targets_are_parsed_leniently_and_a_typo_gets_a_suggestion() {
+    let raft = find("raft").expect("there is such a lab");
+    let read = |text| Target::read(text, raft);
+    assert_eq!(read("One leader a term"), Ok(Target::Invariant("one-leader-a-term")));
+    assert_eq!(read(" not two_believe "), Ok(Target::Not("two-believe")));
+    assert_eq!(read("Users"), Ok(Target::Users));
+    assert!(read("two-belive").unwrap_err().contains("did you mean `two-believe`?"));
+}
+
+fn search_default_promise(setup: &str) -> Search {
+    let setup = setup.parse::<Script>().expect("the setup is valid").setup;
+    let promise =
+        Search::default_promise(&setup).unwrap_or_else(|| panic!("{setup} promises nothing"));
+    let mut search = Search::for_promise(setup, promise, RUNS).expect("the promise is valid");
+    while search.advance(1_000_000) {}
+    search
+}
+
+fn actions(found: &Counterexample) -> Vec<String> {
+    found.acts.iter().map(|act| act.input.to_string()).collect()
+}
+
+#[test]
+fn every_lab_has_valid_promises() {
+    for lab in faultline::labs::ALL.iter().filter(|lab| lab.designer.is_none()) {
+        assert!(!promises(&Setup::new(lab, 1)).is_empty(), "{}", lab.id);
+        for promise in lab.promises {
+            assert!(Target::read(promise.breaks, lab).is_ok(), "{promise:?}");
+            assert!(
+                promise.challenge.starts_with(char::is_uppercase)
+                    && !promise.challenge.ends_with('.')
+            );
+            if let Some(faultline_kit::Assumption::Without(settings)) = promise.assumption {
+                faultline::play::script::change_setup(&mut Setup::new(lab, 1), settings).unwrap();
+            }
+        }
+    }
+}
+
+#[test]
+fn a_broken_promise_has_a_reproducing_script_and_a_one_sentence_explanation() {
+    let sample =
+        ["prevention", "replication", "ecc", "generals", "phi", "supervisor", "saga", "bully"];
+    let is_full = faultline_testkit::effort(0, 1) == 1;
+    for lab in faultline::labs::ALL.iter().filter(|lab| lab.designer.is_none()) {
+        if is_full || sample.contains(&lab.id) {
+            let search = search_default_promise(&format!("lab {}", lab.id));
+            let found =
+                search.found().unwrap_or_else(|| panic!("{}: {}", lab.id, search.nothing_found()));
+            assert!(found.why.ends_with('.') && !found.why.contains(". "), "{found}");
+            assert!(found.acts.len() <= 10, "{found}");
+            let outcome = replay(found, "corrected");
+            assert_eq!(outcome.problems, [], "{found}");
+            assert!(
+                found.target.lasts() || outcome.has_broken(&found.target.to_string()),
+                "{found}"
+            );
+        }
+    }
+}
+
+#[test]
+fn an_assumption_is_dropped_only_after_the_promise_has_held() {
+    let search = search_default_promise("lab request");
+    assert!(actions(search.found().unwrap()).contains(&"wipe s1".into()));
+    assert!(search.remarks()[0].contains("while every disk survived"), "{:?}", search.remarks());
+
+    let search = search_default_promise("lab bulkhead");
+    assert_eq!(search.found().unwrap().setup.text("walls").unwrap(), "shared");
+    assert!(search.remarks()[0].contains("walls=shared"), "{:?}", search.remarks());
+    assert_eq!(search_default_promise("lab bulkhead walls=shared").remarks(), [""; 0]);
+}
+
+#[test]
+fn the_search_skips_single_points_of_failure() {
+    let search = search_default_promise("lab raid");
+    assert_eq!(search.remarks(), ["Set aside as too easy: a1 is a single point of failure."]);
+    assert!(!actions(search.found().unwrap()).concat().contains("a1"));
+    let harm = actions(&find_counterexample("lab breaker", "users"));
+    assert!(
+        harm.iter().all(|action| !action.starts_with("crash") && !action.starts_with("pause")),
+        "{harm:?}"
+    );
+}
+
+#[test]
+fn found_faults_are_temporary_and_have_round_values() {
+    let search = search_default_promise("lab breaker");
+    let found = search.found().unwrap();
+    let last = actions(found).pop().unwrap();
+    assert!(
+        ["command s1 mend", "slow s1 0s"].contains(&last.as_str()),
+        "the fault does not end:\n{found}"
+    );
+    assert!(found.acts.iter().all(|act| act.at.0.is_multiple_of(100_000)), "{found}");
+    let significant = |action: &String| {
+        action.rsplit(' ').next().unwrap().matches(|digit| ('1'..='9').contains(&digit)).count()
+    };
+    assert!(actions(found).iter().all(|action| significant(action) <= 1), "{found}");
+}
+
+#[test]
+fn flaws_that_need_a_narrow_window_or_a_long_wait_are_found() {
+    for (setup, invariant) in [
+        ("lab raft nodes=5 clients=2 load=0 variant=stale-reads", "linearizable"),
+        (
+            "lab breaker arrivals=by-hand window=count size=5 minimum=5 permits=1 open_ms=60000 variant=probes-unbounded",
+            "probes-within-permits",
+        ),
+        ("lab raid variant=no-checksums", "never-wrong"),
+    ] {
+        let found = find_counterexample(setup, invariant);
+        assert!(!replay(&found, "corrected").has_broken(invariant), "{found}");
+    }
+}

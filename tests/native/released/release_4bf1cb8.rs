@@ -1,0 +1,95 @@
+//! Data and names of release `4bf1cb8`.
+//!
+//! `links.tsv` has a link and its digest in each row (one digest for each run of a comparison). `LAB.txt` is a recorded
+//! script.
+
+#[path = "../../released/4bf1cb8/library.rs"]
+mod library;
+
+use std::fs;
+
+use faultline::labs::{ALL, find};
+use faultline::play::compare::Request;
+use faultline::play::embed::messages::HostRequest;
+use faultline::play::link::{Link, pairs, place, unpack};
+use faultline::play::{Limits, Script, run_script};
+
+use super::{digest, expected_digest};
+
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/4bf1cb8");
+
+#[test]
+fn a_link_of_version_0_1_opens_without_notices_and_gives_the_same_run() {
+    let table = fs::read_to_string(format!("{FOLDER}/links.tsv")).expect("it is there");
+    let (mut labs, mut compressed, mut compared) = (Vec::new(), 0, 0);
+    for row in table.lines().skip(1) {
+        let (address, digests) = row.split_once('\t').expect("a row has two cells");
+        let hash =
+            place(&format!("https://example.org/faultline/#{address}")).expect("it has a place");
+        let (path, query) = hash.split_once('?').expect("it has a query");
+        let (kind, what) = path.trim_start_matches('/').split_once('/').expect("it has two parts");
+        compressed += usize::from(query.contains("&z="));
+        let (query, damaged) = unpack(&pairs(query));
+        assert_eq!(damaged, [""; 0], "{address}");
+        let given = if kind == "lab" {
+            labs.push(what.to_string());
+            let reading = Link::read(find(what).expect("the lab is there"), &query);
+            assert_eq!(reading.notices, [""; 0], "{address}");
+            digest(&reading.link.script().expect("it has acts"))
+        } else {
+            compared += 1;
+            let request = Request::read(what, &query, ALL).expect("it makes sense");
+            assert_eq!(request.notices, [""; 0], "{address}");
+            // A link that names a scenario plays today's version of it.
+            if query.iter().any(|(name, _)| name == "scenario") {
+                continue;
+            }
+            let given = request.parts.iter().map(|part| digest(&part.script));
+            given.collect::<Vec<_>>().join(" ")
+        };
+        let expected: Vec<_> = digests.split(' ').map(expected_digest).collect();
+        assert_eq!(given, expected.join(" "), "{address}");
+    }
+    assert!(ALL.len() >= 13 && compressed >= 13 && compared > 13, "{compressed}, {compared}");
+    let released = "bully raft breaker retry bulkhead shed toggle heartbeat health swim phi detectors supervisor";
+    assert!(released.split(' ').all(|lab| labs.iter().any(|known| known == lab)));
+}
+
+#[test]
+fn a_script_recorded_by_version_0_1_gives_the_same_run() {
+    let mut records = 0;
+    for lab in ALL {
+        let Ok(text) = fs::read_to_string(format!("{FOLDER}/{}.txt", lab.id)) else { continue };
+        let script: Script = text.parse().unwrap_or_else(|error| panic!("{}: {error}", lab.id));
+        assert_eq!(script.to_string(), text, "what is written stays as it was");
+        let recorded = script.digest.as_deref().expect("a recording has a digest");
+        assert_eq!(digest(&script), expected_digest(recorded), "{}", lab.id);
+        records += 1;
+    }
+    assert_eq!(records, 13, "one for each lab that was released");
+}
+
+#[test]
+fn a_chart_has_the_fields_of_version_0_1() {
+    use faultline::play::frame::{Chart, Polyline, Rule, chart};
+
+    let script: Script = "lab shed\n5s stop".parse().expect("it is a script");
+    let scene = run_script(&script, Limits::default()).expect("it starts").scene();
+    let panels = scene.panels.iter().chain(scene.nodes.iter().flat_map(|node| &node.panels));
+    let (mut drawn, mut named) = (0, 0);
+    for Chart { lines, marks, .. } in panels.filter_map(chart) {
+        let is_drawn =
+            |Polyline { name, points, .. }: &&Polyline| !name.is_empty() && points.len() > 1;
+        drawn += lines.iter().filter(is_drawn).count();
+        named += marks.iter().filter(|Rule { text, .. }| !text.is_empty()).count();
+    }
+    assert!(drawn > 0 && named > 0, "{drawn} lines, {named} marks");
+}
+
+#[test]
+fn every_request_in_the_manual_of_version_0_1_is_understood() {
+    let requests = include_str!("../../released/4bf1cb8/messages.jsonl").lines();
+    let read = requests
+        .map(|text| HostRequest::read(text).unwrap_or_else(|why| panic!("{text}: {why:?}")));
+    assert_eq!(read.collect::<Vec<HostRequest>>().len(), 16);
+}

@@ -1,0 +1,153 @@
+//! Data and names of release `523e26e`.
+
+// The file is a program whose `main` names every public item.
+#[rustfmt::skip]
+#[allow(clippy::all)]
+#[path = "../../released/523e26e/names.rs"]
+mod names;
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::mem::discriminant;
+use std::path::Path;
+use std::process::Command;
+
+use faultline::labs::{ALL, find};
+use faultline::play::Script;
+use faultline::play::course::Progress;
+use faultline::play::import::import;
+use faultline::play::lesson::submission::LessonRef;
+use faultline::play::lesson::{self, LessonPlayer, Offers, Prompt, Question};
+use faultline::play::link::{Link, pairs, unpack};
+
+use super::{digest, expected_digest};
+
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/523e26e");
+
+fn read(file: &str) -> String {
+    fs::read_to_string(Path::new(FOLDER).join(file)).unwrap()
+}
+
+/// Returns the paths of the files in a subfolder, sorted and relative to [`FOLDER`].
+fn files(folder: &str) -> Vec<String> {
+    let entries = fs::read_dir(Path::new(FOLDER).join(folder)).unwrap();
+    let mut files: Vec<_> =
+        entries.map(|entry| format!("{folder}/{}", entry.unwrap().file_name().display())).collect();
+    files.sort();
+    files
+}
+
+/// The links hold every scenario of the release, and a run with random faults in each lab.
+#[test]
+fn links_give_the_same_runs() {
+    let (table, mut labs) = (read("links.tsv"), BTreeSet::new());
+    let mut changed = Vec::new();
+    for row in table.lines().skip(1) {
+        let (link, released) = row.split_once('\t').unwrap();
+        let (lab, query) = link.strip_prefix("/lab/").unwrap().split_once('?').unwrap();
+        let (mut query, damage) = unpack(&pairs(query));
+        // The page handles the version parameter itself.
+        query.retain(|(name, _)| name != "v");
+        let reading = Link::read(find(lab).unwrap(), &query);
+        assert_eq!((damage, reading.notices), (vec![], vec![]), "{link}");
+        let today = digest(&reading.link.script().unwrap());
+        if today != expected_digest(released) {
+            changed.push(format!("{released}\t{today}\t{link}"));
+        }
+        labs.insert(lab);
+    }
+    assert!(changed.is_empty(), "{}", changed.join("\n"));
+    assert_eq!(labs.len(), 26);
+}
+
+#[test]
+fn recorded_scripts_give_the_same_runs() {
+    let files = files("scripts");
+    assert_eq!(files.len(), 26);
+    for file in files {
+        let script: Script = read(&file).parse().unwrap_or_else(|error| panic!("{file}: {error}"));
+        assert_eq!(script.to_string(), read(&file));
+        assert_eq!(digest(&script), expected_digest(script.digest.as_ref().unwrap()), "{file}");
+    }
+}
+
+#[test]
+fn a_run_file_gives_the_same_run() {
+    let script: Script = import(&read("run.jsonl")).unwrap().script.parse().unwrap();
+    let recorded: Script = read("scripts/request.txt").parse().unwrap();
+    assert_eq!(digest(&script), expected_digest(&recorded.digest.unwrap()));
+}
+
+#[test]
+fn released_lessons_parse_and_start() {
+    let files = files("lessons");
+    assert_eq!(files.len(), 83);
+    for file in files {
+        let text = read(&file);
+        let lesson = lesson::read(&text, ALL).unwrap_or_else(|error| panic!("{file}: {error}"));
+        assert!(text.contains(&lesson.title) && !lesson.cards.is_empty(), "{file}");
+        LessonPlayer::begin(lesson, 0).unwrap_or_else(|error| panic!("{file}: {error}"));
+    }
+}
+
+/// Saved work refers to questions, choices and tasks by position.
+#[test]
+fn work_on_a_released_lesson_fits_its_current_version() {
+    // A choice may be reworded and more choices may be appended, but its criterion must stay the same.
+    let fits = |(then, now): (&lesson::Card, &lesson::Card)| match (&then.then, &now.then) {
+        (
+            Prompt::Ask(Question { offers: Offers::Choices(then), .. }),
+            Prompt::Ask(Question { offers: Offers::Choices(now), .. }),
+        ) => {
+            now.len() >= then.len()
+                && then.iter().zip(now).all(|(then, now)| then.proof == now.proof)
+        }
+        (Prompt::Ask(then), Prompt::Ask(now)) => {
+            discriminant(&then.offers) == discriminant(&now.offers)
+        }
+        (then, now) => discriminant(then) == discriminant(now),
+    };
+    for file in files("lessons") {
+        let (id, released) = (Path::new(&file).file_stem().unwrap().to_str().unwrap(), read(&file));
+        let today = lesson::text_of(id).unwrap();
+        let is_known = LessonRef::new(Some(id), &released)
+            .is_compatible_with(&LessonRef::new(Some(id), today));
+        assert!(is_known, "{id} has changed: add its released text to the lab's `earlier!`");
+        let [then, now] =
+            [released.as_str(), today].map(|text| lesson::read(text, ALL).unwrap().cards);
+        let unfit: Vec<usize> = then
+            .iter()
+            .zip(&now)
+            .filter(|cards| !fits(*cards))
+            .map(|(card, _)| card.line)
+            .collect();
+        assert!(then.len() <= now.len() && unfit.is_empty(), "{id}: lines {unfit:?}");
+    }
+}
+
+#[test]
+fn submissions_get_the_same_marks() {
+    let mut grade = Command::new(env!("CARGO_BIN_EXE_faultline"));
+    let output =
+        grade.arg("grade").args(files("submissions")).current_dir(FOLDER).output().unwrap();
+    // Later versions add columns at the end.
+    let cells = |table: &str| -> Vec<Vec<String>> {
+        let rows = csv::ReaderBuilder::new()
+            .has_headers(false)
+            .from_reader(table.as_bytes())
+            .into_records();
+        rows.map(|row| row.unwrap().iter().take(15).map(String::from).collect()).collect()
+    };
+    assert_eq!(cells(&String::from_utf8(output.stdout).unwrap()), cells(&read("grades.csv")));
+}
+
+#[test]
+fn released_progress_is_read_completely() {
+    let text = read("progress.txt");
+    let progress = Progress::read(&text).unwrap();
+    assert_eq!(progress.0.len(), 83);
+    for line in text.lines().filter(|line| !line.starts_with('#')) {
+        let (id, saved) = line.split_once("  #").unwrap().0.split_once(": ").unwrap();
+        assert_eq!(progress.0[id].to_string(), saved, "{id}");
+    }
+}

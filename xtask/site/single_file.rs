@@ -1,0 +1,150 @@
+//! Builds all of Faultline as one HTML file, which opens from a disk or an email without a server.
+//!
+//! Browsers load no modules and fetch nothing from `file://`, so everything is inlined: the style sheets, the program's
+//! script as a classic script, and, compressed and in base64, the wasm and the files that the page would fetch. XZ is a
+//! quarter smaller than the formats that browsers can decompress natively, so the file also includes an XZ
+//! decompressor.
+
+use anyhow::{Context, Result};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use faultline_build::index::{self, Link};
+use faultline_build::page::{self, BINARY, Bindgen, Profile};
+use faultline_build::{editor, font, npm, shell, sources};
+use lzma_rust2::{CheckType, XzOptions, XzWriter};
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::Write;
+use std::path::Path;
+
+/// The file's name in `dist/`.
+pub const FILE: &str = "faultline.html";
+
+/// The compressor's dictionary size, in bytes.
+const DICTIONARY_SIZE: u32 = 1 << 22;
+
+/// The script that starts the inlined program. It also answers the program's fetches with the inlined files, or with
+/// the page's original HTML.
+const STARTUP_JS: &str = r#"
+const unpacked = (id) => {
+  const packed = Uint8Array.from(atob(document.getElementById(id).textContent), (c) => c.charCodeAt(0));
+  return new Response(new window["xz-decompress"].XzReadableStream(new Blob([packed]).stream()));
+};
+const page = document.documentElement.cloneNode(true);
+const beside = window.fetch;
+window.fetch = async (file) => {
+  if (file === "faultline.html") return new Response(`<!doctype html>\n${page.outerHTML}\n`);
+  const files = await unpacked("files").json();
+  return Object.hasOwn(files, file) ? new Response(files[file]) : beside(file);
+};
+unpacked("program")
+  .arrayBuffer()
+  .then((wasm) => wasm_bindgen({ module_or_path: wasm }))
+  .catch((error) => {
+    console.error(error);
+    const loading = document.getElementById("loading");
+    if (loading) loading.textContent = "Faultline could not start. It needs a current browser. " + error;
+  });
+"#;
+
+/// Builds the file into this folder.
+pub fn write(folder: &Path) -> Result<()> {
+    let root = shell::root();
+    let html = fs::read_to_string(root.join("index.html")).context("index.html cannot be read")?;
+    let mut failed = None;
+    let single = index::rewrite(&html, |link| {
+        inline_link(link, root).unwrap_or_else(|error| {
+            failed = Some(error);
+            String::new()
+        })
+    })?;
+    if let Some(error) = failed {
+        return Err(error);
+    }
+    fs::create_dir_all(folder)?;
+    Ok(fs::write(folder.join(FILE), single)?)
+}
+
+/// Returns the inline HTML that replaces a link.
+fn inline_link(link: &Link, root: &Path) -> Result<String> {
+    let read = |file: &Path| {
+        fs::read_to_string(root.join(file))
+            .with_context(|| format!("{} cannot be read", file.display()))
+    };
+    Ok(match link {
+        Link::Css(file, _) => {
+            let font = format!("data:font/woff2;base64,{}", STANDARD.encode(font::bytes()?));
+            format!("<style>{}</style>", read(file)?.replace(font::FILE, &font))
+        }
+        Link::Icon(file, mime) => {
+            let icon = STANDARD.encode(read(file)?);
+            format!("<link rel=\"icon\" href=\"data:{mime};base64,{icon}\">")
+        }
+        // Only other pages use these files.
+        Link::CopyFile(_) | Link::CopyDir(_) => String::new(),
+        Link::Rust(_) => inline_program()?,
+    })
+}
+
+/// Returns the elements with the script and the wasm. The script waits for the document to load, because it needs its
+/// elements.
+fn inline_program() -> Result<String> {
+    let wasm = page::compile(Profile::Unsplit)?;
+    let out = shell::target_dir().join("single");
+    page::remove_folder(&out)?;
+    Bindgen::new()
+        .input_path(&wasm)
+        .remove_name_section(true)
+        .no_modules(true)?
+        .typescript(false)
+        .remove_producers_section(true)
+        .generate(&out)
+        .with_context(|| format!("wasm-bindgen could not read {}", wasm.display()))?;
+    let script = fs::read_to_string(out.join(BINARY).with_extension("js"))?;
+    let unpacker = fs::read_to_string(
+        npm::dependency("xz-decompress")?.join("dist/package/xz-decompress.min.js"),
+    )?;
+    let wasm = fs::read(out.join(format!("{BINARY}_bg.wasm")))?;
+    let wasm = compressed_element("program", &wasm)?;
+    let files = compressed_element("files", &serde_json::to_vec(&embedded_files()?)?)?;
+    let start = "addEventListener('DOMContentLoaded', () => {";
+    Ok(format!(
+        "{wasm}\n{files}\n<script>{}</script>\n<script>{}\n{start}{STARTUP_JS}}});</script>",
+        escape_script(&unpacker),
+        escape_script(&script)
+    ))
+}
+
+/// Returns the files that the page may fetch, by URL.
+fn embedded_files() -> Result<BTreeMap<String, String>> {
+    let labs = sources::lab_ids()?;
+    let sources = labs.iter().map(|lab| Ok((sources::file_name(lab), sources::file_content(lab)?)));
+    sources.chain([editor::script().map(|script| (editor::FILE.into(), script))]).collect()
+}
+
+/// Returns an element that holds these bytes, compressed and in base64.
+fn compressed_element(id: &str, bytes: &[u8]) -> Result<String> {
+    let mut options = XzOptions::with_preset(9);
+    options.lzma_options.dict_size = DICTIONARY_SIZE;
+    // The decompressor supports no other kind of checksum.
+    options.set_check_sum_type(CheckType::Crc32);
+    let mut packed = XzWriter::new(Vec::new(), options)?;
+    packed.write_all(bytes)?;
+    let packed = STANDARD.encode(packed.finish()?);
+    Ok(format!("<script type=\"application/x-xz\" id=\"{id}\">{packed}</script>"))
+}
+
+/// Escapes a script so that it cannot close its `<script>` element early.
+fn escape_script(script: &str) -> String {
+    script.replace("</script", "<\\/script")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_script_cannot_close_its_element_early() {
+        assert_eq!(escape_script("a('</script>')"), "a('<\\/script>')");
+    }
+}
