@@ -31,6 +31,7 @@ pub struct Rng(Xoshiro256PlusPlus);
 
 impl Rng {
     /// Creates the generator for position `position` in the stream that `seed` and `purpose` identify.
+    #[inline(always)]
     pub fn new(seed: u64, purpose: Purpose, position: u64) -> Rng {
         let stream = match purpose {
             Purpose::Link(from, to) => (1 << 48) | (from.rng_key() << 16) | to.rng_key(),

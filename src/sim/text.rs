@@ -59,14 +59,15 @@ impl Text for str {
 impl Text for u64 {
     #[inline(never)]
     fn append_to(&self, out: &mut String) {
-        let (hundreds, rest) = (self / 100, (self % 100) as u8);
-        if hundreds > 0 {
-            hundreds.append_to(out);
+        if *self >= 10_000 {
+            (self / 10_000).append_to(out);
         }
-        if *self >= 10 {
-            out.push(char::from(b'0' + rest / 10));
+        let (last_four, has_more) = ((self % 10_000) as u32, *self >= 10_000);
+        for unit in [1_000, 100, 10, 1] {
+            if has_more || last_four >= unit || unit == 1 {
+                out.push(char::from(b'0' + (last_four / unit % 10) as u8));
+            }
         }
-        out.push(char::from(b'0' + rest % 10));
     }
 }
 

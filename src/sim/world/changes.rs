@@ -46,6 +46,7 @@ pub fn diff(mut before: NodeView, after: &NodeView, changes: &mut Vec<Change>) {
 fn is_same_value(one: &Value, other: &Value) -> bool {
     match (one, other) {
         (Value::Number(one), Value::Number(other)) => one == other,
+        (Value::Node(one), Value::Node(other)) => one == other,
         (Value::None, Value::None) => true,
         _ => one == other,
     }

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `core.rs` | the protocol-independent state, and the event loop |
 //! | `nodes.rs` | the protocol-specific state: nodes, disks, timer kinds and message contents |
-//! | `queue.rs` | the event queue |
+//! | `queue.rs`, `agenda.rs` | the event queue, and the priority queue inside it |
 //! | `flights.rs` | the messages in flight |
 //! | `changes.rs` | comparing a node's views before and after a step |
 //! | `links.rs` | sending messages, and drawing their outcomes |
@@ -14,6 +14,7 @@
 //! | `groups.rs` | inputs that name a group of replicas |
 //! | `scene.rs` | the visible state as plain data |
 
+mod agenda;
 mod changes;
 mod check;
 mod core;

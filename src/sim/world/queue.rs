@@ -1,11 +1,12 @@
 //! The queue of pending events, earliest first.
 
-use std::cmp::{Ordering, Reverse};
-use std::collections::{BinaryHeap, VecDeque};
+use std::cmp::Ordering;
+use std::collections::VecDeque;
 
 use crate::time::Time;
 use crate::view::{Condition, DeliveryOutcome};
 
+use super::agenda::Agenda;
 use super::core::{Core, PendingTimer, Slot};
 use super::flights::Flight;
 
@@ -29,7 +30,7 @@ pub enum EventKind {
 
 #[derive(Clone, Debug, Default)]
 pub struct Queue {
-    heap: BinaryHeap<Reverse<Event>>,
+    agenda: Agenda,
     /// The events that are waiting for busy nodes. There is one backlog per node and time, and usually few in total.
     backlogs: Vec<Backlog>,
     next_seq: u64,
@@ -37,7 +38,7 @@ pub struct Queue {
 
 /// The events that arrived while a node was busy. All are due when the node becomes free.
 ///
-/// A slow node is busy again after each event, so the whole backlog is postponed at once. In the heap, each event would
+/// A slow node is busy again after each event, so the whole backlog is postponed at once. In the agenda, each event would
 /// have to be removed and reinserted. For the same reason, its messages keep an outdated [`Flight::arrives_at`]: see
 /// [`Core::arrival`].
 #[derive(Clone, Debug)]
@@ -55,7 +56,7 @@ impl Queue {
     /// Schedules an event and returns its sequence number. Numbers are never reused.
     pub fn push(&mut self, time: Time, kind: EventKind) -> u64 {
         let seq = self.allocate_seq();
-        self.heap.push(Reverse(Event { time, seq, kind }));
+        self.agenda.push(Event { time, seq, kind });
         seq
     }
 
@@ -69,12 +70,12 @@ impl Queue {
     /// Schedules an event that already has a sequence number.
     #[inline(always)]
     pub fn push_with_seq(&mut self, event: Event) {
-        self.heap.push(Reverse(event));
+        self.agenda.push(event);
     }
 
     #[inline(always)]
     pub fn peek(&self) -> Option<Event> {
-        let scheduled = self.heap.peek().map(|Reverse(event)| *event);
+        let scheduled = self.agenda.peek();
         if self.backlogs.is_empty() {
             return scheduled;
         }
@@ -84,11 +85,11 @@ impl Queue {
     #[inline(always)]
     pub fn pop(&mut self) -> Option<Event> {
         if self.backlogs.is_empty() {
-            return self.heap.pop().map(|Reverse(event)| event);
+            return self.agenda.pop();
         }
         let first = self.peek()?;
         match self.backlogs.iter().position(|backlog| backlog.first() == first) {
-            None => drop(self.heap.pop()),
+            None => drop(self.agenda.pop()),
             Some(index) => {
                 let backlog = &mut self.backlogs[index];
                 backlog.events.pop_front();
@@ -104,7 +105,7 @@ impl Queue {
     fn pop_waiting(&mut self) -> BacklogEvents {
         let Some(first) = self.peek() else { return BacklogEvents::new() };
         let Some(index) = self.backlogs.iter().position(|backlog| backlog.first() == first) else {
-            self.heap.pop();
+            self.agenda.pop();
             return BacklogEvents::from([(first.seq, first.kind)]);
         };
         let Backlog { slot, at, mut events } = self.backlogs.swap_remove(index);
@@ -167,7 +168,7 @@ impl PartialOrd for Event {
         Some(self.cmp(other))
     }
 
-    /// The heap's comparison. It has no branch, because the processor cannot predict the result.
+    /// The agenda's comparison. It has no branch, because the processor cannot predict the result.
     #[inline(always)]
     fn le(&self, other: &Event) -> bool {
         (self.time.0 < other.time.0) | ((self.time.0 == other.time.0) & (self.seq <= other.seq))

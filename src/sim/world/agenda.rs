@@ -1,0 +1,103 @@
+//! A priority queue that is fast for the few dozen events of a typical world.
+
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
+
+use super::queue::Event;
+
+/// Maximum length of the sorted list. Inserting into a longer one would be slower than using the heap.
+const SORTED_MAX: usize = 48;
+
+/// Events, earliest first.
+#[derive(Clone, Debug, Default)]
+pub struct Agenda {
+    /// The earliest events, latest first. It is empty only if `later` is.
+    sorted: Vec<Event>,
+    /// The remaining events. None is earlier than any event in `sorted`.
+    later: BinaryHeap<Reverse<Event>>,
+}
+
+impl Agenda {
+    #[inline(always)]
+    pub fn peek(&self) -> Option<Event> {
+        self.sorted.last().copied()
+    }
+
+    #[inline(always)]
+    pub fn pop(&mut self) -> Option<Event> {
+        let first = self.sorted.pop();
+        if self.sorted.is_empty() {
+            self.refill();
+        }
+        first
+    }
+
+    pub fn push(&mut self, event: Event) {
+        if self.later.peek().is_some_and(|Reverse(first)| *first <= event) {
+            return self.later.push(Reverse(event));
+        }
+        self.sorted.push(event);
+        let sorted = self.sorted.as_mut_slice();
+        let mut index = sorted.len() - 1;
+        while index > 0 && sorted[index - 1] <= event {
+            sorted[index] = sorted[index - 1];
+            index -= 1;
+        }
+        sorted[index] = event;
+        if sorted.len() > SORTED_MAX {
+            self.spill();
+        }
+    }
+
+    /// Moves the later half of the sorted list to the heap.
+    #[cold]
+    fn spill(&mut self) {
+        self.later.extend(self.sorted.drain(..SORTED_MAX / 2).map(Reverse));
+    }
+
+    /// Fills half of the empty sorted list from the heap.
+    #[cold]
+    fn refill(&mut self) {
+        let earliest = std::iter::from_fn(|| self.later.pop()).take(SORTED_MAX / 2);
+        self.sorted.extend(earliest.map(|Reverse(event)| event));
+        self.sorted.reverse();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::collection::vec;
+    use proptest::option::weighted;
+    use proptest::prelude::{ProptestConfig, proptest};
+    use proptest::test_runner::RngSeed;
+
+    use super::super::queue::EventKind;
+    use super::*;
+    use crate::time::Time;
+
+    proptest! {
+        #![proptest_config(ProptestConfig {
+            rng_seed: RngSeed::Fixed(1),
+            failure_persistence: None,
+            ..ProptestConfig::default()
+        })]
+
+        /// `Some` pushes an event at that time, and `None` pops one.
+        #[test]
+        fn events_leave_in_the_same_order_as_from_a_heap(operations in vec(weighted(0.7, 0..60_u64), 0..400)) {
+            let (mut agenda, mut heap) = (Agenda::default(), BinaryHeap::new());
+            let drain = std::iter::repeat_n(None, operations.len());
+            for (seq, operation) in (0..).zip(operations.into_iter().chain(drain)) {
+                match operation {
+                    Some(time) => {
+                        let event = Event { time: Time(time), seq, kind: EventKind::Start(0) };
+                        agenda.push(event);
+                        heap.push(Reverse(event));
+                    }
+                    None => assert_eq!(agenda.pop(), heap.pop().map(|Reverse(event)| event)),
+                }
+                assert_eq!(agenda.peek(), heap.peek().map(|Reverse(event)| *event));
+            }
+        }
+    }
+}
