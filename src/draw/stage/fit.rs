@@ -7,6 +7,7 @@ use super::canvas::Canvas;
 use super::frame::{Align, Frame};
 use super::mark::Picture;
 use super::style::Style;
+use super::targets::make_touchable;
 use crate::Rect;
 
 /// The scales that are tried, largest first.
@@ -60,7 +61,8 @@ pub fn fit_to_area(scene: &Scene, last: Option<&Picture>, (width, height): (f64,
         zooms.find(|(_, layout)| layout.overflow_ratio() <= 1.0).unwrap_or_else(|| at(ZOOM_MIN));
     let smallest =
         style(scene, width, SCALES[SCALES.len() - 1], width < PORTRAIT_BELOW_WIDTH, false);
-    Picture { zoom, needed_height: Layout::new(smallest, (width, height)).size.1, ..layout.paint() }
+    let (needed_height, picture) = (Layout::new(smallest, (width, height)).size.1, layout.paint());
+    Picture { zoom, needed_height, touches: make_touchable(picture.touches, zoom), ..picture }
 }
 
 fn style(scene: &Scene, width: f64, scale: f64, is_upright: bool, is_playing: bool) -> Style<'_> {

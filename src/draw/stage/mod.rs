@@ -20,6 +20,7 @@ mod parts;
 mod shapes;
 mod style;
 pub mod svg;
+mod targets;
 pub mod text_metrics;
 mod wires;
 

@@ -75,6 +75,13 @@ impl DockProps {
         self.on_click(move || Msg::Edit(Edit::Act(inputs.clone())))
     }
 
+    /// Returns whether the first two actions fit side by side on a phone, each on at most two lines.
+    fn two_labels_fit_phone(&self) -> bool {
+        const CHARACTERS_MAX: usize = 48;
+        self.acts.iter().take(2).map(|action| action.label.chars().count()).sum::<usize>()
+            <= CHARACTERS_MAX
+    }
+
     /// Renders the dock when nothing is selected. Items that do not fit go into its menu.
     fn without_selection(&self) -> Html {
         let is_ring = self.scene.stage.shows_network();
@@ -83,6 +90,7 @@ impl DockProps {
             _ if self.tools.is_some() => (0, false),
             Layout::Wide => (if is_ring { 3 } else { 2 }, is_ring),
             Layout::Medium => (2, is_ring),
+            Layout::Phone if !self.two_labels_fit_phone() => (1, false),
             Layout::Phone => (2, is_ring && self.acts.len() < 2),
         };
         let (count, shows_split) =

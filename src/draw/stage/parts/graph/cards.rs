@@ -22,6 +22,8 @@ pub(super) struct GroupSize {
     columns: usize,
     /// The frame's padding, and the height of its heading.
     frame: (f64, f64),
+    /// Whether a single card puts its contents side by side, which saves height.
+    is_flat: bool,
 }
 
 impl PositionedSlot<'_> {
@@ -74,7 +76,13 @@ impl Style<'_> {
         self.scaled(18.0)
     }
 
-    pub(super) fn slot_size(self, slot: &GraphSlot, is_vertical: bool) -> GroupSize {
+    /// Returns the size of a slot. `is_alone` means that no other slot shares its rank.
+    pub(super) fn slot_size(
+        self,
+        slot: &GraphSlot,
+        is_vertical: bool,
+        is_alone: bool,
+    ) -> GroupSize {
         let GraphSlot::Group(group) = slot else {
             // A lane needs room for its handle and for the sign of a cut.
             let side = self.scaled(66.0);
@@ -97,7 +105,13 @@ impl Style<'_> {
         let head = 1.5 * pad
             + title.line_height()
             + if group.has_gauge { self.gauge_row_height() } else { 0.0 };
+        let is_flat = self.is_upright && is_alone && count == 1;
+        let flat_width = self.scaled(330.0).max(240.0).min(self.width);
         let card = match count {
+            _ if is_flat && group.is_crowd => {
+                (flat_width, (title.line_height() + note).max(self.scaled(62.0)))
+            }
+            _ if is_flat => (flat_width, head + note),
             _ if group.is_crowd => (
                 name.max(self.scaled(100.0)).max(66.0),
                 self.scaled(66.0) + title.line_height() + 2.0 * note,
@@ -124,6 +138,7 @@ impl Style<'_> {
             card,
             columns: across,
             frame,
+            is_flat,
         }
     }
 }
@@ -161,9 +176,9 @@ impl Canvas<'_> {
                 canvas.add_part_bounds(area);
                 canvas.set_body(area, false);
                 if group.is_crowd {
-                    canvas.draw_crowd(card, area);
+                    canvas.draw_crowd(card, area, placed.size.is_flat);
                 } else {
-                    canvas.draw_node_card(group, card, area);
+                    canvas.draw_node_card(group, card, area, placed.size.is_flat);
                 }
                 canvas.add_click_target(
                     area,
@@ -175,7 +190,7 @@ impl Canvas<'_> {
         self.text_areas.push(placed.area.inset(-3.0));
     }
 
-    /// Writes the first of some alternatives that fits.
+    /// Writes the first of some alternatives that fits. Returns its width, or 0 if none fits.
     fn draw_first_fitting_text(
         &mut self,
         at: Point,
@@ -183,13 +198,15 @@ impl Canvas<'_> {
         font: Font,
         max_width: f64,
         anchor: Anchor,
-    ) {
-        if let Some(text) = texts.iter().find(|text| font.width(text) <= max_width + 0.5) {
-            self.text(at, text, font, anchor);
-        }
+    ) -> f64 {
+        let Some(text) = texts.iter().find(|text| font.width(text) <= max_width + 0.5) else {
+            return 0.0;
+        };
+        self.text(at, text, font, anchor);
+        font.width(text)
     }
 
-    fn draw_crowd(&mut self, card: &NodeCard, area: Rect) {
+    fn draw_crowd(&mut self, card: &NodeCard, area: Rect, is_flat: bool) {
         let (title, note, size) =
             (self.style.card_title_font(), self.style.card_note_font(), self.scaled(70.0));
         let symbol =
@@ -201,6 +218,35 @@ impl Canvas<'_> {
         }
         if let Some(sign) = card.sign.or(self.style.scene.service.failed.then_some(Sign::Wrong)) {
             self.draw_badge(symbol, true, sign);
+        }
+        if is_flat {
+            // The name goes to the left of the symbol, and the notes to its right.
+            let (offset, line) = (size / 2.0 + 8.0, note.line_height() / 2.0);
+            let (left, right) =
+                (area.centre().moved(-offset, 0.0), area.centre().moved(offset, 0.0));
+            let max_width = area.width() / 2.0 - offset;
+            self.text(
+                left,
+                &shorten_to_fit(&card.node.to_string(), title, max_width),
+                title,
+                Anchor::End,
+            );
+            let shift = if card.details.is_empty() { 0.0 } else { line };
+            self.draw_first_fitting_text(
+                right.moved(0.0, -shift),
+                &card.notes,
+                note,
+                max_width,
+                Anchor::Start,
+            );
+            self.draw_first_fitting_text(
+                right.moved(0.0, line),
+                &card.details,
+                note,
+                max_width,
+                Anchor::Start,
+            );
+            return;
         }
         let at = area.at(0.5, 0.0).moved(0.0, self.scaled(66.0) + title.line_height() / 2.0);
         self.text(
@@ -220,7 +266,7 @@ impl Canvas<'_> {
         );
     }
 
-    fn draw_node_card(&mut self, group: &NodeGroup, card: &NodeCard, area: Rect) {
+    fn draw_node_card(&mut self, group: &NodeGroup, card: &NodeCard, area: Rect, is_flat: bool) {
         let (note, pad, count, is_down) = (
             self.style.card_note_font(),
             self.style.card_padding(),
@@ -255,13 +301,23 @@ impl Canvas<'_> {
         if count <= DETAILED_REPLICAS_MAX {
             let paint =
                 if card.tone == Tone::Special { Paint::Soft } else { palette(card.tone).text };
-            self.draw_first_fitting_text(
-                next_row(note.line_height()),
+            let at = next_row(note.line_height());
+            let used = self.draw_first_fitting_text(
+                at,
                 &card.notes,
                 note.with_paint(paint),
                 room,
                 Anchor::Start,
             );
+            if is_flat && !is_down {
+                self.draw_first_fitting_text(
+                    at.moved(room, 0.0),
+                    &card.details,
+                    note,
+                    room - used - 10.0,
+                    Anchor::End,
+                );
+            }
         }
         if let Some((level, most)) = card.gauge {
             let (at, thick) = (next_row(self.style.gauge_row_height()), self.scaled(8.0));
@@ -274,7 +330,7 @@ impl Canvas<'_> {
                 Pen::NONE,
             );
         }
-        if count == 1 {
+        if count == 1 && !is_flat {
             self.draw_first_fitting_text(
                 next_row(note.line_height()),
                 &card.details,

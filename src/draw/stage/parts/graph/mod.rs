@@ -84,7 +84,7 @@ impl<'a> Style<'a> {
         let mut ranks: Vec<Rank<'a>> = Vec::new();
         for column in &graph.columns {
             for (index, slot) in column.iter().enumerate() {
-                let size = self.slot_size(slot, is_vertical);
+                let size = self.slot_size(slot, is_vertical, column.len() == 1);
                 let (depth, breadth) = flow_extents(size, is_vertical);
                 let has_room = |rank: &&mut Rank<'_>| {
                     index > 0
