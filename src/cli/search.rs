@@ -23,7 +23,7 @@ pub(super) fn search(args: &BreakArgs, out: &mut impl Write) -> io::Result<ExitS
     let wants_adversary = args.what.is_some() || args.lasts.is_some() || args.lose_disks;
     let done = plan_from_args(args).and_then(|plan| match plan.setup.lab().designer {
         Some(designer) if !wants_adversary => {
-            let mut search = (designer.search)(&plan.setup)?;
+            let mut search = (designer.search)(&plan.setup).map_err(|error| error.to_string())?;
             Ok(design_search::run(&plan.setup, search.as_mut(), args.json, out))
         }
         _ => {
@@ -65,7 +65,7 @@ fn plan_from_args(args: &BreakArgs) -> Result<Plan, String> {
         plan.lasts = values::span(lasts, "")?;
         if !plan.target.lasts() {
             return Err(format!(
-                "--for goes with `users` or a goal; `{}` counts as soon as it is violated",
+                "--for requires `users` or a goal; `{}` counts as soon as it is violated",
                 plan.target
             ));
         }
@@ -81,7 +81,7 @@ fn load_setup(name: &str) -> Result<Setup, String> {
             let lab = catalogue::find(listing.id).expect("every listed lab is loaded");
             Ok(Setup::new(lab, 1))
         }
-        Err(no_lab) if !is_file => Err(format!("{no_lab}; nor is there a file of that name")),
+        Err(no_lab) if !is_file => Err(format!("{no_lab}; no file has that name either")),
         Ok(_) | Err(_) => {
             let text = read_text(name)?;
             let script: Script =

@@ -19,17 +19,50 @@ pub struct Designer {
     /// Applies a control's new value to a text.
     pub edit: EditFn,
     /// Starts the search for the mildest fault that does the most harm.
-    pub search: fn(&Setup) -> Result<Box<dyn DesignSearch>, String>,
+    pub search: fn(&Setup) -> Result<Box<dyn DesignSearch>, DesignError>,
     /// Starts checking a goal of a lesson.
     pub audit: AuditFn,
 }
 
 /// Takes the text, the subject of the form, the key of the control and its value. Returns a valid text, or the reason
 /// why the change is refused.
-pub type EditFn = fn(&str, Subject, &str, &str) -> Result<FormEdit, String>;
+pub type EditFn = fn(&str, Subject, &str, &str) -> Result<FormEdit, DesignError>;
 
 /// Starts an audit. Takes the arguments of `goal design`, the lesson's setup, and the learner's setup.
-pub type AuditFn = fn(&str, &Setup, &Setup) -> Result<Box<dyn Audit>, String>;
+pub type AuditFn = fn(&str, &Setup, &Setup) -> Result<Box<dyn Audit>, DesignError>;
+
+/// An error from a [`Designer`]. Each variant holds a message for the user.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DesignError {
+    /// The design cannot be run.
+    InvalidDesign(String),
+    /// A change in a form was refused.
+    InvalidEdit(String),
+    /// A lesson's `goal design` line is not understood.
+    InvalidGoal(String),
+    /// The design misses the goal of an [`Audit`].
+    MissedGoal(String),
+}
+
+impl DesignError {
+    /// Returns the message for the user.
+    pub fn message(&self) -> &str {
+        use DesignError::{InvalidDesign, InvalidEdit, InvalidGoal, MissedGoal};
+        let (InvalidDesign(message)
+        | InvalidEdit(message)
+        | InvalidGoal(message)
+        | MissedGoal(message)) = self;
+        message
+    }
+}
+
+impl fmt::Display for DesignError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.message())
+    }
+}
+
+impl std::error::Error for DesignError {}
 
 /// An error in a design's text, with its position.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -237,7 +270,7 @@ pub struct SearchReport {
 /// The check of a design against one goal of a lesson. It runs incrementally.
 pub trait Audit {
     /// Plays at most this many events. Returns the result once it is known; an error says why the goal is missed.
-    fn poll(&mut self, events: u64) -> Option<Result<(), String>>;
+    fn poll(&mut self, events: u64) -> Option<Result<(), DesignError>>;
     /// Returns the search that the check is waiting for, if it has one.
     fn search(&self) -> Option<&dyn DesignSearch> {
         None

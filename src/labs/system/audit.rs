@@ -1,7 +1,7 @@
 //! The goals of challenges: `design budget N` and `design withstands VERDICT`.
 
 use faultline_kit::Setup;
-use faultline_kit::design::{Audit, DesignSearch};
+use faultline_kit::design::{Audit, DesignError, DesignSearch};
 
 use crate::design_of;
 use crate::language::Design;
@@ -13,32 +13,40 @@ const WORKLOAD_SETTINGS: [&str; 7] =
 
 /// Starts checking a learner's design (`actual`) against a requirement. `given` holds the design that the learner
 /// started from.
-pub fn audit(requirement: &str, given: &Setup, actual: &Setup) -> Result<Box<dyn Audit>, String> {
+pub fn audit(
+    requirement: &str,
+    given: &Setup,
+    actual: &Setup,
+) -> Result<Box<dyn Audit>, DesignError> {
+    let parse = |setup| design_of(setup).map_err(DesignError::InvalidDesign);
     let verdicts =
         [Verdict::StaysDown, Verdict::SlowToRecover, Verdict::Spreads, Verdict::MissesGoal];
     match requirement.split_once(' ') {
-        Some(("budget", threads)) if let Ok(threads) = threads.parse() => Ok(Box::new(
-            StaticAudit(check_budget(&design_of(given)?, &design_of(actual)?, threads)),
-        )),
+        Some(("budget", threads)) if let Ok(threads) = threads.parse() => {
+            Ok(Box::new(StaticAudit(
+                check_budget(&parse(given)?, &parse(actual)?, threads)
+                    .map_err(DesignError::MissedGoal),
+            )))
+        }
         Some(("withstands", id))
             if let Some(verdict) = verdicts.into_iter().find(|verdict| verdict.id() == id) =>
         {
-            Ok(Box::new(Search::for_verdict(actual, verdict)?))
+            Ok(Box::new(Search::for_verdict(actual, verdict).map_err(DesignError::InvalidDesign)?))
         }
         _ => {
             let ids = verdicts.map(Verdict::id).join(", ");
-            Err(format!(
+            Err(DesignError::InvalidGoal(format!(
                 "expected `design budget` and a number of threads, or `design withstands` and one of: {ids}"
-            ))
+            )))
         }
     }
 }
 
 /// An audit whose result is known without running the design.
-struct StaticAudit(Result<(), String>);
+struct StaticAudit(Result<(), DesignError>);
 
 impl Audit for StaticAudit {
-    fn poll(&mut self, _: u64) -> Option<Result<(), String>> {
+    fn poll(&mut self, _: u64) -> Option<Result<(), DesignError>> {
         Some(self.0.clone())
     }
 }
@@ -52,14 +60,14 @@ impl Audit for Search {
         self.accept(result);
     }
 
-    fn poll(&mut self, events: u64) -> Option<Result<(), String>> {
+    fn poll(&mut self, events: u64) -> Option<Result<(), DesignError>> {
         if self.advance(events) {
             return None;
         }
         Some(if self.is_complete() && self.verdict() == Verdict::Withstands {
             Ok(())
         } else {
-            Err(self.report().sentence)
+            Err(DesignError::MissedGoal(self.report().sentence))
         })
     }
 }
@@ -67,7 +75,7 @@ impl Audit for Search {
 /// Checks that `actual` solves the same problem as `given`, with at most `extra` more threads.
 fn check_budget(given: &Design, actual: &Design, extra: u64) -> Result<(), String> {
     if let Some(new) = actual.parts.iter().find(|part| given.index_of(part.id).is_none()) {
-        return Err(format!("The budget has no room for the new part {}.", new.name));
+        return Err(format!("The budget does not cover the new part {}.", new.name));
     }
     let mut added = 0;
     for old in &given.parts {

@@ -58,7 +58,7 @@ mod variants;
 
 use std::rc::Rc;
 
-use faultline_kit::design::Designer;
+use faultline_kit::design::{DesignError, Designer};
 use faultline_kit::{Definition, Lab, LabTopic, Running, Scenario, Setup, path};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
@@ -89,7 +89,7 @@ pub static LAB: Lab = Lab {
         },
         Definition {
             name: "admit SHARE",
-            means: "Only this share of the users is let in. The others count as not served.",
+            means: "Only this share of the users is admitted. The others count as not served.",
         },
         Definition {
             name: "change SETTING",
@@ -102,7 +102,7 @@ pub static LAB: Lab = Lab {
         path::CAPACITY,
         Definition {
             name: "refusing",
-            means: "The server refuses everything but pings at once, until it is repaired.",
+            means: "The server immediately refuses all requests except pings, until it is repaired.",
         },
         Definition { name: "flush", means: "The cache loses all of its entries." },
         Definition {
@@ -142,8 +142,10 @@ pub static LAB: Lab = Lab {
 static DESIGNER: Designer = Designer {
     check: |text| Design::parse(text).map(drop),
     form: forms::form,
-    edit: forms::edit,
-    search: |setup| Ok(Box::new(search::Search::new(setup)?)),
+    edit: |text, subject, key, value| {
+        forms::edit(text, subject, key, value).map_err(DesignError::InvalidEdit)
+    },
+    search: |setup| Ok(Box::new(search::Search::new(setup).map_err(DesignError::InvalidDesign)?)),
     audit: audit::audit,
 };
 
@@ -157,7 +159,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "cold-cache",
         title: "A cache that cannot refill",
-        shows: "The cache is flushed once. Every answer of the database then comes too late to be kept.",
+        shows: "The cache is flushed once. Every database response then arrives too late to be cached.",
         script: include_str!("scenarios/cold-cache.txt"),
     },
     Scenario {
@@ -181,7 +183,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "backlog",
         title: "A backlog that outlasts the outage",
-        shows: "The workers are down for 6 s. Only their spare capacity works off what has piled up.",
+        shows: "The workers are down for 6 s. Only their spare capacity can drain the backlog.",
         script: include_str!("scenarios/backlog.txt"),
     },
     Scenario {
@@ -193,7 +195,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "breaker-order",
         title: "The order of retry and breaker",
-        shows: "Inside the retry, the breaker counts attempts, opens, and refuses nearly everybody.",
+        shows: "Inside the retry, the breaker counts attempts, opens, and rejects nearly all calls.",
         script: include_str!("scenarios/breaker-order.txt"),
     },
     Scenario {

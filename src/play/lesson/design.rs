@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use faultline_kit::design::{Audit, DesignSearch};
+use faultline_kit::design::{Audit, DesignError, DesignSearch};
 use faultline_kit::{Lab, Setup};
 
 use super::{Criterion, Task};
@@ -12,7 +12,7 @@ use super::{Criterion, Task};
 const EVENTS_PER_SLICE: u64 = 30_000;
 
 /// A check in progress, or the reason why it could not start.
-type StartedAudit = Result<Box<dyn Audit>, String>;
+type StartedAudit = Result<Box<dyn Audit>, DesignError>;
 
 /// A requirement on the learner's design, which the lab checks.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,15 +26,18 @@ impl DesignGoal {
     /// Parses the words after `design`.
     pub(super) fn parse(requirement: String, lab: &'static Lab) -> Result<DesignGoal, String> {
         let goal = DesignGoal { requirement, given_design: None };
-        goal.start(&Setup::new(lab, 1))?;
+        goal.start(&Setup::new(lab, 1)).map_err(|error| error.to_string())?;
         Ok(goal)
     }
 
     fn start(&self, actual: &Setup) -> StartedAudit {
-        let designer = actual.lab().designer.ok_or("this lab has no designs")?;
+        let designer = actual
+            .lab()
+            .designer
+            .ok_or_else(|| DesignError::InvalidGoal("this lab has no designs".into()))?;
         let mut given = actual.clone();
         if let Some(text) = &self.given_design {
-            given.set_program(text)?;
+            given.set_program(text).map_err(DesignError::InvalidDesign)?;
         }
         (designer.audit)(&self.requirement, &given, actual)
     }
@@ -54,7 +57,7 @@ pub(super) struct Audits {
     /// The unfinished checks, each with the index of its goal.
     pending: VecDeque<(usize, StartedAudit)>,
     /// The results so far, each with the index of its goal.
-    pub results: Vec<(usize, Result<(), String>)>,
+    pub results: Vec<(usize, Result<(), DesignError>)>,
 }
 
 impl Audits {
@@ -97,6 +100,6 @@ impl Audits {
 
     /// Returns why a goal was missed, if one was.
     pub fn failure_reason(&self) -> Option<&str> {
-        self.results.last()?.1.as_ref().err().map(String::as_str)
+        self.results.last()?.1.as_ref().err().map(DesignError::message)
     }
 }

@@ -97,7 +97,7 @@ impl Editor {
                         source,
                     })
                 }
-                Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+                Err(error) => Msg::Say(NotifyMsg::ShowError(error.to_string())),
             }
         })
     }

@@ -3,7 +3,7 @@
 use yew::prelude::{Callback, Component, Context, Html, Properties, html};
 
 use faultline_kit::Setup;
-use faultline_kit::design::{DesignSearch, SearchReport};
+use faultline_kit::design::{DesignError, DesignSearch, SearchReport};
 use faultline_play::search::{DesignJob, DesignTrial};
 
 use crate::jobs::{Runner, TaskKind};
@@ -18,7 +18,7 @@ pub struct DesignProgressProps {
 
 pub struct DesignProgress {
     setup: Setup,
-    search: Result<Box<dyn DesignSearch>, String>,
+    search: Result<Box<dyn DesignSearch>, DesignError>,
     runner: Runner<DesignTrial>,
 }
 
@@ -50,9 +50,9 @@ impl Component for DesignProgress {
             return true;
         }
         self.runner.cancel();
-        ctx.props()
-            .on_end
-            .emit(self.search.as_ref().map(|search| search.report()).map_err(String::clone));
+        ctx.props().on_end.emit(
+            self.search.as_ref().map(|search| search.report()).map_err(DesignError::to_string),
+        );
         false
     }
 

@@ -76,7 +76,11 @@ fn a_budget_allows_only_changes_of_policy() {
     let judge = |old: &str, new: &str| {
         let text = given.program().unwrap();
         assert!(text.contains(old));
-        audit("budget 2", &given, &setup_of(&text.replace(old, new), 1)).unwrap().poll(1).unwrap()
+        audit("budget 2", &given, &setup_of(&text.replace(old, new), 1))
+            .unwrap()
+            .poll(1)
+            .unwrap()
+            .map_err(|error| error.to_string())
     };
     assert_eq!(judge("threads=16", "threads=18 queue=3"), Ok(()));
     assert_eq!(judge("optional, timeout 1s", "optional, breaker, bulkhead 3"), Ok(()));
