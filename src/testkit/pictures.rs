@@ -7,7 +7,7 @@ use faultline_draw::stage::{
     Key, Look, Mark, MarkShape, Paint, Picture, Sign, ZOOM_MIN, fit_to_area,
 };
 use faultline_play::search::{Attack, attack};
-use faultline_play::{Script, Session};
+use faultline_play::{STEPS_PER_MOVE_MAX, Script, Session};
 use faultline_sim::{Condition, Scene, Span, Standing, Time};
 
 use crate::{Suite, effort};
@@ -22,10 +22,12 @@ pub fn every_scenario_has_a_readable_and_truthful_picture(suite: &Suite) {
     for scenario in suite.lab.scenarios {
         let script: Script = scenario.script.parse().expect("the script is valid");
         let mut session = Session::play_script(&script).expect("the setup is valid");
+        session.follow_script(STEPS_PER_MOVE_MAX);
         let (end, count) = (session.end().1, effort(4, 24));
         for moment in 0..=count {
             session.seek_time(Time(end.0 * moment / count));
             let scene = session.scene();
+            assert!(moment == 0 || scene.time > Time::ZERO, "{} does not advance", scenario.id);
             problems.extend(
                 picture_problems(&scene, true)
                     .into_iter()

@@ -72,9 +72,13 @@ impl FromStr for Numbers {
         let words = text.split([' ', ',']).filter(|word| !word.is_empty());
         let number = |word: &str| {
             let number = word.replace('−', "-").parse::<i16>().ok();
-            number.filter(|number| number.abs() <= MAGNITUDE_MAX).ok_or_else(|| {
-                format!("`{word}` is not a whole number from -{MAGNITUDE_MAX} to {MAGNITUDE_MAX}")
-            })
+            number.filter(|number| (-MAGNITUDE_MAX..=MAGNITUDE_MAX).contains(number)).ok_or_else(
+                || {
+                    format!(
+                        "`{word}` is not a whole number from -{MAGNITUDE_MAX} to {MAGNITUDE_MAX}"
+                    )
+                },
+            )
         };
         let numbers = words.map(number).collect::<Result<Vec<i16>, String>>()?;
         match LENGTH_RANGE.contains(&numbers.len()) {
@@ -270,6 +274,7 @@ mod tests {
         let read = |text: &str| text.parse::<Numbers>().map(|numbers| numbers.to_string());
         assert_eq!(read("4, 2,7 −4"), Ok("4 2 7 -4".into()));
         assert_eq!(read("4 x"), Err("`x` is not a whole number from -999 to 999".into()));
+        assert!(read("-32768 1").is_err());
         assert!(read("4").is_err() && read("1 2 3 4 5 6 7 8 9").is_err());
     }
 }

@@ -86,10 +86,8 @@ fn no_key_is_bound_twice_in_one_region() {
                 FocusRegion::Script,
                 FocusRegion::Elsewhere,
             ];
-            let both = |&at: &FocusRegion| {
-                command(&press(chord, at)) == Some(chord.command)
-                    && command(&press(other, at)) == Some(other.command)
-                    && chord.command != other.command
+            let both = |&region: &FocusRegion| {
+                one.scope.is_active_in(region) && two.scope.is_active_in(region)
             };
             let clash = same && places.iter().any(both);
             assert!(!clash, "{} and {}", one.description, two.description);
