@@ -72,7 +72,7 @@ fn collect_files(
 fn build_page(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
     if !Path::new("xtask").exists() {
         return Err(format!(
-            "this package has no page: make it with `cargo xtask package`.\n\
+            "this package has no page: build it with `cargo xtask package`.\n\
              To install the command line without the page, set {PAGE_ENV_VAR}=none."
         )
         .into());

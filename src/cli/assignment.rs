@@ -71,7 +71,7 @@ fn load_assignment(text: &str, file: &str, args: &RunArgs) -> Result<(String, Ca
     let changes_run = args.seeds.is_some() || args.variant.is_some() || !args.set.is_empty();
     if changes_run || args.export.is_some() || args.changes {
         return Err(
-            "an assignment brings its own runs: use only --seed, --json and --site with it".into(),
+            "an assignment defines its own runs: use only --seed, --json and --site with it".into(),
         );
     }
     let mut lesson = lesson::read(text, &catalogue::labs())

@@ -108,7 +108,7 @@ fn print_metric(figure: &Figure, names: &[&str], out: &mut impl Write) -> io::Re
 fn compare_as_table(args: &CompareArgs, out: &mut impl Write) -> CommandResult {
     let pair = find_pair(&args.what).ok_or_else(|| {
         let pairs: Vec<&str> = PAIRS.iter().map(|pair| pair.id).collect();
-        format!("`{}` has no table; {} has", args.what, pairs.join(", "))
+        format!("`{}` has no table; tables exist for: {}", args.what, pairs.join(", "))
     })?;
     let mut sweep = Sweep::new(pair, &catalogue::labs())?;
     while sweep.run_next()? {}
@@ -140,5 +140,5 @@ fn print_table(
             writeln!(out, "  {}", row.contradiction)?;
         }
     }
-    writeln!(out, "\n{} runs in all.", sweep.progress().1)
+    writeln!(out, "\n{} runs in total.", sweep.progress().1)
 }

@@ -68,9 +68,9 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
         out.write_all(if args.questions { questions_csv(&rows) } else { csv(&rows) }.as_bytes())?;
     }
     // Print the summary to standard error, because the table on standard output may be redirected into a file.
-    eprintln!("{as_claimed} of {received} hand-ins say what their replay gives");
+    eprintln!("{as_claimed} of {received} submissions match their replay");
     if rows.len() > received {
-        eprintln!("students on the class list who handed in nothing: {}", rows.len() - received);
+        eprintln!("students on the class list without a submission: {}", rows.len() - received);
     }
     Ok(match () {
         () if !errors.is_empty() => ExitStatus::InvalidInput,

@@ -284,7 +284,7 @@ A script begins with a line such as `lab raft seed=42 nodes=5 variant=corrected`
 a trigger and an action:
 
   1.250s crash n1                  at that time
-  +200ms restart n1                that long after the previous line
+  +200ms restart n1                relative to the previous line
   when leader n3: cut n3 n1        as soon as it holds
   every sent RequestVote n2 *: drop it
                                    each time
@@ -332,7 +332,7 @@ if the corrected variant survives the same actions. The same arguments always gi
 With --json, the object is {found, runs, events}; found is null, or {script, why, acts, step, time_us, end_us, \
 corrected_survives}.
 
-For a design in the lab `system`, the search tries single faults that end, and prints the mildest one that does the \
+For a design in the lab `system`, the search tries single temporary faults, and prints the mildest one that does the \
 most harm. Its JSON object is {found, verdict, sentence, single_points_of_failure, tried, runs, events}, where found \
 is null or {script, why}. A design that recovers from everything counts as no failure. With --what, --for or \
 --lose-disks, the random adversary is used instead.
@@ -352,7 +352,7 @@ const GRADE_HELP: &str = "\
 
 Reads text files, zip archives, form exports (CSV), emails, mailboxes, HTML and Word documents of up to 256 MiB each. \
 The table has one row for each submission, and one for each file, email or form row that contains none. Each \
-submission is replayed: its answers, goals and seeds come from the replay, and its digest is right if it matches. \
+submission is replayed: its answers, goals and seeds come from the replay, and its digest must match the replay's. \
 Two submissions count as equal if they have the same actions at the same times. This checks work, not identity: in \
 a short task two people may honestly do the same.
 

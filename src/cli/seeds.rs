@@ -281,7 +281,7 @@ fn print_histogram(batch: &Batch, measure: usize, out: &mut impl Write) -> io::R
         };
         writeln!(
             out,
-            "  least {}, median {}, 90 % {}, 99 % {}, most {}",
+            "  min {}, median {}, 90 % {}, 99 % {}, max {}",
             words(0),
             words(50),
             words(90),

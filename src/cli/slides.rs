@@ -32,9 +32,11 @@ fn write_file(args: &SlidesArgs) -> Result<String, String> {
         Some("zip") => false,
         Some("svg") if args.at.len() == 1 => true,
         Some("svg") => {
-            return Err(format!("{file} holds one picture: choose it with --at, or write a .zip"));
+            return Err(format!(
+                "{file} can hold only one picture: choose it with --at, or write a .zip"
+            ));
         }
-        _ => return Err(format!("the pictures are written into a .zip, not into {file}")),
+        _ => return Err(format!("the output file must be a .zip or an .svg, not {file}")),
     };
     let script = load_script(&args.script)?;
     let (slides, all) = match args.at.is_empty() {

@@ -34,7 +34,7 @@ fn render(args: &StageArgs) -> Result<String, String> {
         Some((number(width)?, number(height)?))
     });
     let (width, height) =
-        size.ok_or_else(|| format!("a size is written like 960x326, not `{}`", args.size))?;
+        size.ok_or_else(|| format!("expected a size such as 960x326, not `{}`", args.size))?;
     let mut session = Session::play_script(&script).map_err(|error| format!("{error}"))?;
     session.seek_time(Time::ZERO + time);
     if args.time {

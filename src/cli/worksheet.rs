@@ -27,7 +27,9 @@ fn render_worksheet(args: &WorksheetArgs) -> Result<String, String> {
     let known = lesson::text_of(name);
     let text =
         known.map_or_else(|| read_text(name), |text| Ok(text.to_string())).map_err(|why| {
-            format!("{why}; nor is there a lesson of that name, such as `leader-in-the-minority`")
+            format!(
+                "{why}; no lesson has that name either; try one such as `leader-in-the-minority`"
+            )
         })?;
     let lesson = lesson::read(&text, &catalogue::labs())
         .map_err(|error| format_located_error(name, &error))?;

@@ -101,7 +101,7 @@ fn value_label(verb: &str, is_first_argument: bool) -> &'static str {
         "slow" => "Each event takes",
         "slow-disk" => "Each write takes",
         "skew" => "Clock off by",
-        "delay" if !is_first_argument => "Later by",
+        "delay" if !is_first_argument => "Delay by",
         "fire" => "Timer",
         "command" => "Command",
         "fault" => "Fault",
@@ -155,7 +155,7 @@ mod tests {
         );
         assert_eq!(
             labelled_values("delay m17 20ms"),
-            [pair("Message", "m17"), pair("Later by", "20ms")]
+            [pair("Message", "m17"), pair("Delay by", "20ms")]
         );
         assert_eq!(
             labelled_values("command c1 put x 1"),

@@ -236,10 +236,10 @@ mod tests {
         let mut scene = scene(2);
         let opinion = |about, right| Belief { about, ..belief(right) };
         scene.nodes[0].beliefs = vec![opinion("n2", true), opinion("n3", true)];
-        let crown = main_belief(&scene.nodes[0]).expect("it has opinions");
+        let crown = main_belief(&scene.nodes[0]).expect("the node has beliefs");
         assert_eq!((crown.believes.as_str(), crown.right), ("all", true));
         scene.nodes[0].beliefs.extend([opinion("n4", false), opinion("n5", false)]);
-        let crown = super::main_belief(&scene.nodes[0]).expect("it has opinions");
+        let crown = super::main_belief(&scene.nodes[0]).expect("the node has beliefs");
         assert_eq!((crown.believes.as_str(), crown.right), ("n4 +1", false));
         assert!(
             crown.note.starts_with("is wrong about 2 of 4 nodes: believes that n4 is n5"),

@@ -52,7 +52,7 @@ pub fn legend(scene: &Scene) -> Vec<(Sign, String)> {
         legend.push((Sign::Cut, "link is cut".to_string()));
     }
     if !scene.messages.is_empty() {
-        legend.push((Sign::Message, "message on its way".to_string()));
+        legend.push((Sign::Message, "message in flight".to_string()));
     }
     legend
 }

@@ -42,7 +42,7 @@ pub fn describe_panel(panel: &Panel) -> String {
             let (count, [well, failed, refused]) = (recent.len(), count_call_results(recent));
             format!(
                 "{title}: {}, {note}. Of the last {count} calls {well} succeeded, {failed} failed and \
-                 {refused} were refused",
+                 {refused} were rejected",
                 lever.word(),
             )
         }

@@ -436,8 +436,11 @@ mod tests {
             let singles = shown.singles.iter().filter(|single| !single.tag.is_empty());
             singles.map(|single| single.id.0).collect()
         };
-        assert!(lettered(&shown).iter().all(|id| [3, 9, 10].contains(id)), "none of the flow");
-        assert!(lettered(&shown).contains(&3), "the chosen one");
+        assert!(
+            lettered(&shown).iter().all(|id| [3, 9, 10].contains(id)),
+            "messages in the flow have no label"
+        );
+        assert!(lettered(&shown).contains(&3), "the selected message has a label");
         assert_eq!(shown.singles.len(), 11, "while paused, every message is drawn");
         let shown = traffic(&scene, &ring, Some(MsgId(3)), true, None, &[]);
         assert_eq!(shown.singles.len(), 3, "while playing, the flow replaces its messages");

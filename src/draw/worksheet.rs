@@ -69,7 +69,7 @@ fn header_html(lesson: &Lesson, link: Option<&str>, edition: Edition) -> String 
     let code = link.and_then(qr::code).map_or(String::new(), |(size, path)| {
         format!(
             "<figure class=\"code\"><svg viewBox=\"-1 -1 {0} {0}\" role=\"img\" aria-label=\"QR code of the \
-             link\"><path d=\"{path}\"/></svg><figcaption>See the run, afterwards</figcaption></figure>",
+             link\"><path d=\"{path}\"/></svg><figcaption>Watch the run afterwards</figcaption></figure>",
             size + 2
         )
     });
@@ -180,8 +180,8 @@ fn legend(diagram: &Diagram) -> Vec<&'static str> {
         states.any(|(.., state)| matches!(state, LaneState::Down | LaneState::Paused));
     let lost = diagram.slants.iter().any(|slant| matches!(slant.end, ArrowEnd::Lost(_)));
     let words = [
-        (true, "Time goes to the right"),
-        (!diagram.slants.is_empty(), "Slanting line: a message"),
+        (true, "Time runs left to right"),
+        (!diagram.slants.is_empty(), "Diagonal line: a message"),
         (lost, "✕ at its end: it is lost"),
         (diagram.density.is_some(), "Grey: how many messages arrive; black: how many do not"),
         (has_leader, "Double line: leader"),
@@ -215,7 +215,7 @@ fn task_html(task: &PaperTask, edition: Edition) -> String {
     let rest = match edition {
         Edition::Sheet => format!("<p>What do you do, and why does it work?</p>{}", blank_lines(4)),
         Edition::Key => format!(
-            "<div class=\"answer\"><p>One way:</p>{solution}{}</div>",
+            "<div class=\"answer\"><p>One solution:</p>{solution}{}</div>",
             paragraphs_html(&task.done)
         ),
     };

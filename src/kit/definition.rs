@@ -40,7 +40,7 @@ impl Definition {
 /// The selector for a crashed node, available in every lab. It lets a script say `restart down` for any seed.
 pub const DOWN: Definition = Definition {
     name: "down",
-    means: "The node that is down; of several, the one that has been down longest.",
+    means: "The node that is down. If several are, the one that has been down longest.",
 };
 
 /// Declares a lab's goals, each with the description that learners see. It generates `static GOALS` for the

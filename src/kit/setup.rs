@@ -188,7 +188,7 @@ fn check_param(
     let (least, greatest) = param.range;
     if !(least..=greatest).contains(&value) {
         return Err(match param.choices {
-            [] => format!("`{name}` goes from {least} to {greatest}, so it cannot be {value}"),
+            [] => format!("`{name}` ranges from {least} to {greatest}, so it cannot be {value}"),
             words => format!("`{name}` is one of {}, so it cannot be {value}", words.join(", ")),
         });
     }

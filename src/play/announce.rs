@@ -167,7 +167,7 @@ mod tests {
         assert_eq!(announcer.happened("n2 leads.".into(), 3, 200), None);
         assert_eq!(announcer.due(1_999), None);
         assert_eq!(announcer.due(2_000).as_deref(), Some("4 events. Last: n2 leads."));
-        assert_eq!(announcer.due(9_000), None, "nothing is said twice");
+        assert_eq!(announcer.due(9_000), None, "nothing is announced twice");
     }
 
     #[test]
@@ -184,7 +184,7 @@ mod tests {
         let mut announcer = Announcer::default();
         let text = vec!["word"; 40].join(" ");
         assert_eq!(announcer.report(text.clone(), 0), text);
-        assert_eq!(announcer.happened("n2 stands.".into(), 1, 100), None, "it counts as said");
+        assert_eq!(announcer.happened("n2 stands.".into(), 1, 100), None, "it counts as announced");
     }
 
     #[test]
@@ -198,8 +198,8 @@ mod tests {
             assert!(said.split_whitespace().count() <= WORDS_MAX, "{said}");
         }
         let said = announcer.answer(&format!("{}. {}.", words(15), words(15)), 0);
-        assert_eq!(said, format!("{}.", words(15)), "whole sentences, if there are some");
+        assert_eq!(said, format!("{}.", words(15)), "complete sentences are preferred");
         let said = announcer.answer(&format!("{}. {}.", words(8), words(15)), 0);
-        assert_eq!(said, format!("{}.", words(8)), "and no half one after them");
+        assert_eq!(said, format!("{}.", words(8)), "no partial sentence follows");
     }
 }

@@ -216,7 +216,7 @@ fn joined_inputs_are_undone_together() {
     session.act(Input::Cut(n(1), n(3))).unwrap();
     session.act_too(Input::Cut(n(3), n(1))).unwrap();
     let all = chips_text(&session);
-    assert_eq!(all.len(), 5, "each has its chip: {all:?}");
+    assert_eq!(all.len(), 5, "each action has a chip: {all:?}");
     assert_eq!(session.undo().unwrap().what, "cut n1 n3, cut n3 n1");
     assert_eq!(chips_text(&session), all[..3]);
     session.redo().unwrap();
@@ -245,7 +245,7 @@ fn clearing_faults_keeps_other_actions() {
     session.clear_faults().unwrap();
     assert_eq!(chips_text(&session), ["[restart n1 @ 0.600s]", "command n2 add 5 @ 1.000s"]);
     assert!(session.scene().faults.is_empty());
-    assert!(session.clear_faults().is_err(), "there is none left");
+    assert!(session.clear_faults().is_err(), "no fault is left");
 }
 
 #[test]
@@ -309,7 +309,7 @@ fn starting_over_keeps_the_script_and_drops_learner_actions() {
     let story = script("lab ring\n500ms crash n2\n").unwrap();
     let mut session = Session::play_script(&story).unwrap();
     session.seek_time(ms(200));
-    assert_eq!(session.start_over(), None, "nothing was done");
+    assert_eq!(session.start_over(), None, "there are no actions to discard");
     session.seek_time(ms(300));
     session.act(Input::Pause(n(1))).unwrap();
     session.seek_time(ms(900));

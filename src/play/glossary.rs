@@ -55,7 +55,7 @@ const NYGARD: &str = "Nygard, Release It!, 2018";
 const FAULT_TERMS: &[Term] = &[
     cited_term(
         "fault",
-        "A cause that may do harm: a crash, a cut cable, a wrong line of code.",
+        "A cause that may do harm: a crash, a cut cable, a bug in the code.",
         AVIZIENIS,
         &[],
     ),

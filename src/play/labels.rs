@@ -20,7 +20,7 @@ pub fn action(lab: &Lab, words: &str) -> String {
             _ => "Split the network".into(),
         },
         "heal" if rest == "all" => "Heal the network".into(),
-        "heal" => format!("Repair {first} to {more}"),
+        "heal" => format!("Heal {first} to {more}"),
         "cut" => format!("Cut {first} to {more}"),
         "fire" => format!("Fire the {more} timer of {first}"),
         "link" => format!("Change link {first} to {}", more.split(' ').next().unwrap_or_default()),

@@ -138,7 +138,7 @@ fn describe_cause(step: &Step) -> String {
 
 fn describe_loss(Envelope { kind, from, to, .. }: &Envelope, why: Loss) -> String {
     match why {
-        Loss::Lost => format!("{kind} from {from} to {to} is lost on the way"),
+        Loss::Lost => format!("{kind} from {from} to {to} is lost in transit"),
         Loss::Cut => format!("{kind} from {from} to {to} is lost: the link is cut"),
         Loss::Dropped => format!("{kind} from {from} to {to} was dropped and never arrives"),
         Loss::Corrupted => {
@@ -156,10 +156,10 @@ fn describe_input(input: &Input, message: &str) -> String {
     match input {
         Input::Crash(node) => format!("{node} crashes"),
         Input::Restart(node) => format!("{node} restarts"),
-        Input::Wipe(node) => format!("{node} loses what it had on disk"),
+        Input::Wipe(node) => format!("{node} loses the data on its disk"),
         Input::Pause(node) => format!("{node} is paused"),
         Input::Resume(node) => format!("{node} resumes"),
-        Input::Slow(node, Span::ZERO) => format!("{node} is as fast as usual again"),
+        Input::Slow(node, Span::ZERO) => format!("{node} runs at normal speed again"),
         Input::Slow(node, span) => format!("{node} slows down: each event takes it {span}"),
         Input::SlowDisk(node, Span::ZERO) => format!("the disk of {node} is fast again"),
         Input::SlowDisk(node, span) => {
@@ -179,7 +179,7 @@ fn describe_input(input: &Input, message: &str) -> String {
                 group => listed(group),
             });
             let groups: Vec<String> = groups.collect();
-            format!("the network is partitioned: {}", groups.join(" apart from "))
+            format!("the network is partitioned: {}", groups.join(" separated from "))
         }
         Input::Link(from, to, settings) => {
             format!("the link from {from} to {to} now {}", describe_link(settings))
@@ -187,9 +187,9 @@ fn describe_input(input: &Input, message: &str) -> String {
         Input::Drop(_) => format!("{message} is dropped"),
         Input::Duplicate(_) => format!("{message} is duplicated"),
         Input::Delay(_, span) => format!("{message} is delayed by {span}"),
-        Input::Hurry(_) => format!("{message} is hurried along"),
+        Input::Hurry(_) => format!("{message} is delivered early"),
         Input::Corrupt(_) => format!("{message} is damaged"),
-        Input::FireTimer(node, timer) => format!("{node}'s {timer} timer is fired by hand"),
+        Input::FireTimer(node, timer) => format!("{node}'s {timer} timer is fired manually"),
         Input::Command(node, command) => format!("{node} gets command `{command}`"),
         Input::Fault(node, fault) => format!("{node} gets fault `{fault}`"),
         Input::Set(param, value) => format!("{param} is now {value}"),
@@ -331,19 +331,19 @@ when sent Hello n2 *: corrupt it
 ";
         let acts = narrated(text, |step| matches!(step.cause, Cause::Input { .. }));
         let expected = [
-            "The network is partitioned: n1 and n2 apart from n3.",
+            "The network is partitioned: n1 and n2 separated from n3.",
             "All links are healed.",
             "The link from n1 to n2 is cut.",
             "The link from n1 to n2 is healed.",
             "The link from n1 to n2 now takes 5 ms to 15 ms and loses 20%.",
             "n1 slows down: each event takes it 50 ms.",
-            "n1 is as fast as usual again.",
+            "n1 runs at normal speed again.",
             "The disk of n1 slows down: each write takes 50 ms.",
             "The disk of n1 is fast again.",
             "The clock of n1 runs 500 ppm too fast.",
             "The clock of n1 runs 500 ppm too slow.",
             "The clock of n1 is accurate again.",
-            "n1's greet timer is fired by hand: it greets a neighbour.",
+            "n1's greet timer is fired manually: it greets a neighbour.",
             "n1 gets command `add 2`.",
             "n1 gets fault `forget`. Activated: it took effect at once.",
             "greet_ms is now 90.",
@@ -366,7 +366,7 @@ when sent Hello n2 *: corrupt it
                 "is dropped.",
                 "is duplicated.",
                 "is delayed by 5 ms. Activated: m36 will arrive at another time.",
-                "is hurried along.",
+                "is delivered early.",
                 "is damaged."
             ]
         );
@@ -406,7 +406,7 @@ when sent Hello n2 *: corrupt it
         let lost = losses("lab ring nodes=2\n300ms cut n1 n2\n+1s stop\n");
         assert!(lost.starts_with("Hello from n1 to n2 is lost: the link is cut."), "{lost}");
         let lost = losses("lab ring nodes=2\n300ms link n1 n2 loss=100%\n+1s stop\n");
-        assert!(lost.starts_with("Hello from n1 to n2 is lost on the way."), "{lost}");
+        assert!(lost.starts_with("Hello from n1 to n2 is lost in transit."), "{lost}");
         let lost = losses("lab ring nodes=2\nwhen sent Hello n1 *: drop it\n+1s stop\n");
         assert!(lost.starts_with("Hello from n1 to n2 was dropped and never arrives."), "{lost}");
         let lost = losses("lab ring nodes=2\nwhen sent Hello n1 *: corrupt it\n+1s stop\n");

@@ -29,7 +29,7 @@ fn an_absolute_time_waits_for_all_earlier_events() {
     assert_eq!(time, ms(500));
     assert!(steps[..at as usize].iter().all(|step| step.time <= ms(500)));
     assert!(steps[at as usize..].iter().all(|step| step.time >= ms(500)));
-    assert_eq!((inputs[1].0, inputs[1].1), (at + 1, ms(500)), "its time has passed: at once");
+    assert_eq!((inputs[1].0, inputs[1].1), (at + 1, ms(500)), "an overdue action runs immediately");
 }
 
 #[test]

@@ -274,7 +274,7 @@ mod tests {
             (FaultStage::Error, 300),
         ])));
         assert_eq!(row.cells[2].reached.as_ref().unwrap().time, Time(300_000));
-        assert_eq!(row.cells[3].reached, None, "the failure belongs to the trouble before");
+        assert_eq!(row.cells[3].reached, None, "the failure belongs to the previous incident");
         assert_eq!(row.cells[5].reached, None);
     }
 

@@ -212,7 +212,7 @@ pub fn flight_name(flight: &Flight) -> String {
         DeliveryOutcome::Travelling
         | DeliveryOutcome::Lost
         | DeliveryOutcome::Cut
-        | DeliveryOutcome::Overflow => "on its way",
+        | DeliveryOutcome::Overflow => "in flight",
         DeliveryOutcome::Waiting => "waiting at a paused node",
         DeliveryOutcome::Dropped => "dropped",
         DeliveryOutcome::Corrupted => "damaged",
@@ -274,9 +274,9 @@ pub fn summary(scene: &Scene) -> String {
         None => String::new(),
     };
     let flying = match scene.messages.len() {
-        0 => "No message is on its way".to_string(),
-        1 => "1 message is on its way".to_string(),
-        count => format!("{count} messages are on their way"),
+        0 => "No message is in flight".to_string(),
+        1 => "1 message is in flight".to_string(),
+        count => format!("{count} messages are in flight"),
     };
     format!(
         "{}: {up} of {} nodes up, {service}.{error} {flying}.",
@@ -368,7 +368,7 @@ mod tests {
         };
         assert_eq!(letters(&scene), "n3An4An5An1Bn2B");
         scene.links.retain(|link| link.from != NodeId::server(1) && link.to != NodeId::server(1));
-        assert_eq!(letters(&scene), "n3An4An5An1An2B", "n1 is joined with them again");
+        assert_eq!(letters(&scene), "n3An4An5An1An2B", "n1 is in their group again");
         scene.faults[0].present = false;
         assert_eq!(letters(&scene), "");
     }

@@ -176,7 +176,7 @@ fn title(route: &Route) -> String {
         Route::Learn(id) => lesson::listed(id)
             .map_or("Faultline".to_string(), |lesson| format!("{} · Faultline", lesson.title)),
         Route::CustomLesson(text) => format!("{} · Faultline", lesson::outline(text).title),
-        Route::Grade => "Tasks and hand-ins · Faultline".to_string(),
+        Route::Grade => "Tasks and submissions · Faultline".to_string(),
         Route::Teach(page) => match page.as_ref().and_then(|page| find_listing(page)) {
             Some(lab) => format!("{}: notes for teachers · Faultline", lab.title),
             None => "For teachers · Faultline".to_string(),

@@ -257,7 +257,7 @@ impl Frame {
                         </button>
                     }
                     <a class="button quiet" href={open} target="_blank" rel="noopener" {onpointerdown} {onfocus}>
-                        { "Open " }{ Icon::ExternalLink.html() }<span class="unseen">{ "in a page of its own" }</span>
+                        { "Open " }{ Icon::ExternalLink.html() }<span class="unseen">{ "on its own page" }</span>
                     </a>
                 </header>
                 { page }

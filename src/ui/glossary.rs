@@ -19,7 +19,7 @@ pub fn glossary(asked: Option<String>) -> Html {
                 <p class="notice">{ format!("The term “{asked}” is not in the glossary.") }</p>
             }
             if let Some(Some(term)) = found {
-                <section class="asked" aria-label="The word that was asked for">
+                <section class="asked" aria-label="Requested term">
                     <dl class="glossary">{ entry(term) }</dl>
                 </section>
             }

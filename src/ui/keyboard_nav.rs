@@ -45,7 +45,7 @@ pub fn cut_or_heal(scene: &Scene, selection: Selection) -> KeyAction {
             cuts => cuts,
         }),
         Selection::Nothing | Selection::Message(_) | Selection::Request(_) => {
-            Err("select the link to cut first (L goes through them)")
+            Err("select the link to cut first (L cycles through them)")
         }
     }
 }
@@ -60,14 +60,14 @@ pub fn drop_message(selection: Selection) -> KeyAction {
         Selection::Message(id) => Ok(vec![Input::Drop(id)]),
         Selection::Request(request) => Ok(vec![drop_request(request)]),
         Selection::Nothing | Selection::Node(_) | Selection::Link(..) => {
-            Err("select the message to drop first (M goes through them)")
+            Err("select the message to drop first (M cycles through them)")
         }
     }
 }
 
 /// Returns the node to send a command to. Fails if none is selected or the lab has no commands.
 pub fn command_target(selection: Selection, lab: &Lab) -> Result<NodeId, &'static str> {
-    let node = selected_node(selection).ok_or("select the node to ask first")?;
+    let node = selected_node(selection).ok_or("first select the node to send the request to")?;
     if lab.commands.is_empty() {
         return Err("the nodes of this lab accept no requests");
     }
@@ -175,7 +175,7 @@ pub fn describe_selection(scene: &Scene, selection: Selection) -> String {
 /// Messages for shortcuts that do not apply.
 pub const NO_NODE_FOR_GROUP_ERROR: &str = "select the node to put into a group first";
 pub const NO_LINK_ERROR: &str = "there are no links here";
-pub const NO_MESSAGE_ERROR: &str = "no message is on its way";
+pub const NO_MESSAGE_ERROR: &str = "no message is in flight";
 
 /// Selector of the dock's first action button.
 pub const FIRST_ACTION_SELECTOR: &str = "[data-dock] button:not(:disabled, .done)";

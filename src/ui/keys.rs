@@ -89,7 +89,7 @@ impl Scope {
             Scope::Lab => "Everywhere in a lab",
             Scope::Views => "On the stage and in the diagram",
             Scope::Stage => "On the stage",
-            Scope::Diagram => "In the diagram to scale",
+            Scope::Diagram => "In the diagram (to scale)",
             Scope::Script => "On a marker of the timeline",
         }
     }
@@ -261,7 +261,7 @@ pub static BINDINGS: &[Binding] = &[
             key("arrowdown", Command::Toward(Direction::Down)),
         ],
         "Up, Down",
-        "To the node above or below; where time runs down, along it",
+        "To the node above or below; in the vertical layout, to the previous or next event",
     ),
     diagram(
         &[
@@ -269,7 +269,7 @@ pub static BINDINGS: &[Binding] = &[
             key("arrowright", Command::Toward(Direction::After)),
         ],
         "Left, Right",
-        "To the node's previous or next event; where time runs down, to another node",
+        "To the node's previous or next event; in the vertical layout, to another node",
     ),
     diagram(
         &[

@@ -127,7 +127,7 @@ pub fn start(labs: &'static [labs::LabChunk], lesson_guide: &'static str) {
 #[macro_export]
 macro_rules! page {
     ($guide:expr; $($id:ident: $lab:path),+ $(,)?) => {
-        $crate::kit::register_catalogue!($crate::kit::catalogue!($($lab),+; loaded: $crate::labs::all));
+        $crate::kit::register_catalogue!($crate::kit::catalogue!($($lab),+; loaded: $crate::labs::loaded_labs));
 
         fn main() {
             static LABS: [$crate::labs::LabChunk; [$(stringify!($id)),+].len()] = [$(

@@ -173,19 +173,19 @@ impl Seeds {
                             <input class="number" type="text" inputmode="numeric" name="seeds" ~defaultValue={asked.seeds} />
                         </label>
                         <label class="field grow">
-                            <span>{ "Other settings with the same seeds, each after a semicolon" }</span>
+                            <span>{ "Other settings with the same seeds, separated by semicolons" }</span>
                             <input type="text" name="versus" placeholder="election_ms_max=155; nodes=7" autocomplete="off" ~defaultValue={asked.other_setups} />
                         </label>
                         <label class="field">
-                            <span>{ "Over a parameter" }</span>
+                            <span>{ "Sweep a parameter" }</span>
                             <input type="text" name="across" placeholder="rate=10,20,50" autocomplete="off" ~defaultValue={asked.sweep} />
                         </label>
                         <button type="submit" class="button main">{ "Run them" }</button>
                     </div>
                     <details open={lines < 2}>
-                        <summary>{ "What is done in each run" }</summary>
+                        <summary>{ "Actions in each run" }</summary>
                         <textarea class="code seeds-script" name="script" rows="6" spellcheck="false"
-                            aria-label="Script that is played with each seed" ~defaultValue={asked.script} />
+                            aria-label="Script to run with each seed" ~defaultValue={asked.script} />
                     </details>
                 </form>
             </>
@@ -202,7 +202,7 @@ impl Seeds {
         };
         html! {
             <div class="row">
-                <progress value={done.to_string()} max={all.to_string()} aria-label="Runs that are played" />
+                <progress value={done.to_string()} max={all.to_string()} aria-label="Finished runs" />
                 // The button precedes the text, whose length changes, so that it does not move under the pointer.
                 if self.is_running {
                     <button type="button" class="button small" onclick={stop}>{ "Stop" }</button>
@@ -304,7 +304,7 @@ fn studies(ctx: &Context<Seeds>) -> Html {
     if studies.is_empty() {
         return html! {};
     }
-    html! { <p class="row"><span>{ "An experiment of this lab:" }</span><>{ for studies.iter().map(button) }</></p> }
+    html! { <p class="row"><span>{ "Experiments in this lab:" }</span><>{ for studies.iter().map(button) }</></p> }
 }
 
 /// Returns whether a script has the same setup as the study's scenario, ignoring the seed.
@@ -412,7 +412,7 @@ fn curves_chart(batch: &Batch, curves: &Curves, (up, across): Axes<'_>) -> Html 
                 }) }
             </svg>
             <svg class="spread-plot" viewBox={box_} preserveAspectRatio="none" role="img"
-                aria-label={format!("{what}, medians over {label}; the table says the same")}>
+                aria-label={format!("{what}, medians over {label}; the table has the same data")}>
                 <path class="spread-grid" d={format!("{rows}{}", grid(&curves.across))} />
                 <>{ for curves.lines.iter().enumerate().map(line) }</>
                 if let Some((_, curve)) = &curves.expected { { line((curves.lines.len(), curve)) } }
@@ -473,7 +473,7 @@ fn distribution_chart(chart: &Chart, measure: &Measure) -> Html {
         <figure class="spread">
             <div class="spread-up soft" aria-hidden="true"><span>{ "100 %" }</span><span>{ "50 %" }</span><span>{ "0" }</span></div>
             <svg class="spread-plot" viewBox={box_} preserveAspectRatio="none" role="img"
-                aria-label={format!("{what}: how many runs, and the share of runs so far; the table says the same")}>
+                aria-label={format!("{what}: number of runs and cumulative share; the table has the same data")}>
                 <path class="spread-grid" d={format!("M0 0H{side}M0 500H{side}M0 {side}H{side}{}", grid(&chart.ticks))} />
                 <>{ for chart.shapes.iter().enumerate().map(|(index, shape)| distribution_shape(index, shape)) }</>
             </svg>
@@ -483,7 +483,7 @@ fn distribution_chart(chart: &Chart, measure: &Measure) -> Html {
                 }) }
             </svg>
             <figcaption class="soft small">
-                { "Bars: how many runs, at most " }{ chart.tallest as u64 }{ ". Line: the share of runs so far." }
+                { "Bars: number of runs, up to " }{ chart.tallest as u64 }{ ". Line: cumulative share of runs." }
                 if chart.logarithmic { { " The horizontal axis is logarithmic." } }
             </figcaption>
         </figure>
@@ -549,7 +549,7 @@ fn setup_name(batch: &Batch, index: usize) -> String {
     let setups = batch.setups();
     if index > 0 {
         let apart = setup_difference(&setups[index], &setups[0]);
-        return if apart.is_empty() { "the same again".to_string() } else { apart };
+        return if apart.is_empty() { "same settings".to_string() } else { apart };
     }
     // Compare only with setups that have the same value of the swept parameter.
     let each = batch.sweep().map_or(1, |sweep| sweep.values().len());
@@ -576,7 +576,7 @@ fn runs(batch: &Batch, measure: usize) -> Html {
     order.truncate(ROWS_MAX);
     html! {
         <details>
-            <summary>{ "The runs, one by one" }</summary>
+            <summary>{ "Individual runs" }</summary>
             <div class="scroll runs-list" tabindex="0">
                 <table class="table">
                     <thead><tr><th>{ "Run" }</th><th>{ "Settings" }</th><th>{ "Value" }</th><th>{ "What went wrong" }</th></tr></thead>

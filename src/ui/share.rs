@@ -355,7 +355,7 @@ impl ShareDialog {
                     <a class="button" href={url} target="_blank" rel="noopener">{ "Open it" }</a>
                 </div>
                 <details class="wall">
-                    <summary>{ "QR code as large as the screen" }</summary>
+                    <summary>{ "Full-screen QR code" }</summary>
                     { code_or_text(&run) }
                 </details>
             </>
@@ -462,7 +462,7 @@ fn display_option_labels(look: &Look) -> [Option<String>; 3] {
             .as_ref()
             .and_then(named)
             .map(|(theme, _)| format!("Colours: {}", theme_label(*theme))),
-        look.speed.map(|speed| format!("Speed: {speed} in a second")),
+        look.speed.map(|speed| format!("Speed: {speed} per second")),
         state::Tab::ALL
             .into_iter()
             .find(|tab| look.view.as_deref() == Some(tab.id()))

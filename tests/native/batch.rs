@@ -11,8 +11,8 @@ const LEADER_CRASH_SCRIPT: &str =
     "lab raft seed=1 clients=0\nwhen agreed: crash leader\nwhen leader: stop\n";
 
 fn batch(text: &str, measures: &[&str], others: &[&str], seeds: u64) -> Batch {
-    let script: Script = text.parse().expect("the script is right");
-    let figures = figures(&script.setup).expect("the set-up is right");
+    let script: Script = text.parse().expect("the script is valid");
+    let figures = figures(&script.setup).expect("the setup is valid");
     let lab = script.setup.lab();
     let read = |text: &&str| Measure::read(text, lab, &figures).expect("there is such a measure");
     let measures = measures.iter().map(read).collect();
@@ -39,7 +39,7 @@ fn a_crashed_leader_is_replaced_as_in_figure_16_of_the_raft_paper() {
     for spread in [&usual, &short, &narrow] {
         assert_eq!((spread.runs(), spread.never()), (200, 0));
     }
-    let ms = |value: Option<u64>| value.expect("all got there") / 1_000;
+    let ms = |value: Option<u64>| value.expect("every run has a value") / 1_000;
     // A follower that received the last heartbeat waits at least 150 ms, and none waits more than 300 ms.
     assert!(ms(usual.quantile(0)) >= 130, "{:?}", usual.quantile(0));
     assert!(ms(usual.quantile(50)) < 300 && ms(usual.quantile(99)) < 1_000);
@@ -116,8 +116,8 @@ fn the_default_measure_is_not_always_zero() {
 #[test]
 fn every_offered_measure_parses_and_an_unknown_one_lists_the_alternatives() {
     for lab in labs::ALL {
-        let script: Script = format!("lab {}\n", lab.id).parse().expect("its defaults make sense");
-        let figures = figures(&script.setup).expect("its defaults make sense");
+        let script: Script = format!("lab {}\n", lab.id).parse().expect("the defaults are valid");
+        let figures = figures(&script.setup).expect("the defaults are valid");
         for measure in Measure::offered(&script, &figures) {
             assert_eq!(Measure::read(&measure.to_string(), lab, &figures), Ok(measure));
         }
@@ -134,13 +134,13 @@ fn every_offered_measure_parses_and_an_unknown_one_lists_the_alternatives() {
 #[test]
 fn a_run_is_generalized_for_other_seeds_using_selectors() {
     let raft = labs::find("raft").expect("there is Raft");
-    let mut session = Session::new(Setup::new(raft, 7)).expect("its defaults make sense");
+    let mut session = Session::new(Setup::new(raft, 7)).expect("the defaults are valid");
     while session.find("leader").is_none() {
         session.step();
     }
     let elected = session.clock();
     session.seek_time(elected + Span::from_ms(40));
-    let leader = session.find("leader").expect("it still leads");
+    let leader = session.find("leader").expect("the leader is still up");
     session.act(Input::Crash(leader)).expect("it is up");
     session.seek_time(elected + Span::from_ms(2_040));
     session.act(Input::Restart(leader)).expect("it is down");
@@ -153,8 +153,8 @@ fn a_run_is_generalized_for_other_seeds_using_selectors() {
 
 #[test]
 fn a_scripted_run_keeps_its_script_until_the_learners_first_action() {
-    let script: Script = LEADER_CRASH_SCRIPT.parse().expect("it is right");
-    let mut session = Session::play_script(&script).expect("its set-up is right");
+    let script: Script = LEADER_CRASH_SCRIPT.parse().expect("the text is valid");
+    let mut session = Session::play_script(&script).expect("the setup is valid");
     session.seek_time(Time::ZERO + Span::from_secs(2));
     assert_eq!(session.story(), script);
     let crashed = session.inputs().find_map(|recorded| match recorded.input {
@@ -172,9 +172,9 @@ const CONTENTION_SCRIPT: &str = include_str!("../../src/labs/retry/scenarios/one
 
 #[test]
 fn client_contention_reproduces_the_aws_jitter_article() {
-    let script: Script = CONTENTION_SCRIPT.parse().expect("the script is right");
+    let script: Script = CONTENTION_SCRIPT.parse().expect("the script is valid");
     let lab = script.setup.lab();
-    let figures = figures(&script.setup).expect("the set-up is right");
+    let figures = figures(&script.setup).expect("the setup is valid");
     let read = |text: &str| Measure::read(text, lab, &figures).expect("there is such a measure");
     let other = |change: &str| {
         let mut setup = script.setup.clone();
@@ -217,9 +217,9 @@ const DETECTORS_SCRIPT: &str =
 
 #[test]
 fn detection_time_against_false_alarms_has_a_line_per_detector_and_a_point_per_setting() {
-    let script: Script = DETECTORS_SCRIPT.parse().expect("the script is right");
+    let script: Script = DETECTORS_SCRIPT.parse().expect("the script is valid");
     let lab = script.setup.lab();
-    let figures = figures(&script.setup).expect("the set-up is right");
+    let figures = figures(&script.setup).expect("the setup is valid");
     let read = |text: &str| Measure::read(text, lab, &figures).expect("there is such a measure");
     let mut timeout = script.setup.clone();
     script::change_setup(&mut timeout, "detector=timeout").expect("the lab has this parameter");
@@ -261,7 +261,7 @@ fn an_invalid_sweep_reports_the_error() {
 fn the_setup_difference_includes_values_reset_to_their_default() {
     let script = labs::find("retry").unwrap().scenario("one-row").unwrap().script;
     let batch = batch(script, &[], &["jitter=none", "base_ms=100 variant=no-cap"], 1);
-    let [own, none, base] = batch.setups() else { panic!("three set-ups") };
+    let [own, none, base] = batch.setups() else { panic!("expected three setups") };
     assert_eq!(
         (setup_difference(own, own), setup_difference(none, own)),
         (String::new(), "jitter=none".into())

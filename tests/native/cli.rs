@@ -160,7 +160,7 @@ fn the_catalogue_lists_every_lab_with_its_contents() {
         {
             assert!(lab[field].is_array(), "{} has no {field}", lab["id"]);
         }
-        for param in lab["params"].as_array().expect("it was just seen") {
+        for param in lab["params"].as_array().expect("`params` is a list") {
             assert!(param["min"].as_u64() <= param["max"].as_u64() && param["default"].is_u64());
         }
     }
@@ -215,7 +215,7 @@ fn slides_do_not_overwrite_a_file_of_another_type() {
     std::fs::write(&script, SCENARIO).expect("it can be written");
     let output = faultline(&["slides", &script, &script], "");
     assert_eq!(exit_code(&output), 2);
-    assert!(stderr_of(&output).contains("written into a .zip"), "{}", stderr_of(&output));
+    assert!(stderr_of(&output).contains("must be a .zip"), "{}", stderr_of(&output));
     assert_eq!(std::fs::read_to_string(&script).expect("it is there"), SCENARIO);
     let output = faultline(&["slides", &script, "all.svg"], "");
     assert!(stderr_of(&output).contains("--at"), "{}", stderr_of(&output));
@@ -236,7 +236,7 @@ fn many_seeds_print_the_distribution_of_a_measure() {
     assert!(text.contains("median ") && text.contains("100 % █"), "{text}");
     let all = stdout_of(&faultline(&args[..4], LEADER_CRASH_SCRIPT));
     assert!(all.contains("elections") && all.contains("introduced to detected"), "{all}");
-    assert!(!all.contains("last act to follower"), "what comes at once tells nothing: {all}");
+    assert!(!all.contains("last act to follower"), "an immediate change is not reported: {all}");
 }
 
 #[test]
@@ -281,7 +281,7 @@ fn a_sweep_prints_one_measure_against_another() {
 fn an_invalid_measure_or_setup_is_reported_before_running() {
     for (more, says) in [
         (["--measure", "speed"], "`speed` is not a measure"),
-        (["--versus", "nodes=99"], "`nodes` goes from 3 to 25"),
+        (["--versus", "nodes=99"], "`nodes` ranges from 3 to 25"),
         (["--set", "colour=red"], "no `colour`"),
         (["--set", "nodes"], "name=value"),
     ] {
@@ -426,7 +426,7 @@ fn break_reports_finding_nothing_and_rejects_invalid_arguments() {
     for (args, told) in [
         (&["break", "rafft"][..], "did you mean `raft`?"),
         (&["break", "raft", "--what", "agred"], "did you mean `agreed`?"),
-        (&["break", "raft", "--what", "invariants", "--for", "5s"], "--for goes with"),
+        (&["break", "raft", "--what", "invariants", "--for", "5s"], "--for requires"),
         (&["break", "raft", "--for", "soon"], "`soon` is not a time"),
         (&["break", "raft", "--seeds", "0"], "from 1 to"),
         (&["break", "raft", "--variant", "none"], "corrected"),

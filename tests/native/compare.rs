@@ -26,7 +26,7 @@ fn parse_request(subject: &str, query: &[(&str, &str)]) -> Request {
 
 fn find_metric(comparison: &Comparison, name: &str) -> Figure {
     let mut all = comparison.figures().into_iter().chain(comparison.verdicts());
-    all.find(|figure| figure.name == name).unwrap_or_else(|| panic!("there is no figure {name}"))
+    all.find(|figure| figure.name == name).unwrap_or_else(|| panic!("there is no metric {name}"))
 }
 
 fn cell_texts(figure: &Figure) -> Vec<&str> {
@@ -89,7 +89,7 @@ fn the_same_run_twice_does_not_differ() {
 #[test]
 fn with_another_seed_the_first_difference_describes_both_runs() {
     let comparison = prepared_comparison(&parse_request("raft", &[("b", "seed=9")]));
-    let difference = comparison.sides()[1].differs().expect("the luck is another");
+    let difference = comparison.sides()[1].differs().expect("the seeds differ");
     assert_eq!(difference.acts.iter().filter(|acts| **acts).count(), 1, "{difference:?}");
     let idle =
         difference.told.iter().filter(|told| told.starts_with("Nothing happens then")).count();
@@ -164,7 +164,7 @@ fn a_cut_gives_two_leaders_in_bully_and_one_leader_in_raft() {
     let leaders: Vec<u32> = comparison.sides().iter().map(|s| s.outcome().leaders).collect();
     assert_eq!(leaders, [2, 1]);
     assert_eq!(cell_texts(&find_metric(&comparison, "Writes lost")), ["not applicable", "0"]);
-    let parting = comparison.first_divergence().expect("they fare differently");
+    let parting = comparison.first_divergence().expect("the outcomes differ");
     assert!((ms(2_000)..ms(3_000)).contains(&parting.time), "{parting:?}");
     assert_eq!(parting.outcomes[0].words(true), "one leader, service fails");
 }
@@ -230,7 +230,7 @@ fn undo_and_redo_apply_to_all_runs() {
     assert_eq!(comparison.undo().as_deref(), Some("crash n2"));
     comparison.seek(ms(1_500), STEP_BUDGET);
     assert_eq!(snapshot(&comparison), first, "the old future is known again");
-    assert_eq!(comparison.undo(), None, "what the scripts do stays");
+    assert_eq!(comparison.undo(), None, "scripted actions cannot be undone");
 
     assert_eq!(comparison.redo().as_deref(), Some("crash n2"));
     assert_eq!(comparison.redo().as_deref(), Some("cut n1 n3, cut n3 n1"));
@@ -247,7 +247,7 @@ fn undo_skips_a_run_that_rejected_the_action() {
     let before = snapshot(&comparison);
     let acted = comparison.act(1, &[Input::Crash(NodeId::client(1))]);
     assert!(acted.told[0].is_err() && acted.told[1].is_ok());
-    comparison.undo().expect("one run took it");
+    comparison.undo().expect("one run accepted the action");
     assert_eq!(snapshot(&comparison), before);
 }
 
@@ -329,7 +329,7 @@ fn an_action_in_the_past_recomputes_the_difference() {
     comparison.act(0, &[Input::Pause(NodeId::server(1))]);
     assert!(comparison.sides()[1].differs().is_none());
     comparison.seek(ms(3_000), STEP_BUDGET);
-    assert!(comparison.sides()[1].differs().is_some(), "the scripts go on");
+    assert!(comparison.sides()[1].differs().is_some(), "the scripts continue");
 }
 
 #[test]

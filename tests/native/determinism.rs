@@ -23,11 +23,11 @@ fn replaying_the_inputs_reproduces_a_run() {
         for seed in 0..20 {
             let setup = Setup::new(lab, seed);
             let plan = Attack { time: Span::from_secs(3), pace: Span::from_ms(60), wipe: true };
-            let attacked = attack(&setup, seed, plan).expect("the setup is right");
+            let attacked = attack(&setup, seed, plan).expect("the setup is valid");
             // The adversary acts only after all due events, so an action's time determines its position.
             let acts: Vec<TimedInput> = attacked.acts;
             let end = attacked.run.now();
-            let again = replay(&setup, &acts, end).expect("the setup is right");
+            let again = replay(&setup, &acts, end).expect("the setup is valid");
             assert_eq!(again.digest(), attacked.run.digest(), "{setup}");
             assert_eq!(again.scene(), attacked.run.scene(), "{setup}");
             assert!(end > Time::ZERO);
@@ -41,10 +41,10 @@ fn recorded_and_skipped_steps_reach_the_same_state_in_every_variant() {
         let mut setup = Setup::new(lab, 5);
         // Without wiped disks the corrected variant survives, so the attack runs to its end.
         let plan = Attack { time: Span::from_secs(15), pace: Span::from_ms(150), wipe: false };
-        let attacked = attack(&setup, 7, plan).expect("the defaults make sense");
+        let attacked = attack(&setup, 7, plan).expect("the defaults are valid");
         assert!(attacked.acts.len() > 30, "{}", lab.id);
         for variant in lab.variants {
-            setup.set_variant(variant.name).expect("it is in the table");
+            setup.set_variant(variant.name).expect("the variant exists");
             let skipped = replay_with(&setup, &attacked.acts, |run| assert!(run.skip()));
             let recorded = replay_with(&setup, &attacked.acts, |run| {
                 run.step().expect("an event is due");
@@ -64,7 +64,7 @@ fn replay_with(
     acts: &[TimedInput],
     process_event: impl Fn(&mut Box<dyn Run>),
 ) -> Box<dyn Run> {
-    let mut run = setup.start().expect("the defaults make sense");
+    let mut run = setup.start().expect("the defaults are valid");
     let go_to = |run: &mut Box<dyn Run>, time: Time| {
         while run.next_at().is_some_and(|next| next <= time) {
             process_event(run);

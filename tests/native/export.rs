@@ -55,7 +55,7 @@ fn shiviz_reads_every_line_of_its_export() {
         assert_eq!((parser, delimiter), ("", ""), "{lab}: as usual");
         for log in [log, file.trim()] {
             let events = shiviz_events(log);
-            assert_eq!(events.len() * 2, log.lines().count(), "{lab}: two lines an event");
+            assert_eq!(events.len() * 2, log.lines().count(), "{lab}: two lines per event");
             assert!(events.len() > 200, "{lab}: {}", events.len());
             assert!(events.iter().all(|(event, _, _)| !event.is_empty()));
         }
@@ -84,7 +84,7 @@ fn vector_clocks_are_consistent_with_causality() {
             }
             known.insert(host.clone(), clock.clone());
         }
-        assert!(learned > 100, "{lab}: messages carry the clock on");
+        assert!(learned > 100, "{lab}: messages propagate the clock");
     }
 }
 

@@ -6,13 +6,13 @@ use faultline::play::{Limits, Outcome, Script, run_script};
 
 /// Returns a search plan for the setup in a script's first line.
 fn plan(setup: &str, target: &str) -> Plan {
-    let script: Script = setup.parse().expect("the set-up is right");
+    let script: Script = setup.parse().expect("the setup is valid");
     let target = Target::read(target, script.setup.lab()).expect("the lab has this");
     Plan { target, runs: 2_000, ..Plan::new(script.setup) }
 }
 
 fn run_search(plan: Plan) -> Search {
-    let mut hunt = Search::new(plan).expect("the plan makes sense");
+    let mut hunt = Search::new(plan).expect("the plan is valid");
     while hunt.advance(1_000_000) {}
     hunt
 }
@@ -79,7 +79,7 @@ fn the_result_does_not_depend_on_how_the_search_is_sliced() {
     ] {
         let plan = Plan { runs: 60, ..plan(setup, target) };
         let whole = run_search(plan.clone());
-        let mut pieces = Search::new(plan).expect("the plan makes sense");
+        let mut pieces = Search::new(plan).expect("the plan is valid");
         while pieces.advance(137) {}
         assert_eq!(pieces.progress(), whole.progress(), "{setup}");
         let text = |hunt: &Search| hunt.found().map(Counterexample::to_string);
@@ -106,8 +106,8 @@ fn the_likely_target_is_among_the_offered_ones() {
     for lab in faultline::labs::ALL {
         for variant in lab.variants {
             let mut setup = Setup::new(lab, 1);
-            setup.set_variant(variant.name).expect("it is in the table");
-            let offered = Target::offered(&setup).expect("the defaults make sense");
+            setup.set_variant(variant.name).expect("the variant exists");
+            let offered = Target::offered(&setup).expect("the defaults are valid");
             let likely = Target::likely(&setup);
             assert!(offered.contains(&likely), "{setup}: {likely} is not in {offered:?}");
             for target in offered {
@@ -194,7 +194,7 @@ fn an_assumption_is_dropped_only_after_the_promise_has_held() {
 #[test]
 fn the_search_skips_single_points_of_failure() {
     let search = search_default_promise("lab raid");
-    assert_eq!(search.remarks(), ["Set aside as too easy: a1 is a single point of failure."]);
+    assert_eq!(search.remarks(), ["Skipped as too easy: a1 is a single point of failure."]);
     assert!(!actions(search.found().unwrap()).concat().contains("a1"));
     let harm = actions(&find_counterexample("lab breaker", "users"));
     assert!(

@@ -248,7 +248,7 @@ fn the_seed_is_derived_from_the_name_if_the_task_works_with_any_seed() {
     let text = ada.solved_submission("Ada Lovelace", 9);
     let rows = grade_texts(&[CUSTOM_CHALLENGE, &text, &text.replace("Ada Lovelace", "Bob")]);
     assert!(rows[0].is_as_claimed, "{rows:?}");
-    assert!(rows[1].note.contains("the name does not give this seed"), "{rows:?}");
+    assert!(rows[1].note.contains("the seed does not match the name"), "{rows:?}");
     assert_eq!(rows[1].equal_to, ["Ada Lovelace"]);
 
     let switched = CUSTOM_CHALLENGE.replace("minutes 2\n", "minutes 2\nseed from name\n");
@@ -257,7 +257,7 @@ fn the_seed_is_derived_from_the_name_if_the_task_works_with_any_seed() {
     let rows = grade_texts(&[&switched, &text]);
     assert!(rows[0].note.contains("does not come from the name"), "{rows:?}");
     let (_, session) = LessonPlayer::begin(OpenedLesson::custom().lesson, 0).unwrap();
-    let leader = session.find("leader").expect("somebody leads");
+    let leader = session.find("leader").expect("a leader exists");
     for (from, to, why) in [
         ("when agreed:", format!("when leader {leader}:"), "with seed"),
         ("Leave the servers", format!("{leader} leads. Leave the servers"), "write {leader}"),

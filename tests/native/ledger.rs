@@ -8,8 +8,8 @@ use faultline::sim::{Condition, Look, NodeId, Scene, Step, Time};
 
 /// Plays a script, and asserts that all of its lines ran and its expectations were met.
 fn run_fully(text: &str) -> Outcome {
-    let script: Script = text.parse().expect("the script is right");
-    let outcome = run_script(&script, Limits::default()).expect("the script is right");
+    let script: Script = text.parse().expect("the script is valid");
+    let outcome = run_script(&script, Limits::default()).expect("the script is valid");
     assert!(outcome.problems.is_empty(), "{text}{:?}", outcome.problems);
     outcome
 }
@@ -148,7 +148,7 @@ const ISOLATED_LEADER_SCRIPT: &str =
 fn a_failure_ends_when_users_are_served_again_though_an_error_remains() {
     let scene = scene_of(ISOLATED_LEADER_SCRIPT);
     assert!(!scene.service.failed && scene.service.failing == 0, "{:?}", scene.service);
-    let error = scene.error.as_deref().expect("two believe that they lead");
+    let error = scene.error.as_deref().expect("two nodes consider themselves leader");
     assert!(error.starts_with("split brain"), "{error}");
     let partition = scene.faults.last().unwrap();
     assert_eq!(partition.stage(), FaultStage::Recovered, "{:?}", partition.history);
@@ -218,8 +218,8 @@ fn clicking_a_stage_seeks_to_where_it_is_highlighted() {
         "lab shed seed=1 policy=none\n1s set rate 400\n+10s set rate 50\n+20s stop\n",
         "lab phi seed=1\n3s crash n1\n+5s restart n1\n+5s stop\n",
     ] {
-        let script: Script = text.parse().expect("the script is right");
-        let mut session = Session::play_script(&script).expect("the setup is right");
+        let script: Script = text.parse().expect("the script is valid");
+        let mut session = Session::play_script(&script).expect("the setup is valid");
         for fault in session.scene().faults {
             for cell in strip_row(Some(&fault)).cells {
                 let Some(step) = cell.shown_at else { continue };
@@ -242,8 +242,8 @@ fn every_invariant_violation_appears_in_the_fault_chain() {
     for lab in ALL {
         for variant in &lab.variants[1..] {
             for witness in variant.witnesses {
-                let mut script: Script = witness.script.parse().expect("the script is right");
-                script.setup.set_variant(variant.name).expect("it is in the table");
+                let mut script: Script = witness.script.parse().expect("the script is valid");
+                script.setup.set_variant(variant.name).expect("the variant exists");
                 let mut opened = true;
                 let mut look = |step: &Step, run: &dyn Run| {
                     if step.violation.is_some() {
@@ -252,7 +252,7 @@ fn every_invariant_violation_appears_in_the_fault_chain() {
                         opened &= run.scene().error.is_some();
                     }
                 };
-                watch_script(&script, Limits::default(), &mut look).expect("the script is right");
+                watch_script(&script, Limits::default(), &mut look).expect("the script is valid");
                 assert!(opened, "{} {} {}", lab.id, variant.name, witness.flaw);
             }
         }
@@ -312,7 +312,7 @@ fn without_a_replacement_only_a_restart_is_a_recovery() {
 #[test]
 fn the_down_selector_restarts_the_crashed_node() {
     for lab in ALL {
-        let nodes = Setup::new(lab, 1).start().expect("the defaults make sense");
+        let nodes = Setup::new(lab, 1).start().expect("the defaults are valid");
         let nodes = {
             let mut run = nodes;
             while run.now() == Time::ZERO {
@@ -320,7 +320,8 @@ fn the_down_selector_restarts_the_crashed_node() {
             }
             run.scene().nodes
         };
-        let node = nodes.iter().find(|node| node.view.look != Look::Client).expect("one serves").id;
+        let node =
+            nodes.iter().find(|node| node.view.look != Look::Client).expect("a server exists").id;
         for seed in 1..4 {
             let text = format!(
                 "lab {} seed={seed}\n3s crash {node}\n+1s expect down {node}\n+0ms restart down\n+10ms stop\n",

@@ -34,7 +34,7 @@ fn script(text: &str) -> Script {
 fn random_setup(lab: &'static Lab, rng: &mut Rng) -> Setup {
     let mut setup = Setup::new(lab, rng.below(1 << 40));
     let variant = &lab.variants[rng.below(lab.variants.len() as u64) as usize];
-    setup.set_variant(variant.name).expect("it is in the table");
+    setup.set_variant(variant.name).expect("the variant exists");
     for param in lab.params {
         if rng.below(3) == 0 {
             let (least, greatest) = param.range;
@@ -88,7 +88,7 @@ fn a_link_reproduces_a_recorded_run() {
             text.push_str(&format!("{} stop\n", attacked.run.now().to_script()));
             text.push_str(&format!("digest {}\n", attacked.run.digest()));
             let hash = assert_round_trip(&Link::of_script(&script(&text), Some(3)));
-            let again = parse_link(lab, &hash).link.script().expect("it has acts");
+            let again = parse_link(lab, &hash).link.script().expect("the link has actions");
             let outcome = run_script(&again, Limits::default()).expect("it starts");
             assert_eq!(outcome.run.digest(), attacked.run.digest(), "{hash}");
         }
@@ -156,7 +156,7 @@ fn invalid_parts_of_a_link_are_reported_and_the_rest_is_played() {
     let lines: Vec<String> = link.lines.iter().map(|line| line.to_string()).collect();
     assert_eq!(lines, ["1.000s crash n1", "2.000s heal all"]);
     assert_eq!(notices.len(), 3, "{notices:?}");
-    assert!(notices[0].contains("`nodes` goes from"), "{notices:?}");
+    assert!(notices[0].contains("`nodes` ranges from"), "{notices:?}");
     assert!(notices[1].contains("no `colour`"), "{notices:?}");
     assert!(notices[2].starts_with("action 2 of the link, `1s crash everybody`"), "{notices:?}");
 
@@ -269,7 +269,7 @@ fn any_text_parses_as_some_link() {
         assert_eq!(again, Reading { link, notices: Vec::new() }, "{text}");
         readable += u64::from(notices.is_empty());
     }
-    assert!(readable > 0, "some of the texts make sense");
+    assert!(readable > 0, "some of the inputs are valid");
 }
 
 #[test]
@@ -283,11 +283,11 @@ fn a_single_line_parses_as_it_does_in_a_script() {
 fn an_exercise_is_graded_by_the_expectations_in_its_link() {
     let lab = &faultline::labs::bully::LAB;
     let hash = "/lab/bully?seed=1&f=k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_stop";
-    let script = parse_link(lab, hash).link.script().expect("it has acts");
+    let script = parse_link(lab, hash).link.script().expect("the link has actions");
     let mut session = Session::play_script(&script).expect("it starts");
     assert_eq!(session.expectations(), (0, 2));
     session.seek_time(Time::ZERO + Span::from_ms(5_500));
-    assert_eq!(session.expectations(), (1, 2), "by then, all have long agreed");
+    assert_eq!(session.expectations(), (1, 2), "all nodes agree by then");
 }
 
 #[test]
@@ -300,13 +300,13 @@ fn a_resumed_exercise_keeps_its_actions_grade_and_future() {
         let script = parse_link(lab, &format!("/lab/bully?seed=1&f={acts}")).link.script().unwrap();
         let mut session = Session::play_script(&script).expect("it starts");
         session.seek_time(Time::ZERO + Span::from_ms(3_500));
-        let act = session.input_of("crash n1").expect("it is an act");
+        let act = session.input_of("crash n1").expect("the action parses");
         session.act(act).expect("n1 is up");
         session.seek_time(Time::ZERO + Span::from_ms(4_200));
         let position = session.position();
         let hash = assert_round_trip(&Link::of_script(&session.resumable(), Some(position)));
 
-        let taken_up = parse_link(lab, &hash).link.script().expect("it has acts");
+        let taken_up = parse_link(lab, &hash).link.script().expect("the link has actions");
         let mut again = Session::play_script(&taken_up).expect("it starts");
         again.seek_step(position);
         again.seek_time(session.clock());
@@ -327,7 +327,7 @@ fn a_resumed_exercise_keeps_its_actions_grade_and_future() {
 fn a_shared_exercise_keeps_its_expectations_and_digest() {
     let lab = &faultline::labs::bully::LAB;
     let exercise = "/lab/bully?seed=1&f=k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_stop";
-    let exercise = parse_link(lab, exercise).link.script().expect("it has acts");
+    let exercise = parse_link(lab, exercise).link.script().expect("the link has actions");
     for (seconds, is_over) in [(0, false), (4, false), (6, true)] {
         let mut session = Session::play_script(&exercise).expect("it starts");
         session.seek_time(Time::ZERO + Span::from_secs(seconds));
@@ -336,13 +336,13 @@ fn a_shared_exercise_keeps_its_expectations_and_digest() {
         assert_eq!(link.digest, session.script().digest.filter(|_| is_over), "after {seconds} s");
 
         let hash = assert_round_trip(&link);
-        let shared = parse_link(lab, &hash).link.script().expect("it has acts");
+        let shared = parse_link(lab, &hash).link.script().expect("the link has actions");
         let mut again = Session::play_script(&shared).expect("it starts");
         assert_eq!(again.expectations(), (0, 2), "{hash}");
         for session in [&mut session, &mut again] {
             session.follow_script(100_000);
         }
-        assert_eq!(session.expectations(), (1, 2), "all have long agreed by 3 s");
+        assert_eq!(session.expectations(), (1, 2), "all nodes agree well before 3 s");
         assert_eq!(again.expectations(), session.expectations(), "{hash}");
         assert_eq!(again.digest(), session.digest(), "{hash}");
         assert!(!again.has_digest_mismatch(), "{hash}");
@@ -380,7 +380,7 @@ fn parse_damaged(hash: &str) -> Reading {
 #[test]
 fn truncation_is_detected_at_every_position() {
     let link = recorded_link();
-    let (stop, acts) = link.lines.split_last().expect("it has acts");
+    let (stop, acts) = link.lines.split_last().expect("the link has actions");
     let mut lines: Vec<Line> = acts.iter().cycle().take(100).cloned().collect();
     lines.push(stop.clone());
     let long = Link { lines, ..link.clone() };
@@ -489,11 +489,11 @@ fn a_run_opened_at_its_stop_can_continue() {
     let query = "seed=1&think_ms=100&client_timeout_ms=120&f=e@214.258&at=29";
     let link = parse_damaged(&format!("/lab/raft?{query}")).link;
     let mut session = Session::play_script(&link.script().expect("it stops")).expect("it starts");
-    session.seek_far(link.at.expect("it says where"));
+    session.seek_far(link.at.expect("the link has a position"));
     assert_eq!(session.position(), 29);
     session.act_from_text("crash n2").expect("n2 is up");
     let moved = session.play_for(Span::from_secs(1), 10_000);
-    assert_eq!(moved.halt, Halt::There, "the first time that somebody plays");
+    assert_eq!(moved.halt, Halt::There, "on the first playback");
     assert!(session.position() > 30);
 
     let mut empty = Session::play_script(&script("lab raft\n0s stop\n")).expect("it starts");
@@ -503,7 +503,7 @@ fn a_run_opened_at_its_stop_can_continue() {
 #[test]
 fn a_run_shared_before_playback_keeps_its_scheduled_actions() {
     let prepared = parse_damaged("/lab/raft?seed=42&f=k1@1000~r1@2000~e@4000").link;
-    let script = prepared.script().expect("it has acts");
+    let script = prepared.script().expect("the link has actions");
     for (seconds, own) in [(0, false), (1, false), (1, true)] {
         let mut session = Session::play_script(&script).expect("it starts");
         session.seek_time(Time::ZERO + Span::from_secs(seconds));

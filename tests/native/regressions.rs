@@ -10,8 +10,8 @@ use faultline_testkit::ranges::problem_without_faults;
 fn a_cascading_overload_is_a_failure_caused_by_load() {
     let lab = faultline::labs::find("health").expect("there is such a lab");
     let scenario = lab.scenario("printed-the-next-one-tips").expect("there is such a scenario");
-    let script = scenario.script.parse().expect("the script is right");
-    let scene = run_script(&script, Limits::default()).expect("the script is right").scene();
+    let script = scenario.script.parse().expect("the script is valid");
+    let scene = run_script(&script, Limits::default()).expect("the script is valid").scene();
     assert_eq!(scene.faults[0].what, "command s1 load 90", "{:?}", scene.faults);
     let (first, _) = scene.failures.first().expect("there was a failure");
     let (_, last) = scene.failures.last().expect("there was a failure");
@@ -26,7 +26,7 @@ fn a_resumed_disk_is_read_twice_before_a_record_is_given_up() {
     let text = "lab raid seed=205 scheme=raid6\n\
         0.309794s crash d1\n0.382458s crash d4\n0.559461s restart d1\n0.619075s pause d2\n\
         5.297336s crash a1\n7.414695s resume d2\n7.597637s fault d2 lie\n8s restart d4\n8s restart a1\n12s stop\n";
-    let script: Script = text.parse().expect("it is right");
+    let script: Script = text.parse().expect("the text is valid");
     let outcome = run_script(&script, Limits::default()).expect("it starts");
     assert!(outcome.violations.is_empty(), "{:?}", outcome.violations);
 }
@@ -35,6 +35,6 @@ fn a_resumed_disk_is_read_twice_before_a_record_is_given_up() {
 fn overloaded_disks_are_reported_from_the_start() {
     let script = "lab raid seed=10 coded_chunks=1 disk_ms=175 latency_ms_min=1 latency_ms_max=1 read_ms=5 \
                   scheme=raid5 write_ms=139";
-    let script: Script = script.parse().expect("the set-up is right");
+    let script: Script = script.parse().expect("the setup is valid");
     assert_eq!(problem_without_faults(&script.setup), None);
 }

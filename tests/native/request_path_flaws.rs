@@ -16,7 +16,7 @@ struct WitnessRun {
 fn play_witness(lab: &str, flaw: &str) -> WitnessRun {
     let as_printed = labs::find(lab).unwrap().variant("as-printed").unwrap();
     let witness = as_printed.witnesses.iter().find(|witness| witness.flaw == flaw).unwrap();
-    let mut script: Script = witness.script.parse().expect("a witness reads well");
+    let mut script: Script = witness.script.parse().expect("the witness parses");
     script.setup.set_variant("as-printed").unwrap();
     let mut steps = Vec::new();
     let mut keep = |step: &Step, _: &dyn labs::Run| steps.push(step.clone());
@@ -224,7 +224,7 @@ fn ls_5_service_oscillates_between_all_and_none() {
     assert!(turns > 12, "{by_second:?}");
     // A load balancer's health check is shed like any other request.
     let asks = |step: &&Step| matches!(&step.cause, Cause::Input { input: Input::Command(..), .. });
-    let asked = played.steps.iter().rfind(asks).expect("it asks");
+    let asked = played.steps.iter().rfind(asks).expect("a request is sent");
     assert!(asked.fired.iter().any(|firing| firing.rule == "printed_everything"), "{asked:?}");
 }
 

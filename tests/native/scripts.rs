@@ -33,8 +33,8 @@ fn the_manuals_example_passes_and_matches_the_module_documentation() {
     let manual = include_str!("../../docs/scripts.md");
     let (_, example) = manual.split_once("```text\nlab ").expect("there is an example");
     let (example, _) = example.split_once("```").expect("it has an end");
-    let script: Script = format!("lab {example}").parse().expect("the example reads well");
-    let outcome = run_script(&script, Limits::default()).expect("the setup is right");
+    let script: Script = format!("lab {example}").parse().expect("the example parses");
+    let outcome = run_script(&script, Limits::default()).expect("the setup is valid");
     assert!(outcome.is_success(), "{:#?}", outcome.problems);
     let lines: Vec<String> =
         format!("lab {example}").lines().map(|l| format!("//! {l}\n")).collect();
@@ -53,8 +53,8 @@ fn every_script_passes_the_check() {
 fn a_session_and_the_script_runner_give_the_same_run() {
     for (name, script) in ALL.iter().flat_map(|lab| built_in_scripts(lab)) {
         let limits = Limits { settle: Span::ZERO, ..Limits::default() };
-        let alone = run_script(&script, limits).expect("the setup is right");
-        let mut session = Session::play_script(&script).expect("the setup is right");
+        let alone = run_script(&script, limits).expect("the setup is valid");
+        let mut session = Session::play_script(&script).expect("the setup is valid");
         while session.position() < alone.steps {
             let moved = session.step();
             let ended = matches!(moved.halt, Halt::Quiet | Halt::Full);
@@ -62,7 +62,7 @@ fn a_session_and_the_script_runner_give_the_same_run() {
         }
         assert_eq!(session.digest(), alone.digest, "{name}");
         let recording = session.script();
-        let again = run_script(&recording, Limits::default()).expect("the setup is right");
+        let again = run_script(&recording, Limits::default()).expect("the setup is valid");
         assert!(again.problems.is_empty(), "{name}: {:?}\n{recording}", again.problems);
         assert_eq!(again.digest, session.digest(), "{name}");
     }
@@ -74,7 +74,7 @@ fn every_sent_message_kind_is_declared() {
         for (name, script) in built_in_scripts(lab) {
             for variant in [lab.variants[0].name, lab.variants[1].name, script.setup.variant().name]
             {
-                let script = script.with_variant(variant).expect("it is in the table");
+                let script = script.with_variant(variant).expect("the variant exists");
                 let mut sent = Vec::new();
                 let limits = Limits { steps: 5_000, ..Limits::default() };
                 // Not every script is valid for every variant.
@@ -161,7 +161,7 @@ fn assert_reproducible(session: &Session) {
     for recording in [session.script(), session.script_to_here()] {
         let text = recording.to_string();
         let read: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
-        let outcome = run_script(&read, Limits::default()).expect("the setup is right");
+        let outcome = run_script(&read, Limits::default()).expect("the setup is valid");
         assert!(outcome.problems.is_empty(), "{:?}\n{text}", outcome.problems);
     }
 }
@@ -173,9 +173,9 @@ fn a_recorded_script_reproduces_any_session() {
         for seed in 0..seeds {
             let variant = &lab.variants[seed as usize % lab.variants.len()];
             let mut setup = Setup::new(lab, seed);
-            setup.set_variant(variant.name).expect("it is in the table");
+            setup.set_variant(variant.name).expect("the variant exists");
             let mut rng = Rng::new(seed, Purpose::Outside(3), 0);
-            let mut session = Session::new(setup).expect("the defaults make sense");
+            let mut session = Session::new(setup).expect("the defaults are valid");
             for _ in 0..8 {
                 acts += (0..15).filter(|_| random_operation(&mut session, &mut rng)).count();
                 assert_reproducible(&session);
@@ -190,7 +190,7 @@ fn a_recorded_script_reproduces_any_session() {
 fn a_recording_stays_exact_when_a_learner_changes_a_scenario() {
     for (seed, (_, script)) in ALL.iter().flat_map(|lab| built_in_scripts(lab)).enumerate() {
         let mut rng = Rng::new(seed as u64, Purpose::Outside(4), 0);
-        let mut session = Session::play_script(&script).expect("the setup is right");
+        let mut session = Session::play_script(&script).expect("the setup is valid");
         for _ in 0..30 {
             random_operation(&mut session, &mut rng);
         }
@@ -201,7 +201,7 @@ fn a_recording_stays_exact_when_a_learner_changes_a_scenario() {
 #[test]
 fn seeking_restores_the_scene_at_any_step() {
     for lab in ALL {
-        let mut session = Session::new(Setup::new(lab, 9)).expect("the defaults make sense");
+        let mut session = Session::new(Setup::new(lab, 9)).expect("the defaults are valid");
         let mut seen = Vec::new();
         let mut rng = Rng::new(9, Purpose::Outside(5), 0);
         for _ in 0..400 {
@@ -277,7 +277,7 @@ fn a_session_matches_a_replay_from_the_start() {
     for lab in ALL {
         for seed in 0..effort(1, 4) {
             let mut rng = Rng::new(seed, Purpose::Outside(6), 0);
-            let mut session = Session::new(Setup::new(lab, seed)).expect("the defaults make sense");
+            let mut session = Session::new(Setup::new(lab, seed)).expect("the defaults are valid");
             for _ in 0..80 {
                 random_operation(&mut session, &mut rng);
                 let naive = replay_from_start(&session);
@@ -404,13 +404,13 @@ fn no_parameter_within_its_range_makes_a_run_panic() {
 #[test]
 fn the_causal_chain_stays_short_in_a_long_run() {
     for lab in ALL {
-        let mut session = Session::new(Setup::new(lab, 3)).expect("the defaults make sense");
+        let mut session = Session::new(Setup::new(lab, 3)).expect("the defaults are valid");
         session.play_for(Span::from_secs(60), 50_000);
         let end = session.position();
         for step in (end - effort(8, 100))..end {
             let chain = session.why(step);
             assert!(chain.len() <= 16, "{}: {chain:#?}", lab.id);
-            let last = chain.last().expect("the step itself is told");
+            let last = chain.last().expect("the chain includes the step itself");
             // The chain ends at the start of the run, or at a round that has repeated many times.
             let enough = ["starts", "times before"].iter().any(|end| last.sentence.contains(end));
             assert!(enough, "{}: {chain:#?}", lab.id);

@@ -15,7 +15,7 @@ fn labs() -> impl Iterator<Item = &'static Lab> {
 
 fn play(text: &str) -> Outcome {
     let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
-    let outcome = run_script(&script, Limits::default()).expect("the script is right");
+    let outcome = run_script(&script, Limits::default()).expect("the script is valid");
     assert_eq!(outcome.problems, [], "{text}");
     outcome
 }
@@ -28,8 +28,8 @@ fn a_scenario_starts_within_seconds_on_screen_and_ends_within_two_minutes() {
     let mut slow = Vec::new();
     for lab in labs() {
         for scenario in lab.scenarios {
-            let script: Script = scenario.script.parse().expect("it reads well");
-            let session = Session::new(script.setup.clone()).expect("the setup is right");
+            let script: Script = scenario.script.parse().expect("the script parses");
+            let session = Session::new(script.setup.clone()).expect("the setup is valid");
             // If no client sends requests by itself, the page derives the speed from the latency.
             let latency = match session.scene().default_link.latency {
                 Latency::Constant(span) | Latency::LogNormal { median: span, .. } => span,
@@ -39,11 +39,11 @@ fn a_scenario_starts_within_seconds_on_screen_and_ends_within_two_minutes() {
             let first =
                 scenario.script.lines().find(|line| line.starts_with(|c: char| c.is_ascii_digit()));
             let first: Span = match first.and_then(|line| line.split(' ').next()) {
-                Some(time) => time.parse().expect("a story begins with a time"),
+                Some(time) => time.parse().expect("the scenario starts with a time"),
                 None => Span::ZERO,
             };
             let end =
-                run_script(&script, Limits::default()).expect("the script is right").run.now();
+                run_script(&script, Limits::default()).expect("the script is valid").run.now();
             let on_screen = |span: Span| span.us() / tempo.us().max(1);
             if on_screen(first) > 6 || on_screen(end.since(Time::ZERO)) > 120 {
                 slow.push(format!(

@@ -32,7 +32,7 @@ fn a_series_has_the_start_and_each_change_in_name_order() {
     assert_eq!(pictures[0].name, "lab-01");
     assert!(pictures.iter().map(|picture| &picture.name).is_sorted());
     let crash = pictures.iter().find(|picture| picture.caption.starts_with("1.000 s"));
-    let caption = &crash.expect("somebody crashes then").caption;
+    let caption = &crash.expect("a node crashes at that time").caption;
     assert!(caption.contains("The leader n") && caption.contains(" crashes."), "{caption}");
     assert_eq!(captions(&pictures).lines().count(), pictures.len());
 }
@@ -40,10 +40,11 @@ fn a_series_has_the_start_and_each_change_in_name_order() {
 #[test]
 fn a_new_headline_gets_a_new_picture_unless_only_numbers_change() {
     let shed = ALL.iter().find(|lab| lab.id == "shed").expect("there is such a lab");
-    let story = shed.scenario("unbounded").expect("it has such a story").script;
+    let story = shed.scenario("unbounded").expect("the scenario exists").script;
     let (pictures, _) = render_series(story, Moments::Sentences);
     let sentence = |picture: &Picture| {
-        let (_, sentence) = picture.caption.split_once(" s ").expect("the time goes first");
+        let (_, sentence) =
+            picture.caption.split_once(" s ").expect("the caption starts with the time");
         let words = sentence.split_inclusive('.').next().unwrap_or_default().split(' ');
         words.filter(|word| word.parse::<u64>().is_err()).collect::<Vec<_>>().join(" ")
     };

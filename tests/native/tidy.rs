@@ -142,7 +142,7 @@ fn ui_modules_have_no_dependency_cycle() {
         named.remove(&room(path));
         needs.entry(room(path)).or_default().extend(named);
     }
-    assert!(needs["player"].contains("stage"), "what a room needs is found: {needs:#?}");
+    assert!(needs["player"].contains("stage"), "module dependencies are detected: {needs:#?}");
     // Repeatedly remove a module without dependencies. Any modules that remain form a cycle.
     while let Some(free) = needs.iter().find(|(_, others)| others.is_empty()) {
         let free = free.0.clone();

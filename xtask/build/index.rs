@@ -91,7 +91,7 @@ fn parse_link(element: &Element) -> Result<Link> {
             Link::Rust(element.get_attribute("data-bin").context("rel=\"rust\" has no `data-bin`")?)
         }
         other => bail!(
-            "rel=\"{other}\" is not supported here; known are css, icon, copy-file, copy-dir, rust"
+            "rel=\"{other}\" is not supported here; use css, icon, copy-file, copy-dir or rust"
         ),
     })
 }

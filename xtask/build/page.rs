@@ -174,7 +174,7 @@ pub fn fill_in_constants(file: &str, script: &str, constants: &[(&str, Value)]) 
     let mut script = script.to_owned();
     for (empty, value) in constants {
         ensure!(script.contains(empty), "assets/{file} has no line `{empty}`");
-        let (name, _) = empty.split_once(" = ").expect("it is an assignment");
+        let (name, _) = empty.split_once(" = ").expect("the placeholder is an assignment");
         script = script.replace(empty, &format!("{name} = {value};"));
     }
     Ok(script)

@@ -54,7 +54,8 @@ pub fn write(dist: &Path, site: Option<&SiteUrl>) -> Result<()> {
     for lab in labs::ALL {
         let folder = dist.join(FOLDER).join(lab.id);
         fs::create_dir_all(&folder)?;
-        let poster = poster(lab).with_context(|| format!("no poster of {}", lab.title))?;
+        let poster =
+            poster(lab).with_context(|| format!("cannot render a poster for {}", lab.title))?;
         fs::write(folder.join("preview.png"), render_png(&preview(lab)?, &fonts)?)?;
         fs::write(folder.join("poster.svg"), poster)?;
         let place = format!("{FOLDER}/{}/", lab.id);
@@ -129,18 +130,18 @@ fn preview(lab: &Lab) -> Result<String> {
 
 /// Returns the first slide of the lab's first scenario whose headline has the priority `Point`, or else the last slide.
 fn key_moment(lab: &Lab) -> Result<Slide> {
-    let script = lab.scenarios.first().context("a lab has scenarios")?.script.parse()?;
+    let script = lab.scenarios.first().context("the lab has no scenarios")?.script.parse()?;
     let (slides, _) = slides::series(&script, Moments::Sentences)?;
     let point = slides.iter().skip(1).find(|slide| slide.headline().weight == Priority::Point);
-    point.or(slides.last()).cloned().context("a series has a beginning")
+    point.or(slides.last()).cloned().context("the scenario produced no slides")
 }
 
 fn render_png(preview: &str, fonts: &usvg::Options) -> Result<Vec<u8>> {
     let tree = usvg::Tree::from_str(preview, fonts)?;
     let mut picture =
-        tiny_skia::Pixmap::new(PREVIEW_SIZE.0, PREVIEW_SIZE.1).context("a preview has a size")?;
+        tiny_skia::Pixmap::new(PREVIEW_SIZE.0, PREVIEW_SIZE.1).context("invalid preview size")?;
     resvg::render(&tree, tiny_skia::Transform::default(), &mut picture.as_mut());
-    picture.encode_png().map_err(|error| anyhow!("the preview: {error}"))
+    picture.encode_png().map_err(|error| anyhow!("cannot encode the preview: {error}"))
 }
 
 fn html(lab: &Lab) -> String {

@@ -63,7 +63,7 @@ fn build(profile: Profile, site: Option<&SiteUrl>, dist: &Path) -> Result<()> {
     };
     ensure!(
         page::file_names(dist).map_or(true, is_replaceable),
-        "{} is not a built page: name another folder",
+        "{} is not a built page: choose another folder",
         dist.display()
     );
 

@@ -100,10 +100,10 @@ fn with_file_lists(script: &str, (files, large): &(FileHashes, FileHashes)) -> R
 /// Renders a square SVG as a PNG.
 fn render_png(svg: &str, size: u32) -> Result<Vec<u8>> {
     let tree = usvg::Tree::from_str(svg, &usvg::Options::default())?;
-    let mut picture = tiny_skia::Pixmap::new(size, size).context("an icon has a size")?;
+    let mut picture = tiny_skia::Pixmap::new(size, size).context("invalid icon size")?;
     let scale = size as f32 / tree.size().width();
     resvg::render(&tree, tiny_skia::Transform::from_scale(scale, scale), &mut picture.as_mut());
-    picture.encode_png().map_err(|error| anyhow!("the icon: {error}"))
+    picture.encode_png().map_err(|error| anyhow!("cannot encode the icon: {error}"))
 }
 
 #[cfg(test)]

@@ -40,11 +40,11 @@ pub fn bench(dist: &Path) -> Result<()> {
     let mut figures = BTreeMap::new();
     read_native_results(&target_dir().join("criterion"), started, &mut figures)?;
 
-    eprintln!("\nThe same in headless Chromium …");
+    eprintln!("\nRunning the benchmarks in headless Chromium …");
     let mut browser = browser_command(dist);
     let output = browser.arg("bench").stdout(Stdio::piped()).spawn()?.wait_with_output()?;
     if !output.status.success() {
-        bail!("the page's benchmarks did not end");
+        bail!("the page's benchmarks did not finish");
     }
     read_wasm_results(&String::from_utf8_lossy(&output.stdout), &mut figures)?;
 
@@ -71,7 +71,7 @@ fn read_native_results(
     figures: &mut BTreeMap<String, BenchResult>,
 ) -> Result<()> {
     for entry in fs::read_dir(folder)
-        .with_context(|| format!("criterion left nothing in {}", folder.display()))?
+        .with_context(|| format!("no criterion results in {}", folder.display()))?
     {
         let path = entry?.path();
         if !path.is_dir() {
@@ -84,7 +84,8 @@ fn read_native_results(
         } else if fresh()? {
             let benchmark: Value = serde_json::from_slice(&fs::read(path.join("benchmark.json"))?)?;
             let estimates: Value = serde_json::from_slice(&fs::read(&estimates)?)?;
-            let id = benchmark["full_id"].as_str().context("criterion names its benchmarks")?;
+            let id =
+                benchmark["full_id"].as_str().context("a criterion result has no `full_id`")?;
             let figure = figures.entry(id.to_owned()).or_default();
             figure.native = estimates["median"]["point_estimate"].as_f64();
             figure.elements = benchmark["throughput"]["Elements"].as_f64();
@@ -107,7 +108,7 @@ fn read_wasm_results(json: &str, figures: &mut BTreeMap<String, BenchResult>) ->
 fn print_table(figures: &BTreeMap<String, BenchResult>) {
     println!(
         "\n{:<40}{:>14}{:>14}{:>12}{:>14}",
-        "benchmark", "native", "wasm", "wasm speed", "wasm, each s"
+        "benchmark", "native", "wasm", "wasm speed", "wasm items/s"
     );
     for (id, BenchResult { native, wasm, elements }) in figures {
         let time = |ns: &Option<f64>| ns.map_or("–".into(), |ns| format!("{:.1} µs", ns / 1e3));

@@ -141,12 +141,12 @@ impl StageTimer {
         eprintln!("\n── {name} ── (at {} s)", start.as_secs());
         let result = stage();
         let row = (start, self.started.elapsed() - start, name);
-        self.done.lock().expect("no thread panics with the lock").push(row);
+        self.done.lock().expect("the lock is not poisoned").push(row);
         result
     }
 
     fn print(&self) {
-        let mut done = self.done.lock().expect("no thread panics with the lock");
+        let mut done = self.done.lock().expect("the lock is not poisoned");
         done.sort();
         eprintln!("\n{:<30}{:>10}{:>10}", "stage", "start, s", "took, s");
         for (start, took, name) in done.iter() {

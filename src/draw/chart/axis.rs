@@ -124,7 +124,7 @@ mod tests {
     fn a_single_spike_does_not_flatten_the_chart_and_a_lasting_rise_is_not_clipped() {
         let with = |more: &[u64]| axis_max([&[60; 40][..], more].concat(), 0);
         assert_eq!(with(&[15_000]), 100);
-        assert_eq!(with(&[200]), 200, "that is not far above the others");
+        assert_eq!(with(&[200]), 200, "200 is not an outlier");
         assert_eq!(with(&[15_000; 10]), 15_000);
         assert_eq!(axis_max(vec![0; 40], 0), 1);
         assert_eq!(axis_max([vec![0; 40], vec![7]].concat(), 0), 10, "all others are zero");

@@ -216,11 +216,11 @@ impl PlotArea {
         self.top + PLOT_HEIGHT
     }
 
-    fn to_x(&self, value: u64) -> f64 {
+    fn to_x(self, value: u64) -> f64 {
         MARGIN_LEFT + fraction_of_range(value, self.x_range) * (WIDTH - MARGIN_LEFT - MARGIN_EDGE)
     }
 
-    fn to_y(&self, value: u64) -> f64 {
+    fn to_y(self, value: u64) -> f64 {
         self.bottom() - fraction_of_range(value, self.y_range) * PLOT_HEIGHT
     }
 

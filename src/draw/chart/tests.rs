@@ -23,7 +23,7 @@ fn a_series_runs_from_left_to_right_with_larger_values_higher_up() {
     let points = &chart.lines[0].pieces[0];
     assert!(points.is_sorted_by_key(|point| point.0));
     assert!(points[1].1 < points[2].1 && points[2].1 < points[0].1);
-    assert!(chart.limits[0].at < points[1].1, "the limit is above all that was measured");
+    assert!(chart.limits[0].at < points[1].1, "the limit is above all measured values");
     assert_eq!(chart.limits[0].name, "limit 10 requests/s");
     assert_eq!(describe_panel(&panel), "load, over time; last: offered 4 requests/s");
 }

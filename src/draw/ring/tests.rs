@@ -222,7 +222,7 @@ fn a_selected_client_has_a_link_to_every_member() {
         for tie in own {
             let near = reaching.seats.iter().map(|seat| seat.at.distance(tie.handle));
             let near = near.fold(f64::MAX, f64::min);
-            assert!(near > reaching.radius, "{width}×{height}: {tie:?} lies under a node");
+            assert!(near > reaching.radius, "{width}×{height}: {tie:?} is hidden by a node");
         }
         assert_eq!(
             reaching.reaching(Some(other)),

@@ -39,7 +39,7 @@ pub const KEEPS_JUDGING: Definition = Definition {
 /// The goal of every failure-detection lab: all opinions are correct.
 pub const ALL_JUDGED_RIGHT: Definition = Definition {
     name: "all-judged-right",
-    means: "Every monitor that is up judges every node correctly.",
+    means: "Every monitor that is up classifies every node correctly.",
 };
 
 /// A monitor's opinion of one node.

@@ -179,7 +179,7 @@ pub fn repair_actions<P: Protocol>(
             .map(|watcher| Input::Heal(node, *watcher))
             .collect();
         if !cut.is_empty() {
-            acts.push(SuggestedAction::new(format!("Repair the link of {node}"), cut));
+            acts.push(SuggestedAction::new(format!("Heal the link of {node}"), cut));
         }
     }
     acts.truncate(2);

@@ -197,7 +197,9 @@ impl JobClient {
         let members = cx.all('n');
         self.leader = members[usize::from(silent.number()) % members.len()];
         let next = self.leader;
-        cx.fire(JobRule::AskAnother.into(), || format!("{silent} did not help, so {next} is next"));
+        cx.fire(JobRule::AskAnother.into(), || {
+            format!("{silent} did not serve it, so it tries {next}")
+        });
         self.send(request, 0, cx);
     }
 

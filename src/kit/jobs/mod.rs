@@ -96,7 +96,7 @@ pub const JOB: Param = Param {
     range: (0, 4),
     default: 0,
     live: false,
-    meaning: "What the leader does: nothing, be the primary of a database, keep a lock, hand out \
+    meaning: "What the leader does: nothing, be the primary of a database, manage a lock, assign \
               tasks, or publish a configuration.",
 };
 

@@ -113,7 +113,7 @@ impl JobMonitor {
         let Some(storage) = storage(world) else { return Ok(()) };
         self.tasks_in_progress.retain(|task| !storage.effects.contains_key(task));
         if P::jobs(world.config()).fencing && storage.late > 0 {
-            let why = format!("the storage accepted {} late writes", storage.late);
+            let why = format!("late writes accepted by the storage: {}", storage.late);
             return Err(Broken { invariant: FENCED.name, why });
         }
         Ok(())

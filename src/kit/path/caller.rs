@@ -71,7 +71,7 @@ impl<M: Mechanism> PathNode<M> {
         cx.trust(from);
         if self.calls.get(call).is_none() {
             self.tally.late += u64::from(outcome.is_good());
-            cx.fire(Rule::Path(PathRule::LateAnswer), || format!("{call} is already over"));
+            cx.fire(Rule::Path(PathRule::LateAnswer), || format!("{call} has already ended"));
             return;
         }
         self.end_call(call, outcome, pushback, cx);

@@ -240,7 +240,7 @@ impl<C: FromStr<Err = String>> FromStr for Command<C> {
             ["request", "invalid"] => Ok(Command::Request(Validity::Invalid, None)),
             ["request", class] => match class.parse() {
                 Ok(class) => Ok(Command::Request(Validity::Sound, Some(Class(class)))),
-                Err(_) => Err(format!("`{class}` is not the number of a class")),
+                Err(_) => Err(format!("`{class}` is not a class number")),
             },
             ["batch", count] => match count.parse() {
                 Ok(count) if count <= BATCH_MAX => Ok(Command::Batch(count)),
@@ -297,7 +297,7 @@ impl<F: FromStr<Err = String>> FromStr for Fault<F> {
 }
 
 fn parse_request_id(text: &str) -> Result<u64, String> {
-    text.parse().map_err(|_| format!("`{text}` is not the number of a request"))
+    text.parse().map_err(|_| format!("`{text}` is not a request number"))
 }
 
 fn parse_pattern(letters: &str) -> Result<Vec<bool>, String> {

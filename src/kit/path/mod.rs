@@ -113,7 +113,7 @@ pub const MEND: Definition = Definition { name: "mend", means: "Repair all fault
 /// The fault that slows down every request at a server.
 pub const SLOW: Definition = Definition {
     name: "slow SPAN",
-    means: "Each request takes this server that much longer, until it is repaired.",
+    means: "Adds this delay to every request at the server, until it is repaired.",
 };
 /// The fault that makes a random fraction of requests fail.
 pub const FAILING: Definition = Definition {
@@ -123,7 +123,7 @@ pub const FAILING: Definition = Definition {
 /// The fault that makes requests fail in a repeating pattern.
 pub const PATTERN: Definition = Definition {
     name: "pattern FFFFS",
-    means: "The server's requests fail (F) and succeed (S) in this order, again and again.",
+    means: "The server's requests fail (F) and succeed (S) in this repeating pattern.",
 };
 /// The fault that removes some of a server's threads.
 pub const CAPACITY: Definition = Definition {
@@ -138,7 +138,7 @@ pub const DROP: Definition = Definition {
 /// The fault that slows down one request in progress.
 pub const DELAY: Definition = Definition {
     name: "delay REQUEST SPAN",
-    means: "This one request takes the server that much longer.",
+    means: "Adds this delay to one request at the server.",
 };
 
 /// The target of the commands that send requests.

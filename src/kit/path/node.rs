@@ -241,7 +241,7 @@ impl<M: Mechanism> Protocol for PathNode<M> {
     fn accepts_command(me: NodeId, command: &Command<M::Command>) -> Result<(), String> {
         match command {
             Command::Request(..) | Command::Batch(_) if me.letter() != CLIENT => {
-                Err(format!("{me} has no users; ask {}", NodeId::client(1)))
+                Err(format!("{me} has no users; send the command to {}", NodeId::client(1)))
             }
             Command::Request(..) | Command::Batch(_) => Ok(()),
             Command::Mend => require_server(me),
@@ -421,7 +421,7 @@ impl<M: Mechanism> PathNode<M> {
             self.reject(Outcome::Refused, cx);
             cx.fire(Rule::Path(PathRule::RefuseFull), || {
                 format!(
-                    "{busy} of {} threads are busy, and {waiting} of {} queue places are taken",
+                    "{busy} of {} threads are busy, and {waiting} of {} queue slots are in use",
                     room.threads, room.queue
                 )
             });

@@ -207,7 +207,7 @@ pub fn waiting<M: Mechanism>(
         rank += 1;
     }
     let mut text = match total {
-        0 => "Queue: no calls wait".to_string(),
+        0 => "Queue: none waiting".to_string(),
         total => format!("Queue: {}", counted(total, "call waits", "calls wait")),
     };
     if abandoned > 0 {
@@ -304,7 +304,7 @@ pub fn users<M: Mechanism>(world: &World<PathNode<M>>, last: Counts, to: NodeId)
         text: "Calls arrive".into(),
     };
     let (look, text) = match last.refused * 2 > last.bad {
-        true => (Look::Rejected, format!("{} turned away", grouped(last.refused))),
+        true => (Look::Rejected, format!("{} rejected", grouped(last.refused))),
         false if last.bad > 0 => (Look::Failed, format!("{} failed", grouped(last.bad))),
         false => (Look::Served, format!("{} served", grouped(last.good))),
     };

@@ -14,7 +14,7 @@ pub fn overload(plan: Plan, work: Span, threads: u32) -> Option<String> {
     };
     let needed = (rate * work.us()).div_ceil(1_000_000);
     (is_open_loop && needed > threads.into())
-        .then(|| format!("rate is {rate}, which needs {needed} threads, and there are {threads}"))
+        .then(|| format!("{rate} requests/s need {needed} threads, but the limit is {threads}"))
 }
 
 /// Returns a warning if a timeout expires before any answer can arrive. Zero means no timeout.
@@ -22,7 +22,7 @@ pub fn timeout_too_short(name: &str, timeout: Span, latency: Span) -> Option<Str
     let soonest = latency + latency;
     (timeout > Span::ZERO && timeout <= soonest).then(|| {
         let ms = timeout.us() / 1_000;
-        format!("{name} is {ms}, and no answer can arrive within {soonest}")
+        format!("{name} is {ms} ms, but a round trip takes {soonest}")
     })
 }
 
@@ -36,14 +36,14 @@ mod tests {
         let work = Span::from_ms(40);
         assert_eq!(overload(plan(Arrivals::Poisson, 100), work, 4), None);
         let wrong = overload(plan(Arrivals::Poisson, 200), work, 4).unwrap();
-        assert!(wrong.ends_with("which needs 8 threads, and there are 4"), "{wrong}");
+        assert!(wrong.ends_with("need 8 threads, but the limit is 4"), "{wrong}");
         assert_eq!(overload(plan(Arrivals::Closed, 200), work, 4), None);
     }
 
     #[test]
     fn a_timeout_must_exceed_the_round_trip() {
-        assert_eq!(timeout_too_short("timeout_ms", Span::from_ms(5), Span::from_ms(2)), None);
-        let wrong = timeout_too_short("timeout_ms", Span::from_ms(4), Span::from_ms(2)).unwrap();
-        assert_eq!(wrong, "timeout_ms is 4, and no answer can arrive within 4 ms");
+        assert_eq!(timeout_too_short("the timeout", Span::from_ms(5), Span::from_ms(2)), None);
+        let wrong = timeout_too_short("the timeout", Span::from_ms(4), Span::from_ms(2)).unwrap();
+        assert_eq!(wrong, "the timeout is 4 ms, but a round trip takes 4 ms");
     }
 }

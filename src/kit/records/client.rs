@@ -160,7 +160,9 @@ impl Client {
             }
             ClientTimer::Answer => {
                 let waited = settings.patience;
-                cx.fire(RecordRule::WriteAgain.into(), || format!("no answer came for {waited}"));
+                cx.fire(RecordRule::WriteAgain.into(), || {
+                    format!("no answer arrived within {waited}")
+                });
                 self.send_write(cx);
             }
         }
@@ -250,7 +252,7 @@ impl Client {
             | Answer::Value { number, .. }
             | Answer::Lost { number, .. } => {
                 cx.fire(RecordRule::IgnoreOldAnswer.into(), || {
-                    format!("request {number} is no longer open")
+                    format!("request {number} is no longer pending")
                 });
             }
         }

@@ -526,7 +526,7 @@ fn invalid_inputs_are_refused_and_change_nothing() {
     assert_refused(&mut run, Input::HealAll, "no link");
     assert_refused(&mut run, Input::Partition(vec![vec![N1, N2]]), "at least two groups");
     assert_refused(&mut run, Input::Partition(vec![vec![N1], vec![N1]]), "twice");
-    assert_refused(&mut run, Input::Drop(MsgId(1)), "no longer on its way");
+    assert_refused(&mut run, Input::Drop(MsgId(1)), "no longer in flight");
     assert_refused(&mut run, Input::Drop(MsgId(9_999)), "not been sent");
     assert_refused(&mut run, Input::Slow(N1, Span::ZERO), "already");
     assert_refused(&mut run, Input::Slow(N1, long), "too long");
@@ -534,7 +534,7 @@ fn invalid_inputs_are_refused_and_change_nothing() {
     assert_refused(&mut run, Input::Link(N1, N2, TEN_MS_LINK), "already has these settings");
     assert_refused(&mut run, Input::Set("m".into(), 1), "no `m`");
     run.apply(&Input::Crash(N1)).unwrap();
-    assert_refused(&mut run, Input::Crash(N1), "down already");
+    assert_refused(&mut run, Input::Crash(N1), "already down");
     assert_refused(&mut run, Input::Pause(N1), "is down");
     assert_refused(&mut run, Input::Command(N1, "x".into()), "is down");
 }
@@ -656,7 +656,7 @@ fn both_copies_of_a_message_that_is_lost_at_a_cut_blame_the_cut() {
     let steps = run_to(&mut run, 900);
     let ended: Vec<&Step> =
         steps.iter().filter(|step| matches!(step.cause, Cause::Undelivered { .. })).collect();
-    assert!(ended.len() >= 2, "both copies die");
+    assert!(ended.len() >= 2, "both copies are lost");
     assert!(ended.iter().all(|step| step.blames == Some(cut)), "{ended:?}");
 }
 
@@ -671,7 +671,7 @@ fn a_message_that_will_not_arrive_cannot_be_tampered_with() {
     assert_refused(&mut run, Input::Duplicate(id), "will not arrive");
     assert_refused(&mut run, Input::Delay(id, Span::from_ms(5)), "will not arrive");
     assert_refused(&mut run, Input::Hurry(id), "will not arrive");
-    assert_refused(&mut run, Input::Drop(id), "dropped already");
+    assert_refused(&mut run, Input::Drop(id), "already been dropped");
 }
 
 #[test]
@@ -683,7 +683,7 @@ fn a_crash_discards_the_unsent_messages_of_a_slow_node() {
     let message = &step.sent[0].message;
     assert!(message.sent_at > run.now());
     run.apply(&Input::Crash(N1)).unwrap();
-    assert_refused(&mut run, Input::Drop(message.id), "no longer on its way");
+    assert_refused(&mut run, Input::Drop(message.id), "no longer in flight");
     let steps = run_to(&mut run, 2_000);
     let arrives = |step: &&Step| matches!(&step.cause, Cause::Deliver(m) if m.id == message.id);
     assert_eq!(steps.iter().find(arrives), None);
@@ -754,7 +754,7 @@ fn a_second_crash_after_a_recovery_gets_its_own_record() {
     run.apply(&Input::Crash(N2)).unwrap();
     run_to(&mut run, 900);
     run.apply(&Input::Restart(N2)).unwrap();
-    assert!(!stages(&run)[0].contains(&FaultStage::Recovered), "the failure may only be pausing");
+    assert!(!stages(&run)[0].contains(&FaultStage::Recovered), "the failure may still recur");
     run_to(&mut run, 2_000);
     assert!(stages(&run)[0].contains(&FaultStage::Recovered));
     run.apply(&Input::Crash(N2)).unwrap();

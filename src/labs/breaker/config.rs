@@ -127,7 +127,7 @@ impl Config {
     pub fn warning(&self) -> Option<String> {
         let plan = path::Config::plan(self);
         validate::overload(plan, self.work_time, self.threads).or_else(|| {
-            validate::timeout_too_short("call_timeout_ms", self.call_timeout, self.latency)
+            validate::timeout_too_short("the call timeout", self.call_timeout, self.latency)
         })
     }
 

@@ -160,7 +160,7 @@ impl Mechanism for Guard {
         match command {
             Command::Cancel => {
                 let count = open.len();
-                fire(cx, Rule::CancelCalls, || format!("{count} calls were in progress"));
+                fire(cx, Rule::CancelCalls, || format!("calls in progress: {count}"));
                 open
             }
         }
@@ -382,9 +382,7 @@ impl Guard {
         cx: PathCx<Self>,
     ) {
         let rule = if before == after { Rule::StaleOutcome } else { Rule::LateFailureRestarts };
-        fire(cx, rule, || {
-            format!("{key} {ended}, but was let through before the breaker last changed")
-        });
+        fire(cx, rule, || format!("{key} {ended}, but was admitted before the last state change"));
     }
 
     /// Reports a state change, and sets the half-open timer if needed. `last` is the outcome that caused the change.
@@ -461,7 +459,9 @@ impl Guard {
                 });
             }
             (_, StateKind::HalfOpen) => fire(cx, Rule::PrintedAdmitAll, || {
-                format!("the state is HALF_OPEN, and {count} probes are in progress with this one")
+                format!(
+                    "the state is HALF_OPEN, and {count} probes are in progress, including this one"
+                )
             }),
             _ => fire(cx, Rule::PrintedCall, || "the state is CLOSED".to_string()),
         }

@@ -130,12 +130,9 @@ pub static LAB: Lab = Lab {
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "serving",
-    promises: &[Promise::new(
-        "Make the breaker turn users away from a healthy service",
-        "not open",
-    )
-    .outlasting_faults_by(Span::from_ms(500))
-    .with_actions(&["slow", "failing", "capacity"])],
+    promises: &[Promise::new("Make the breaker reject calls to a healthy service", "not open")
+        .outlasting_faults_by(Span::from_ms(500))
+        .with_actions(&["slow", "failing", "capacity"])],
     selectors: spec::SELECTORS,
     commands: &[
         path::REQUEST,

@@ -37,7 +37,7 @@ pub static INVARIANTS: &[Definition] = &[
     },
     Definition {
         name: "closed-by-its-probes",
-        means: "While half-open, it closes only after enough probes are back.",
+        means: "While half-open, it closes only after enough probes have finished.",
     },
     Definition {
         name: "permits-conserved",
@@ -265,7 +265,7 @@ impl BreakerSpec {
                 &gateway.mech.breaker
                 && *now != since
             {
-                let why = format!("it opened at {since}, and started its wait again at {now}");
+                let why = format!("it opened at {since}, and restarted its timer at {now}");
                 return violation("open-for-the-wait", why);
             }
         }

@@ -269,7 +269,7 @@ fn headlines(world: &World<PathNode<Guard>>, last: Counts, service: NodeId) -> V
             Headline::new(
                 Priority::Point,
                 format!(
-                    "The gateway's threads wait for a service which {}",
+                    "The gateway's threads wait for a service that {}",
                     stage::describe_state(&state)
                 ),
                 format!("Now {threads}."),

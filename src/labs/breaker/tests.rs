@@ -75,7 +75,7 @@ fn a_failure_below_the_threshold_is_explained_with_rate_and_threshold() {
     assert_eq!(explain(Kind::Count, 4, 6), last);
     let lately = "12 of 40 calls in the last 10 s failed (30 %), and 50 % would open it";
     assert_eq!(explain(Kind::Time, 12, 28), lately);
-    let few = "there are 3 calls in its window, and it needs 10 to judge";
+    let few = "there are 3 calls in its window, and it needs 10 to decide";
     assert_eq!(explain(Kind::Time, 3, 0), few);
     let in_a_row = "it has counted 9 failures in a row, and 10 would open it";
     assert_eq!(explain(Kind::InARow, 9, 1), in_a_row);
@@ -254,7 +254,7 @@ fn hystrix_admits_one_trial_call_after_the_sleep_window() {
     let settings = Settings { permits: 1, open_for: Span::from_secs(5), ..SETTINGS };
     let mut breaker = open_breaker(&settings);
     assert!(admit(&mut breaker, 4_999, &settings).is_none());
-    let test = admit(&mut breaker, 5_001, &settings).expect("the single test");
+    let test = admit(&mut breaker, 5_001, &settings).expect("the single probe is admitted");
     assert!(admit(&mut breaker, 5_001, &settings).is_none());
     // The test call fails, so the sleep window restarts.
     breaker.record(at(5_100), test, CallOutcome::Failure, Span::ZERO, &settings);

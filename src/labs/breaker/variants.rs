@@ -21,19 +21,19 @@ variants! {
             breaks: "closed-by-its-probes",
         }
         LateFailureRestarts {
-            what: "A late failure starts the wait of an open breaker again.",
-            shows: "A call that hung fails when half of the wait is over, and the wait starts again.",
+            what: "A late failure restarts the timer of an open breaker.",
+            shows: "A call that hung fails halfway through the wait, and the wait restarts.",
             script: include_str!("witnesses/late-failure-restarts.txt"),
             breaks: "open-for-the-wait",
         }
         ProbesUnbounded {
             what: "While half-open, the breaker lets every call through.",
-            shows: "The wait is over, and all callers are let through before the first probe is back.",
+            shows: "The wait is over, and all callers are let through before the first probe finishes.",
             script: include_str!("witnesses/probes-unbounded.txt"),
             breaks: "probes-within-permits",
         }
         PermitLeaks {
-            what: "A probe that is cancelled does not give its permit back.",
+            what: "A cancelled probe does not release its permit.",
             shows: "One probe is cancelled, and its permit is lost.",
             script: include_str!("witnesses/permit-leaks.txt"),
             breaks: "permits-conserved",
@@ -46,7 +46,7 @@ variants! {
         }
         RetryTakesPermit {
             what: "With the breaker outermost, each retry takes another permit.",
-            shows: "One probe fails and is retried. Its first permit is never given back.",
+            shows: "One probe fails and is retried. Its first permit is never released.",
             script: include_str!("witnesses/retry-takes-permit.txt"),
             breaks: "closed",
         }

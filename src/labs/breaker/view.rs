@@ -148,7 +148,7 @@ pub fn describe_slow_rate(rates: &Rates, settings: &Settings) -> String {
 /// rate instead.
 pub fn explain_unchanged_state(breaker: &Breaker, settings: &Settings, slow: bool) -> String {
     if let State::HalfOpen(Probes { completed: judged, needed, .. }) = breaker.state {
-        return format!("{judged} of the {needed} probes that decide are back");
+        return format!("{judged} of {needed} required probes have finished");
     }
     let (rates, least) = (breaker.window.last_rates(), settings.min_calls());
     let calls = rates.calls;
@@ -158,7 +158,9 @@ pub fn explain_unchanged_state(breaker: &Breaker, settings: &Settings, slow: boo
             return format!("it has counted {count} failures in a row, and {size} would open it");
         }
         Kind::Count | Kind::Time if calls < least => {
-            return format!("there are {calls} calls in its window, and it needs {least} to judge");
+            return format!(
+                "there are {calls} calls in its window, and it needs {least} to decide"
+            );
         }
         Kind::Count => format!("the last {calls} calls"),
         Kind::Time => format!("{calls} calls in the last {} s", settings.size),

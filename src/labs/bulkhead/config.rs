@@ -89,7 +89,7 @@ impl Config {
             }
         };
         validate::overload(path::Config::plan(self), self.work_time, threads).or_else(|| {
-            validate::timeout_too_short("call_timeout_ms", self.call_timeout, self.latency)
+            validate::timeout_too_short("the call timeout", self.call_timeout, self.latency)
         })
     }
 

@@ -172,7 +172,7 @@ impl Mechanism for Bulkheads {
         let (key, name) = (job.key, DEPENDENCY_NAMES[dependency_index(job.class)]);
         if cx.config().has(Flaw::NoReadTimeout) {
             fire(cx, Rule::WaitWithoutEnd, || {
-                format!("{key} timed out, and nothing ends the wait for {name}")
+                format!("{key} timed out, but its thread waits for {name} forever")
             });
             return Some(FOREVER);
         }
@@ -204,7 +204,7 @@ impl Mechanism for Bulkheads {
         let (all, free) = self.permits.counts[index];
         fire(cx, Rule::GivePermitBack, || {
             format!(
-                "the call to {} is over, and {free} of {all} permits are free",
+                "the call to {} has ended, and {free} of {all} permits are free",
                 DEPENDENCY_NAMES[index]
             )
         });
@@ -289,7 +289,7 @@ impl Bulkheads {
                 format!("0 of {all} permits for {} are free", DEPENDENCY_NAMES[index])
             }),
             Admission::SharedLimitReached(in_use) => fire(cx, Rule::CountAll, || {
-                format!("{in_use} calls are in progress, to all dependencies together")
+                format!("{in_use} calls are in progress across all dependencies")
             }),
         }
         REFUSED

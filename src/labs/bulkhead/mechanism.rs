@@ -108,7 +108,7 @@ mod tests {
             assert_eq!(
                 permits.try_acquire(A, None) == Admission::Admitted,
                 back == 3,
-                "{back} are back"
+                "{back} have returned"
             );
         }
     }

@@ -41,7 +41,7 @@ pub static INVARIANTS: &[Definition] = &[
 
 goals! {
     Serving: "At least 9 of 10 requests in the last second were served.",
-    Working: "Some request was served in the last second, or there was none.",
+    Working: "In the last second, at least one request was served, or none arrived.",
     AServed: "At least 9 of 10 requests for A in the last second were served.",
     BServed: "At least 9 of 10 requests for B in the last second were served.",
     CServed: "At least 9 of 10 requests for C in the last second were served.",

@@ -123,12 +123,12 @@ fn service_card(world: &PathWorld, dependency: usize, counts: (u64, u64)) -> Par
 fn actions(world: &PathWorld) -> Vec<SuggestedAction> {
     let service = last_in_chain(world, 0);
     if let Some(cure) = stage::repair_action(world, service, "service A") {
-        return vec![cure, stage::set("Give up calls after 0.5 s", "call_timeout_ms", 500)];
+        return vec![cure, stage::set("Time out after 0.5 s", "call_timeout_ms", 500)];
     }
     let first = NodeId::new('s', 1);
     if world.is_cut(GATEWAY, first) {
         let heal = vec![Input::Heal(GATEWAY, first), Input::Heal(first, GATEWAY)];
-        return vec![SuggestedAction::new("Repair the link to service A", heal)];
+        return vec![SuggestedAction::new("Heal the link to service A", heal)];
     }
     let cut = vec![Input::Cut(GATEWAY, first), Input::Cut(first, GATEWAY)];
     vec![stage::hang(service, "service A"), SuggestedAction::new("Cut the link to service A", cut)]

@@ -98,7 +98,7 @@ fn busy_threads_equal_arrival_rate_times_duration() {
     let mut run = running(&setup(1, &params));
     run_for(&mut run, Span::from_ms(10_500));
     let [pool] = &pools_of_gateway(&run)[..] else { panic!("expected one shared pool") };
-    let demand = pool.demand.expect("ten seconds are over");
+    let demand = pool.demand.expect("ten seconds have passed");
     assert_eq!(
         (demand.in_ten_seconds, demand.held, demand.tenths()),
         (300, Span::from_ms(104), 31)

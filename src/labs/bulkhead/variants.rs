@@ -16,7 +16,7 @@ variants! {
             breaks: "in-flight-within-wall",
         }
         PermitLeaks {
-            what: "A call that fails does not give its permit back.",
+            what: "A failed call does not release its permit.",
             shows: "Ten calls to A fail. A works again, but no permit is left to call it.",
             script: include_str!("witnesses/permit-leaks.txt"),
             breaks: "permits-conserved",

@@ -131,14 +131,14 @@ impl Config {
         let silence = (heartbeat + latency).max(latency + latency);
         if self.timeout_min <= silence {
             return Some(format!(
-                "timeout_ms_min is {}: with heartbeats every {heartbeat} and a latency of up to {latency} it \
+                "the shortest heartbeat timeout is {}: with heartbeats every {heartbeat} and a latency of up to {latency} it \
                  must be above {silence}",
                 self.timeout_min
             ));
         }
         (self.ok_timeout <= latency + latency).then(|| {
             format!(
-                "ok_timeout_ms is {}: with a latency of up to {latency} an OK may take {}",
+                "the OK timeout is {}: with a latency of up to {latency} an OK may take {}",
                 self.ok_timeout,
                 latency + latency
             )

@@ -181,7 +181,7 @@ pub static LAB: Lab = Lab {
         ("election", "{0} holds an election"),
         ("ask-all", "{0} treats all nodes as higher"),
         ("claim", "{0} claims to lead"),
-        ("send-error", "A send of {0} fails"),
+        ("send-error", "A send by {0} fails"),
     ],
     notes: include_str!("notes.md"),
     start,

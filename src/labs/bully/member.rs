@@ -281,7 +281,7 @@ impl Member {
         }
         if cx.config().has(Flaw::WaitsForEver) {
             return cx.fire(Rule::WaitForEver, || {
-                format!("{me} sets no limit to its wait for a COORDINATOR")
+                format!("{me} waits for a COORDINATOR without a timeout")
             });
         }
         cx.set_timer(Timer::Coordinator, cx.config().coordinator_timeout_range());

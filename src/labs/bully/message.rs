@@ -159,7 +159,7 @@ impl FromStr for Command {
     fn from_str(text: &str) -> Result<Command, String> {
         match text {
             "election" => Ok(Command::Election),
-            _ => Err(format!("`{text}` is not a command; a node knows only `election`")),
+            _ => Err(format!("`{text}` is not a command; the only command is `election`")),
         }
     }
 }

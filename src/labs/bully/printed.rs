@@ -114,7 +114,7 @@ impl Protocol for PrintedNode {
         match msg {
             Msg::Election { call, round } => self.handle_election(from, call, round, cx),
             Msg::Ok => cx.fire(Rule::PrintedOkUnheard, || {
-                format!("no method receives the OK from {from}; only what a call returns counts")
+                format!("no method receives the OK from {from}; only a call's return value counts")
             }),
             Msg::Coordinator { call, leader } => self.handle_coordinator(from, call, leader, cx),
             Msg::Return { call, ok } => self.handle_return(from, call, ok, cx),
@@ -239,7 +239,7 @@ impl PrintedNode {
         }
         let to = remaining.remove(0);
         let (call, me, round) = (self.new_call(), self.me, info.round);
-        cx.fire(Rule::PrintedAsk, || format!("{me} calls {to} and waits for what it returns"));
+        cx.fire(Rule::PrintedAsk, || format!("{me} calls {to} and waits for the return value"));
         match self.send(to, Msg::Election { call, round }, cx) {
             Ok(()) => {
                 self.block(info, BlockedAt::Calling { to, call, remaining, ok_count: oks }, cx)
@@ -302,7 +302,7 @@ impl PrintedNode {
         let to = remaining.remove(0);
         let (call, leader) = (self.new_call(), self.me);
         cx.fire(Rule::PrintedAnnounce, || {
-            format!("{leader} tells {to} and waits until it returns")
+            format!("{leader} notifies {to} and waits until the call returns")
         });
         match self.send(to, Msg::Coordinator { call, leader }, cx) {
             Ok(()) => self.block(info, BlockedAt::Announcing { to, call, remaining }, cx),
@@ -363,7 +363,7 @@ impl PrintedNode {
     fn end_wait(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
         let me = self.me;
         cx.fire(Rule::PrintedWaitOver, || {
-            format!("election_in_progress of {me} is false: a COORDINATOR has come")
+            format!("election_in_progress of {me} is false: a COORDINATOR has arrived")
         });
         self.finish_thread(info, cx);
     }
@@ -380,7 +380,7 @@ impl PrintedNode {
         let Some(index) = self.threads.iter().position(|thread| thread.waits_for(from, call))
         else {
             return cx.fire(Rule::PrintedLateReturn, || {
-                format!("{me} gave up on {from} before its answer came")
+                format!("{me} gave up on {from} before its answer arrived")
             });
         };
         let Thread { info, blocked_at: at } = self.threads.remove(index);
@@ -400,7 +400,7 @@ impl PrintedNode {
         let Some((caller, call)) = info.caller else { return };
         let me = self.me;
         cx.fire(Rule::PrintedAnswerLast, || {
-            format!("the election of {me} is over, and only now the call from {caller} returns")
+            format!("the election of {me} is over, so the call from {caller} finally returns")
         });
         self.return_ok(caller, call, cx);
     }

@@ -358,7 +358,7 @@ impl<P: Elector> Spec<P> for BullySpec {
             sayings: vec![Headline::new(
                 Priority::Failing,
                 "Nobody leads, and nobody will start an election",
-                "The printed code holds one only when it is told to.",
+                "The course's code holds one only on request.",
             )],
         }
     }

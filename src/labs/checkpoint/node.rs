@@ -135,7 +135,7 @@ impl Protocol for Node {
     fn accepts_fault(me: NodeId, _fault: &Fault) -> Result<(), String> {
         match me.letter() {
             'w' => Ok(()),
-            'b' => Err(format!("{me} has no faults of its own; `crash {me}` deletes its memory")),
+            'b' => Err(format!("{me} has no faults of its own; `crash {me}` erases its memory")),
             _ => Err(format!("{me} runs no process; w1 does")),
         }
     }

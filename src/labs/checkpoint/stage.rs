@@ -87,7 +87,7 @@ fn customer_figure(world: &World<Node>, spec: &CheckpointSpec) -> Part {
             figure.note("gets no new results", Tone::Bad).sign(Sign::Wrong)
         }
         Some(Node::Customer(customer)) if customer.duplicates > 0 => {
-            figure.note(format!("ignored {} duplicates", customer.duplicates), Tone::Quiet)
+            figure.note(format!("duplicates: {}", customer.duplicates), Tone::Quiet)
         }
         _ => figure.note(format!("has result {}", spec.newest_delivered), Tone::Quiet),
     }
@@ -198,7 +198,7 @@ fn headline(
     let Some(process) = worker.process else {
         let text = match world.config().is_printed() && torn {
             true => "The newest file is incomplete, and the program cannot start",
-            false => "The process has failed, and what it had in memory is lost",
+            false => "The process has failed, and its in-memory state is lost",
         };
         return Some(Headline::new(Priority::Point, text, ""));
     };

@@ -78,7 +78,7 @@ fn snapshot_discrepancies(variant: &str) -> Vec<i64> {
         run.apply(&Input::Link(INITIATOR, NodeId::new('b', 3), slow)).unwrap();
         run_until_second(&mut run, 15);
         let cut = audit::branch(run.world(), INITIATOR).unwrap().durable.last_complete;
-        assert_eq!(cut, 1, "seed {seed}: the first cut takes too long");
+        assert_eq!(cut, 1, "seed {seed}: the first snapshot takes too long");
         let shares = audit::local_snapshots(run.world(), cut).unwrap();
         errors.push(audit::snapshot_total(&shares) as i64 - audit::bank_total(run.world()) as i64);
     }

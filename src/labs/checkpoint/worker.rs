@@ -299,7 +299,7 @@ impl Worker {
             let files = self.machine.disk.files();
             let usable =
                 files.iter().filter(|(_, blocks)| parse_complete(blocks).is_some()).count();
-            cx.fire(Rule::EndCheckpoint, || format!("{usable} checkpoints can be used"));
+            cx.fire(Rule::EndCheckpoint, || format!("usable checkpoints: {usable}"));
             cx.set_timer(Timer::Save, exactly(cx.config().interval));
             if !printed {
                 self.resume(left, cx);

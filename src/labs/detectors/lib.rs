@@ -138,7 +138,7 @@ pub static LAB: Lab = Lab {
     recovers_to: "all-judged-right",
     promises: &[Promise::new("Make the detector raise a false alarm", "no-false-alarm")],
     selectors: spec::SELECTORS,
-    commands: &[Definition { name: "beat", means: "A node: send a heartbeat now." }],
+    commands: &[Definition { name: "beat", means: "Make the node send a heartbeat now." }],
     targets: &[Recipients::kind('n', &["beat"])],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
@@ -221,7 +221,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "old-news",
         title: "Outdated heartbeats and early timers",
-        shows: "A delayed heartbeat does not make a crashed node trusted again, and a timer that \
+        shows: "A delayed heartbeat does not clear the suspicion of a crashed node, and a timer that \
                 fires too early causes no suspicion.",
         script: include_str!("scenarios/old-news.txt"),
     },

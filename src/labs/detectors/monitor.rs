@@ -52,7 +52,7 @@ impl Monitor {
         };
         let watched: Vec<MonitoredNode> = cx.all('n').iter().map(watched).collect();
         cx.fire(Rule::BeginListening, || {
-            format!("{me} has just started and has heard no heartbeat yet")
+            format!("{me} has just started and has received no heartbeat yet")
         });
         let due = exactly(cx.config().first_heartbeat_timeout());
         watched.iter().for_each(|it| cx.set_timer(Timer::Silent(it.node), due.clone()));
@@ -231,7 +231,7 @@ impl Monitor {
             let others = (1..count).map(|step| self.monitored[(index + step) % count].node);
             let others: Vec<NodeId> = others.take(helpers).collect();
             cx.fire(Rule::AskHelpers, || {
-                format!("{of} has not answered; {} helpers are asked", others.len())
+                format!("{of} has not answered; helpers asked: {}", others.len())
             });
             for helper in others {
                 cx.send(helper, Msg::PingReq { of, period });
@@ -283,7 +283,7 @@ impl Monitor {
         if trust.contains(kind, setting) {
             cx.trust(node);
             self.stopped_watching = cx.config().has(Flaw::WatchesOnce);
-            cx.fire(Rule::TrustAgain, || format!("{node} is heard again"));
+            cx.fire(Rule::TrustAgain, || format!("it has heard from {node} again"));
         }
     }
 }

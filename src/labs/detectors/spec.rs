@@ -29,7 +29,7 @@ goals! {
     NobodySuspected: "The selected detector suspects no node.",
     NoFalseAlarm: "So far, the selected detector has suspected no node that could be heard.",
     AllAccurate: "So far, no detector has suspected a node that could be heard, at any setting.",
-    AllComplete: "Every detector, at every setting, has suspected every node that was down for long.",
+    AllComplete: "Every detector, at every setting, has suspected every node that was down long enough.",
 }
 
 pub static SELECTORS: &[Definition] = &[Definition {

@@ -41,7 +41,7 @@ pub fn stage(world: &World<Node>, mut records: Vec<DetectorResult>, beats: &Beat
     let node =
         stage::figure(world, watched, MONITOR).scale(Scale::Small).side(Side::Left).node(watched);
     let race = Race {
-        heads: ("False alarms".into(), "Time to notice a crash".into()),
+        heads: ("False alarms".into(), "Time to detect a crash".into()),
         runners: records.iter().map(runner).collect(),
     };
     Stage {
@@ -118,7 +118,10 @@ fn headline(records: &[DetectorResult], is_lossy: bool) -> Option<Headline> {
     }
     let alarms: u64 = records.iter().map(|record| record.false_alarms).sum();
     let (Some(first), Some(last)) = (noticed.first(), noticed.last()) else {
-        let text = format!("The detectors have been wrong {alarms} times");
+        let text = format!(
+            "The detectors have been wrong {alarms} time{}",
+            if alarms == 1 { "" } else { "s" }
+        );
         let more = match is_lossy {
             true => "Some heartbeats are lost, and no node has crashed.",
             false => "No node has crashed so far.",
@@ -134,9 +137,10 @@ fn headline(records: &[DetectorResult], is_lossy: bool) -> Option<Headline> {
         false => "The fastest detector was wrong more often than the slowest",
     };
     let more = format!(
-        "{}: {} false alarms. {}: {}.",
+        "{}: {} {}. {}: {}.",
         display_name(first.kind),
         first.false_alarms,
+        if first.false_alarms == 1 { "false alarm" } else { "false alarms" },
         display_name(last.kind),
         last.false_alarms
     );

@@ -119,7 +119,7 @@ pub static LAB: Lab = Lab {
     ],
     faults: &[
         Definition { name: "flip RECORD BIT", means: "A bit of this record is flipped." },
-        Definition { name: "lose-write", means: "The next write is confirmed but never done." },
+        Definition { name: "lose-write", means: "The next write is confirmed but never executed." },
         Definition {
             name: "misplace-write",
             means: "The next write goes to the record after the intended one.",
@@ -202,7 +202,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "a-lost-write",
         title: "A write that was never done",
-        shows: "The disk confirms a write but does not do it. The checksum covers the number of \
+        shows: "The disk confirms a write but never executes it. The checksum covers the number of \
                 the write, so it does not match.",
         script: include_str!("scenarios/a-lost-write.txt"),
     },

@@ -66,7 +66,7 @@ impl Protocol for Node {
             (Node::Server(server), Msg::Ask(request)) => server.on_request(from, request, cx),
             (Node::Client(client), Msg::Answer(answer)) => client.on_answer(answer, cx),
             (Node::Server(_), Msg::Answer(_)) | (Node::Client(_), Msg::Ask(_)) => {
-                panic!("clients ask and servers answer")
+                panic!("clients send only requests, and servers only replies")
             }
         }
     }

@@ -313,7 +313,7 @@ impl EccSpec {
         };
         let (wrong, value) = (known.wrong_bits, known.value);
         let why = format!(
-            "record {record} is {value} and has {wrong} wrong bits, but the server reads it as {reading}"
+            "record {record} is {value} (wrong bits: {wrong}), but the server reads it as {reading}"
         );
         Err(Broken { invariant, why })
     }

@@ -43,7 +43,7 @@ fn read_after(params: &[(&str, &str)], faults: &[&str]) -> Option<u64> {
     run_for(&mut run, 100);
     assert_eq!(run.violations(), []);
     let Some(Node::Client(client)) = run.world().node(CLIENT) else { panic!("c1 is a client") };
-    client.last_read_result().expect("it was answered").1
+    client.last_read_result().expect("the read was answered").1
 }
 
 #[test]

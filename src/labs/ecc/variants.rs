@@ -61,7 +61,7 @@ const PRINTED_WITNESSES: &[Witness] = &[
     },
     Witness {
         flaw: "CK-4",
-        shows: "An attacker writes other data with a matching digest, which needs no key.",
+        shows: "An attacker writes different data with a matching digest, which needs no key.",
         script: include_str!("witnesses/tampered.txt"),
         breaks: "nobody-misled",
     },

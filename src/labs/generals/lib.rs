@@ -191,7 +191,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "the-other-side",
         title: "The other rule, the other traitor",
-        shows: "When in doubt, three generals now believe the commander. The lies of n3 no longer work, but those of the commander do.",
+        shows: "When in doubt, three generals now believe the commander. Lies by n3 no longer work, but the commander's lies do.",
         script: include_str!("scenarios/the-other-side.txt"),
     },
 ];

@@ -113,8 +113,7 @@ impl General {
             council.received.keys().filter(|path| has_order(path)).count()
         };
         let (attack, retreat) = (of(Order::Attack), of(Order::Retreat));
-        let facts =
-            || format!("it has heard \"attack\" {attack} times, \"retreat\" {retreat} times");
+        let facts = || format!("it counts {attack} for \"attack\" and {retreat} for \"retreat\"");
         let is_proof = council.settings.signed && council.distinct_orders().len() > 1;
         match () {
             () if self.me == COMMANDER => {
@@ -139,7 +138,7 @@ impl General {
             }
         }
         self.decision = Some(order);
-        self.battle.as_mut().expect("the council was checked above").decision = Some(order);
+        self.battle.as_mut().expect("the battle was checked above").decision = Some(order);
         if self.me == COMMANDER {
             cx.set_timer(Timer::Order, exactly(cx.config().pause));
         }

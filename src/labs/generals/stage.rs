@@ -317,8 +317,8 @@ fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Suggest
     acts.insert(acts.len().min(2), truth);
     let sign = |on| vec![Input::Set("signatures".into(), on)];
     acts.push(match config.signed {
-        true => SuggestedAction::new("Without signatures again", sign(0)),
-        false => SuggestedAction::new("Let them sign what they say", sign(1)),
+        true => SuggestedAction::new("Turn signatures off", sign(0)),
+        false => SuggestedAction::new("Turn signatures on", sign(1)),
     });
     acts
 }
@@ -364,7 +364,7 @@ fn headlines(world: &World<General>, spec: &GeneralsSpec) -> Vec<Headline> {
         let who = listed(&tried.liars);
         let text = match tried.first_successful_lie {
             _ if tried.liars.is_empty() => "Without a lie, all generals act together".to_string(),
-            Some(_) => format!("There is a lie of {who} that splits the loyal generals"),
+            Some(_) => format!("At least one lie by {who} splits the loyal generals"),
             None => format!("Whatever {who} may say, the loyal generals stay together"),
         };
         sayings.push(Headline::new(Priority::Point, text, describe_search(tried)));
@@ -381,7 +381,7 @@ fn headlines(world: &World<General>, spec: &GeneralsSpec) -> Vec<Headline> {
     if !misled.is_empty() {
         let (text, more) = match spec.conflicted.filter(|_| !liars.is_empty()) {
             Some(conflicted) => (
-                format!("{}: {conflicted} cannot know who lies", describe_split(spec)),
+                format!("{}: {conflicted} cannot tell who lied", describe_split(spec)),
                 "It has heard both orders, and has no way to tell which is right",
             ),
             None => (describe_split(spec), ""),

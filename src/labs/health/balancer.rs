@@ -97,7 +97,7 @@ impl Balancer {
     pub fn start(cx: &mut Cx<'_, Node>) -> Balancer {
         let (me, now) = (cx.me(), cx.now());
         cx.fire(Rule::BeginChecking, || {
-            format!("{me} treats every server as healthy until it knows more")
+            format!("{me} treats every server as healthy until it has check results")
         });
         let (every, floor) = (cx.config().check, cx.config().floor);
         let status = |&node: &NodeId| ServerStatus {
@@ -431,7 +431,7 @@ impl Balancer {
         };
         self.next_server = index + 1;
         let server = self.servers[index].node;
-        cx.fire(Rule::PassOn, || format!("{server} is next in turn for request {number}"));
+        cx.fire(Rule::PassOn, || format!("{server} is next in rotation for request {number}"));
         self.pending_requests.push(ForwardedRequest { number, server, sent_at: cx.now() });
         cx.send(server, Msg::Request { number, fresh });
     }
@@ -470,7 +470,7 @@ impl Balancer {
         let late = self.pending_requests.iter().position(|asked| now.since(asked.sent_at) < most);
         let late: Vec<ForwardedRequest> =
             self.pending_requests.drain(..late.unwrap_or(self.pending_requests.len())).collect();
-        cx.fire(Rule::Sweep, || format!("the number of requests that timed out is {}", late.len()));
+        cx.fire(Rule::Sweep, || format!("requests that timed out: {}", late.len()));
         for ForwardedRequest { number, server, .. } in late {
             cx.send(CLIENT, Msg::Reply { number, page: PageOutcome::Failed });
             self.record_request_outcome(server, None, cx);

@@ -223,7 +223,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "a-slow-start",
         title: "A slow start",
-        shows: "A start takes longer than the liveness check allows. A startup probe keeps servers from being restarted \
+        shows: "Startup takes longer than the liveness check allows. A startup probe keeps servers from being restarted \
                 forever.",
         script: include_str!("scenarios/a-slow-start.txt"),
     },

@@ -101,7 +101,7 @@ impl Protocol for Node {
                 match ok {
                     true => cx.fire(Rule::AnswerQuery, || format!("{from} gets its rows")),
                     false => cx.fire(Rule::RefuseQuery, || {
-                        format!("it rejects connections, also from {from}")
+                        format!("it rejects all connections, including the one from {from}")
                     }),
                 }
                 cx.send(from, Msg::Rows { token, ok });

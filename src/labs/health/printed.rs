@@ -225,7 +225,7 @@ impl PrintedChecker {
         };
         self.next_server = index + 1;
         let server = self.services[index].node;
-        cx.fire(Rule::PassOn, || format!("{server} is next in turn for request {number}"));
+        cx.fire(Rule::PassOn, || format!("{server} is next in rotation for request {number}"));
         cx.send(server, Msg::Request { number, fresh });
     }
 }

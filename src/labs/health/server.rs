@@ -119,7 +119,7 @@ impl Server {
         }
         let me = self.me;
         self.state = State::Healthy;
-        cx.fire(Rule::BeUp, || format!("{me} has finished its start"));
+        cx.fire(Rule::BeUp, || format!("{me} has finished starting"));
     }
 
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
@@ -128,7 +128,7 @@ impl Server {
         }
         self.sample_cpu(cx.now());
         if matches!(self.state, State::Starting | State::Hung) {
-            return cx.fire(Rule::SayNothing, || "no process is there to answer".into());
+            return cx.fire(Rule::SayNothing, || "no process is running to answer".into());
         }
         match msg {
             Msg::Request { number, fresh } => self.on_request(number, fresh, cx),
@@ -195,10 +195,10 @@ impl Server {
             Probe::Ready => cx.config().deep,
         };
         if !deep {
-            cx.fire(Rule::AnswerShallow, || format!("this check, of round {round}, is shallow"));
+            cx.fire(Rule::AnswerShallow, || format!("the check in round {round} is shallow"));
             return self.answer_check(round, probe, true, cx);
         }
-        cx.fire(Rule::CheckDatabase, || format!("this check, of round {round}, is deep"));
+        cx.fire(Rule::CheckDatabase, || format!("the check in round {round} is deep"));
         let token = self.begin_work(WorkKind::Check { round, probe }, true, cx);
         cx.send(DATABASE, Msg::Query { token });
     }

@@ -51,7 +51,7 @@ pub fn stage(
         .note(format!("{rate} pages/s"), Tone::Quiet);
     let (look, a_second, text) = match last.bad {
         0 => (Look::Served, last.good, format!("{} served", last.good)),
-        bad if inside == 0 => (Look::Rejected, bad, format!("{bad} turned away")),
+        bad if inside == 0 => (Look::Rejected, bad, format!("{bad} rejected")),
         bad => (Look::Failed, bad, format!("{bad} failed")),
     };
     let arriving =
@@ -155,8 +155,8 @@ fn server_row(server: &ServerView, all: usize) -> Part {
 
 fn database_figure(world: &World<Node>, answers: bool, is_checked: bool) -> Part {
     let (note, tone) = match world.condition(DATABASE) {
-        Some(Condition::Up) if answers && is_checked => ("Deep checks ask it", Tone::Plain),
-        Some(Condition::Up) if answers => ("Checks do not ask it", Tone::Plain),
+        Some(Condition::Up) if answers && is_checked => ("Deep checks use it", Tone::Plain),
+        Some(Condition::Up) if answers => ("Checks do not use it", Tone::Plain),
         Some(Condition::Up) => ("Refuses connections", Tone::Bad),
         Some(Condition::Paused) => ("Is paused", Tone::Bad),
         Some(Condition::Down) | None => ("Has crashed", Tone::Bad),

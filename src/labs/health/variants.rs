@@ -22,7 +22,7 @@ variants! {
         }
         LivenessIsDeep {
             what: "Includes the database in the liveness check.",
-            shows: "The database rejects connections, and all servers are restarted for that.",
+            shows: "The database rejects connections, and all servers are restarted as a result.",
             script: include_str!("witnesses/database.txt"),
             breaks: "restarts-only-the-sick",
         }
@@ -40,7 +40,7 @@ variants! {
         }
         OptionalIsNeeded {
             what: "Marks a server as not ready when an optional service is down.",
-            shows: "The optional service is down, and servers are taken out for that.",
+            shows: "The optional service is down, and servers are taken out as a result.",
             script: include_str!("witnesses/optional.txt"),
             breaks: "all-in-rotation",
         }
@@ -57,13 +57,13 @@ variants! {
             breaks: "checks-are-flat",
         }
         NoStartupProbe {
-            what: "Counts missing answers of a server that is starting.",
-            shows: "A start takes 1 s, and every server is restarted before that.",
+            what: "Counts missing answers from a server that is starting.",
+            shows: "Startup takes 1 s, and every server is restarted before it finishes.",
             script: include_str!("witnesses/slow-start.txt"),
             breaks: "starts-undisturbed",
         }
         NoBackoff {
-            what: "Restarts a server that is not live without any wait, however often that has not helped.",
+            what: "Restarts a server that is not live with no backoff, even if earlier restarts did not help.",
             shows: "Liveness includes a database that rejects connections. Servers are restarted again and again.",
             script: include_str!("witnesses/restarts-in-vain.txt"),
             breaks: "restarts-wait",

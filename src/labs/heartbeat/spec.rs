@@ -289,7 +289,7 @@ fn check_loop(world: &World<Node>) -> Result<(), Broken> {
         None => Ok(()),
         Some(by) => Err(Broken {
             invariant: pairs::KEEPS_JUDGING.name,
-            why: format!("{by} has ended the monitor's loop"),
+            why: format!("{by} terminated the monitor's loop"),
         }),
     }
 }

@@ -67,7 +67,9 @@ impl Client {
         let Some(request) = self.request else { return };
         self.attempts += 1;
         let (equal, needed) = (self.replies.len(), cx.config().max_faulty() + 1);
-        cx.fire(Rule::AskAll, || format!("it has {equal} answers, but needs {needed} equal ones"));
+        cx.fire(Rule::AskAll, || {
+            format!("it needs {needed} matching answers, and has received {equal} in total")
+        });
         for replica in cx.all('n').to_vec() {
             cx.send(replica, Msg::Request(request));
         }

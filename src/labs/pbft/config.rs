@@ -57,7 +57,7 @@ impl Config {
         let answer = Span(5 * self.latency.0);
         (self.timeout <= answer).then(|| {
             format!(
-                "timeout_ms is {}: an answer takes {answer}, so every primary counts as failed",
+                "the timeout is {}, but an answer takes {answer}, so every primary counts as failed",
                 self.timeout
             )
         })

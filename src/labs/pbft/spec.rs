@@ -129,8 +129,7 @@ impl Spec<Node> for PbftSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         if let Some((number, one, other)) = self.divergence {
-            let why =
-                format!("{one} and {other} have carried out different requests as no. {number}");
+            let why = format!("{one} and {other} have executed different requests as no. {number}");
             return Some(why.into());
         }
         let quorum = world.config().quorum();
@@ -142,7 +141,7 @@ impl Spec<Node> for PbftSpec {
             true => {
                 format!("only {sound} replicas are up and honest, but {quorum} are needed").into()
             }
-            false => "no honest primary has enough replicas that follow it".into(),
+            false => "no honest primary has enough followers".into(),
         })
     }
 

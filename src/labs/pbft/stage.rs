@@ -231,7 +231,7 @@ impl StageBuilder<'_> {
                 if replica.is_current_primary { "Lying primary" } else { "Liar" },
                 Tone::Bad,
             )
-            .note("sends false votes", Tone::Quiet)
+            .note("breaks the rules", Tone::Quiet)
             .into();
         }
         let heard = self.received_votes(node, round);
@@ -366,7 +366,7 @@ impl StageBuilder<'_> {
         }
         if !liars.is_empty() {
             let inputs = liars.iter().map(|liar| Input::Command(*liar, "mend".into())).collect();
-            acts.push(SuggestedAction::new("Let all tell the truth again", inputs));
+            acts.push(SuggestedAction::new("Make all replicas honest", inputs));
         } else if is_up_and_honest(self.world, primary) {
             let lie = vec![Input::Fault(primary, "equivocate".into())];
             acts.push(SuggestedAction::new(
@@ -410,7 +410,7 @@ impl StageBuilder<'_> {
             sayings.push(Headline::new(Priority::Point, text, more));
         } else if !liars.is_empty() && !failed {
             let text = format!("{names} {lie}. Will the others still agree?");
-            sayings.push(Headline::new(Priority::Wrong, text, "The next request will show it."));
+            sayings.push(Headline::new(Priority::Wrong, text, "The next request will tell."));
         }
         let is_changing = |(node, replica): &(NodeId, &Replica)| {
             replica.state.is_changing_view && is_up_and_honest(self.world, *node)

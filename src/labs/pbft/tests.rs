@@ -11,7 +11,7 @@ use super::config::Config;
 fn setup(params: &[(&str, u64)]) -> Setup {
     let mut setup = Setup::new(&LAB, 1);
     for (name, value) in params {
-        setup.set_param(name, *value).expect("it is in the range");
+        setup.set_param(name, *value).expect("the value is in range");
     }
     setup
 }
@@ -29,12 +29,14 @@ fn first_request_messages(nodes: u64) -> BTreeMap<&'static str, u64> {
     let mut run = start_run(&[("nodes", nodes), ("clients", 1)]);
     let mut sent = BTreeMap::new();
     while run.next_at().is_some_and(|next| next < Time::ZERO + Span::from_secs(3)) {
-        let step = run.step().expect("something is due");
+        let step = run.step().expect("an event is pending");
         step.sent.iter().for_each(|it| *sent.entry(it.message.kind).or_default() += 1);
     }
     assert_eq!(run.holds("answered"), Some(true));
     // The panel that compares protocols must show the same count.
-    let Panel::Table { rows, .. } = &run.scene().panels[0] else { panic!("it is a table") };
+    let Panel::Table { rows, .. } = &run.scene().panels[0] else {
+        panic!("the first panel is a table")
+    };
     assert_eq!(rows[0][2], Value::Number(2 * nodes * (nodes - 1)));
     sent
 }
@@ -85,7 +87,8 @@ fn two_liars_among_four_prevent_all_progress() {
     let mut run = start_run(&[]);
     advance_to(&mut *run, 2_000);
     for liar in [3, 4] {
-        run.apply(&Input::Fault(NodeId::server(liar), "wrong-digest".into())).expect("it can lie");
+        run.apply(&Input::Fault(NodeId::server(liar), "wrong-digest".into()))
+            .expect("a replica can lie");
     }
     let answered = |run: &dyn Run| run.scene().metrics[0].value;
     let before = answered(&*run);
@@ -97,13 +100,13 @@ fn two_liars_among_four_prevent_all_progress() {
 fn each_new_primary_gets_twice_the_previous_timeout() {
     let mut run = start_run(&[]);
     advance_to(&mut *run, 2_000);
-    run.apply(&Input::Crash(NodeId::server(1))).expect("it is up");
+    run.apply(&Input::Crash(NodeId::server(1))).expect("n1 is up");
     let mut begun = Vec::<Time>::new();
     while run.now() < Time::ZERO + Span::from_secs(120) {
-        let step = run.step().expect("it never ends");
+        let step = run.step().expect("the run never ends");
         // Drop every NEW-VIEW, so that each view change fails.
         for sent in step.sent.iter().filter(|sent| sent.message.kind == "NEW-VIEW") {
-            run.apply(&Input::Drop(sent.message.id)).expect("it is in flight");
+            run.apply(&Input::Drop(sent.message.id)).expect("the message is in flight");
         }
         if step.fired.iter().any(|it| it.rule == "begin_view") {
             begun.push(step.time);

@@ -92,12 +92,12 @@ impl Config {
         let Config { interval, estimate, longest, .. } = *self;
         if estimate < interval {
             return Some(format!(
-                "estimate_ms is {estimate}, less than the heartbeat interval of {interval}: the \
+                "the initial estimate is {estimate}, less than the heartbeat interval of {interval}: the \
                  monitor expects the first heartbeats too early"
             ));
         }
         (longest < interval)
-            .then(|| format!("longest_ms is {longest}, less than the heartbeat interval of {interval}: no interval will be recorded"))
+            .then(|| format!("the longest recorded interval is set to {longest}, less than the heartbeat interval of {interval}: no interval will be recorded"))
     }
 
     /// Returns the phi settings that the monitor uses, including the effect of mutations.

@@ -175,7 +175,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "dies-before-it-speaks",
         title: "Crash before the first heartbeat",
-        shows: "There are no intervals of n1 to judge by. Its silence counts from when its first \
+        shows: "No intervals have been recorded for n1. Its silence counts from when its first \
                 heartbeat was due.",
         script: include_str!("scenarios/dies-before-it-speaks.txt"),
     },

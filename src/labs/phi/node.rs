@@ -199,7 +199,7 @@ impl Monitor {
 
     fn get_mut(&mut self, node: NodeId) -> &mut MonitoredNode {
         let found = self.nodes.iter_mut().find(|watched| watched.node == node);
-        found.expect("only nodes of the list send heartbeats")
+        found.expect("only listed nodes send heartbeats")
     }
 
     /// Resets all timers if the settings have changed since they were set. Returns whether it did.
@@ -320,7 +320,9 @@ impl MonitoredNode {
                 format!("{node} skipped no heartbeat, so it was paused or its heartbeats were slow")
             }
             BeatStatus::First => format!("{node} sends its first heartbeat"),
-            BeatStatus::Old => format!("{node} is heard again, if only by an outdated heartbeat"),
+            BeatStatus::Old => {
+                format!("{node} is heard from again, although its heartbeat is outdated")
+            }
         });
     }
 

@@ -68,7 +68,7 @@ impl PrintedMonitor {
         let now = wall_clock_seconds(cx);
         let window = cx.config().settings().window;
         let entry = self.entries.iter_mut().find(|entry| entry.node == from);
-        let entry = entry.expect("only nodes of the list send heartbeats");
+        let entry = entry.expect("only listed nodes send heartbeats");
         if !entry.has_key {
             entry.has_key = true;
             return cx.fire(Rule::PrintedFirst, || format!("arrival_intervals[{from}] = []"));

@@ -207,7 +207,7 @@ fn check_no_exception(ended: Option<&'static str>) -> Result<(), Broken> {
         None => Ok(()),
         Some(by) => Err(Broken {
             invariant: pairs::KEEPS_JUDGING.name,
-            why: format!("{by} has ended the monitor's loop"),
+            why: format!("{by} terminated the monitor's loop"),
         }),
     }
 }

@@ -16,7 +16,7 @@ params! {
         /// The minimum duration of each step.
         bake: Span = Param::of("bake_s", "Step duration", "s", (1, 3_600), 15).live();
         /// The additional share of requests that fail with a buggy version.
-        damage: u64 = Param::of("bug_percent", "Failures by a bug", "%", (1, 100), 10).live();
+        damage: u64 = Param::of("bug_percent", "Bug failure rate", "%", (1, 100), 10).live();
         /// Whether a program checks the configuration before users get the new version.
         validation: bool = Param::words("validation", "Validation", faultline_kit::SWITCH, 1).live();
         /// Whether a person reviews the change before users get the new version.

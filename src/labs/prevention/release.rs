@@ -209,9 +209,7 @@ impl ReleaseService {
             }
             (Command::Mend, _) => self.fix_all(cx),
             (Command::Release | Command::Next | Command::Flag(_) | Command::RollBack, phase) => {
-                cx.fire(Rule::NotNow, || {
-                    format!("the state of the last change is: {}", phase.label())
-                });
+                cx.fire(Rule::NotNow, || format!("status of the last change: {}", phase.label()));
             }
         }
     }
@@ -244,7 +242,7 @@ impl ReleaseService {
         let build = &mut self.rollout.builds[index];
         if build.flag == Flag::None || build.flag == flag {
             let is = build.flag.label();
-            return cx.fire(Rule::NoFlag, || format!("the state of the flag is: {is}"));
+            return cx.fire(Rule::NoFlag, || format!("flag status: {is}"));
         }
         build.flag = flag;
         cx.fire(Rule::TurnFlag, || format!("the flag is now {}", flag.label()));
@@ -327,7 +325,7 @@ impl ReleaseService {
             cx.fire(Rule::Validate, || "the configuration can be parsed".into());
             self.proceed_to(Phase::Reviewing, cx);
         } else {
-            cx.fire(Rule::Approve, || "the reviewer has found no mistake".into());
+            cx.fire(Rule::Approve, || "the reviewer has found no problem".into());
             self.proceed_to(Phase::Installing, cx);
         }
     }
@@ -335,8 +333,8 @@ impl ReleaseService {
     fn reject(&mut self, by: Barrier, cx: &mut Cx<'_, Node>) {
         let change = self.rollout.new_build().change;
         cx.fire(Rule::Reject, || match by {
-            Barrier::Operator => "an operator has stopped it, and no user has had it".into(),
-            _ => format!("it has {}, and no user has had it", change.description()),
+            Barrier::Operator => "an operator stopped it before it reached any user".into(),
+            _ => format!("it has {}, and it has not reached any user", change.description()),
         });
         self.clear_fault(self.rollout.new_server_index(), cx);
         // Until the router confirms the share, users may still be sent to that server.

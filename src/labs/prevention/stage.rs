@@ -100,7 +100,7 @@ fn version_tile(release: &ReleaseService, is_bad: bool) -> Part {
     let build = release.rollout.new_build();
     let note = match build.change {
         _ if release.rollout.phase == Phase::Idle => "is running",
-        Change::Good => "is sound",
+        Change::Good => "is good",
         Change::Typo => "has a syntax error",
         Change::WrongValue => "has a wrong value",
         Change::Bug | Change::LoadBug => "has a bug",
@@ -322,12 +322,12 @@ fn headline(world: &World<Node>, release: &ReleaseService) -> Option<Headline> {
     let (priority, text, more) = match plan.phase {
         Phase::Stopped(Barrier::Validation) => (
             Priority::Point,
-            "Validation has stopped the change before any user had it".to_string(),
+            "Validation stopped the change before it reached any user".to_string(),
             "It detects syntax errors and nothing else.".to_string(),
         ),
         Phase::Stopped(Barrier::Review) => (
             Priority::Point,
-            "The reviewer has found the wrong value before any user had it".into(),
+            "The reviewer found the wrong value before it reached any user".into(),
             "A program cannot know that the value is wrong.".into(),
         ),
         Phase::Stopped(Barrier::Canary) => (
@@ -336,7 +336,7 @@ fn headline(world: &World<Node>, release: &ReleaseService) -> Option<Headline> {
                 "The gate has stopped version {version}, and all users are back on the old one"
             ),
             format!(
-                "{} of {} requests failed with it: too many for bad luck.",
+                "{} of {} requests failed with it: too many to be chance.",
                 evaluated.failed, evaluated.total
             ),
         ),

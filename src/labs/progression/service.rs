@@ -85,9 +85,7 @@ impl Service {
         cleared.iter().for_each(|defect| cx.cure_dormant_fault(defect.injected_at));
         let mut service = Service { defects, last_order_at: cx.now(), ..Service::default() };
         let count = service.defects.len();
-        cx.fire(Rule::StartService, || {
-            format!("its memory is cleared; it still has {count} faults")
-        });
+        cx.fire(Rule::StartService, || format!("its memory is cleared; remaining faults: {count}"));
         for defect in &mut service.defects {
             if defect.kind().condition == Condition::Restart && !defect.fixed {
                 defect.damage = defect.kind().failure_threshold();
@@ -159,7 +157,7 @@ impl Service {
         }
         let what = only.map_or("every fault", |fault| fault.kind().title);
         match count {
-            0 => cx.fire(Rule::NothingToFix, || format!("{what} is not present")),
+            0 => cx.fire(Rule::NothingToFix, || format!("there is nothing to fix ({what})")),
             _ => cx.fire(Rule::FixFault, || {
                 format!("{what} was fixed; its damage remains until a restart")
             }),
@@ -245,7 +243,7 @@ impl Service {
         match self.blocking_fault(visit) {
             Some(kind) => {
                 cx.fire(Rule::RefuseOrder, || {
-                    format!("order {} needs damaged state: {}", visit.number, kind.title)
+                    format!("order {} depends on damaged state: {}", visit.number, kind.title)
                 });
                 cx.send(from, Msg::Error(visit));
             }

@@ -299,7 +299,7 @@ fn suggested_actions(world: &World<Node>, view: &ServiceView) -> Vec<SuggestedAc
                     vec![set_param("rate", SALE_RATE)],
                 ),
                 Condition::UnusualOrder => SuggestedAction::new(
-                    "Let unusual orders come",
+                    "Send unusual orders",
                     vec![set_param("unusual_percent", 10)],
                 ),
                 Condition::Restart => {
@@ -314,7 +314,7 @@ fn suggested_actions(world: &World<Node>, view: &ServiceView) -> Vec<SuggestedAc
             actions.push(SuggestedAction::new("Restart the service", vec![command("restart")]));
             if view.stuck_threads > 0 && world.config().timeout.us() > 250_000 {
                 let wait = vec![set_param("timeout_ms", 250)];
-                actions.push(SuggestedAction::new("Let the website wait only 0.25 s", wait));
+                actions.push(SuggestedAction::new("Set a website timeout of 0.25 s", wait));
             }
         }
     }

@@ -161,7 +161,10 @@ impl Client {
             Outcome::Done(answer) => self.finish(from, request, answer, cx),
             Outcome::NotLeader(_) if from != request.server => {
                 cx.fire(Rule::ClientIgnoreReply, || {
-                    format!("{from} is late, and it has asked {} since", request.server)
+                    format!(
+                        "the reply from {from} is late, and it has since asked {}",
+                        request.server
+                    )
                 });
             }
             Outcome::NotLeader(Some(leader))

@@ -44,7 +44,7 @@ params! {
         /// 1: clients send requests by themselves. 0: they send only what you tell them to.
         load: bool = Param::of("load", "Automatic requests", "", (0, 1), 1);
         /// The average time between an answer and the client's next request.
-        think: Span = Param::of("think_ms", "Thinking time", "ms", (0, 60_000), 500).live();
+        think: Span = Param::of("think_ms", "Think time", "ms", (0, 60_000), 500).live();
         /// The share of reads among the automatic requests.
         reads_percent: u64 = Param::of("reads_percent", "Share of reads", "%", (0, 100), 50).live();
         /// A client that gets no answer within this time tries another server.
@@ -145,7 +145,7 @@ impl Config {
         let enough = (heartbeat + latency).max(latency + latency);
         (timeout <= enough).then(|| {
             format!(
-                "election_ms_min is {timeout}: with heartbeats every {heartbeat} and a latency of up to \
+                "the shortest election timeout is {timeout}: with heartbeats every {heartbeat} and a latency of up to \
                  {latency} it must be above {enough}"
             )
         })

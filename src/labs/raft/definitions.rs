@@ -29,7 +29,7 @@ pub static INVARIANTS: &[Definition] = &[
     },
     Definition {
         name: spec::MONOTONIC_TERM_AND_COMMIT,
-        means: "A server's term never goes back, nor does its commit index while it is up.",
+        means: "A server's term never decreases, nor does its commit index while it is up.",
     },
     Definition {
         name: spec::APPLIED_IS_IMMUTABLE,
@@ -41,7 +41,7 @@ pub static INVARIANTS: &[Definition] = &[
     },
     Definition {
         name: spec::COMMITS_OWN_TERM,
-        means: "A leader commits by counting copies only of entries of its own term (Raft §5.4.2).",
+        means: "A leader commits an entry by counting copies only if the entry is from its own term (Raft §5.4.2).",
     },
     Definition {
         name: spec::MAJORITIES_OVERLAP,
@@ -69,7 +69,7 @@ pub static INVARIANTS: &[Definition] = &[
     },
     Definition {
         name: spec::LINEARIZABLE,
-        means: "Every answer is as if the requests were carried out one at a time, each at some moment between its call and its answer.",
+        means: "Every answer is as if the requests were executed one at a time, each at some instant between its call and its answer.",
     },
     jobs::FENCED,
 ];

@@ -172,7 +172,7 @@ impl Server {
         let (me, own) = (cx.me(), self.disk.term);
         if request.term < own {
             cx.fire(Rule::RefuseVoteStaleTerm, || {
-                format!("{from} asks in term {}, this is term {own}", request.term)
+                format!("{from} asks in term {}, but the current term is {own}", request.term)
             });
             return false;
         }

@@ -24,7 +24,7 @@ pub(super) fn split_vote_headline(world: &World<Node>) -> Option<Headline> {
         return None;
     }
     let names: Vec<NodeId> = candidates.iter().map(|(id, ..)| *id).collect();
-    let text = format!("Split vote: neither of {} can win term {term}", listed(&names));
+    let text = format!("Split vote: {} cannot win term {term}", listed(&names));
     let votes = candidates.iter().map(|(id, _, votes)| match votes.len() {
         1 => format!("{id} has 1 vote"),
         count => format!("{id} has {count} votes"),

@@ -68,7 +68,7 @@ impl Server {
                     });
                 }
                 cx.fire(Rule::Job(JobRule::PutOnRecord), || {
-                    format!("the next leader must know it: {record}")
+                    format!("the next leader needs this record: {record}")
                 });
                 let term = self.disk.term;
                 self.replicate(Entry { term, payload: Payload::Record(record) }, cx);

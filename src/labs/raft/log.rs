@@ -442,7 +442,7 @@ mod tests {
         assert_eq!((compacted.term(Index(2)), compacted.fingerprint(Index(0))), (None, None));
         assert_eq!(compacted.get(Index(4)), Some(entry(3)));
         assert!(compacted.agrees_up_to(&whole, Index(1)) && !compacted.is_unchanged(&whole));
-        assert_eq!(whole.get(Index(3)), Some(entry(2)), "other copies keep theirs");
+        assert_eq!(whole.get(Index(3)), Some(entry(2)), "other copies keep their entries");
     }
 
     #[test]

@@ -184,7 +184,7 @@ mod tests {
     fn a_majority_is_more_than_half_of_all_voters() {
         let four = Membership::from_voters(set(&[1, 2, 3, 4]));
         assert!(!four.is_quorum(set(&[1, 2])) && four.is_quorum(set(&[1, 2, 3])));
-        assert!(!four.is_quorum(set(&[1, 2, 5, 6])), "others do not count");
+        assert!(!four.is_quorum(set(&[1, 2, 5, 6])), "non-members do not count");
         assert_eq!(four.quorum_value(|id| 10 * id.number()), Some(20));
     }
 

@@ -38,7 +38,10 @@ impl Server {
         let (me, own) = (cx.me(), self.disk.term);
         if request.next_term <= own {
             cx.fire(Rule::RefusePreVoteStale, || {
-                format!("{from} asks about term {}, this is term {own}", request.next_term)
+                format!(
+                    "{from} asks about term {}, but the current term is {own}",
+                    request.next_term
+                )
             });
             return false;
         }

@@ -49,7 +49,10 @@ impl Server {
                     self.lease_reads += 1;
                     cx.fire(Rule::AnswerByLease, || {
                         let left = until.since(now);
-                        format!("nobody else can be elected for another {left} ({})", read.request)
+                        format!(
+                            "no other leader can be elected for another {left} ({})",
+                            read.request
+                        )
                     });
                     return self.answer_read(read, cx);
                 }

@@ -129,7 +129,9 @@ impl Server {
             (Some(progress), AppendOutcome::Conflict(Conflict { prev, .. })) => {
                 let next = progress.next;
                 cx.fire(Rule::IgnoreReply, || {
-                    format!("it is about entry {prev}, and the next entry for {from} is {next} now")
+                    format!(
+                        "it refers to entry {prev}, but the next index for {from} is now {next}"
+                    )
                 });
             }
             (None, _) | (Some(_), AppendOutcome::Stale) => cx.fire(Rule::IgnoreReply, || {
@@ -225,7 +227,7 @@ impl Server {
             cx.fire(Rule::HoldOldTerm, || {
                 let of = of.unwrap_or_default();
                 format!(
-                    "entry {replicated} is on a majority, but of term {of}, and this is term {term}"
+                    "entry {replicated} is on a majority, but is from term {of}, not the current term {term}"
                 )
             });
             return;
@@ -337,7 +339,7 @@ fn report_full_window(to: &Progress, cx: &mut Cx<'_, Node>) {
     let (id, window) = (to.id, cx.config().window);
     let first = to.matched.next();
     cx.fire(Rule::WindowFull, || {
-        format!("{id} has not acknowledged entry {first}, and {window} entries are on their way")
+        format!("{id} has not acknowledged entry {first}, and {window} entries are in flight")
     });
 }
 
@@ -402,7 +404,7 @@ impl Server {
         let own = self.disk.term;
         if term < own {
             cx.fire(Rule::RefuseAppendStaleTerm, || {
-                format!("{from} is in term {term}, this is term {own}")
+                format!("{from} is in term {term}, but the current term is {own}")
             });
             return LeaderMessageReaction::Stale;
         }
@@ -493,7 +495,7 @@ impl Server {
         if cx.config().has(Flaw::TruncateAlways) && request.prev.index < before {
             let kept = request.prev.index;
             cx.fire(Rule::TruncateConflict, || {
-                format!("the message is only about entries after {kept}")
+                format!("the message covers only entries after {kept}")
             });
             log.truncate(kept);
         }

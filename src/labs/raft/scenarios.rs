@@ -60,7 +60,7 @@ pub static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "snapshot",
         title: "A snapshot in chunks",
-        shows: "Servers discard the entries that are in their snapshots. A server that was down for long gets the snapshot in chunks, although one is lost and one arrives twice.",
+        shows: "Servers discard the entries that are in their snapshots. A server that was down for a long time gets the snapshot in chunks, although one is lost and one arrives twice.",
         script: include_str!("scenarios/snapshot.txt"),
     },
     Scenario {
@@ -84,7 +84,7 @@ pub static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "removed-server",
         title: "Removed, but never told",
-        shows: "A removed server asks for votes again and again. In this variant the others listen, and lose one leader after the other.",
+        shows: "A removed server asks for votes again and again. In this variant the others listen, and lose one leader after another.",
         script: include_str!("scenarios/removed-server.txt"),
     },
     Scenario {
@@ -114,7 +114,7 @@ pub static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "conflict-hint",
         title: "Skipping whole terms",
-        shows: "Over long distances, a leader that goes back one entry at a time needs long to repair a log. With a hint it needs one message per term.",
+        shows: "Over long distances, a leader that goes back one entry at a time takes a long time to repair a log. With a hint it needs one message per term.",
         script: include_str!("scenarios/conflict-hint.txt"),
     },
     Scenario {
@@ -132,7 +132,7 @@ pub static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "disruptive-server",
         title: "One server disturbs the cluster",
-        shows: "A server that does not hear the leader asks for votes in ever higher terms, and deposes one healthy leader after the other.",
+        shows: "A server that does not hear the leader asks for votes in ever higher terms, and deposes one healthy leader after another.",
         script: include_str!("scenarios/disruptive-server.txt"),
     },
     Scenario {
@@ -240,7 +240,7 @@ pub static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "job-stale-reader",
         title: "Job: a reader goes back in time",
-        shows: "Followers answer from what they have applied. A reader that asks one that was cut off gets an older version than before.",
+        shows: "Followers answer from what they have applied. A reader that asks a partitioned follower gets an older version than before.",
         script: include_str!("scenarios/job-stale-reader.txt"),
     },
     Scenario {

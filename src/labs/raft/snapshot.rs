@@ -76,7 +76,7 @@ impl Server {
         self.disk.log.compact(index);
         self.save(cx);
         cx.fire(Rule::TakeSnapshot, || {
-            format!("{count} items of state take the place of entries {from} to {index}")
+            format!("{count} items of state replace entries {from} to {index}")
         });
     }
 
@@ -244,7 +244,7 @@ impl Server {
         incoming.items.extend_from_slice(&chunk.data);
         let count = incoming.items.len() as u32;
         cx.fire(Rule::TakeChunk, || {
-            format!("{count} of {total} items have arrived of the snapshot up to {last}")
+            format!("{count} of {total} items have arrived for the snapshot up to {last}")
         });
         if count < total {
             return SnapshotProgress::Items(count);

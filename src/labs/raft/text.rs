@@ -169,7 +169,7 @@ impl Text for Outcome {
         match self {
             Outcome::Done(answer) => append!(out, "answer: ", answer),
             Outcome::NotLeader(Some(leader)) => append!(out, "not leader; ask ", leader),
-            Outcome::NotLeader(None) => append!(out, "not leader, knows none"),
+            Outcome::NotLeader(None) => append!(out, "not leader; none known"),
         }
     }
 }

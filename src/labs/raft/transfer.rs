@@ -46,7 +46,9 @@ impl Server {
         }
         let deadline = cx.now() + cx.config().election_max;
         cx.fire(Rule::StartTransfer, || {
-            format!("{target} is to lead; no commands are accepted until then, or until {deadline}")
+            format!(
+                "{target} will take over; no commands are accepted until then, or until {deadline}"
+            )
         });
         let Role::Leader { leading, .. } = &mut self.role else { return };
         leading.transfer = Some(Transfer { target, deadline, timeout_now_sent: false });

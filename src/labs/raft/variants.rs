@@ -177,7 +177,7 @@ variants! {
         }
         TransferNeverGivenUp {
             what: "With transfer: a leader that hands over waits for its successor forever.",
-            shows: "The successor is down, and no client is served any more.",
+            shows: "The successor is down, and clients are no longer served.",
             script: include_str!("witnesses/transfer-never-given-up.txt"),
             breaks: "nobody-waits",
         }

@@ -83,7 +83,7 @@ impl Config {
         let longest = latency + Span(self.work.0 * requests) + latency;
         (self.disk_timeout <= longest).then(|| {
             let ms = self.disk_timeout.us() / 1_000;
-            format!("patience_ms is {ms}, but a healthy disk may take {longest} to answer")
+            format!("the disk timeout is {ms} ms, but a healthy disk may take {longest} to answer")
         })
     }
 

@@ -241,7 +241,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "refusals",
         title: "Too many disks are down",
-        shows: "The array accepts no writes that it could not read again, and gives up no record \
+        shows: "The array accepts no writes that it could not read again, and declares no record lost \
                 while disks may come back.",
         script: include_str!("scenarios/refusals.txt"),
     },

@@ -67,7 +67,7 @@ impl Protocol for Node {
             (Node::Array(array), msg) => array.on_disk_message(from, msg, cx),
             (Node::Disk(disk), msg) => disk.on_message(msg, cx),
             (Node::Client(client), Msg::Answer(answer)) => client.on_answer(answer, cx),
-            (Node::Client(_), _) => panic!("a client gets answers only"),
+            (Node::Client(_), _) => panic!("a client receives only responses"),
         }
     }
 

@@ -26,7 +26,7 @@ pub static INVARIANTS: &[Definition] = &[
     },
     Definition {
         name: "keeps-what-it-can",
-        means: "No record is given up while enough chunks are intact to compute it.",
+        means: "No record is declared lost while enough chunks are intact to compute it.",
     },
 ];
 
@@ -279,7 +279,7 @@ impl RaidSpec {
             None => Ok(()),
             Some(_) => {
                 let why = format!(
-                    "record {record} was given up, but {} intact chunks are enough to compute it",
+                    "record {record} was declared lost, but {} intact chunks are enough to compute it",
                     intact.len()
                 );
                 Err(Broken { invariant: "keeps-what-it-can", why })

@@ -21,7 +21,7 @@ variants! {
             breaks: "never-wrong",
         }
         GivesUpEarly {
-            what: "Gives up a record that cannot be computed now, although missing disks may come \
+            what: "Declares a record lost if it cannot be computed now, although missing disks may come \
                    back.",
             shows: "Two disks pause for a moment, and a third has a bad sector. A write overwrites \
                     with zeros what the two still have.",

@@ -70,7 +70,7 @@ impl Config {
         let all = self.capacity * u64::from(self.servers);
         let too_many = !self.is_active_passive() && self.rate > all;
         too_many.then(|| {
-            format!("{} requests a second, but the servers can answer only {all}", self.rate)
+            format!("the load is {} requests/s, but the servers can handle only {all}", self.rate)
         })
     }
 }

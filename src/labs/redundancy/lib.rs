@@ -166,7 +166,7 @@ static SCENARIOS: &[Scenario] = &[
     },
     Scenario {
         id: "two-primaries",
-        title: "Two primaries, and nobody is dead",
+        title: "Two primaries without a crash",
         shows: "Only the link between them is cut. The storage has seen epoch 34 and refuses 33.",
         script: include_str!("scenarios/two-primaries.txt"),
     },
@@ -199,7 +199,7 @@ static SCENARIOS: &[Scenario] = &[
     },
     Scenario {
         id: "printed-two-for-ever",
-        title: "As printed: two primaries for ever",
+        title: "As printed: two primaries forever",
         shows: "The link is restored, but neither primary steps down.",
         script: include_str!("scenarios/printed-two-for-ever.txt"),
     },

@@ -44,7 +44,7 @@ impl PairMember {
         self.pending_claim = Some(number);
         cx.fire(Rule::ClaimLead, || match self.epoch {
             0 => "it knows of no primary".into(),
-            epoch => format!("the last epoch that it knows is {epoch}"),
+            epoch => format!("its last known epoch is {epoch}"),
         });
         cx.send(STORAGE, Msg::Claim { number, replaced: self.was_replaced });
         // Retry if the storage does not answer.

@@ -216,7 +216,7 @@ fn active_active_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     actions.push(SuggestedAction::new(format!("Kill server {last}"), vec![Input::Crash(last)]));
     actions.push(load(if config.rate == safe { safe + config.capacity * 2 / 5 } else { safe }));
     actions.push(SuggestedAction::new(
-        "Slow s1 down",
+        "Slow down s1",
         vec![Input::Fault(server(1), "half-speed".into())],
     ));
     actions
@@ -373,7 +373,7 @@ fn active_passive_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         actions.push(SuggestedAction::new("Check the epoch again", vec![set_param("fencing", 1)]));
     }
     if is_cut(world) {
-        actions.push(SuggestedAction::new("Repair the link", vec![Input::HealAll]));
+        actions.push(SuggestedAction::new("Heal the link", vec![Input::HealAll]));
     } else {
         actions
             .insert(0, SuggestedAction::new("Cut the link between the servers", vec![cut_input()]));
@@ -408,7 +408,7 @@ fn active_passive_headline(world: &World<Node>, lost: u64) -> Option<Headline> {
             },
         ),
         (Some(_), Some(_), None, None) if world.config().is_printed() => point(
-            "The link is repaired, but two servers are still primary".into(),
+            "The link is healed, but two servers are still primary".into(),
             "The course's diagram does not say when a primary steps down.".into(),
         ),
         (Some(_), Some(_), _, Some(paused)) => point(

@@ -141,7 +141,7 @@ impl Client {
         let queued = self.queued_writes;
         if self.write.as_ref().is_some_and(|write| !write.confirmed) {
             return cx.fire(Rule::OneAtATime, || {
-                format!("{queued} writes will be sent with the next message")
+                format!("a batch of {queued} will be sent with the next message")
             });
         }
         self.queued_writes = 0;
@@ -157,7 +157,7 @@ impl Client {
         };
         self.write = Some(write);
         if cx.config().primary {
-            cx.fire(Rule::AskPrimary, || format!("{queued} writes"));
+            cx.fire(Rule::AskPrimary, || format!("a batch of {queued}"));
             cx.send(self.primary, Msg::Write { request, count: queued });
         } else {
             self.send_quorum_write(cx);

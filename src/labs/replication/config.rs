@@ -25,7 +25,7 @@ params! {
         /// How often the first client writes.
         write: Span = Param::of("write_ms", "Write every", "ms", (20, 60_000), 2_000).live();
         /// How many user writes a client sends in one message.
-        batch: u64 = Param::of("batch", "Writes in a message", "", (1, 1_000), 1).live();
+        batch: u64 = Param::of("batch", "Writes per message", "", (1, 1_000), 1).live();
         /// How often each client reads.
         read: Span = Param::of("read_ms", "Read every", "ms", (20, 60_000), 2_000).live();
         /// Whether a client rejects answers that are older than what it has written or read itself, and asks again.
@@ -34,7 +34,7 @@ params! {
         /// is more than N, no later read then returns an older version. This applies only without a primary.
         repair: bool = Param::words("read_repair", "Read repair", SWITCH, 0).live();
         /// How long a client waits for an answer before it asks all replicas.
-        retry: Span = Param::of("retry_ms", "Ask again after", "ms", (10, 60_000), 500);
+        retry: Span = Param::of("retry_ms", "Retry after", "ms", (10, 60_000), 500);
         /// The failover manager replaces a primary that has been silent for this long.
         detect: Span = Param::of("detect_ms", "Failover after", "ms", (20, 60_000), 1_000);
         /// Loss and latency of the links.
@@ -62,13 +62,13 @@ impl Config {
         let ms = |span: Span| span.us() / 1_000;
         if self.retry <= round_trip {
             return Some(format!(
-                "retry_ms is {}: an answer may take {round_trip}",
+                "the retry interval is {} ms, but an answer may take {round_trip}",
                 ms(self.retry)
             ));
         }
         (self.primary && self.heartbeat_interval() <= round_trip).then(|| {
             format!(
-                "detect_ms is {}: four answers from a healthy primary may take {}",
+                "the failover timeout is {} ms, but four answers from a healthy primary may take {}",
                 ms(self.detect),
                 Span(BEATS_PER_TIMEOUT * round_trip.0)
             )

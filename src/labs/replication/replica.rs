@@ -116,7 +116,9 @@ impl Replica {
                 confirmed: 0,
                 pending: Vec::new(),
             });
-            cx.fire(Rule::TakeOver, || format!("it leads epoch {epoch}, and has {has} writes"));
+            cx.fire(Rule::TakeOver, || {
+                format!("it leads epoch {epoch}, and its log has length {has}")
+            });
             self.ship(cx);
             cx.set_timer(Timer::ShipAgain, exactly(cx.config().heartbeat_interval()));
         }
@@ -151,7 +153,7 @@ impl Replica {
             cx.set_timer(Timer::Ship, exactly(lag));
         }
         leading.delayed.push_back((cx.now() + lag, version.number));
-        cx.fire(Rule::AppendWrites, || format!("{count} writes, up to {version}"));
+        cx.fire(Rule::AppendWrites, || format!("a batch of {count}, up to {version}"));
         self.save(cx);
         self.confirm(cx);
     }
@@ -289,7 +291,7 @@ impl Replica {
                 cx.fire(Rule::TakeLog, || match dropped {
                     0 => format!("it has {own} and gets {new}"),
                     _ => format!(
-                        "it gets {new}, and drops {dropped} writes that {from} does not have"
+                        "it gets {new}, and drops {dropped} of its writes, which {from} does not have"
                     ),
                 });
             } else {

@@ -179,15 +179,15 @@ impl Spec<Node> for ReplicationSpec {
         if world.config().primary {
             let mut leading = writable_replicas(world);
             match (leading.next(), leading.next()) {
-                (None, _) => return Some("no replica takes writes".into()),
+                (None, _) => return Some("no replica accepts writes".into()),
                 (Some(one), Some(other)) => {
-                    return Some(format!("{one} and {other} both take writes").into());
+                    return Some(format!("{one} and {other} both accept writes").into());
                 }
                 (Some(_), None) => {}
             }
         }
         if let Some((one, _)) = self.conflict {
-            return Some(format!("two different writes are number {}", one.number).into());
+            return Some(format!("two different writes have number {}", one.number).into());
         }
         let replicas = world.roster().all('n').iter();
         let mut down = replicas.filter(|it| world.condition(**it) == Some(Condition::Down));
@@ -490,7 +490,7 @@ impl ReplicationSpec {
         if is_older(met) {
             let waited_for = replicas - asked + 1;
             let why = format!(
-                "{id} has asked {asked} of {replicas} and got {result}, though {waited_for} had confirmed {met}"
+                "{id} asked {asked} of {replicas} replicas and got {result}, although {waited_for} had confirmed {met}"
             );
             return Err(Broken { invariant: "reads-meet-writes", why });
         }

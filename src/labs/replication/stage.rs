@@ -110,7 +110,7 @@ impl StageBuilder<'_> {
         let (written, confirmed) = self.displayed_write();
         if !confirmed.is_empty() {
             let text = format!(
-                "Write #{} waited for {}: Then it was confirmed",
+                "Write #{} waited for {}, then it was confirmed",
                 written.number,
                 replicas(confirmed.len())
             );
@@ -272,7 +272,7 @@ impl StageBuilder<'_> {
                 1 => {
                     self.set_param_action("Let writes wait for another replica", "write_quorum", 2)
                 }
-                _ => self.set_param_action("Let writes wait for nobody", "write_quorum", 1),
+                _ => self.set_param_action("Confirm writes at once", "write_quorum", 1),
             });
             actions.extend(self.partition_action());
             return actions;
@@ -315,7 +315,7 @@ impl StageBuilder<'_> {
     fn partition_action(&self) -> Option<SuggestedAction> {
         let apart = |id: &NodeId| self.world.is_cut(MANAGER, *id);
         if self.replicas.iter().any(apart) {
-            return Some(SuggestedAction::new("Repair the network", vec![Input::HealAll]));
+            return Some(SuggestedAction::new("Heal the network", vec![Input::HealAll]));
         }
         let alone = vec![self.primary()?, NodeId::client(1)];
         let all = self.world.roster().ids().iter().copied();

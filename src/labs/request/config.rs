@@ -26,7 +26,7 @@ impl Config {
             (self.latency + self.latency, Span(self.timeout.0 * SUSPECT_AFTER_ATTEMPTS));
         (suspect_after <= reply).then(|| {
             format!(
-                "timeout_ms is {}: a reply takes {reply}, and the client suspects after {suspect_after}",
+                "the timeout is {}: a reply takes {reply}, but the client suspects the server after {suspect_after}",
                 self.timeout
             )
         })

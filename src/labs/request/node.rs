@@ -253,7 +253,7 @@ impl Server {
             return cx.fire(Rule::IgnoreOldRequest, || format!("request {last} has arrived since"));
         }
         if number == last && !cx.config().has(Flaw::ForgetsNumbers) {
-            cx.fire(Rule::ReplyAgain, || format!("request {number} was already carried out"));
+            cx.fire(Rule::ReplyAgain, || format!("request {number} was already executed"));
             return cx.send(CLIENT, Msg::Reply(number));
         }
         self.last_request = number;
@@ -287,7 +287,7 @@ impl FromStr for Command {
     fn from_str(text: &str) -> Result<Command, String> {
         match text {
             "pay" => Ok(Command::Pay),
-            _ => Err(format!("`{text}` is not a command; {CLIENT} knows only `pay`")),
+            _ => Err(format!("`{text}` is not a command; {CLIENT} accepts only `pay`")),
         }
     }
 }

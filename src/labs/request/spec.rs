@@ -104,7 +104,7 @@ impl Spec<Node> for RequestSpec {
         log.set_damage(extra + missing, || match extra {
             0 => "a confirmed payment was never charged".into(),
             1 => "the card was charged twice".into(),
-            _ => format!("the card was charged {extra} times too often"),
+            _ => format!("the card was charged {extra} extra times"),
         });
         log.set_wronged((extra + missing > 0).into());
     }

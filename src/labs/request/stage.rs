@@ -186,7 +186,7 @@ fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         [(SERVER, "service"), (CLIENT, "shop")].into_iter().filter_map(repair).collect();
     let is_up = acts.is_empty();
     acts.push(match world.is_cut(SERVER, CLIENT) || world.is_cut(CLIENT, SERVER) {
-        true => SuggestedAction::new("Repair the network", vec![Input::HealAll]),
+        true => SuggestedAction::new("Heal the network", vec![Input::HealAll]),
         false => SuggestedAction::new("Lose all replies", vec![Input::Cut(SERVER, CLIENT)]),
     });
     acts.extend(
@@ -197,8 +197,8 @@ fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
 
 fn headline(payment: &PaymentHistory, is_doubtful: bool) -> Option<Headline> {
     let text = match payment.charges {
-        2.. => "The shop asks again, and the card is charged again",
-        1 if payment.duplicate_detected => "The shop asks again, but the card is charged only once",
+        2.. => "The shop retries, and the card is charged again",
+        1 if payment.duplicate_detected => "The shop retries, but the card is charged only once",
         _ if is_doubtful => "The shop has no reply, so it cannot know whether the card was charged",
         _ => return None,
     };

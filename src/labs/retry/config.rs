@@ -19,7 +19,7 @@ params! {
         /// Requests per second. Batch: how many are sent at once. Closed: how many users there are.
         rate: u64 = Param { default: 20, ..params::RATE };
         /// Number of services between the client and the database. Each of them is also a caller.
-        layers: u8 = Param::of("layers", "Services in between", "", (0, 3), 1);
+        layers: u8 = Param::of("layers", "Service layers", "", (0, 3), 1);
         /// Who retries: only the client, or every caller on the path. As printed: every caller.
         each_layer: bool =
             Param::words("retry_at", "Who retries", &["client", "each-layer"], 0);
@@ -128,7 +128,7 @@ impl Config {
     pub fn warning(&self) -> Option<String> {
         let plan = path::Config::plan(self);
         validate::overload(plan, self.work_time, self.threads)
-            .or_else(|| validate::timeout_too_short("timeout_ms", self.timeout, self.latency))
+            .or_else(|| validate::timeout_too_short("the call timeout", self.timeout, self.latency))
     }
 
     pub fn link(&self) -> LinkSettings {

@@ -253,19 +253,19 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "hedged",
         title: "Hedged requests",
-        shows: "A slow call gets a second one, to a replica. Hardly any user notices the slow database.",
+        shows: "If a call is slow, a second call goes to a replica. Hardly any user notices the slow database.",
         script: include_str!("scenarios/hedged.txt"),
     },
     Scenario {
         id: "lost-answers",
         title: "Lost answers, with idempotency keys",
-        shows: "The client retries, and the database recognizes the request: nothing is done twice.",
+        shows: "The client retries, and the database recognizes the request: nothing is executed twice.",
         script: include_str!("scenarios/lost-answers.txt"),
     },
     Scenario {
         id: "without-keys",
         title: "Lost answers, without idempotency keys",
-        shows: "The request may have been done, so a retry is not safe, and users get errors.",
+        shows: "The request may have been executed, so a retry is not safe, and users get errors.",
         script: include_str!("scenarios/without-keys.txt"),
     },
     Scenario {

@@ -292,7 +292,7 @@ impl Retrier {
                 "0 attempts are allowed, and that would drop every request".into()
             });
         }
-        fire(cx, Rule::FirstCall, || format!("{to} comes next for {}", job.key));
+        fire(cx, Rule::FirstCall, || format!("{to} is the next hop for {}", job.key));
         let hedge = cx.config().hedge;
         let hedge_after = (hedge > Span::ZERO && cx.config().may_retry(self.me)).then_some(hedge);
         self.call(job, to, hedge_after, cx)

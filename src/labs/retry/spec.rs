@@ -40,7 +40,7 @@ pub static INVARIANTS: &[Definition] = &[
     },
     Definition {
         name: "unknown-not-retried",
-        means: "Without idempotency keys, a request that may have been done is not retried.",
+        means: "Without idempotency keys, a request that may have been executed is not retried.",
     },
     Definition {
         name: "sleeps-within-deadline",
@@ -52,14 +52,14 @@ pub static INVARIANTS: &[Definition] = &[
     },
     Definition {
         name: "within-budget",
-        means: "No caller retries without a token of its retry budget.",
+        means: "No caller retries without a token from its retry budget.",
     },
     Definition {
         name: "served-in-time",
         means: "Every request that is served is served before its deadline.",
     },
     Definition { name: "given-up-in-time", means: "No call is abandoned before its timeout." },
-    Definition { name: "done-once", means: "With idempotency keys, no request is done twice." },
+    Definition { name: "done-once", means: "With idempotency keys, no request is executed twice." },
     path::THREADS_HOLD,
     path::QUEUE_HOLDS,
 ];
@@ -206,7 +206,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
 
     fn panels(&self, world: &RetryWorld) -> Vec<Panel> {
         let mut panels = vec![self.histogram(world.now())];
-        panels.extend(path::queue(world, DATABASE, 0, "Queue of the database"));
+        panels.extend(path::queue(world, DATABASE, 0, "Database queue"));
         panels.push(self.flow.panel(world.now()));
         panels.extend(self.flow.latencies.panels(world.now()));
         panels
@@ -323,7 +323,7 @@ fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {
 
 fn check_executed_once(database: &PathNode<Retrier>, config: &Config) -> Result<(), Broken> {
     if config.keys && database.mech.store.duplicates > 0 {
-        return violation("done-once", "the database did a request twice".into());
+        return violation("done-once", "the database executed a request twice".into());
     }
     Ok(())
 }
@@ -369,7 +369,7 @@ fn check_retry(world: &RetryWorld, id: NodeId, node: &PathNode<Retrier>) -> Resu
     }
     if !world.config().keys && may_have_executed(outcome) {
         let why =
-            format!("{id} retries a request that {}, and may have been done", outcome.ended());
+            format!("{id} retries a request that {}, and may have been executed", outcome.ended());
         return violation("unknown-not-retried", why);
     }
     if limit.is_some_and(|limit| slept >= limit) {
@@ -454,7 +454,7 @@ fn check_time_limits(
     {
         return violation(
             "given-up-in-time",
-            format!("{id} gave up a call after {took}, too early"),
+            format!("{id} abandoned a call after {took}, too early"),
         );
     }
     Ok(())

@@ -138,7 +138,7 @@ fn actions(world: &RetryWorld, last: Counts) -> Vec<SuggestedAction> {
     if is_healthy && !fails {
         acts.push(SuggestedAction::new("Pause the database", vec![Input::Pause(DATABASE)]));
         acts.push(SuggestedAction::new(
-            "Make all its work fail",
+            "Make every call fail",
             vec![Input::Fault(DATABASE, "failing 100%".into())],
         ));
     }

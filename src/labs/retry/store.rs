@@ -38,11 +38,13 @@ impl Store {
         }
         if self.executions.contains_key(&key) {
             if cx.config().keys && !cx.config().has(Flaw::ForgetsKeys) {
-                fire(cx, Rule::KnowKey, || format!("{key} is already done"));
+                fire(cx, Rule::KnowKey, || format!("{key} was already executed"));
                 return Step::Answer(Outcome::Ok);
             }
             self.duplicates += 1;
-            fire(cx, Rule::DoTwice, || format!("{key} is already done, and its key is ignored"));
+            fire(cx, Rule::DoTwice, || {
+                format!("{key} was already executed, but its key is ignored")
+            });
         } else if cx.config().is_optimistic() && self.last_write_at.is_some_and(|at| at >= job.came)
         {
             fire(cx, Rule::LoseRace, || format!("the row was written after {key} arrived"));

@@ -118,7 +118,7 @@ fn grpc_a6_counts_only_retryable_failures() {
     };
     assert_eq!(tokens("on", "pattern S", "request invalid"), 10);
     assert_eq!(tokens("on", "pattern F", "request"), 9);
-    assert_eq!(tokens("off", "pattern F", "request"), 10, "it may have been done");
+    assert_eq!(tokens("off", "pattern F", "request"), 10, "the request may have been executed");
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn a_ratio_budget_allows_retries_for_a_tenth_of_the_requests() {
         budget.apply(BudgetEvent::Request);
         made += u32::from(budget.apply(RETRY).is_some());
     }
-    assert_eq!(made, 110, "a tenth, and the ten that it begins with");
+    assert_eq!(made, 110, "10 % of the calls, plus the 10 initial tokens");
 }
 
 #[test]
@@ -210,7 +210,7 @@ fn arrival_times_do_not_depend_on_retry_jitter() {
                 moments.push(run.now());
             }
         }
-        assert!(run.spec().flow().again > 0, "nothing was tried again");
+        assert!(run.spec().flow().again > 0, "no request was retried");
         moments
     };
     assert_eq!(arrival_times("none"), arrival_times("full"));
@@ -285,7 +285,9 @@ fn a_callee_never_gets_more_time_than_its_caller() {
     let (mut sent_limits, mut has_events) = (Vec::new(), true);
     while has_events {
         let requests = run.world().last_sent().filter_map(|(flight, msg)| match msg {
-            Msg::Request(request) => Some((flight.to, request.left.expect("deadlines travel"))),
+            Msg::Request(request) => {
+                Some((flight.to, request.left.expect("deadlines are propagated")))
+            }
             _ => None,
         });
         sent_limits.extend(requests);
@@ -335,7 +337,7 @@ fn rt_5_retries_at_every_layer_multiply() {
         inject_fault(&mut run, "pattern F");
         run.apply(&Input::Command(CLIENT, "request".into())).unwrap();
         run_for(&mut run, Span::from_secs(60));
-        assert_eq!(run.spec().flow().total.reached, calls, "{layers} services between");
+        assert_eq!(run.spec().flow().total.reached, calls, "{layers} intermediate services");
     }
 }
 

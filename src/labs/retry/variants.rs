@@ -87,7 +87,7 @@ const PRINTED_WITNESSES: &[Witness] = &[
     },
     Witness {
         flaw: "RT-4, done again",
-        shows: "Nobody knows whether the request was done. It is sent four times, and done four times.",
+        shows: "Nobody knows whether the request was executed. It is sent four times, and executed four times.",
         script: include_str!("witnesses/rt-4-twice.txt"),
         breaks: "unknown-not-retried",
     },

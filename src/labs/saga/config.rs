@@ -61,6 +61,7 @@ impl Config {
             true => "every step will count as failed",
             false => "healthy services will be suspected",
         };
-        suspects.then(|| format!("timeout_ms is {timeout}, but an answer takes {answer}: {result}"))
+        suspects
+            .then(|| format!("the timeout is {timeout}, but an answer takes {answer}: {result}"))
     }
 }

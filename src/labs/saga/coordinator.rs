@@ -133,7 +133,7 @@ impl Coordinator {
                 self.enter_phase(Phase::AwaitingOutcome, step, transfer, cx);
             }
             (Operation::Do, true) if step < last => {
-                cx.fire(Rule::NextStep, || format!("{from} has carried out step {}", step + 1));
+                cx.fire(Rule::NextStep, || format!("{from} has executed step {}", step + 1));
                 self.enter_phase(Phase::Executing, step + 1, transfer, cx);
             }
             (Operation::Do, true) => {
@@ -201,7 +201,7 @@ impl Coordinator {
             Phase::Executing if self.timeouts >= tries && !cx.config().is_choreography() => {
                 cx.fire(Rule::UnknownOutcome, || {
                     format!(
-                        "it is unknown whether step {} of transfer {transfer} was carried out",
+                        "it is unknown whether step {} of transfer {transfer} was executed",
                         step + 1
                     )
                 });

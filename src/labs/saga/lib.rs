@@ -112,16 +112,16 @@ pub static LAB: Lab = Lab {
         Promise::new("Leave money missing from both accounts", "not middle")
             .lasting(Span::from_secs(10))
             .with_actions(&["refuse", "refuse-undo", "drop", "delay", "spend"]),
-        Promise::new("Carry out a step twice", "done-once").relying_on(Assumption::DisksSurvive),
+        Promise::new("Execute a step twice", "done-once").relying_on(Assumption::DisksSurvive),
     ],
     selectors: spec::SELECTORS,
     commands: &[
         Definition { name: "transfer", means: "Start a transfer now." },
-        Definition { name: "spend", means: "The owner of the account spends 30." },
+        Definition { name: "spend", means: "The owner of the account spends $30." },
         Definition { name: "mend", means: "Stop refusing requests, and refund what was spent." },
     ],
     faults: &[
-        Definition { name: "refuse", means: "Refuse every step that is requested from it." },
+        Definition { name: "refuse", means: "Refuse every requested step." },
         Definition { name: "refuse-undo", means: "Refuse every undo." },
     ],
     targets: &[
@@ -156,14 +156,14 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "everybody-sees-the-middle",
         title: "Others see the intermediate state",
-        shows: "Nothing goes wrong. Still, during each transfer 30 are in neither account for a \
+        shows: "Nothing goes wrong. Still, during each transfer $30 is in neither account for a \
                 moment.",
         script: include_str!("scenarios/everybody-sees-the-middle.txt"),
     },
     Scenario {
         id: "one-step-back-after-the-other",
         title: "Compensation in reverse order",
-        shows: "Ben's bank refuses. The steps carried out so far are undone, the last one first.",
+        shows: "Ben's bank refuses. The steps executed so far are undone, the last one first.",
         script: include_str!("scenarios/one-step-back-after-the-other.txt"),
     },
     Scenario {
@@ -176,14 +176,14 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "a-crash-in-the-middle",
         title: "The coordinator crashes during a transfer",
-        shows: "The transfer service crashes while 30 are in neither account. It resumes the \
+        shows: "The transfer service crashes while $30 is in neither account. It resumes the \
                 transfer from its disk.",
         script: include_str!("scenarios/a-crash-in-the-middle.txt"),
     },
     Scenario {
         id: "spent-before-it-was-his",
         title: "Spent before the transfer was final",
-        shows: "Ben gets the 30 and spends all his money. Then the transfer has to be undone.",
+        shows: "Ben gets the $30 and spends all his money. Then the transfer has to be undone.",
         script: include_str!("scenarios/spent-before-it-was-his.txt"),
     },
     Scenario {
@@ -195,13 +195,13 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "printed-gives-up",
         title: "As printed: the undo is tried once",
-        shows: "The code prints \"Compensation failed\", and 30 are lost forever.",
+        shows: "The code prints \"Compensation failed\", and $30 is lost forever.",
         script: include_str!("scenarios/printed-gives-up.txt"),
     },
     Scenario {
         id: "printed-makes-money",
         title: "As printed: money appears from nowhere",
-        shows: "The message that undoes the payment arrives twice, and Anna has 130.",
+        shows: "The message that undoes the payment arrives twice, and Anna has $130.",
         script: include_str!("scenarios/printed-makes-money.txt"),
     },
 ];

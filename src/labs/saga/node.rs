@@ -96,7 +96,7 @@ impl Protocol for Node {
 
     fn accepts_fault(me: NodeId, _fault: &Fault) -> Result<(), String> {
         match me {
-            COORDINATOR => Err(format!("{me} carries out no steps; s1 to s4 do")),
+            COORDINATOR => Err(format!("{me} executes no steps; s1 to s4 do")),
             _ => Ok(()),
         }
     }

@@ -27,13 +27,13 @@ pub static INVARIANTS: &[Definition] = &[
         name: "all-or-nothing",
         means: "When a transfer is over, either all of its steps are done, or none is.",
     },
-    Definition { name: "done-once", means: "No step is carried out twice for one transfer." },
+    Definition { name: "done-once", means: "No step is executed twice for one transfer." },
 ];
 
 goals! {
     Served: "Every transfer completes or is undone, and no money is missing.",
     Over: "No transfer is in progress.",
-    Kept: "The last transfer is over and was carried out.",
+    Kept: "The last transfer has completed successfully.",
     Middle: "The two accounts do not add up to the full amount at this moment.",
     Undoing: "Steps of a transfer are being undone.",
 }
@@ -95,7 +95,7 @@ impl Spec<Node> for SagaSpec {
                     let last = &mut self.last_executed[usize::from(node.number()) - 1];
                     if *last == transfer {
                         twice = Some(format!(
-                            "{node} has carried out its step of transfer {transfer} twice"
+                            "{node} has executed its step of transfer {transfer} twice"
                         ));
                     }
                     *last = transfer;
@@ -120,12 +120,12 @@ impl Spec<Node> for SagaSpec {
         match journal(world).phase {
             Phase::Undoing => Some("a transfer cannot be completed and is being undone".into()),
             _ if live_journal(world).is_none() && missing_money(world) != self.lost_money => {
-                Some("30 are in neither account, and the transfer service is down".into())
+                Some("$30 is in neither account, and the transfer service is down".into())
             }
             _ => match self.lost_money {
                 0 => None,
-                1.. => Some(format!("{} are lost", self.lost_money).into()),
-                _ => Some(format!("{} appeared from nowhere", -self.lost_money).into()),
+                1.. => Some(format!("${} is lost", self.lost_money).into()),
+                _ => Some(format!("${} appeared from nowhere", -self.lost_money).into()),
             },
         }
     }
@@ -162,8 +162,8 @@ impl Spec<Node> for SagaSpec {
             log.send(request);
         }
         log.set_damage(self.lost_money.unsigned_abs().div_ceil(AMOUNT), || match self.lost_money {
-            1.. => format!("{} are lost", self.lost_money),
-            _ => format!("{} appeared from nowhere", -self.lost_money),
+            1.. => format!("${} is lost", self.lost_money),
+            _ => format!("${} appeared from nowhere", -self.lost_money),
         });
         log.set_wronged((self.lost_money != 0).into());
     }
@@ -209,12 +209,12 @@ impl Spec<Node> for SagaSpec {
         let (over, missing) = (journal.phase.is_finished(), missing_money(world));
         let truth = match missing {
             0 => "nothing is missing".to_string(),
-            1.. => format!("{missing} are in neither account"),
-            _ => format!("{} too many", -missing),
+            1.. => format!("${missing} is in neither account"),
+            _ => format!("${} too much", -missing),
         };
         vec![Belief {
             about: "the money",
-            believes: if over { "nothing is missing" } else { "30 may be in transfer" }.into(),
+            believes: if over { "nothing is missing" } else { "$30 may be in transit" }.into(),
             right: !over || missing == 0,
             truth: truth.clone().into(),
             note: truth,
@@ -245,8 +245,10 @@ fn transfer_deadline(world: &World<Node>) -> Span {
 fn check_finished(world: &World<Node>, journal: Journal) -> Result<(), Broken> {
     let missing = missing_money(world);
     if missing != 0 {
-        let why =
-            format!("the accounts have {} instead of {TOTAL_MONEY}", TOTAL_MONEY as i64 - missing);
+        let why = format!(
+            "the accounts have ${} instead of ${TOTAL_MONEY}",
+            TOTAL_MONEY as i64 - missing
+        );
         return Err(Broken { invariant: "money-conserved", why });
     }
     let is_done = |step: &usize| {

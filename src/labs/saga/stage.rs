@@ -232,12 +232,12 @@ fn headline(world: &World<Node>, journal: Journal, missing: i64) -> Option<Headl
         phase if phase.is_finished() && missing > 0 && up => (
             Priority::Point,
             format!("The transfer is over, and ${missing} is lost forever"),
-            format!("Both accounts have ${sum} together, and no service looks for the rest."),
+            format!("The accounts total ${sum}, and no service looks for the rest."),
         ),
         phase if phase.is_finished() && missing < 0 && up => (
             Priority::Point,
             format!("The transfer is over, and ${} has appeared from nowhere", -missing),
-            format!("Both accounts have ${sum} together."),
+            format!("The accounts total ${sum}."),
         ),
         _ if !up && missing != 0 => (
             Priority::Point,
@@ -247,17 +247,17 @@ fn headline(world: &World<Node>, journal: Journal, missing: i64) -> Option<Headl
         Phase::Undoing if stuck => (
             Priority::Point,
             "The undo fails and is retried until it works".into(),
-            format!("Until then both accounts have only ${sum} together."),
+            format!("Until then the accounts total only ${sum}."),
         ),
         Phase::Undoing => (
             Priority::Point,
             "The transfer cannot be completed: its steps are undone, the last one first".into(),
-            format!("Both accounts have ${sum} together at this moment."),
+            format!("The accounts currently total ${sum}."),
         ),
         _ if missing > 0 => (
             Priority::Notable,
             format!("${missing} is in neither account at this moment, and others can see that"),
-            format!("Both accounts have ${sum} together."),
+            format!("The accounts total ${sum}."),
         ),
         _ => return None,
     };

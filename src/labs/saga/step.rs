@@ -139,7 +139,7 @@ impl Step {
             cx.activate_fault("refuse");
             cx.fire(Rule::RefuseStep, || match self.refuses {
                 true => format!("it refuses every step, including that of transfer {transfer}"),
-                false => format!("the balance is only {money}, too low for transfer {transfer}"),
+                false => format!("the balance is only ${money}, too low for transfer {transfer}"),
             });
             return false;
         }
@@ -151,7 +151,7 @@ impl Step {
         self.record.state = State::Done;
         cx.fire(Rule::CarryOut, || match takes {
             Some(_) => format!(
-                "transfer {transfer} changes the balance from {money} to {}",
+                "transfer {transfer} changes the balance from ${money} to ${}",
                 self.record.balance
             ),
             None => format!("transfer {transfer} needs this step"),
@@ -175,13 +175,13 @@ impl Step {
                 self.record.state = State::Undone;
             }
             cx.fire(Rule::NothingToUndo, || {
-                format!("the step of transfer {transfer} was not carried out here")
+                format!("the step of transfer {transfer} was not executed here")
             });
         } else if self.refuses_undo || takes == Some(false) && money < AMOUNT {
             cx.activate_fault("refuse-undo");
             cx.fire(Rule::CannotUndo, || match self.refuses_undo {
                 true => format!("it refuses every undo, including that of transfer {transfer}"),
-                false => format!("only {money} are left, too little to undo transfer {transfer}"),
+                false => format!("only ${money} is left, too little to undo transfer {transfer}"),
             });
             return false;
         } else {
@@ -193,7 +193,7 @@ impl Step {
             self.record.state = State::Undone;
             cx.fire(Rule::UndoStep, || match takes {
                 Some(_) => format!(
-                    "undoing transfer {transfer} changes the balance from {money} to {}",
+                    "undoing transfer {transfer} changes the balance from ${money} to ${}",
                     self.record.balance
                 ),
                 None => format!("transfer {transfer} is being undone"),
@@ -280,7 +280,7 @@ impl Step {
                 self.record.balance += spent;
                 (self.refuses, self.refuses_undo) = (false, false);
                 cx.fire(Rule::Mend, || {
-                    format!("it no longer refuses requests, and {spent} are refunded")
+                    format!("it no longer refuses requests, and ${spent} is refunded")
                 });
                 self.save(cx);
             }
@@ -294,14 +294,14 @@ impl Step {
         let locked = if arrives && cx.config().locks { AMOUNT } else { 0 };
         if money < AMOUNT + locked {
             return cx.fire(Rule::CannotSpend, || match locked {
-                0 => format!("the balance is only {money}"),
-                _ => format!("{locked} of the {money} are locked until their transfer is final"),
+                0 => format!("the balance is only ${money}"),
+                _ => format!("${locked} of the ${money} is locked until its transfer is final"),
             });
         }
         self.record.balance -= AMOUNT;
         self.record.spent += AMOUNT;
         cx.fire(Rule::Spend, || {
-            format!("the owner spends 30, which leaves {}", self.record.balance)
+            format!("the owner spends $30, which leaves ${}", self.record.balance)
         });
         self.save(cx);
     }

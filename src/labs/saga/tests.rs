@@ -147,7 +147,7 @@ fn locked_money_cannot_be_spent_until_the_transfer_is_final() {
         run_until(run.as_mut(), Time::ZERO + Span::from_ms(1));
         run.apply(&Input::Fault(NodeId::new('s', 4), "refuse".into())).unwrap();
         while run.find("asked") != Some(NodeId::new('s', 4)) {
-            assert!(run.skip(), "the transfer comes to its last step");
+            assert!(run.skip(), "the transfer reaches its last step");
         }
         for _ in 0..3 {
             run.apply(&Input::Command(BEN, "spend".into())).unwrap();

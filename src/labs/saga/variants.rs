@@ -4,7 +4,7 @@ use faultline_kit::Witness;
 use faultline_kit::variants;
 
 variants! {
-    corrected: "Saves each step before it is requested, carries it out once, and retries an undo \
+    corrected: "Saves each step before it is requested, executes it once, and retries an undo \
                 until it works.",
     as_printed: "The course's CompensationManager: it keeps the completed steps only in memory and \
                  tries each undo once.",
@@ -17,8 +17,8 @@ variants! {
             breaks: "money-conserved",
         }
         SkipsUnknown {
-            what: "A step without an answer counts as not carried out.",
-            shows: "The 30 were taken, but the answer was lost. The earlier steps are undone, but \
+            what: "A step without an answer counts as not executed.",
+            shows: "The $30 was withdrawn, but the answer was lost. The earlier steps are undone, but \
                     this one is not.",
             script: include_str!("witnesses/answer-lost.txt"),
             breaks: "money-conserved",
@@ -31,12 +31,12 @@ variants! {
         }
         NoKeys {
             what: "Steps do not check whether they have already handled a request.",
-            shows: "One message arrives twice, and 30 are taken twice.",
+            shows: "One message arrives twice, and $30 is withdrawn twice.",
             script: include_str!("witnesses/twice.txt"),
             breaks: "done-once",
         }
         LateStep {
-            what: "A request that arrives after its undo is carried out.",
+            what: "A request is executed even if it arrives after its undo.",
             shows: "The request to record the transfer is late. The transfer was undone long ago, \
                     but now there is a record of it.",
             script: include_str!("witnesses/late.txt"),
@@ -48,14 +48,14 @@ variants! {
 const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "SA-1",
-        shows: "Anna has paid, but the answer is lost. The code prints \"Transfer failed\", and 30 \
-                are missing.",
+        shows: "Anna has paid, but the answer is lost. The code prints \"Transfer failed\", and $30 \
+                is missing.",
         script: include_str!("witnesses/answer-lost.txt"),
         breaks: "money-conserved",
     },
     Witness {
         flaw: "SA-2",
-        shows: "The undo fails once. The code prints an error and forgets the 30.",
+        shows: "The undo fails once. The code prints an error and forgets the $30.",
         script: include_str!("witnesses/undo-fails.txt"),
         breaks: "money-conserved",
     },
@@ -67,7 +67,7 @@ const PRINTED_WITNESSES: &[Witness] = &[
     },
     Witness {
         flaw: "SA-5",
-        shows: "The undo is carried out twice, and Anna has 130.",
+        shows: "The undo is executed twice, and Anna has $130.",
         script: include_str!("witnesses/undone-twice.txt"),
         breaks: "money-conserved",
     },

@@ -102,8 +102,9 @@ impl Config {
     /// Returns a warning if the settings overload the service or make every request time out.
     pub fn warning(&self) -> Option<String> {
         let plan = path::Config::plan(self);
-        validate::overload(plan, self.work_time, self.threads)
-            .or_else(|| validate::timeout_too_short("patience_ms", self.user_timeout, self.latency))
+        validate::overload(plan, self.work_time, self.threads).or_else(|| {
+            validate::timeout_too_short("the users' timeout", self.user_timeout, self.latency)
+        })
     }
 
     pub fn link(&self) -> LinkSettings {

@@ -129,7 +129,10 @@ pub static LAB: Lab = Lab {
         path::REQUEST_INVALID,
         path::BATCH,
         path::MEND,
-        Definition { name: "peek", means: "A load balancer asks the service whether it has room." },
+        Definition {
+            name: "peek",
+            means: "A load balancer asks the service whether it has spare capacity.",
+        },
     ],
     faults: &[path::SLOW, path::FAILING, path::PATTERN, path::CAPACITY, path::DROP, path::DELAY],
     targets: &[path::CLIENT_TARGET, path::SERVER_TARGET, Recipients::kind('s', &["peek"])],
@@ -216,14 +219,14 @@ static SCENARIOS: &[Scenario] = &[
     },
     Scenario {
         id: "a-swept-curve",
-        title: "Goodput over load, with shedding",
+        title: "Goodput versus load, with shedding",
         shows: "The load rises to twice the capacity. Low-priority requests are rejected, and goodput stays as high as throughput.",
         script: include_str!("scenarios/a-swept-curve.txt"),
     },
     Scenario {
         id: "a-curve-that-collapses",
-        title: "Goodput over load, without shedding",
-        shows: "The same load, and no request is rejected: throughput stays, and goodput falls to zero.",
+        title: "Goodput versus load, without shedding",
+        shows: "The same load, and no request is rejected: throughput stays high, and goodput falls to zero.",
         script: include_str!("scenarios/a-curve-that-collapses.txt"),
     },
 ];

@@ -118,7 +118,7 @@ impl Mechanism for Shedder {
                 Some(_) if left == Span::ZERO => {
                     let (key, age) = (job.key, now.since(job.came));
                     fire(cx, Rule::DropExpired, || {
-                        format!("{key} has been here for {age}, and no time is left")
+                        format!("{key} has been in the service for {age}, and no time is left")
                     });
                     Step::Answer(Outcome::Expired)
                 }
@@ -187,7 +187,7 @@ impl Mechanism for Shedder {
         };
         fire(cx, rule, || match room {
             Some(room) if rule == Rule::RefuseClass => {
-                format!("it has {in_service} requests, and room for {room} at class {class}")
+                format!("it has {in_service} requests, and the limit for class {class} is {room}")
             }
             Some(room) => format!("it has {in_service} requests, and the limit is {room}"),
             None => format!("it has {in_service} requests, and this one is of class {class}"),
@@ -230,7 +230,7 @@ impl Mechanism for Shedder {
         }
         if newest {
             fire(cx, Rule::NewestFirst, || {
-                format!("{key} is the newest, and {} older requests wait", queue.len())
+                format!("{key} is the newest, and {} older requests are waiting", queue.len())
             });
         }
         Dequeue::Take(id)
@@ -394,7 +394,7 @@ impl Shedder {
         if load.busy >= load.room.threads {
             let waiting = load.waiting;
             fire(cx, Rule::PrintedNotSeen, || {
-                format!("{waiting} requests wait already, and none of them is counted")
+                format!("{waiting} requests are already waiting, and none of them is counted")
             });
             self.last_decision = None;
             return Ok(());

@@ -37,7 +37,7 @@ pub static INVARIANTS: &[Definition] = &[
     },
     Definition {
         name: "served-fresh",
-        means: "Work starts only on requests whose users still wait.",
+        means: "Work starts only on requests whose users are still waiting.",
     },
     Definition { name: "counted-once", means: "No request is counted twice." },
     path::THREADS_HOLD,
@@ -46,7 +46,7 @@ pub static INVARIANTS: &[Definition] = &[
 
 goals! {
     Serving: "At least 9 of 10 requests in the last second were served.",
-    Working: "Some request was served in the last second, or there was none.",
+    Working: "In the last second, at least one request was served, or none arrived.",
     ImportantServed: "At least 9 of 10 important requests in the last second were served.",
     Goodput: "In the last second, goodput was at least 80 % of the service's capacity, or nearly as high as \
         the load.",
@@ -144,7 +144,7 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
     }
 
     fn weakness(&self, _: &ShedWorld) -> Option<&'static str> {
-        Some("peaks in the load")
+        Some("load spikes")
     }
 
     fn holds(&self, goal: &str, world: &ShedWorld) -> Option<bool> {

@@ -130,7 +130,7 @@ fn vegas_grows_without_a_queue_and_shrinks_with_a_long_one() {
     assert_eq!(next(10, 20, true), 20, "so does a new minimum");
     assert_eq!(next(10, 20, false), 26, "no queue: 6 · log₁₀ more, which is a whole number");
     assert_eq!(next(20, 40, false), 25, "half of them wait");
-    assert_eq!(next(20, 1, false), 25, "hardly used");
+    assert_eq!(next(20, 1, false), 25, "the limit is barely used");
     assert_eq!(next(10, 1, true), 24, "dropped");
 }
 
@@ -141,7 +141,7 @@ fn gradient2_grows_at_constant_latency_and_shrinks_when_latency_rises() {
     let steady = limit.current().unwrap();
     assert!(steady > 20, "constant latency: {steady}");
     (0..20).for_each(|_| limit.record_sample(MS(100), 150, false));
-    assert!(limit.current().unwrap() < steady, "ten times as long");
+    assert!(limit.current().unwrap() < steady, "the limit falls when latency is ten times as high");
 }
 
 #[test]

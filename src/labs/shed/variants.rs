@@ -43,7 +43,7 @@ variants! {
             script: include_str!("witnesses/off-by-one.txt"),
             breaks: path::QUEUE_HOLDS.name,
             flaw: "off-by-one, goodput",
-            shows: "More requests are served in time than one thread can do.",
+            shows: "More requests are served in time than one thread can handle.",
             script: include_str!("witnesses/off-by-one.txt"),
             breaks: "goodput-within-capacity",
         }

@@ -91,7 +91,7 @@ impl Host {
                 let known = self.ready_incarnation() == Some(incarnation);
                 if !known {
                     cx.fire(Rule::RefuseOldSession, || {
-                        format!("the session is with incarnation {incarnation}, which has ended")
+                        format!("the session belongs to incarnation {incarnation}, which has ended")
                     });
                 }
                 cx.send(from, Msg::Answer { client, number, known });
@@ -148,7 +148,7 @@ impl Host {
             started_at: since,
         });
         cx.fire(Rule::RunProcess, || {
-            format!("{me} begins incarnation {incarnation} with empty memory")
+            format!("{me} starts incarnation {incarnation} with empty memory")
         });
         cx.send(SUPERVISOR, Msg::Spawned { incarnation });
         cx.set_timer(Timer::Up, exactly(cx.config().start));

@@ -201,7 +201,7 @@ static SCENARIOS: &[Scenario] = &[
     },
     Scenario {
         id: "one-for-one-is-too-few",
-        title: "One-for-one restarts too few",
+        title: "One-for-one is not enough",
         shows: "w2 and w3 each have a session with the process before them. Only w1 is restarted, so w2 is ready but cannot serve.",
         script: include_str!("scenarios/one-for-one-is-too-few.txt"),
     },
@@ -225,7 +225,7 @@ static SCENARIOS: &[Scenario] = &[
     },
     Scenario {
         id: "printed-restarts-for-ever",
-        title: "As printed: restarts without end",
+        title: "As printed: endless restarts",
         shows: "The limit is three restarts, but only successful ones are counted, and none succeeds.",
         script: include_str!("scenarios/printed-restarts-for-ever.txt"),
     },

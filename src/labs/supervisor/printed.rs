@@ -86,7 +86,7 @@ impl PrintedSupervisor {
 
     pub fn set_clock_back(&mut self, span: Span, cx: &mut Cx<'_, Node>) {
         self.clock_offset += span;
-        cx.fire(Rule::PrintedClockBack, || format!("time.time() is {span} less than before"));
+        cx.fire(Rule::PrintedClockBack, || format!("time.time() has jumped back by {span}"));
     }
 
     pub fn inject_race(&mut self, cx: &mut Cx<'_, Node>) {
@@ -129,7 +129,9 @@ impl PrintedSupervisor {
             }
             Timer::Grace(node) => {
                 let index = self.index_of(node);
-                cx.fire(Rule::PrintedStart, || format!("the sleep for {node} is over"));
+                cx.fire(Rule::PrintedStart, || {
+                    format!("the sleep before starting {node} has ended")
+                });
                 self.send_start(index, cx);
                 if std::mem::take(&mut self.managers[index].is_racing) {
                     cx.fire(Rule::PrintedStart, || {

@@ -165,7 +165,7 @@ impl Supervisor {
         (child.incarnation, child.up) = (incarnation, false);
         let node = child.node;
         cx.cancel_timer(Timer::Silent(node));
-        cx.fire(Rule::StartChild, || format!("{node} begins incarnation {incarnation}"));
+        cx.fire(Rule::StartChild, || format!("{node} starts incarnation {incarnation}"));
         cx.send(node, Msg::Start { incarnation, tie });
         cx.set_timer(Timer::Ready(node), exactly(cx.config().readiness_timeout()));
         self.activity = Activity::Starting { child: index, end, since: now };
@@ -397,7 +397,7 @@ impl Supervisor {
                 self.activity = Activity::GivenUp { acknowledged: true };
                 cx.cancel_timer(Timer::Page);
                 cx.fire(Rule::OperatorKnows, || {
-                    format!("the operator knows of escalation {number}")
+                    format!("the operator has confirmed escalation {number}")
                 });
                 self.save(cx);
             }

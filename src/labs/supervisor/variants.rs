@@ -28,7 +28,7 @@ variants! {
         }
         NoBackoff {
             what: "Restarts without backoff.",
-            shows: "The configuration is bad, and all attempts are used up within a moment.",
+            shows: "The configuration is bad, and all attempts are used up almost at once.",
             script: include_str!("witnesses/sv-1.txt"),
             breaks: "waits-before-restart",
         }

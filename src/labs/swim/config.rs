@@ -17,7 +17,7 @@ params! {
         all_to_all: bool = Param::words("detector", "Detector", &["swim", "all-to-all"], 0);
         /// In turn: the order is shuffled in each round, so no member is left out for longer than two rounds.
         /// Random: a new random choice in each period.
-        random: bool = Param::words("probing", "Whom to probe", &["in-turn", "random"], 0);
+        random: bool = Param::words("probing", "Probe order", &["in-turn", "random"], 0);
         /// The time between two probes of a node.
         period: Span = Param::of("period_ms", "Period", "ms", (20, 10_000), 200).live();
         /// How long a node waits for a direct answer before it asks other members to probe.
@@ -80,7 +80,7 @@ impl Config {
         let answer = latency + latency;
         (!self.all_to_all && period <= answer).then(|| {
             format!(
-                "period_ms is {period}, but with a latency of up to {latency} an answer may take \
+                "the period is {period}, but with a latency of up to {latency} an answer may take \
                  {answer}"
             )
         })
@@ -124,6 +124,6 @@ impl Config {
 pub fn check_timeout(timeout: Span, period: Span) -> Result<(), String> {
     let fits = timeout < period;
     fits.then_some(()).ok_or(
-        "timeout_ms must be below period_ms, or there is no time to ask other members".into(),
+        "the ping timeout must be shorter than the period, or there is no time to ask other members".into(),
     )
 }

@@ -136,7 +136,9 @@ impl Node {
             (suspicion.timeout(needed, least, most), cx.now().since(suspicion.since));
         let (node, by) = (update.node, update.origin);
         cx.fire(Rule::Confirm, || {
-            format!("{by} got no answer from {node} either, so it has {lasts} in all")
+            format!(
+                "{by} got no answer from {node} either, so the suspicion lasts {lasts} in total"
+            )
         });
         cx.set_timer(Timer::Suspect(node), exactly(remaining_wait(lasts, elapsed)));
         self.enqueue_gossip(update, cx);

@@ -248,7 +248,7 @@ impl Node {
             self.last_sequence_number += 1;
             let number = self.last_sequence_number;
             self.probe = Some(Probe { target, number });
-            cx.fire(Rule::Probe, || format!("it is the turn of {target}"));
+            cx.fire(Rule::Probe, || format!("it is {target}'s turn"));
             self.send(target, Kind::Ping(number), cx);
             cx.set_timer(Timer::Answer, exactly(cx.config().timeout));
         }
@@ -306,11 +306,11 @@ impl Node {
         if self.probe.is_some_and(|probe| probe.number == number) {
             self.probe = None;
             cx.cancel_timer(Timer::Answer);
-            return cx.fire(Rule::HearAnswer, || format!("{from} has answered ping no. {number}"));
+            return cx.fire(Rule::HearAnswer, || format!("{from} has answered ping {number}"));
         }
         let relayed = self.relayed_probes.iter().position(|(own, ..)| *own == number);
         let Some(index) = relayed else {
-            return cx.fire(Rule::IgnoreAnswer, || format!("ping no. {number} is no longer open"));
+            return cx.fire(Rule::IgnoreAnswer, || format!("ping {number} is no longer pending"));
         };
         let (_, requester, requester_number) = self.relayed_probes.remove(index);
         cx.fire(Rule::PassOn, || {
@@ -354,7 +354,7 @@ impl Node {
             self.relayed_probes.remove(0);
         }
         self.relayed_probes.push((number, from, requester_number));
-        cx.fire(Rule::Help, || format!("{from} has no answer from {target}"));
+        cx.fire(Rule::Help, || format!("{from} got no answer from {target}"));
         self.send(target, Kind::Ping(number), cx);
     }
 

@@ -23,7 +23,7 @@ pub static INVARIANTS: &[Definition] = &[
     Definition {
         name: "time-to-refute",
         means: "Before a node declares a suspect failed, the suspect has had its full time to \
-                refute this very suspicion.",
+                refute that suspicion.",
     },
     Definition {
         name: "own-incarnation",
@@ -34,7 +34,7 @@ pub static INVARIANTS: &[Definition] = &[
 goals! {
     AllJudgedRight: pairs::ALL_JUDGED_RIGHT.means,
     NobodyFailed: "No node that is up considers another one failed.",
-    NoFalseAlarm: "So far, no node that could be heard was declared failed.",
+    NoFalseAlarm: "So far, no healthy, reachable node was declared failed.",
     NeverSuspected: "So far, no node was suspected.",
 }
 

@@ -36,7 +36,7 @@ pub static INVARIANTS: &[Definition] = &[
 /// The conditions that scripts can use.
 pub static GOALS: &[Definition] = &[Definition {
     name: "goal-met",
-    means: "The requests of the latest five seconds meet every goal of the design.",
+    means: "The requests in the last five seconds meet every goal of the design.",
 }];
 
 /// The roles that scripts can use in place of a node.
@@ -89,9 +89,9 @@ impl Symptom {
         match self {
             Symptom::Ejected => "a replica is out of rotation",
             Symptom::OpenBreaker => "a breaker is open",
-            Symptom::Abandoned => "requests wait whose callers have left",
+            Symptom::Abandoned => "abandoned requests are still queued",
             Symptom::Redelivery => "jobs are delivered again",
-            Symptom::Fallback => "optional calls are left out",
+            Symptom::Fallback => "optional calls are skipped",
         }
     }
 }
@@ -222,7 +222,7 @@ impl SystemSpec {
             Role::Cache(cache) if cache.last_hit_age > cache.ttl && has_fired(Rule::Hit) => broken(
                 "fresh-hits",
                 format!(
-                    "{id} served an entry that is {} old, with a ttl of {}",
+                    "{id} served an entry that is {} old, with a TTL of {}",
                     cache.last_hit_age, cache.ttl
                 ),
             ),

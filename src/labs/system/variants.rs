@@ -10,7 +10,7 @@ faultline_kit::variants! {
             breaks: "within-bounds",
         }
         AnswersOnTimeout {
-            what: "A part sends an error when one of its calls times out, and still goes on with the request.",
+            what: "A part sends an error when one of its calls times out, but continues to process the request.",
             shows: "A request is answered at the timeout, and again when its work ends.",
             script: include_str!("witnesses/answers-on-timeout.txt"),
             breaks: "answered-once",

@@ -90,9 +90,9 @@ impl Config {
 
     /// Returns a warning if a timeout is too short for any call to succeed.
     pub fn warning(&self) -> Option<String> {
-        validate::timeout_too_short("timeout_ms", self.timeout, self.latency).or_else(|| {
-            validate::timeout_too_short("bank_timeout_ms", self.bank_timeout, self.latency)
-        })
+        validate::timeout_too_short("the feature timeout", self.timeout, self.latency).or_else(
+            || validate::timeout_too_short("the wallet timeout", self.bank_timeout, self.latency),
+        )
     }
 
     pub fn link(&self) -> LinkSettings {

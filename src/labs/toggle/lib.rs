@@ -208,7 +208,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "less-room-all-or-nothing",
         title: "Fewer threads, all features on",
-        shows: "No feature is turned off. Some users get whole pages, late, and the others get none.",
+        shows: "No feature is turned off. Some users get full pages late, and the others get none.",
         script: include_str!("scenarios/less-room-all-or-nothing.txt"),
     },
     Scenario {

@@ -346,7 +346,7 @@ impl Shop {
                 };
                 fire(cx, rule, || {
                     format!(
-                        "the operator wants {name}, and its service is {}",
+                        "the operator allows {name}, and its service is {}",
                         view::health_label(toggle.health)
                     )
                 });
@@ -364,7 +364,7 @@ impl Shop {
             Source::Fallback(FallbackReason::Unhealthy(Span::ZERO))
                 if settings.flaw == Some(Flaw::NoWayBack) =>
             {
-                (Rule::NoWayBack, "is off for good".into())
+                (Rule::NoWayBack, "is off permanently".into())
             }
             Source::Fallback(FallbackReason::Unhealthy(left)) => {
                 (Rule::OffForHealth, format!("is off for another {left}"))
@@ -406,10 +406,13 @@ impl Shop {
                 });
                 return Err(Outcome::Failed);
             }
-            fire(cx, Rule::PrintedFallback, || format!("{key} gets this: {simple}"));
+            fire(cx, Rule::PrintedFallback, || format!("{key} gets the fallback: {simple}"));
         } else if let Some(outcome) = failed {
             fire(cx, Rule::FallBack, || {
-                format!("the call for {name} {}, so {key} gets this: {simple}", outcome.ended())
+                format!(
+                    "the call for {name} {}, so {key} gets the fallback: {simple}",
+                    outcome.ended()
+                )
             });
         }
         self.counts.bad[feature.index()] += 1;
@@ -544,7 +547,7 @@ impl Shop {
         printed.disable_feature(name);
         fire(cx, Rule::PrintedException, || format!("{key} raised an exception, so {name} is off"));
         fire(cx, Rule::PrintedCauseLost, || {
-            format!("the call for {name} {ended}, and that is stored nowhere")
+            format!("the call for {name} {ended}, and the error is not recorded")
         });
     }
 

@@ -28,7 +28,7 @@ pub static INVARIANTS: &[Definition] = &[
     },
     Definition {
         name: "off-only-for-cause",
-        means: "A feature is turned off for failures only after as many as the settings require.",
+        means: "Failures turn a feature off only when they reach the configured threshold.",
     },
     Definition {
         name: "one-trial-at-a-time",
@@ -60,11 +60,11 @@ pub static INVARIANTS: &[Definition] = &[
 
 goals! {
     Serving: "At least 9 of 10 requests in the last second were served.",
-    Working: "Some request was served in the last second, or there was none.",
+    Working: "In the last second, at least one request was served, or none arrived.",
     Quick: "At least 99 of 100 users in the last second were served within 300 ms.",
     Recommends: "At least 9 of 10 pages in the last second had full recommendations.",
-    Worthwhile: "In the last second, users got at least 80 % of what their pages could be worth.",
-    AllOn: "Every feature that the operator wants is on.",
+    Worthwhile: "In the last second, users got at least 80 % of the full value of their pages.",
+    AllOn: "Every feature is on, unless the operator turned it off.",
 }
 
 pub static SELECTORS: &[Definition] = &[
@@ -328,7 +328,7 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
         if shop.failures[index] > 0 && shop.last_failure_causes[index].is_none() {
             return violation(
                 "cause-kept",
-                format!("{} failed, and the error was not kept", feature.name()),
+                format!("{} failed, and the error was not recorded", feature.name()),
             );
         }
     }

@@ -198,12 +198,12 @@ fn headline(world: &ToggleWorld, shop: &Gateway, last: Counts) -> Option<Headlin
     let (text, more) = match (lost, simple.is_empty()) {
         (0, true) => return None,
         (0, false) => (
-            format!("The page does without {listed}, {all}"),
-            "The simple forms need hardly any thread time.",
+            format!("The page omits {listed}, {all}"),
+            "The fallbacks need hardly any thread time.",
         ),
         (_, false) => (
             format!("{gone}, so the page has no {either}, {all}"),
-            "The feature that loses users the least value per millisecond goes first.",
+            "Features are turned off one by one, until the rest fits.",
         ),
         (_, true) if last.bad > 0 => (
             format!(

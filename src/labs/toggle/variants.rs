@@ -80,7 +80,7 @@ const PRINTED_WITNESSES: &[Witness] = &[
     },
     Witness {
         flaw: "FT-3",
-        shows: "A feature is off, and the error is stored nowhere.",
+        shows: "A feature is off, and the error is not recorded.",
         script: include_str!("witnesses/ft-3.txt"),
         breaks: "cause-kept",
     },

@@ -61,7 +61,7 @@ params! {
         /// the test.
         method: Method = Param::words("method", "Method", Method::WORDS, 0).live();
         /// The share of requests that trigger each version's mistake.
-        errs: u64 = Param::of("errs_percent", "Each version errs on", "%", (0, 50), 10).live();
+        errs: u64 = Param::of("errs_percent", "Version error rate", "%", (0, 50), 10).live();
         /// The share of requests on which the versions can only fail together, through a mistake that they have in
         /// common.
         common: u64 = Param::of("common_percent", "Shared mistakes", "%", (0, 100), 0).live();
@@ -74,7 +74,7 @@ params! {
         /// Middle numbers that differ by no more than this count as equal.
         tolerance: u64 = Param::of("tolerance", "Tolerance", "", (0, 9), 2).live();
         /// The maximum time that a version needs for a request.
-        work: Span = Param::of("work_ms", "A version works", "ms", (1, 5_000), 500).live();
+        work: Span = Param::of("work_ms", "Processing time", "ms", (1, 5_000), 500).live();
         /// The pause between an answer and the next request.
         pause: Span = Param::of("pause_ms", "Next request after", "ms", (1, 60_000), 4_000).live();
     }
@@ -153,7 +153,7 @@ impl Test {
         match self {
             Test::Off => "any answer passes",
             Test::InOrder => "in order",
-            Test::AsMany => "in order, as many as before",
+            Test::AsMany => "in order, same length",
             Test::Strict | Test::Full => "in order, same numbers",
         }
     }

@@ -224,7 +224,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "too-strict",
         title: "A test that is too strict",
-        shows: "The test refuses correct answers, so the users get none.",
+        shows: "The test rejects correct answers, so the users get none.",
         script: include_str!("scenarios/too-strict.txt"),
     },
     Scenario {

@@ -53,7 +53,7 @@ pub static SELECTORS: &[Definition] = &[
     Definition { name: "erring", means: "The first version whose last answer was wrong." },
     Definition {
         name: "rejected",
-        means: "The first version whose answer was outvoted or refused.",
+        means: "The first version whose answer was outvoted or rejected.",
     },
 ];
 
@@ -244,7 +244,7 @@ impl Spec<Node> for VersionsSpec {
             believes: answer.to_string().into(),
             truth: guard.checkpoint.sorted().to_string().into(),
             right: is_correct(&guard.checkpoint, answer, world.config()),
-            note: format!("{} was to be sorted", guard.checkpoint),
+            note: format!("the input was {}", guard.checkpoint),
         }]
     }
 

@@ -235,7 +235,7 @@ impl View<'_> {
         let rejected = guard.is_rejected(version, config);
         let (numbers, tone, text) = match &guard.attempts[version] {
             Attempt::NotStarted if self.is_vote() => (None, Tone::Quiet, String::new()),
-            Attempt::NotStarted => (None, Tone::Quiet, "is not asked".into()),
+            Attempt::NotStarted => (None, Tone::Quiet, "not called".into()),
             Attempt::Working => (None, Tone::Quiet, "sorts".into()),
             Attempt::TimedOut => (None, Tone::Bad, "no answer in time".into()),
             Attempt::Threw(left) => (Some(left), Tone::Bad, "threw an exception".into()),
@@ -254,7 +254,7 @@ impl View<'_> {
                     (true, Decision::NoAnswer) => "no majority".into(),
                     (true, Decision::Answer(_)) if rejected => "outvoted".into(),
                     (true, Decision::Answer(_)) => format!("{votes} of 3 agree"),
-                    (false, _) if config.is_printed() => "threw nothing".into(),
+                    (false, _) if config.is_printed() => "no exception".into(),
                     (false, _) => format!("passed: {}", config.test.description()),
                 };
                 let tone = match guard.decision {
@@ -317,7 +317,7 @@ impl View<'_> {
         let count = |what| self.tally.recent.iter().filter(|result| **result == Some(what)).count();
         let (wrong, none) = (count(RequestResult::Wrong), count(RequestResult::NoAnswer));
         let text = format!(
-            "The last {RECENT_RESULTS_MAX} requests: {wrong} wrong answers, {none} without an answer"
+            "The last {RECENT_RESULTS_MAX} requests: {wrong} answered wrongly, {none} unanswered"
         );
         let board = Part::new(Key("board", 0), PartKind::Cells(Cells { cells, across: 20, text }));
         let cards =
@@ -396,13 +396,13 @@ impl View<'_> {
         let is_printed = self.config.is_printed();
         if self.shows_statistics() {
             let (label, common) = match self.config.common {
-                100 => ("Let no mistake be shared", 0),
-                _ => ("Let all mistakes be shared", 100),
+                100 => ("Share no mistakes", 0),
+                _ => ("Share all mistakes", 100),
             };
             let slow = vec![set_param_input("pause_ms", 4_000), set_param_input("work_ms", 500)];
             let mut actions = vec![
                 SuggestedAction::new(label, vec![set_param_input("common_percent", common)]),
-                SuggestedAction::new("One request after the other", slow),
+                SuggestedAction::new("One request at a time", slow),
             ];
             actions.extend((!is_printed).then(|| self.switch_method_action()));
             return actions;
@@ -455,7 +455,7 @@ impl View<'_> {
                 (false, _, Test::Off) => {
                     ("Test every answer", set_param_input("test", Test::Full as u64))
                 }
-                (false, _, _) => ("Take the test away", set_param_input("test", Test::Off as u64)),
+                (false, _, _) => ("Remove the test", set_param_input("test", Test::Off as u64)),
             };
         action_with_request(label, vec![input])
     }

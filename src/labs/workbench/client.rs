@@ -103,7 +103,7 @@ impl Client {
             {
                 (value, request)
             }
-            _ => return cx.fire(Rule::TooLate, || "it is not waiting for it".into()),
+            _ => return cx.fire(Rule::TooLate, || "the request is no longer pending".into()),
         };
         let is_served = request.is_served_by(&value, cx);
         let rule = if is_served { Rule::Served } else { Rule::NotServed };

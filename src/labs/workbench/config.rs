@@ -73,7 +73,7 @@ params! {
         /// A message takes up to this much longer, at random.
         jitter: Span = Param::of("jitter_ms", "Jitter", "ms", (0, 1_000), 0);
         /// How long a call waits for its answer before it raises a TimeoutError.
-        call_timeout: Span = Param::of("call_timeout_ms", "Timeout of a call", "ms", (1, 60_000), 300).live();
+        call_timeout: Span = Param::of("call_timeout_ms", "Call timeout", "ms", (1, 60_000), 300).live();
         /// Strict checks also require a majority behind a Raft leader, and a breaker that shows its true state.
         checks: Checks = Param::words("checks", "Checks", Checks::WORDS, 0);
         /// The program.
@@ -122,7 +122,7 @@ impl Config {
         let makes_calls =
             self.class.is_election() || matches!(self.class, Class::Breaker | Class::Retry);
         (makes_calls && timeout <= answer).then(|| {
-            format!("call_timeout_ms is {timeout}, and an answer takes {answer}: every call fails")
+            format!("the call timeout is {timeout}, but an answer takes {answer}: every call fails")
         })
     }
 }

@@ -71,7 +71,7 @@ pub static LAB: Lab = Lab {
         Promise::new("Make the store return a stale value", "linearizable"),
         Promise::new("Make a broadcast miss a node", "delivered").lasting(Span::from_secs(1)),
         Promise::new("Recover a worker that is alive", "covered").lasting(Span::from_secs(1)),
-        Promise::new("Make the breaker turn users away from a healthy service", "not open")
+        Promise::new("Make the breaker reject calls to a healthy service", "not open")
             .outlasting_faults_by(Span::from_ms(500)),
         Promise::new("Violate an invariant of your program", "own-invariant"),
     ],
@@ -120,7 +120,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "the-printed-bully",
         title: "The printed Bully",
-        shows: "The course's class as it is printed. Its leader crashes, and no node notices.",
+        shows: "The course's class as printed. Its leader crashes, and no node notices.",
         script: include_str!("scenarios/the-printed-bully.txt"),
     },
     Scenario {
@@ -156,7 +156,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "the-printed-breaker",
         title: "The printed breaker",
-        shows: "Four calls of five fail. Every fifth resets the count, so the breaker never opens.",
+        shows: "Four out of five calls fail. Every fifth call resets the count, so the breaker never opens.",
         script: include_str!("scenarios/the-printed-breaker.txt"),
     },
     Scenario {
@@ -204,7 +204,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "a-breaker-that-hides",
         title: "A breaker without a state",
-        shows: "This program protects the service by the clock and shows no state, so the strict checks reject it.",
+        shows: "This program protects the service on a fixed schedule and reports no state, so the strict checks reject it.",
         script: include_str!("scenarios/a-breaker-that-hides.txt"),
     },
     Scenario {

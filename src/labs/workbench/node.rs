@@ -73,7 +73,10 @@ impl TimerName {
 
     pub fn new(name: &str) -> Result<TimerName, String> {
         if !(1..=Self::LENGTH_MAX).contains(&name.len()) {
-            return Err(format!("the name of a timer has 1 to {} characters", Self::LENGTH_MAX));
+            return Err(format!(
+                "the name of a timer has 1 to {} ASCII characters",
+                Self::LENGTH_MAX
+            ));
         }
         let mut bytes = [0; Self::LENGTH_MAX];
         bytes[..name.len()].copy_from_slice(name.as_bytes());

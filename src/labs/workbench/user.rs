@@ -61,7 +61,7 @@ impl User {
                 }
                 self.finish_order(is_served, cx);
             }
-            _ => cx.fire(Rule::TooLate, || "it is not waiting for it".into()),
+            _ => cx.fire(Rule::TooLate, || "the order is no longer pending".into()),
         }
     }
 

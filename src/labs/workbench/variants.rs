@@ -21,12 +21,12 @@ variants! {
         }
         FollowsAnybody {
             what: "A node follows any node that claims to lead.",
-            shows: "Two nodes were cut off and have elected n2. When the network is whole again, n5 follows n2.",
+            shows: "Two nodes were cut off and have elected n2. When the partition heals, n5 follows n2.",
             script: include_str!("witnesses/two-groups.txt"),
             breaks: "never-follows-lower",
         }
         CatchesNothing {
-            what: "A node does not expect that a call may fail.",
+            what: "A node does not handle a failed call.",
             shows: "The leader crashes, and the node that calls it ends with a TimeoutError.",
             script: include_str!("witnesses/the-leader-crashes.txt"),
             breaks: "runs-on",
@@ -62,7 +62,7 @@ static AS_PRINTED_WITNESSES: &[Witness] = &[
     },
     Witness {
         flaw: "CB-3",
-        shows: "While the trial call is under way, the half-open breaker lets every call through.",
+        shows: "While the trial call is in flight, the half-open breaker lets every call through.",
         script: include_str!("witnesses/a-slow-probe.txt"),
         breaks: "one-probe",
     },

@@ -86,7 +86,7 @@ impl Measure {
                 figures.iter().map(|figure| format!("`{}`", figure.name)).collect();
             names.push("`violations`".to_string());
             let names = names.join(", ");
-            format!("`{text}` is not a measure; there are {names}, and `MOMENT to MOMENT`")
+            format!("`{text}` is not a measure; use one of {names}, or `MOMENT to MOMENT`")
         })
     }
 

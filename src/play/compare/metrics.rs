@@ -69,7 +69,7 @@ impl Comparison {
         }
         if clients {
             let means = "Messages to and from clients.";
-            figures.push(counted("Messages of clients", means, Unit::Count, |t| t.client_messages));
+            figures.push(counted("Client messages", means, Unit::Count, |t| t.client_messages));
         }
         if self.is_led() {
             let of = |t: &Tally| t.leaderless.us();

@@ -438,7 +438,7 @@ fn parse_leniently(
             Err(why) if why.line >= 2 && why.line - 2 < lines.len() => {
                 let line = lines.remove(why.line - 2);
                 let title = setup.lab().title;
-                notices.push(format!("“{line}” is left out in {title}: {}", why.message));
+                notices.push(format!("“{line}” is skipped in {title}: {}", why.message));
             }
             Err(why) => return Err(why.to_string()),
         }

@@ -296,8 +296,14 @@ fn format_result(measure: Measure, probe: &Observation) -> String {
         Measure::Machinery => {
             format!("{} rules, {} kinds", probe.rules.len(), probe.kinds.len())
         }
-        Measure::CrashesBorne => format!("{} crashes", probe.expectations_met),
-        Measure::LeadersInCuts => format!("{} leaders", probe.leaders),
+        Measure::CrashesBorne => format!(
+            "{} crash{}",
+            probe.expectations_met,
+            if probe.expectations_met == 1 { "" } else { "es" }
+        ),
+        Measure::LeadersInCuts => {
+            format!("{} leader{}", probe.leaders, if probe.leaders == 1 { "" } else { "s" })
+        }
         Measure::WritesLost if probe.violations.is_empty() => "all invariants hold".to_string(),
         Measure::WritesLost => format!("broken: {}", probe.violations.join(", ")),
         Measure::Messages { .. } => format!("{} messages", probe.messages),

@@ -213,14 +213,14 @@ fn leader_headline(scene: &Scene) -> Option<Headline> {
                     } else {
                         "is paused"
                     };
-                    let more = format!("{} led before, and {what}.", former_leader.id);
+                    let more = format!("Former leader {} {what}.", former_leader.id);
                     (Priority::Wrong, format!("{id} is the new leader{term}"), more)
                 }
                 // The picture already shows the crown, so this must outrank the lab's error that nobody leads.
                 None if scene.error.is_some() && is_unannounced(scene, leader) => (
                     Priority::Wrong,
                     format!("{id} is the leader{term}"),
-                    "Most nodes have not heard of it yet.".into(),
+                    "Most nodes do not know that yet.".into(),
                 ),
                 None => (Priority::Calm, format!("{id} is the leader{term}"), String::new()),
             };
@@ -260,7 +260,7 @@ fn leader_headline(scene: &Scene) -> Option<Headline> {
         return Some(Headline::new(Priority::Failing, text, more));
     }
     let text = match standing[..] {
-        [] => "Nobody leads yet".to_string(),
+        [] => "No leader yet".to_string(),
         [one] => format!("{} wants to become leader{}", one.id, term_suffix(&one.view)),
         [..] => {
             let names: Vec<NodeId> = standing.iter().map(|node| node.id).collect();

@@ -34,7 +34,7 @@ pub fn check(text: &str, labs: &[&'static Lab]) -> Vec<ScriptError> {
 pub fn warnings(text: &str) -> Vec<ScriptError> {
     let id = LessonRef::new(None, text).id;
     let is_other = listed(&id).is_some() && text_of(&id) != Some(text);
-    let clash = is_other.then(|| error(1, format!("a built-in lesson or challenge is also called `{id}`: another title avoids confusion")));
+    let clash = is_other.then(|| error(1, format!("a built-in lesson or challenge is also called `{id}`: choose another title to avoid confusion")));
     let cuts = text.lines().enumerate().filter_map(|(index, line)| {
         let (before, after) = line.split_once('#')?;
         let is_text = before
@@ -127,7 +127,7 @@ fn check_question(card: &Card, question: &Question) -> Vec<ScriptError> {
         [_] => vec![error(question.line, "this question has only one choice")],
         [] => vec![error(
             question.line,
-            "no choice is right: when the answer comes, none of the conditions holds",
+            "no choice is right: none of the conditions holds at the time of the `answer`",
         )],
         [first, others @ ..] => {
             let others: Vec<String> = others.iter().map(|other| line(*other).to_string()).collect();

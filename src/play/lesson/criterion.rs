@@ -134,7 +134,7 @@ fn parse_state_condition(
     match lenient_condition(words, column, lab)? {
         Condition::Sent { .. } => error_at_column(
             column,
-            "a message is sent at one moment; use `fired` and the rule that sends it",
+            "sending a message has no duration; use `fired` and the rule that sends it",
         ),
         condition => Ok(condition),
     }

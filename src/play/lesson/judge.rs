@@ -119,7 +119,7 @@ fn rule_options(
             right.push(offers.len());
         }
         let (text, but) =
-            (say_why(&rule.say, ""), Some(format!("{node} ran that before: {}", rule.why)));
+            (say_why(&rule.say, ""), Some(format!("{node} ran that rule earlier: {}", rule.why)));
         offers.push(AnswerOption { text, code: rule.code, feedback: but, deciding_step: *step });
     }
     (offers, right)
@@ -146,13 +146,13 @@ fn finished_run(player: Player, script: &Script) -> Result<Box<dyn Run>, String>
             let line = problem.line;
             let never = text.is_some_and(|line| matches!(line.act, Action::Say(_) | Action::Stop));
             Err(match never {
-                true => format!("the moment of line {line} never comes"),
+                true => format!("the trigger of line {line} never fires"),
                 false => format!("line {line}: {}", problem.message),
             })
         }
         Some(_) | None => match outcome.late.first() {
             Some(late) => Err(format!(
-                "the moment of line {} has already passed when the line is reached: write `+1s` for one \
+                "the time of line {} has already passed when the line is reached: write `+1s` for one \
                  second after the previous line",
                 late.line
             )),
@@ -422,7 +422,7 @@ pub fn open_session(card: &Card, forbids: Option<ActionFilter>) -> Result<Sessio
     while !session.is_over() {
         match session.follow_script(u64::MAX).halt {
             Halt::There | Halt::Unchanged | Halt::Stop | Halt::Busy => {}
-            Halt::Quiet | Halt::Full => return Err("the moment of this card never comes".into()),
+            Halt::Quiet | Halt::Full => return Err("the trigger of this card never fires".into()),
         }
     }
     Ok(session)

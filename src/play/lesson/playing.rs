@@ -638,7 +638,7 @@ impl LessonPlayer {
                 } else {
                     format!("Only {acts} actions count")
                 };
-                Some(format!("{only}: undo {more} of yours, or try again."))
+                Some(format!("{only}: undo {more} of your actions, or try again."))
             }
         };
         let is_late = seed_test.is_none()

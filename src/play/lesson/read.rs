@@ -365,7 +365,7 @@ impl LessonParser<'_> {
         if steps.len() > STEPS_MAX {
             return error_at_column(
                 words[0].column,
-                format!("a lesson has at most {STEPS_MAX} steps; begin another one"),
+                format!("a lesson has at most {STEPS_MAX} steps; split it into two lessons"),
             );
         }
         self.step_lines.push(number);
@@ -554,7 +554,7 @@ impl LessonParser<'_> {
                 return error_at_column(
                     first.column,
                     format!(
-                        "`{param}` cannot be set while the lab runs; there are {}",
+                        "`{param}` cannot be set while the lab runs; these can: {}",
                         live.join(", ")
                     ),
                 );
@@ -759,7 +759,7 @@ impl LessonParser<'_> {
             return Err((
                 card.line,
                 format!(
-                    "a lesson has at most {CARDS_MAX} questions, tasks and texts; begin another one"
+                    "a lesson has at most {CARDS_MAX} questions, tasks and texts; split it into two lessons"
                 ),
             ));
         }

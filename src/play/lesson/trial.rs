@@ -198,7 +198,7 @@ impl SeedTest {
             Err((line, why)) => {
                 let seed = card.script.setup.seed;
                 self.skip_reason =
-                    Some((line, format!("with seed={seed}, which `seeds` tries, too: {why}")));
+                    Some((line, format!("with seed={seed}, which `seeds` also tests: {why}")));
                 self.passed += 1;
                 return;
             }

@@ -73,7 +73,7 @@ pub fn other_version(query: &[(String, String)]) -> Option<String> {
     let version = version.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
     let own = env!("CARGO_PKG_VERSION");
     (!version.is_empty() && version != own).then(|| {
-        format!("This link was made with Faultline {version:.20}. This is {own}: what it shows may differ.")
+        format!("This link was made with Faultline {version:.20}. This is version {own}, so the run may differ.")
     })
 }
 

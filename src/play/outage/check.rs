@@ -42,7 +42,7 @@ fn find_errors(outage: &Rc<Outage>) -> Result<Vec<ScriptError>, String> {
             return Ok([errors, vec![error(fault, message)]].concat());
         }
         Some(ShiftEnd::Restored) => {
-            errors.push(error(fault, "the service recovers although nobody does anything"));
+            errors.push(error(fault, "the service recovers without any action"));
         }
         _ => {}
     }
@@ -86,11 +86,11 @@ fn failing_solutions(outage: &Rc<Outage>) -> Result<Vec<ScriptError>, String> {
             let end = Shift::play(outage.clone(), &Plan { line: 0, steps })?.end;
             let why = match end {
                 Some(ShiftEnd::Restored) => continue,
-                Some(ShiftEnd::BudgetSpent) => "before the `budget` is gone",
-                _ => "in the time of a shift",
+                Some(ShiftEnd::BudgetSpent) => "before the `budget` runs out",
+                _ => "before the shift ends",
             };
             let message = format!(
-                "begun {delay}s after the alert, this solution does not restore the service {why}"
+                "if started {delay}s after the alert, this solution does not restore the service {why}"
             );
             errors.push(error(solution.line, message));
             break;

@@ -146,7 +146,7 @@ fn read_source(text: &str, setup: &Setup, scene: &Scene) -> Result<Source, Strin
     let (names, field) = text.split_once(' ').unwrap_or((text, ""));
     let nodes = read_nodes(names, setup, scene).ok_or_else(|| {
         let metrics: String = scene.metrics.iter().map(|it| format!("`{}`, ", it.name)).collect();
-        format!("`{text}` is no figure; there are `failed`, `served`, `demand`, {metrics}and a node with one of its fields")
+        format!("`{text}` is not a metric; expected `failed`, `served`, `demand`, {metrics}or a node with one of its fields")
     })?;
     if field == "up" {
         return Ok(Source::Up(nodes));

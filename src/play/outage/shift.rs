@@ -62,7 +62,7 @@ impl fmt::Display for OrderError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             OrderError::Unknown => "the outage has no such action",
-            OrderError::OffDuty => "an action lies outside the shift",
+            OrderError::OffDuty => "an action is outside the shift",
             OrderError::Busy => "an action begins before the previous one is done",
         })
     }

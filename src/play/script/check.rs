@@ -210,9 +210,9 @@ fn unknown_kind_error(
     }
     let message = match suggest::did_you_mean(kind, kinds.iter().copied()) {
         meant if meant.is_empty() => {
-            format!("no message is called `{kind}`; there are {}", kinds.join(", "))
+            format!("there is no message kind `{kind}`; there are {}", kinds.join(", "))
         }
-        meant => format!("no message is called `{kind}`{meant}"),
+        meant => format!("there is no message kind `{kind}`{meant}"),
     };
     let column = words.iter().find(|word| word.text == kind).map_or(1, |word| word.column);
     Some(ParseError { column, message })

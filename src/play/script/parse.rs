@@ -293,7 +293,7 @@ pub(super) fn timed_trigger(word: &str) -> Result<Trigger, String> {
 fn canonical_time(word: &str) -> Result<Span, String> {
     match word.parse::<Span>() {
         Ok(span) if Time(span.0) <= TIME_MAX => Ok(span),
-        Ok(_) => Err(format!("`{word}` is too late; at most a day")),
+        Ok(_) => Err(format!("`{word}` is too late; the limit is one day")),
         Err(why) => {
             Err(values::time_suggestion(word).or(values::time(word, "").err()).unwrap_or(why))
         }

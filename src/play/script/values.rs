@@ -52,7 +52,7 @@ pub fn time(text: &str, unit: &str) -> Result<Time, String> {
     };
     let time = Time(span?.0);
     if time > TIME_MAX {
-        return Err(format!("`{}` is too late; at most a day", trim_invisible(text)));
+        return Err(format!("`{}` is too late; the limit is one day", trim_invisible(text)));
     }
     Ok(time)
 }

@@ -18,10 +18,13 @@ pub static VERDICTS: &[Definition] = &[
     Definition { name: "detected", means: "The system has detected a fault." },
     Definition {
         name: "recovered",
-        means: "There was an error or a failure, and all of it is over.",
+        means: "There were errors or failures, and all of them have ended.",
     },
     Definition { name: "masked", means: "A fault was activated or detected, and caused no error." },
-    Definition { name: "false-alarm", means: "A node has suspected one that could answer." },
+    Definition {
+        name: "false-alarm",
+        means: "A node has suspected another node that was able to respond.",
+    },
     Definition {
         name: "fault NUMBER STAGE",
         means: "One of the above holds for this fault, counted from 1.",

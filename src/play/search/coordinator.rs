@@ -189,22 +189,22 @@ impl Search {
         let dropped = self.dropped_assumption.map(|(assumption, runs)| {
             let (condition, change) = match assumption {
                 Assumption::DisksSurvive => {
-                    ("while every disk survived", "erased disks too".into())
+                    ("while every disk survived", "also erased disks".into())
                 }
                 Assumption::FewLiars => {
                     ("with the number of liars that it tolerates", "allowed one more".into())
                 }
                 Assumption::Without(settings) => {
-                    ("with your settings", format!("went on with {settings}"))
+                    ("with your settings", format!("continued with {settings}"))
                 }
             };
             format!("The promise held in {runs} runs {condition}, so the search {change}.")
         });
         let spared = match &self.aim.spared[..] {
             [] => None,
-            [node] => Some(format!("Set aside as too easy: {node} is a single point of failure.")),
+            [node] => Some(format!("Skipped as too easy: {node} is a single point of failure.")),
             nodes => Some(format!(
-                "Set aside as too easy: {} are single points of failure.",
+                "Skipped as too easy: {} are single points of failure.",
                 listed(nodes)
             )),
         };

@@ -68,9 +68,10 @@ impl Target {
             .chain(names(lab.goals))
             .collect();
         let meant = nearest(&plain, all.iter().copied());
-        let meant = meant.map_or_else(String::new, |name| format!("; did you mean `{name}`?"));
+        let meant =
+            meant.map_or_else(|| ".".to_string(), |name| format!("; did you mean `{name}`?"));
         Err(format!(
-            "{} has nothing called `{}` that could be broken{meant} There are {}",
+            "{} has no target `{}` to break{meant} Targets: {}",
             lab.id,
             text.trim(),
             all.join(", ")

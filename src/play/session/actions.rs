@@ -96,7 +96,7 @@ impl Session {
         match script::read_action(words, self.lab()).map_err(InputError)? {
             Action::Input(action_template) => Ok(action_template),
             Action::Expect(_) | Action::Say(_) | Action::Stop => {
-                Err(InputError(format!("`{words}` is not an input")))
+                Err(InputError(format!("`{words}` is not an action on the run")))
             }
         }
     }

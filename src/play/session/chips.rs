@@ -70,7 +70,7 @@ impl Session {
     pub fn edit_chip(&mut self, index: usize, edit: &ChipEdit) -> Result<EditResult, InputError> {
         let mut entries = self.entries();
         if index >= entries.len() {
-            return Err(InputError(format!("there is no chip {}", index + 1)));
+            return Err(InputError(format!("there is no action {}", index + 1)));
         }
         let old = entries.swap_remove(index);
         let what = format!("without {}", old.text);
@@ -130,7 +130,7 @@ impl Session {
         let indexes: Vec<usize> =
             faults.iter().filter_map(|fault| self.chip_of(fault.step)).collect();
         if indexes.is_empty() {
-            return Err(InputError("there is no fault of yours in this run".into()));
+            return Err(InputError("you have not injected a fault in this run".into()));
         }
         self.rerun(&indexes, Vec::new(), "without the faults".into(), RerunKind::Edit)
     }

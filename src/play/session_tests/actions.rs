@@ -18,7 +18,7 @@ fn an_action_in_the_past_forks_a_new_run_and_keeps_the_old_future() {
     assert_eq!((tabs.len(), acted.kept), (2, Some(tabs[0].id)));
     assert_eq!((tabs[0].name.as_str(), tabs[1].name.as_str()), ("Run A", "Run B"));
     assert_eq!(tabs[1].origin.as_ref().unwrap().what, "crash n1");
-    assert_eq!(session.end().0, at.0 + 1, "the future is open again");
+    assert_eq!(session.end().0, at.0 + 1, "the later steps are discarded");
 
     assert!(session.switch_run(tabs[0].id));
     assert_eq!((position_and_clock(&session), session.end()), (at, old_end));
@@ -72,7 +72,7 @@ fn check_input_predicts_a_rejection_without_side_effects() {
     session.act(Input::Crash(n(1))).unwrap();
     let (at, digest) = (position_and_clock(&session), session.digest());
     let refused = session.check_input(&Input::Crash(n(1))).unwrap_err();
-    assert_eq!(refused.to_string(), "n1 is down already");
+    assert_eq!(refused.to_string(), "n1 is already down");
     assert_eq!(session.check_input(&Input::Crash(n(2))), Ok(()));
     assert_eq!((position_and_clock(&session), session.digest()), (at, digest), "nothing was done");
 }

@@ -27,7 +27,7 @@ fn a_session_follows_a_script_exactly_as_it_runs_alone() {
     assert!(scripted.map(|r| (r.step, r.input.clone())).eq(inputs.iter().cloned()));
     assert!(inputs.len() > 10, "{inputs:?}");
     session.play_for(Span::from_secs(1), 10_000);
-    assert_eq!(session.clock(), ms(3_000), "the learner may go on");
+    assert_eq!(session.clock(), ms(3_000), "the learner may continue");
 }
 
 #[test]
@@ -127,12 +127,12 @@ fn a_digest_mismatch_counts_only_in_an_untouched_run() {
     let record = script("lab ring\n500ms crash n2\n1s stop\ndigest 0123456789abcdef\n").unwrap();
     let mut session = Session::play_script(&record).unwrap();
     session.seek_time(ms(800));
-    assert!(!session.has_digest_mismatch(), "it is known at the end only");
+    assert!(!session.has_digest_mismatch(), "a mismatch is only known at the end");
     session.follow_script(10_000);
     assert!(session.has_digest_mismatch());
     let mut session = Session::play_script(&record).unwrap();
     session.seek_time(ms(800));
     session.act(Input::Crash(n(1))).unwrap();
     session.follow_script(10_000);
-    assert!(!session.has_digest_mismatch(), "the learner made it another one");
+    assert!(!session.has_digest_mismatch(), "the learner changed the run");
 }

@@ -93,7 +93,7 @@ fn seeking_to_a_time_processes_all_events_due_by_then() {
     let next = session.marks().get(session.position()).unwrap().time;
     let last = session.marks().get(session.position() - 1).unwrap().time;
     assert!(last <= ms(1_000) && next > ms(1_000));
-    assert_eq!(session.end().1, ms(3_000), "the future is still known");
+    assert_eq!(session.end().1, ms(3_000), "the later steps are kept");
 }
 
 #[test]

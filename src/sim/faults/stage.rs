@@ -65,7 +65,7 @@ impl FaultStage {
             FaultStage::Masked => {
                 "The fault had an effect or was found in time, and users never noticed."
             }
-            FaultStage::FalseAlarm => "A node suspects another one that could answer.",
+            FaultStage::FalseAlarm => "A node suspects another node that is able to respond.",
         }
     }
 }

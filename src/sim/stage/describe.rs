@@ -88,7 +88,12 @@ impl Part {
                     failing => format!("{} people, {failing} not served", people.each.len()),
                 }
             }
-            PartKind::Coins(coins) => format!("{} coins of {}", coins.ids.len(), coins.value),
+            PartKind::Coins(coins) => format!(
+                "{} {} of {}",
+                coins.ids.len(),
+                if coins.ids.len() == 1 { "coin" } else { "coins" },
+                coins.value
+            ),
             PartKind::Barrier(barrier) => join_non_empty(&[&barrier.title, &barrier.note.0]),
             PartKind::Fan(fan) => join_items(
                 fan.layers
@@ -111,12 +116,22 @@ impl Part {
                 ])
             }
             PartKind::Race(race) => join_items(race.runners.iter().map(|it| {
-                format!("{}: {} false alarms {}", it.name, it.mistakes, it.time_text)
-                    .trim_end()
-                    .to_string()
+                format!(
+                    "{}: {} false {} {}",
+                    it.name,
+                    it.mistakes,
+                    if it.mistakes == 1 { "alarm" } else { "alarms" },
+                    it.time_text
+                )
+                .trim_end()
+                .to_string()
             })),
             PartKind::Pieces(Pieces { saved, done, most }) => {
-                format!("{done} pieces done, {saved} saved, {} lost", most.saturating_sub(*done))
+                format!(
+                    "{done} {} done, {saved} saved, {} lost",
+                    if *done == 1 { "piece" } else { "pieces" },
+                    most.saturating_sub(*done)
+                )
             }
             PartKind::Exchange(messages) => join_items(
                 messages.iter().map(|it| it.loss.clone().unwrap_or_else(|| it.label.clone())),
@@ -152,7 +167,7 @@ impl Part {
                 join_non_empty(&ranges.ranges.iter().map(|range| &range.text).collect::<Vec<_>>())
             }
             PartKind::Phases(phases) => format!("now: {}", phases.names[phases.current]),
-            PartKind::Says { says, truth, .. } => format!("says {says}; in truth {truth}"),
+            PartKind::Says { says, truth, .. } => format!("reports {says}; actually {truth}"),
         }
     }
 
@@ -287,7 +302,12 @@ impl Ticks {
             lost => format!("{lost} lost"),
         };
         join_non_empty(&[
-            &format!("{} heartbeats heard in {}", self.heard.len(), self.span),
+            &format!(
+                "{} {} received in {}",
+                self.heard.len(),
+                if self.heard.len() == 1 { "heartbeat" } else { "heartbeats" },
+                self.span
+            ),
             &lost,
             &self.silence,
         ])

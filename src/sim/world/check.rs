@@ -54,7 +54,7 @@ impl Core {
             Input::Crash(node) => {
                 let slot = self.require_node(*node)?;
                 if self.slots[slot].condition == Condition::Down {
-                    return refuse(format!("{node} is down already"));
+                    return refuse(format!("{node} is already down"));
                 }
                 Ok(ValidatedInput::Crash(slot))
             }
@@ -101,7 +101,7 @@ impl Core {
             Input::Cut(from, to) => {
                 let link = self.require_link(*from, *to)?;
                 if self.is_cut(*from, *to) {
-                    return refuse(format!("the link from {from} to {to} is cut already"));
+                    return refuse(format!("the link from {from} to {to} is already cut"));
                 }
                 Ok(ValidatedInput::Rewire(vec![link], Vec::new()))
             }
@@ -198,7 +198,7 @@ impl Core {
             return refuse(if msg.0 >= self.next_msg || msg.0 == 0 {
                 format!("{msg} has not been sent yet")
             } else {
-                format!("{msg} is no longer on its way")
+                format!("{msg} is no longer in flight")
             });
         };
         let flight = self.flights.get(index).expect("the message was just found");
@@ -207,7 +207,7 @@ impl Core {
                 refuse(format!("{msg} has arrived and waits at {}", flight.to))
             }
             (DeliveryOutcome::Dropped, MessageEdit::Drop) => {
-                refuse(format!("{msg} is dropped already"))
+                refuse(format!("{msg} has already been dropped"))
             }
             (
                 DeliveryOutcome::Dropped
@@ -215,9 +215,9 @@ impl Core {
                 | DeliveryOutcome::Cut
                 | DeliveryOutcome::Overflow,
                 _,
-            ) => refuse(format!("{msg} will not arrive, whatever is done to it")),
+            ) => refuse(format!("{msg} will not arrive in any case")),
             (DeliveryOutcome::Corrupted, MessageEdit::Corrupt) => {
-                refuse(format!("{msg} is damaged already"))
+                refuse(format!("{msg} is already damaged"))
             }
             _ => Ok(ValidatedInput::Message(index, tamper)),
         }
@@ -282,7 +282,7 @@ fn require_change<T: PartialEq>(new: T, old: T, why: impl FnOnce() -> String) ->
 
 fn require_bounded_delay(span: Span) -> CheckResult<Span> {
     if span > DELAY_MAX {
-        return refuse(format!("{span} is too long; at most {DELAY_MAX}"));
+        return refuse(format!("{span} is too long; the limit is {DELAY_MAX}"));
     }
     Ok(span)
 }

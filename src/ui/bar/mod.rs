@@ -183,7 +183,7 @@ impl BarProps {
                     { Item::new(Icon::Bolt, "Break it for me").description("Find the smallest fault that does harm").button(self.open_dialog_callback(Dialog::Break)) }
                 }
                 { Item::new(Icon::Columns, "Compare").description("The same faults, other code or settings").button(self.open_dialog_callback(Dialog::Compare)) }
-                { Item::new(Icon::BarChart, "Run many seeds").description("See what is usual and what is rare").button(self.open_dialog_callback(Dialog::Seeds)) }
+                { Item::new(Icon::BarChart, "Run many seeds").description("See typical and rare outcomes").button(self.open_dialog_callback(Dialog::Seeds)) }
                 if runs.len() > 1 {
                     <p class="eyebrow">{ "Your runs" }</p>
                     <div class="runs">{ for runs.iter().map(run) }</div>
@@ -202,7 +202,7 @@ impl BarProps {
             ),
             Subject::Comparison { .. } => (
                 self.dispatch_on_click(|| Msg::Versus(ComparisonMsg::CopyLink)),
-                Item::new(Icon::Code, "Copy a frame for another page")
+                Item::new(Icon::Code, "Copy the embed code")
                     .button(self.dispatch_on_click(|| Msg::Versus(ComparisonMsg::CopyFrame))),
             ),
             Subject::Lesson(..) => return None,
@@ -236,7 +236,7 @@ impl BarProps {
     fn reference_items(&self) -> Html {
         html! {
             <>
-                { Item::new(Icon::Bulb, "What the marks mean").button(self.open_dialog_callback(Dialog::Legend)) }
+                { Item::new(Icon::Bulb, "What the symbols mean").button(self.open_dialog_callback(Dialog::Legend)) }
                 { Item::new(Icon::Book, "Glossary").link("/glossary") }
                 { Item::new(Icon::Table, "Everything as tables").button(self.open_dialog_callback(Dialog::Table)) }
                 { Item::new(Icon::Board, "Notes for teachers").link(&teach_hash(self.lab.id)) }

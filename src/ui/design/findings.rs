@@ -106,7 +106,7 @@ impl Findings {
                 <>
                     <p class="eyebrow">{ "Not searched yet" }</p>
                     <h2>{ "What is the smallest fault that brings it down?" }</h2>
-                    <p class="soft">{ "Break it for me tries slow servers, errors, crashes, surges and flushes that all end." }</p>
+                    <p class="soft">{ "Break it for me tries temporary faults: slow servers, errors, crashes, surges, flushes." }</p>
                 </>
             },
             State::Searching => {

@@ -158,10 +158,10 @@ fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
                 { input_button(props, Icon::Cut, (&format!("Cut only {second} → {first}"), ""), Input::Cut(b, a)) }
             }
             if !heal.is_empty() {
-                { inputs_button(props, Icon::Link, ("Repair", &format!("link {first} to {second}")), heal) }
+                { inputs_button(props, Icon::Link, ("Heal", &format!("link {first} to {second}")), heal) }
             }
             if altered {
-                { inputs_button(props, Icon::Link, ("Usual settings", ""), usual) }
+                { inputs_button(props, Icon::Link, ("Reset link", ""), usual) }
             } else {
                 { inputs_button(props, Icon::Corrupt, ("Lose 30 %", ""), lossy) }
             }
@@ -213,7 +213,7 @@ fn request_actions(props: &DockProps, it: Request) -> Html {
         <>
             { title(format!("request {number} at {node}, {fate}")) }
             { input_button(props, Icon::Bolt, ("Drop", &format!("request {number}")), drop_request(it)) }
-            { input_button(props, Icon::Snail, ("Work on it 0.5 s longer", ""), later) }
+            { input_button(props, Icon::Snail, ("Take 0.5 s longer", ""), later) }
             { button(props, Icon::Question, ("Why is it here?", ""), "", why) }
         </>
     }

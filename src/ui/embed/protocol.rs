@@ -192,7 +192,7 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Ans
         Request::Seek { step: Some(step), .. } => done(vec![frame.seek_step(session, step)]),
         Request::Seek { t: Some(t), .. } => match time_from_ms(t) {
             Some(time) => done(vec![frame.seek_time(session, time)]),
-            None => Err("`t` is a number of simulated milliseconds".into()),
+            None => Err("`t` must be a number of simulated milliseconds".into()),
         },
         Request::Seek { .. } => Err("`seek` takes `t` in milliseconds, or `step`".into()),
         Request::Inject { act } => {

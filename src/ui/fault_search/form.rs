@@ -13,7 +13,7 @@ const GROUP_HEADINGS: [&str; 5] = [
     "The lab’s promises",
     "Anything",
     "Make this false",
-    "Make this last",
+    "Keep this true",
     "Violate this invariant",
 ];
 

@@ -181,7 +181,7 @@ fn result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
     let inspect = on_open_counterexample(ctx, found, Start::PausedAt(found.step + 1));
     html! {
         <div class="stack search-result">
-            <p class="eyebrow">{ format!("Broken after {} runs", search.progress().runs) }</p>
+            <p class="eyebrow">{ format!("Broken after {} {}", search.progress().runs, if search.progress().runs == 1 { "run" } else { "runs" }) }</p>
             <p class="search-answer">{ &found.why }</p>
             { for remarks }
             if let Some(survives) = found.is_survived {
@@ -202,7 +202,7 @@ fn on_open_counterexample(
     start: Start,
 ) -> Callback<MouseEvent> {
     let (dispatch, kept) =
-        (ctx.props().dispatch.clone(), format!("Your run is kept as {}.", ctx.props().run));
+        (ctx.props().dispatch.clone(), format!("Your run is saved as {}.", ctx.props().run));
     let run = NewRun {
         script: found.story(),
         name: "found by \u{201c}Break it for me\u{201d}".into(),

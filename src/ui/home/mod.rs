@@ -158,7 +158,7 @@ fn entry_points(progress: &Progress) -> Html {
     });
     let teach = "A plan for the term, notes for every lab, and tasks to grade.".into();
     html! {
-        <nav class="wrap ways" aria-label="Ways in">
+        <nav class="wrap ways" aria-label="Ways to start">
             { lesson }{ on_call }{ way("/teach".into(), "is-good", Icon::Board, "Teach with it", teach) }
         </nav>
     }

@@ -44,9 +44,9 @@ pub fn about((): ()) -> Html {
             <h2>{ "What it leaves out" }</h2>
             <p>{ "Bandwidth, queues in the network, real disks, and processors that share their work. A crash stops a node between two events, never in the middle of one. A checksum always detects damaged messages." }</p>
             <h2>{ "For teachers" }</h2>
-            <p>{ "Choose the theme “Projector” for a lecture hall. Prepare a run and copy its URL, or press “Share” for a link that begins where you like: everyone who opens it sees the same run, event for event. Everything works by keyboard; press ? in a lab for the keys." }</p>
-            <p>{ "Learners can hand in what they did in a lesson or a challenge, and you can grade a whole class at once." }</p>
-            <p><a class="button" href="#/grade">{ "Give out and grade tasks" }</a></p>
+            <p>{ "Choose the theme “Projector” for a lecture hall. Prepare a run and copy its URL, or press “Share” for a link that begins where you like: everyone who opens it sees the same run, event for event. Everything works by keyboard; press ? in a lab for the shortcuts." }</p>
+            <p>{ "Learners can submit their work on a lesson or a challenge, and you can grade a whole class at once." }</p>
+            <p><a class="button" href="#/grade">{ "Assign and grade tasks" }</a></p>
             <h2>{ "Privacy" }</h2>
             <p>{ "Nothing leaves your browser: no accounts, no cookies, no trackers, no third-party requests. If it allows storage, this browser keeps your preferences (theme, keys, motion, announcements), your work in lessons with the name that you submitted it under, and a copy of the site for offline use. An embedded lab stores nothing." }</p>
             <h2>{ "Access" }</h2>

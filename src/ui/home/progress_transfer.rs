@@ -78,8 +78,8 @@ impl Component for ProgressTransfer {
         let add = ctx.link().callback(|_: MouseEvent| ProgressTransferMsg::Add);
         html! {
                 <div class="stack along">
-                    <p class="soft">{ "Only this browser knows what you have done. Keep this text, and paste it here on the other computer." }</p>
-                    <label class="field"><span>{ "What you have done" }</span>
+                    <p class="soft">{ "Your progress is stored only in this browser. Copy this text, and paste it here on the other computer." }</p>
+                    <label class="field"><span>{ "Your progress" }</span>
                         <textarea rows="6" value={text} {oninput} />
                     </label>
                     <div class="row">

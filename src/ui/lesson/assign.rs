@@ -131,7 +131,7 @@ impl Component for AssignForm {
             }
             AssignMsg::Copied(true) => self.status = "Copied.",
             AssignMsg::Copied(false) => {
-                self.status = "The browser did not allow it: select the link and copy it by hand.";
+                self.status = "The browser blocked copying: select the link and copy it manually.";
             }
         }
         true
@@ -163,7 +163,7 @@ impl Component for AssignForm {
                     </select>
                 </label>
                 if let Some(text) = &self.custom_text {
-                    <label class="field"><span>{ "Its text" }</span>
+                    <label class="field"><span>{ "Lesson or challenge text" }</span>
                         <textarea rows="8" spellcheck="false" value={text.clone()} oninput={write} />
                     </label>
                 }
@@ -176,10 +176,10 @@ impl Component for AssignForm {
                 </label>
                 <label class="check">
                     <input type="checkbox" checked={is_on} onchange={name_seeds} />
-                    { "Each learner's name gives the seed: everybody has another run, and what was copied need not work" }
+                    { "Derive the seed from each learner's name: runs differ, so copied solutions may fail" }
                 </label>
                 if let NameSeeds::Checking(done) = &self.name_seeds { <p role="status">{ format!("Trying the task with other seeds: {done} of {}", SEEDS_TRIED.len()) }</p> }
-                if let NameSeeds::Unsupported(why) = &self.name_seeds { <p class="notice" role="alert">{ format!("Not with this task: {why}.") }</p> }
+                if let NameSeeds::Unsupported(why) = &self.name_seeds { <p class="notice" role="alert">{ format!("Not available for this task: {why}.") }</p> }
                 <label class="field"><span>{ "The link for your learners" }</span>
                     <input type="text" readonly=true value={self.url()} />
                 </label>

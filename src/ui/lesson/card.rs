@@ -272,7 +272,7 @@ fn setting(lab: &Lab, param: &'static Param, value: u64, link: &Link) -> Html {
 fn navigation(listed: &'static Listed, shown: &CardView, link: &Link) -> Html {
     let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Go(to));
     html! {
-        <nav class="lesson-ways" aria-label="Through the lesson">
+        <nav class="lesson-ways" aria-label="Lesson navigation">
             if !shown.is_first {
                 <button type="button" class="button quiet" onclick={go(Move::Back)}>{ "Previous" }</button>
             }

@@ -156,7 +156,7 @@ pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) ->
         html! {
             <li class={classes!("vote", is_so.then_some("reached"))}>
                 <span>
-                    if is_so { { Icon::Check.html() }<span class="unseen">{ "So it is: " }</span> }
+                    if is_so { { Icon::Check.html() }<span class="unseen">{ "Correct answer: " }</span> }
                     { text }{ code_lines(code) }
                 </span>
                 { vote_counts(class, answer, is_open, link) }
@@ -193,7 +193,7 @@ fn vote_counts(class: &Classroom, answer: usize, is_open: bool, link: &Link) -> 
             }) }</>
             if is_open {
                 <input type="number" min="0" value={class.votes(now, answer).to_string()} {onchange}
-                    aria-label={format!("Hands for answer {}", answer + 1)} />
+                    aria-label={format!("Votes for answer {}", answer + 1)} />
             }
         </span>
     }
@@ -244,7 +244,7 @@ pub fn navigation(shown: &CardView, class: &Classroom, link: &Link) -> Html {
     };
     let hide = if class.is_hidden { "Show" } else { "Hide" };
     html! {
-        <nav class="lesson-ways" aria-label="Through the lesson">
+        <nav class="lesson-ways" aria-label="Lesson navigation">
             if !shown.is_first { { button("quiet", |_| ClassroomMsg::Back, "Back".into()) } }
             { button("quiet", |_| ClassroomMsg::Hide, hide.into()) }
             <span class="spread" />
@@ -258,7 +258,7 @@ pub fn navigation(shown: &CardView, class: &Classroom, link: &Link) -> Html {
 /// Returns the menu item that opens this lesson in classroom mode.
 pub fn menu_item() -> Html {
     let item = crate::widgets::menu::Item::new(Icon::Board, "In class");
-    item.description("Large letters, a clicker, and a count of hands").link(&route(true))
+    item.description("Large text, clicker support and vote counts").link(&route(true))
 }
 
 /// Renders the buttons that show the QR code and end classroom mode.

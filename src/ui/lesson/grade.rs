@@ -122,10 +122,10 @@ impl Component for Grade {
     fn view(&self, ctx: &Context<Grade>) -> Html {
         html! {
             <main class="page grade">
-                <h1>{ "Tasks and hand-ins" }</h1>
-                <p class="lead">{ "Give out a lesson or a challenge, collect what your learners hand in, and grade all of it at once. Nothing leaves this browser." }</p>
+                <h1>{ "Tasks and submissions" }</h1>
+                <p class="lead">{ "Assign a lesson or a challenge, collect your learners’ submissions, and grade them all at once. Nothing leaves this browser." }</p>
                 <section class="stack">
-                    <h2>{ "Give out a task" }</h2>
+                    <h2>{ "Assign a task" }</h2>
                     if !faultline_kit::catalogue::lessons().is_empty() { <AssignForm /> }
                 </section>
                 <section class="stack">
@@ -133,7 +133,7 @@ impl Component for Grade {
                     <super::packages::WeekForm />
                 </section>
                 <section class="stack">
-                    <h2>{ "Grade what was handed in" }</h2>
+                    <h2>{ "Grade submissions" }</h2>
                     { self.upload_form(ctx) }
                     { self.table(ctx) }
                 </section>
@@ -212,7 +212,7 @@ impl Grade {
         });
         html! {
             <div class="grade-in" {ondrop}>
-                <p>{ "Drop files or a folder here, or choose them: the archive from Moodle or Canvas, a form’s CSV export, mails, Word documents or texts, of up to 256 MiB each. If you wrote the lesson yourself, add its text too." }</p>
+                <p>{ "Drop files or a folder here, or choose them: the archive from Moodle or Canvas, a form’s CSV export, emails, Word documents or text files, up to 256 MiB each. If you wrote the lesson yourself, add its text too." }</p>
                 <div class="row">
                     <label class="field"><span>{ "Files" }</span><input type="file" multiple=true onchange={onchange.clone()} /></label>
                     <label class="field"><span>{ "Or a whole folder" }</span><input type="file" webkitdirectory=true {onchange} /></label>
@@ -220,7 +220,7 @@ impl Grade {
                 </div>
                 if let Some(Err(why)) = &self.class_list { <p class="notice" role="alert">{ format!("The class list cannot be read: {why}.") }</p> }
                 <form class="stack" {onsubmit}>
-                    <label class="field"><span>{ "Or paste texts, one below the other" }</span><textarea name="text" rows="4" spellcheck="false" /></label>
+                    <label class="field"><span>{ "Or paste submissions, one after another" }</span><textarea name="text" rows="4" spellcheck="false" /></label>
                     <p><button type="submit" class="button">{ "Grade these" }</button></p>
                 </form>
             </div>

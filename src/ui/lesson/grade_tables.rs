@@ -12,7 +12,7 @@ pub fn grades_table(rows: &[Row]) -> Html {
             <table class="table">
                 <thead><tr>
                     <th>{ "Name" }</th><th>{ "Task" }</th><th>{ "Right answers" }</th><th>{ "Goals" }</th>
-                    <th>{ "Seeds" }</th><th>{ "Digest" }</th><th>{ "Same acts as" }</th><th>{ "Note" }</th>
+                    <th>{ "Seeds" }</th><th>{ "Digest" }</th><th>{ "Same actions as" }</th><th>{ "Note" }</th>
                     <th>{ "ID" }</th><th>{ "Points" }</th>
                 </tr></thead>
                 <tbody>{ for rows.iter().map(row) }</tbody>
@@ -34,7 +34,7 @@ fn row(row: &Row) -> Html {
     same.extend(row.nearly_equal_to.iter().map(|name| format!("{name} (nearly)")));
     let note =
         if row.name.is_empty() { format!("{}: {}", row.file, row.note) } else { row.note.clone() };
-    let shown = (row.shown_how > 0).then(|| format!(" ({} shown how)", row.shown_how));
+    let shown = (row.shown_how > 0).then(|| format!(" ({} with solution shown)", row.shown_how));
     html! {
         <tr>
             <td>{ &row.name }</td>
@@ -60,7 +60,7 @@ pub fn missed_questions(rows: &[Row]) -> Html {
             <h3>{ "What the class got wrong" }</h3>
             <div class="scroll" tabindex="0" role="region" aria-label="Questions">
                 <table class="table">
-                    <thead><tr><th>{ "Task" }</th><th>{ "Question" }</th><th>{ "Wrong" }</th><th>{ "Commonest mistake" }</th></tr></thead>
+                    <thead><tr><th>{ "Task" }</th><th>{ "Question" }</th><th>{ "Wrong" }</th><th>{ "Most common mistake" }</th></tr></thead>
                     <tbody>
                         for it in missed {
                             <tr>

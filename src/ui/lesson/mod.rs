@@ -199,7 +199,7 @@ impl Component for Lesson {
         let link = ctx.link().clone();
         let on_change =
             Callback::from(move |shown| link.send_message(LessonMsg::CardChanged(Box::new(shown))));
-        let hand_in = Item::new(Icon::Send, "Hand in")
+        let hand_in = Item::new(Icon::Send, "Submit")
             .button(ctx.link().callback(|_| LessonMsg::Submit(true)));
         let share = Item::new(Icon::Share, "Share, embed or package").link(&assign_hash(listed));
         let is_teacher = !store::is_framed() && !name_prompt::is_homework(listed);

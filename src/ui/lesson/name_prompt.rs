@@ -128,15 +128,15 @@ impl Component for NamePrompt {
                 if has_seed_from_name(listed) {
                     <p>{ "Your name sets the random seed of this task, so everybody gets a different run." }</p>
                 }
-                <p>{ "Write your name as your course knows it. You hand your work in under this name." }</p>
+                <p>{ "Write your name as it appears on the class list. Your work is submitted under this name." }</p>
                 <form class="row name-form" {onsubmit}>
                     <label class="field"><span>{ "Your name" }</span>
                         <input type="text" name="name" autocomplete="name" autofocus=true />
                     </label>
                     <button type="submit" class="button main">{ "Begin" }</button>
                 </form>
-                if let Some(why) = &self.error { <p class="notice" role="alert">{ format!("It cannot begin: {why}.") }</p> }
-                <p class="soft small">{ "The name stays in this browser and in what you hand in." }</p>
+                if let Some(why) = &self.error { <p class="notice" role="alert">{ format!("Cannot start the task: {why}.") }</p> }
+                <p class="soft small">{ "The name stays in this browser and in your submission." }</p>
             </main>
         }
     }

@@ -139,7 +139,7 @@ impl Component for SubmitDialog {
                 };
                 (self.replay, self.slice_timer) = (None, None);
                 let text = done.map(|score| write(&self.name, &work_store.key, work, &score));
-                self.text = Some(text.map_err(|why| format!("This cannot be handed in. {why}.")));
+                self.text = Some(text.map_err(|why| format!("This cannot be submitted. {why}.")));
             }
             SubmitMsg::Copy => {
                 if let Some(Ok(text)) = &self.text {
@@ -151,7 +151,7 @@ impl Component for SubmitDialog {
             }
             SubmitMsg::Copied(true) => self.status = "Copied. Paste it into your assignment.",
             SubmitMsg::Copied(false) => {
-                self.status = "The browser did not allow it: select the text and copy it by hand.";
+                self.status = "The browser blocked copying: select the text and copy it manually.";
             }
             SubmitMsg::Save => {
                 if let Some(Ok(text)) = &self.text {
@@ -183,20 +183,20 @@ impl Component for SubmitDialog {
                     <label class="field"><span>{ "Your name" }</span>
                         <input type="text" name="name" autocomplete="name" autofocus=true readonly={work_store.name.is_some()} ~defaultValue={self.name.as_str()} />
                     </label>
-                    <button type="submit" class="button main">{ "Make the text" }</button>
+                    <button type="submit" class="button main">{ "Create submission" }</button>
                 </form>
                 if self.replay.is_some() { <p role="status">{ "Checking what you did…" }</p> }
                 { self.result(ctx) }
                 if !work.is_empty() && !store::is_framed() {
                     <details>
                         <summary>{ "Did somebody else work here before you?" }</summary>
-                        <p>{ "This browser keeps what was done in the lesson, and the first answer to each question counts." }</p>
-                        <p><button type="button" class="button" onclick={forget}>{ "Delete it and begin anew" }</button></p>
+                        <p>{ "This browser stores the work done in this lesson, and only the first answer to each question counts." }</p>
+                        <p><button type="button" class="button" onclick={forget}>{ "Delete it and start over" }</button></p>
                     </details>
                 }
             </>
         };
-        html! { <div class="hand-in">{ dialog("Hand in", &close, body) }</div> }
+        html! { <div class="hand-in">{ dialog("Submit", &close, body) }</div> }
     }
 
     fn rendered(&mut self, _ctx: &Context<SubmitDialog>, first: bool) {
@@ -215,7 +215,7 @@ impl SubmitDialog {
             Some(Err(why)) => html! { <p class="notice" role="alert">{ why }</p> },
             Some(Ok(text)) => html! {
                 <>
-                    <label class="field"><span>{ "What you hand in" }</span>
+                    <label class="field"><span>{ "Your submission" }</span>
                         <textarea readonly=true rows="12" value={text.clone()} />
                     </label>
                     <p class="row">

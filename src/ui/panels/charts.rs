@@ -34,7 +34,7 @@ pub fn Charts(props: &ChartsProps) -> Html {
                     </div>
                 }
             </dl>
-            <Collapsible summary="Larger, and as tables"><LargeCharts panels={props.metrics.clone()} /></Collapsible>
+            <Collapsible summary="Large charts, tables"><LargeCharts panels={props.metrics.clone()} /></Collapsible>
         </section>
     }
 }

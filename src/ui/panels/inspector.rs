@@ -195,7 +195,7 @@ fn mailbox(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
     let more = its.len().saturating_sub(MAILBOX_MAX);
     html! {
         <section class="facts">
-            <h2>{ "Mailbox: on its way here" }</h2>
+            <h2>{ "Incoming messages" }</h2>
             <ul class="node-list">{ for its.iter().take(MAILBOX_MAX).map(line) }</ul>
             if more > 0 { <p class="small soft">{ format!("and {more} more") }</p> }
         </section>

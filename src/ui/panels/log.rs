@@ -101,13 +101,13 @@ fn filters(props: &LogProps) -> Html {
                 <input type="checkbox" checked={filter.key_events} onchange={turning} />{ "Turning points only" }
             </label>
             <input type="search" placeholder="Find: term 4" aria-label="Find an event" value={filter.words.clone()} oninput={words} />
-            <select aria-label="Kind of events" onchange={kind}>
+            <select aria-label="Filter by kind" onchange={kind}>
                 <option value="" selected={filter.kind.is_none()}>{ "All events" }</option>
                 <>{ for KINDS.iter().map(|(kind, word)| html! {
                     <option value={*word} selected={filter.kind == Some(*kind)}>{ *word }</option>
                 }) }</>
             </select>
-            <select aria-label="Events of" onchange={node}>
+            <select aria-label="Filter by node" onchange={node}>
                 <option value="" selected={filter.node.is_none()}>{ "All nodes" }</option>
                 <>{ for props.nodes.iter().map(|id| html! {
                     <option value={id.to_string()} selected={filter.node == Some(*id)}>{ id.to_string() }</option>

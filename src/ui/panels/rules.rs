@@ -107,7 +107,7 @@ fn form_selector(props: &RulesProps, book: &Rulebook) -> Html {
     };
     let both = book.rules.iter().any(is_printed);
     html! {
-        <div class="row choose" role="group" aria-label="Rules in which form">
+        <div class="row choose" role="group" aria-label="Version of the rules">
             if both { { option(RulesForm::Printed, "As printed") } }
             { option(RulesForm::Corrected, if both { "Corrected" } else { "Pseudo-code" }) }
             { option(RulesForm::Rust, "Rust source") }

@@ -336,7 +336,7 @@ fn differences(sides: &[Side]) -> Vec<Option<(Time, String)>> {
 /// Returns the message shown after a comparison's actions are applied to the lab's run. It lists any actions that are
 /// now invalid, whether from the comparison or from the lab.
 fn carry_over_message(run: RunId, changed: &EditResult) -> String {
-    let as_far = if changed.refused.is_empty() { "" } else { ", as far as it applies" };
+    let as_far = if changed.refused.is_empty() { "" } else { ", where it applies" };
     let invalid_actions = describe_invalid_actions(&changed.refused);
     format!("{} has what you did in the comparison{as_far}.{invalid_actions}", run.name())
 }

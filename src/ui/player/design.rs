@@ -115,7 +115,7 @@ impl Player {
         let time = self.runs.clock().min(last_action + replayed);
         if self.open_script(&script, "with an edited design".into()) {
             self.runs.session(0).seek_time(time);
-            self.notifier.announce("The edited design runs.");
+            self.notifier.announce("The edited design is running.");
         }
     }
 }

@@ -50,7 +50,7 @@ impl Player {
             Dialog::Seeds => "Many seeds",
             Dialog::Break => "Break it for me",
             Dialog::Faults => "Faults of this run",
-            Dialog::Legend => "What the marks mean",
+            Dialog::Legend => "What the symbols mean",
             Dialog::More if alone => "More actions",
             Dialog::More => "More actions, in all runs",
             Dialog::Chip(place) if self.chip_at(place).is_some() => "Change an action",

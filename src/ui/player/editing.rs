@@ -188,7 +188,9 @@ impl Player {
         text.push_str(&describe_invalid_actions(refused));
         if self.runs.clock() < self.views[0].scene.time {
             let reached = format_clock(self.runs.clock());
-            text.push_str(&format!(" It is played as far as {reached}: press Play to continue."));
+            text.push_str(&format!(
+                " It has been replayed up to {reached}: press Play to continue."
+            ));
         }
         self.after_edit();
         self.notifier.announce(&text);

@@ -114,7 +114,7 @@ impl Player {
             dispatch.emit(Msg::Say(match done {
                 true => NotifyMsg::Confirm(format!("{} copied.", capital(what))),
                 false => NotifyMsg::ShowError(format!(
-                    "the browser did not allow it: select the {what} and copy it by hand"
+                    "the browser blocked copying: select the {what} and copy it manually"
                 )),
             }));
         });

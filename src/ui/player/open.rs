@@ -308,7 +308,7 @@ fn summarize_notices(notices: &[String]) -> String {
         text.push_str(&format!(" {} more could not be read.", notices.len() - first.len()));
     }
     if !notices.iter().any(|notice| notice == CUT) {
-        text.push_str(" That is left out, and the rest is played.");
+        text.push_str(" The invalid parts are ignored.");
     }
     text
 }

@@ -318,7 +318,7 @@ fn StageDescription(props: &StageDescriptionProps) -> Html {
     html! {
         <div class="unseen" id="stage-about">
             <p>{ props.lab.summary }</p>
-            <p>{ "You can kill, pause and cut off nodes, cut links, and drop messages, at any time of the run. Question mark lists the keys." }</p>
+            <p>{ "You can kill, pause and cut off nodes, cut links, and drop messages, at any time. Press the question mark key to list the shortcuts." }</p>
             <p>{ summary(&props.scene) }</p>
             <p>{ hint }</p>
         </div>

@@ -171,7 +171,7 @@ impl Player {
                 None => {
                     return self
                         .notifier
-                        .show_error("the cause lies too far back in the run to be shown");
+                        .show_error("the cause is too far back in the run to be shown");
                 }
             },
             None => None,

@@ -218,11 +218,10 @@ impl Player {
     pub fn cursor_description(&self, side: usize) -> String {
         let cursor = self.selection_state.cursor_in(side);
         match cursor.and_then(|cursor| self.views[side].scene.node(cursor.node)) {
-            Some(node) => format!(
-                "Events of {}. Arrows go from event to event and from node to node.",
-                node.id
-            ),
-            None => "Events. Arrows go from event to event and from node to node.".to_string(),
+            Some(node) => {
+                format!("Events of {}. Arrow keys move between events and between nodes.", node.id)
+            }
+            None => "Events. Arrow keys move between events and between nodes.".to_string(),
         }
     }
 

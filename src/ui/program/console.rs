@@ -54,7 +54,7 @@ impl Component for Console {
         };
         html! {
             <div class="console">
-                <h2 id="console-title">{ "Output of print" }</h2>
+                <h2 id="console-title">{ "Print output" }</h2>
                 <div class="console-lines" role="group" tabindex="0" aria-labelledby="console-title"><div>
                     if hidden > 0 {
                         <button type="button" class="button small quiet" onclick={ctx.link().callback(|_: MouseEvent| ())}>

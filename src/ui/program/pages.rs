@@ -14,7 +14,7 @@ const REFERENCE: [(&str, &str); 15] = [
     ),
     (
         "def show()",
-        "Returns a dictionary of fields for the stage and the inspector. The judges read leader, term and state.",
+        "Returns a dictionary of fields for the stage and the inspector. The checks read leader, term and state.",
     ),
     (
         "send(node, kind, value=None)",
@@ -40,7 +40,7 @@ const REFERENCE: [(&str, &str); 15] = [
     ),
     (
         "def invariant_name(shown)",
-        "Gets what all running nodes show, by node. It fails the run with an assert or by returning False.",
+        "Receives the show() result of each running node, by node. It fails the run with an assert or by returning False.",
     ),
     (
         "call(\"s1\", \"charge\", order)",

@@ -85,7 +85,7 @@ impl Component for Slides {
             SlidesMsg::Saved(is_saved) => {
                 self.is_rendering = false;
                 if !is_saved {
-                    report_error(ctx, "this browser cannot draw PNG pictures: choose SVG".into());
+                    report_error(ctx, "this browser cannot create PNG images: choose SVG".into());
                 }
             }
         }
@@ -99,10 +99,10 @@ impl Component for Slides {
         let format = ctx.link().callback(move |event| SlidesMsg::Format(chosen(event)));
         let onclick = ctx.link().callback(|_: MouseEvent| SlidesMsg::Save);
         let waits = self.is_rendering || CHOICES[self.choice].0.is_some() && self.series.is_none();
-        let word = if self.is_rendering { "Drawing…" } else { "Save pictures" };
+        let word = if self.is_rendering { "Drawing…" } else { "Save images" };
         html! {
             <fieldset class="stack">
-                <legend>{ "Pictures of the stage for slides" }</legend>
+                <legend>{ "Images of the stage for slides" }</legend>
                 <div class="share-options">
                     <label class="field"><span>{ "Moments" }</span>
                         <select onchange={choose}>
@@ -143,10 +143,10 @@ impl Slides {
     fn summary(&self) -> String {
         match &self.series {
             Some((_, all)) if *all > PICTURES_MAX => {
-                format!("The first {PICTURES_MAX} of {all} pictures, numbered in one .zip.")
+                format!("The first {PICTURES_MAX} of {all} images, numbered in one .zip.")
             }
-            Some((_, 1)) | None => "One picture, 16:9.".to_string(),
-            Some((slides, _)) => format!("{} pictures, 16:9, numbered in one .zip.", slides.len()),
+            Some((_, 1)) | None => "One image, 16:9.".to_string(),
+            Some((slides, _)) => format!("{} images, 16:9, numbered in one .zip.", slides.len()),
         }
     }
 

@@ -20,12 +20,12 @@ pub fn page((): ()) -> Html {
     html! {
         <main class="page teach">
             <h1>{ "For teachers" }</h1>
-            <p class="lead">{ "Each lab has a lesson, two challenges, and notes: a demo of five minutes, what students get wrong, and what the model leaves out." }</p>
+            <p class="lead">{ "Each lab has a lesson, two challenges, and notes: a five-minute demo, what students get wrong, and what the model leaves out." }</p>
             { navigation(vec![
                 ("#/".into(), "All labs"),
                 (format!("#{}", teach_hash(GUIDE_PATH)), "How to write a lesson"),
                 ("#/worksheet".into(), "Check and print your lesson"),
-                ("#/grade".into(), "Give out tasks and grade them"),
+                ("#/grade".into(), "Assign and grade tasks"),
                 ("#/about".into(), "About the models"),
             ]) }
             { html! { <TermPlan /> } }
@@ -100,7 +100,7 @@ impl Component for TermPlan {
             .callback(|event: Event| target_value(&event).parse().unwrap_or(DEFAULT_TERM_WEEKS));
         html! {
             <section class="stack">
-                <h2>{ "The plan of a term" }</h2>
+                <h2>{ "Term schedule" }</h2>
                 <label class="menu on-screen"><span>{ "Weeks" }</span>
                     <select {onchange}>
                         { for term_lengths(catalogue::listing().len()).map(|weeks| html! {

@@ -25,7 +25,7 @@ pub fn page(lab: &'static Lab) -> Html {
             </ul>
             <>{ for notes_of(lab.id).unwrap_or_default().iter().map(chapter) }</>
             <section class="on-screen">
-                <h2>{ "Prepared runs" }</h2>
+                <h2>{ "Scenarios" }</h2>
                 <ul>{ for lab.scenarios.iter().map(|scenario| scenario_item(lab, scenario)) }</ul>
                 { vocabulary(lab) }
             </section>
@@ -64,7 +64,7 @@ fn vocabulary(lab: &'static Lab) -> Html {
     };
     html! {
         <details>
-            <summary>{ "Words for lessons about this lab" }</summary>
+            <summary>{ "Keywords for lessons about this lab" }</summary>
             { list("Conditions", lab.goals.iter().collect()) }
             { list("Nodes", nodes) }
             { list("Commands", lab.commands.iter().collect()) }

@@ -86,7 +86,7 @@ impl Component for Worksheet {
                     if is_own { { self.field(ctx.link().callback(WorksheetMsg::Type)) } }
                     <div class="row">
                         <button type="button" class="button" onclick={make(Edition::Sheet)}>{ "Worksheet" }</button>
-                        <button type="button" class="button" onclick={make(Edition::Key)}>{ "Key with all answers" }</button>
+                        <button type="button" class="button" onclick={make(Edition::Key)}>{ "Answer key" }</button>
                     </div>
                     if let Err(errors) = &self.result { <div class="stack" role="status">{ for errors.iter().map(|why| html! { <p class="notice">{ why }</p> }) }</div> }
                 </div>

@@ -49,7 +49,7 @@ struct TrackAction<'a> {
 /// Returns the accessible name of an action: "Kill n4 at 1.200 s".
 fn action_name(lab: &Lab, chip: &Chip, time: Time) -> String {
     let scripted = if chip.scripted { ", by the scenario" } else { "" };
-    let ahead = if chip.ahead { ", still ahead" } else { "" };
+    let ahead = if chip.ahead { ", upcoming" } else { "" };
     let refused =
         chip.refused.as_ref().map_or_else(String::new, |why| format!(", not done: {why}"));
     format!(

@@ -47,7 +47,7 @@ fn edit_view(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
                 <p class="notice">{ format!("Not done: {why}.") }</p>
             }
             if chip.scripted {
-                <p class="soft">{ "A line of the scenario did this. If you change it, it becomes your own action." }</p>
+                <p class="soft">{ "This action is part of the scenario. If you change it, it becomes your own action." }</p>
             }
             <div class="row">
                 { act("Earlier", Icon::Back, ChipAction::Move(-1)) }

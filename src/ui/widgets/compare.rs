@@ -51,8 +51,8 @@ pub fn CompareDialog(props: &CompareDialogProps) -> Html {
                             }) }</>
                         </select>
                     </label>
-                    <label class="field"><span>{ "Its other value" }</span><input name="value" inputmode="numeric" /></label>
-                    <label class="field"><span>{ "More of them, or another seed" }</span>
+                    <label class="field"><span>{ "New value" }</span><input name="value" inputmode="numeric" /></label>
+                    <label class="field"><span>{ "More parameters, or a seed" }</span>
                         <input name="more" placeholder={format!("name=value seed={seed}")} autocomplete="off" />
                     </label>
                 </div>

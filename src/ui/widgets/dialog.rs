@@ -93,7 +93,7 @@ pub fn Help(props: &HelpProps) -> Html {
             </label>
             <label class="check">
                 <input type="checkbox" checked={props.settings.character_keys_enabled} {onchange} />
-                { "Single letters are keys while the stage has the focus" }
+                { "Use single-key shortcuts while the stage has focus" }
             </label>
             <>{ for Scope::ALL.into_iter().map(|scope| keyboard_map(scope, props.several)) }</>
         </>
@@ -133,11 +133,11 @@ pub struct FaultListProps {
 pub fn FaultList(props: &FaultListProps) -> Html {
     html! {
         <>
-            if props.scene.faults.is_empty() { <p>{ "There is no fault yet." }</p> }
+            if props.scene.faults.is_empty() { <p>{ "No faults yet." }</p> }
             if !props.scene.faults.is_empty() { { fault_table(&props.scene, &props.dispatch) } }
             <h3>{ "Definitions" }</h3>
             { stage_definitions() }
-            <p><a href="#/glossary" target="_blank" rel="noopener">{ "All words, in a page of their own" }</a></p>
+            <p><a href="#/glossary" target="_blank" rel="noopener">{ "Open the full glossary" }</a></p>
         </>
     }
 }

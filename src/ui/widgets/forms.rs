@@ -60,7 +60,7 @@ pub fn NodeForm(props: &NodeFormProps) -> Html {
     let name = spoken_name(id);
     html! {
         <section class="facts">
-            <h2>{ "Disturb it" }</h2>
+            <h2>{ "Inject a fault" }</h2>
             { action_form(props, "Each event takes", DELAY_PRESETS, format!("Slow {name}"), |id, text| {
                 values::span(text, "").map(|span| Input::Slow(id, span))
             }) }

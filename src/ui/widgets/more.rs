@@ -96,7 +96,7 @@ fn message_actions(props: &MoreActionsProps, id: MsgId) -> Html {
         <>
             <p><strong>{ format!("message {}", id.0) }</strong></p>
             <form class="acts-form" {onsubmit}>
-                <label class="field"><span>{ "Later by" }</span>
+                <label class="field"><span>{ "Delay by" }</span>
                     <input type="text" class="number" name="number" ~defaultValue={"50ms".to_string()} autofocus=true />
                 </label>
                 <div class="row">

@@ -193,11 +193,11 @@ fn link(props: &TableDialogProps, from: NodeId, to: NodeId) -> Html {
 
 fn messages(props: &TableDialogProps) -> Html {
     if props.scene.messages.is_empty() {
-        return html! { <p>{ "No message is on its way." }</p> };
+        return html! { <p>{ "No messages are in flight." }</p> };
     }
     html! {
         <section class="stack">
-            <h3>{ "Messages on their way" }</h3>
+            <h3>{ "Messages in flight" }</h3>
             <div class="scroll" tabindex="0"><table class="table">
                 <thead><tr>
                     <th>{ "Message" }</th><th>{ "Kind" }</th><th>{ "From" }</th><th>{ "To" }</th>

@@ -27,7 +27,7 @@ impl Page {
                  `${id}: ${node.target.join(' ')} ${node.html.slice(0, 160)}: ${node.failureSummary.split('\\n').slice(1).join(';')}`))),
                error => done([String(error)]));",
         );
-        let lines = found.as_array().expect("axe gives a list");
+        let lines = found.as_array().expect("axe returns a list");
         lines.iter().filter_map(Value::as_str).map(str::to_owned).collect()
     }
 }

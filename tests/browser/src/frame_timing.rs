@@ -102,7 +102,7 @@ pub fn measure_heavy_traffic() -> Vec<(String, f64)> {
     }
     page.click("Pause");
     page.choose("Experiments", "Run many seeds…");
-    page.set_value("Script that is played with each seed", script);
+    page.set_value("Script to run with each seed", script);
     page.set_value("Seeds", "10");
     let before = page.metric("TaskDuration");
     page.set_timeout(std::time::Duration::from_secs(120));

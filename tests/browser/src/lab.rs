@@ -104,7 +104,7 @@ impl Page {
 
     /// Returns the actions on the timeline, in script syntax.
     pub fn actions(&self) -> Vec<String> {
-        serde_json::from_value(self.eval(ACTIONS_JS)).expect("they are texts")
+        serde_json::from_value(self.eval(ACTIONS_JS)).expect("the values are strings")
     }
 
     /// Waits until the timeline has an action whose script text starts with `words`.

@@ -307,7 +307,7 @@ impl Page {
     /// after this call, console errors no longer fail the test.
     pub fn console_errors(&self) -> Vec<String> {
         self.console_read.set(true);
-        self.read_console().expect("the browser gives its console");
+        self.read_console().expect("the console log is readable");
         self.console.borrow().clone()
     }
 
@@ -468,7 +468,7 @@ impl Page {
         self.try_cdp("Runtime.callFunctionOn", params)?;
         let kept = self.execute("return globalThis.controlOfTest", vec![])?;
         let reference = kept.as_object().and_then(|kept| kept.values().next()?.as_str());
-        Ok(element(reference.unwrap_or_else(|| panic!("{control} is no element")).to_owned()))
+        Ok(element(reference.unwrap_or_else(|| panic!("{control} is not an element")).to_owned()))
     }
 
     /// Collects the console errors logged since the last read.
@@ -518,7 +518,7 @@ impl Drop for Page {
         let console = self.read_console();
         self.instance.release(console.is_ok() && !thread::panicking());
         if !thread::panicking() {
-            console.expect("the browser gives its console");
+            console.expect("the console log is readable");
             let errors = self.console.borrow();
             assert!(
                 self.console_read.get() || errors.is_empty(),

@@ -27,7 +27,7 @@ struct PoolEntry {
 static POOL: Mutex<Vec<PoolEntry>> = Mutex::new(Vec::new());
 
 fn pool() -> MutexGuard<'static, Vec<PoolEntry>> {
-    POOL.lock().expect("nobody panics while the list is open")
+    POOL.lock().expect("the lock is not poisoned")
 }
 
 impl BrowserInstance {

@@ -38,7 +38,7 @@ fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
 
 /// Returns the time and reason of each firing of a rule.
 fn rule_firings(text: &str, rule: &str) -> Vec<(Time, String)> {
-    firings(&text.parse().expect("the script is right"), rule)
+    firings(&text.parse().expect("the script is valid"), rule)
 }
 
 fn seconds(span: Span) -> f64 {

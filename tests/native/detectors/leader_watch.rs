@@ -19,7 +19,7 @@ fn detection_time_us(lab: &str, detector: &str, seed: u64) -> u64 {
     let crash = faults.first().expect("the leader crashed");
     // Use the first detection, since a recurring error is detected again.
     let detected = crash.history.iter().find(|it| it.stage == FaultStage::Detected);
-    let detected = detected.expect("somebody noticed");
+    let detected = detected.expect("a node detected the crash");
     detected.time.since(crash.introduced().time).us()
 }
 
@@ -60,7 +60,7 @@ fn bully_and_raft_detect_a_leader_crash_in_time_with_every_detector() {
         ("raft", ["election_ms_min", "election_ms_max"]),
     ] {
         let lab = faultline::labs::find(name).expect("it is in the catalogue");
-        let of = |param| lab.param(param).expect("it has it").default as f64 * 1_000.0;
+        let of = |param| lab.param(param).expect("the parameter exists").default as f64 * 1_000.0;
         let (heartbeat, [least, most]) = (of("heartbeat_ms"), bounds.map(of));
         let (latency, near) = (of("latency_ms_max"), 1_000.0);
         for seed in 0..20 {

@@ -19,9 +19,9 @@ fn assert_close(actual: f64, expected: f64, within: f64) {
 
 /// Runs a script to its end with this seed.
 fn run(text: &str, seed: u64) -> Outcome {
-    let mut script: Script = text.parse().expect("the script is right");
+    let mut script: Script = text.parse().expect("the script is valid");
     script.setup.seed = seed;
-    run_script(&script, Limits::default()).expect("the script is right")
+    run_script(&script, Limits::default()).expect("the script is valid")
 }
 
 /// Returns the time and reason of each firing of a rule. Panics if the lab has no such rule.
@@ -32,13 +32,13 @@ fn firings(script: &Script, rule: &str) -> Vec<(Time, String)> {
         let fired = step.fired.iter().filter(|firing| firing.rule == rule);
         firings.extend(fired.map(|firing| (step.time, firing.because.clone())));
     });
-    assert!(outcome.expect("the script is right").problems.is_empty(), "{script}");
+    assert!(outcome.expect("the script is valid").problems.is_empty(), "{script}");
     firings
 }
 
 /// Returns the reason of each firing of a rule with this seed.
 fn firing_reasons(text: &str, seed: u64, rule: &str) -> Vec<String> {
-    let mut script: Script = text.parse().expect("the script is right");
+    let mut script: Script = text.parse().expect("the script is valid");
     script.setup.seed = seed;
     firings(&script, rule).into_iter().map(|(_, because)| because).collect()
 }

@@ -121,7 +121,7 @@ impl Detector {
     }
 
     fn advance_clock(&mut self) -> Time {
-        let next = self.intervals.next().expect("the test says how time goes on");
+        let next = self.intervals.next().expect("the test supplies enough intervals");
         self.now = self.now + Span::from_ms(next);
         self.now
     }

@@ -98,7 +98,7 @@ fn a_failed_member_is_suspected_after_e_over_e_minus_one_periods() {
     let mut periods = 0;
     for seed in 0..300 {
         let [to, _] = measure(text, seed, ["to the first suspicion", "false alarms"]);
-        assert!(to > 0, "seed {seed}: nobody suspects it");
+        assert!(to > 0, "seed {seed}: no node suspects it");
         // Include the period in which the node is probed.
         periods += (to - 100_000) / 200_000;
     }
@@ -142,7 +142,7 @@ fn the_load_is_counted_per_actual_period() {
 #[test]
 fn all_to_all_each_member_detects_after_its_own_timeout() {
     let lab = faultline::labs::find("swim").expect("it is in the catalogue");
-    let of = |param| lab.param(param).expect("it has it").default;
+    let of = |param| lab.param(param).expect("the parameter exists").default;
     let period = Span::from_ms(of("period_ms"));
     let patience = period.0 * of("missed");
     let latency = of("latency_ms_max") * 1_000;

@@ -48,5 +48,9 @@ fn up_and_down_change_the_node_and_stay_near_in_time() {
     assert_eq!(below.node, nodes[1]);
     assert_eq!(marks.get(below.step.unwrap()).unwrap().node, Some(nodes[1]));
     assert_eq!(below.toward(marks, &nodes, Direction::Up).node, nodes[0]);
-    assert_eq!(cursor.toward(marks, &nodes, Direction::Up), cursor, "above the first is nothing");
+    assert_eq!(
+        cursor.toward(marks, &nodes, Direction::Up),
+        cursor,
+        "nothing is above the first event"
+    );
 }

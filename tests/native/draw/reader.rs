@@ -48,7 +48,7 @@ fn a_failure_caused_by_overload_is_shaded() {
     session.seek_time(to);
     let scene = session.scene();
     assert!(scene.service.failed);
-    assert!(scene.faults[0].what.starts_with("rate is 200"), "{:?}", scene.faults);
+    assert!(scene.faults[0].what.starts_with("200 requests/s"), "{:?}", scene.faults);
     let diagram = DiagramReader::default().read(&mut session, &scene, Time(0), to);
     let [failing] = &diagram.failing[..] else { panic!("{:?}", diagram.failing) };
     assert!(failing.from < Time(2_000_000) && failing.lasts, "{failing:?}");
@@ -87,7 +87,7 @@ fn a_past_role_is_drawn_even_if_no_node_has_it_now() {
     let scene = session.scene();
     let mut reader = DiagramReader::default();
     let diagram = reader.read(&mut session, &scene, Time(0), Time(300_000));
-    assert!(diagram.lanes.iter().any(|lane| lane.states.len() > 1), "somebody stood for election");
+    assert!(diagram.lanes.iter().any(|lane| lane.states.len() > 1), "a node became a candidate");
     let mut states = diagram.lanes.iter().flat_map(|lane| &lane.states);
     assert!(states.any(|(.., state)| *state == LaneState::Role(Look::Candidate)));
     assert!(scene.nodes.iter().all(|node| node.view.role != "candidate"));

@@ -70,7 +70,7 @@ fn scenes(times_ms: &[u64]) -> Vec<NamedScene> {
         let script: Script = format!("lab {lab} seed=1 {with}")
             .parse()
             .unwrap_or_else(|error| panic!("{setup}: {error}"));
-        let mut session = Session::play_script(&script).expect("the setup is right");
+        let mut session = Session::play_script(&script).expect("the setup is valid");
         for &ms in times_ms {
             session.seek_time(Time::ZERO + Span::from_ms(ms));
             scenes.push(NamedScene { name: format!("{setup} at {ms} ms"), scene: session.scene() });
@@ -125,8 +125,8 @@ fn no_wire_runs_through_the_name_or_caption_of_a_node() {
 
 #[test]
 fn a_stream_moves_with_the_playhead_in_both_directions() {
-    let script: Script = "lab shed seed=1 rate=10".parse().expect("it is right");
-    let mut session = Session::play_script(&script).expect("the setup is right");
+    let script: Script = "lab shed seed=1 rate=10".parse().expect("the text is valid");
+    let mut session = Session::play_script(&script).expect("the setup is valid");
     let mut dots_at = |ms| {
         session.seek_time(Time::ZERO + Span::from_ms(ms));
         let marks = picture(&session.scene(), 1_376.0, 520.0).marks;
@@ -143,8 +143,8 @@ fn a_stream_moves_with_the_playhead_in_both_directions() {
 
 #[test]
 fn a_cut_off_node_is_marked() {
-    let script: Script = "lab supervisor seed=1\n1s cut c1 w2".parse().expect("it is right");
-    let mut session = Session::play_script(&script).expect("the setup is right");
+    let script: Script = "lab supervisor seed=1\n1s cut c1 w2".parse().expect("the text is valid");
+    let mut session = Session::play_script(&script).expect("the setup is valid");
     let mut cuts_at = |ms| {
         session.seek_time(Time::ZERO + Span::from_ms(ms));
         let marks = picture(&session.scene(), 1_376.0, 520.0).marks;
@@ -188,11 +188,12 @@ fn every_stage_renders_as_svg_and_as_a_table() {
 
 #[test]
 fn a_click_on_a_queue_selects_that_request_and_a_key_selects_the_first() {
-    let script: Script = "lab shed seed=1 policy=none rate=200".parse().expect("it is right");
-    let mut session = Session::play_script(&script).expect("the set-up makes sense");
+    let script: Script = "lab shed seed=1 policy=none rate=200".parse().expect("the text is valid");
+    let mut session = Session::play_script(&script).expect("the setup is valid");
     session.seek_time(Time::ZERO + Span::from_secs(2));
     let Picture { touches, .. } = picture(&session.scene(), 1_376.0, 520.0);
-    let queue = touches.iter().find(|target| target.within.len() > 10).expect("many wait");
+    let queue =
+        touches.iter().find(|target| target.within.len() > 10).expect("many requests are queued");
     assert_eq!(queue.touch, queue.within[0].1);
     for (area, touch) in &queue.within {
         assert_eq!(queue.at(Point { x: area.left + 2.0, y: area.bottom - 2.0 }), touch);

@@ -40,7 +40,7 @@ fn an_error_is_reported_with_its_line_and_a_fix() {
     assert_error("+1s heal all", "3s heal all", "3s", "earlier");
     assert_error("+1s heal all", "+1s stop", "+1s stop", "no `expect` or `stop`");
     assert_error(": d1 in the queue", ": d1 thraeds", "chart Calls", "did you mean `threads`?");
-    assert_error(": d1 in the queue", ": x9 threads", "chart Calls", "is no figure");
+    assert_error(": d1 in the queue", ": x9 threads", "chart Calls", "is not a metric");
     assert_error("look Calls waiting", "look Calls", "look", "there is no `chart");
     assert_error(
         "solution Pause checkout,",
@@ -63,7 +63,7 @@ fn the_check_finds_errors_by_simulating_the_outage() {
         "+1s heal all",
         "+1s heal all\n+5s set attempts 1\n+0s set timeout_ms 9000\n+0s set work_ms 5",
         "15s",
-        "nobody does anything",
+        "recovers without any action",
     );
     assert_error(
         "+1s heal all",
@@ -72,7 +72,7 @@ fn the_check_finds_errors_by_simulating_the_outage() {
         "cannot be applied",
     );
     assert_error("change work_ms=50", "change queue=99", "otherwise", "has an outage, too");
-    assert_error("budget 30s", "budget 15s", "solution", "before the `budget` is gone");
+    assert_error("budget 30s", "budget 15s", "solution", "before the `budget` runs out");
     assert_error("budget 30s", "budget 90s", "action Restart", "every button in turn");
     assert_error(
         "budget 30s",

@@ -28,7 +28,7 @@ fn assert_controls_work(mut runs: Comparison) {
     let begin = (runs.sides()[0].session().position(), runs.clock());
     let (crash, restart) = (Input::Crash(NodeId::new('n', 1)), Input::Restart(NodeId::new('n', 1)));
     assert!(!runs.act(0, std::slice::from_ref(&crash)).is_refused());
-    assert!(runs.act(0, std::slice::from_ref(&crash)).is_refused(), "it is down already");
+    assert!(runs.act(0, std::slice::from_ref(&crash)).is_refused(), "it is already down");
     let crashed = runs.clock();
     runs.play_for(Span::from_ms(100), 10_000);
     assert!(!runs.act(0, std::slice::from_ref(&restart)).is_refused());
@@ -43,7 +43,7 @@ fn assert_controls_work(mut runs: Comparison) {
     assert!(changes.len() > 1 && changes.is_sorted_by(|one, next| one >= next), "{changes:?}");
     for change in changes.iter().rev().skip(1) {
         runs.go(Move::NextChange, None);
-        assert_eq!(runs.clock(), *change, "the changes there are those of the way back");
+        assert_eq!(runs.clock(), *change, "stepping forward and back visits the same changes");
     }
 
     let made = |runs: &Comparison, input: &Input| {

@@ -29,7 +29,8 @@ fn the_manual_shows_every_request() {
         .collect();
     let unknown = HostRequest::read(r#"{"ns":"faultline","v":1,"id":"7","type":"explode"}"#);
     let Err(RequestError::Malformed { why: unknown, .. }) = unknown else { panic!("{unknown:?}") };
-    let (_, known) = unknown.split_once("expected one of ").expect("it tells what there is");
+    let (_, known) =
+        unknown.split_once("expected one of ").expect("the error lists the valid values");
     for word in known.split(", ").map(|word| word.trim_matches('`')) {
         let shown = FRAMES_MANUAL.contains(&format!("\"type\":\"{word}\""));
         assert!(shown, "{word} has no example");

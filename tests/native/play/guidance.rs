@@ -11,7 +11,7 @@ use faultline::play::lesson::{
 use faultline::sim::{NodeId, Span};
 
 fn lesson(id: &str) -> Lesson {
-    read(text_of(id).expect("it is listed"), ALL).expect("it is right")
+    read(text_of(id).expect("it is listed"), ALL).expect("the text is valid")
 }
 
 fn questions(lesson: &Lesson) -> Vec<PaperQuestion> {

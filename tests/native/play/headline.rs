@@ -53,7 +53,7 @@ impl HeadlineChecker {
             return assert!(!run.violations().is_empty(), "{context}");
         }
         assert!(text.chars().count() <= 130, "{context}");
-        assert!(saying.more != "Users are not served.", "{context}: that is no reason");
+        assert!(saying.more != "Users are not served.", "{context}: the headline gives no reason");
         for sentence in text.split(". ") {
             for verb in [" has crashed", " have crashed"] {
                 let Some((before, _)) = sentence.split_once(verb) else { continue };
@@ -156,9 +156,9 @@ fn scripts(lab: &'static Lab) -> Vec<Script> {
         texts.extend(variant.witnesses.iter().map(|witness| (Some(variant.name), witness.script)));
     }
     let read = |(variant, text): (Option<&str>, &str)| {
-        let mut script: Script = text.parse().expect("a lab's own script is right");
+        let mut script: Script = text.parse().expect("a built-in script is valid");
         if let Some(variant) = variant {
-            script.setup.set_variant(variant).expect("it is in the table");
+            script.setup.set_variant(variant).expect("the variant exists");
         }
         script
     };
@@ -183,9 +183,9 @@ fn the_headline_is_true_under_random_faults() {
         for seed in 0..6 {
             let setup = Setup::new(lab, seed);
             let plan = Attack { time: Span::from_secs(4), pace: Span::from_ms(150), wipe: false };
-            let attacked = attack(&setup, seed, plan).expect("the setup is right");
+            let attacked = attack(&setup, seed, plan).expect("the setup is valid");
             let mut truth = HeadlineChecker::default();
-            let mut run = setup.start().expect("the setup is right");
+            let mut run = setup.start().expect("the setup is valid");
             for act in &attacked.acts {
                 while run.next_at().is_some_and(|next| next <= act.at) {
                     let Some(step) = run.step() else { break };
@@ -203,7 +203,7 @@ fn the_headline_is_true_under_random_faults() {
 #[test]
 fn the_headline_is_deterministic_and_suggests_only_valid_actions() {
     for lab in ALL {
-        let mut run = Setup::new(lab, 7).start().expect("the defaults make sense");
+        let mut run = Setup::new(lab, 7).start().expect("the defaults are valid");
         for second in 1..=4 {
             faultline::play::search::run_until(run.as_mut(), Time::ZERO + Span::from_secs(second));
             let scene = run.scene();
@@ -230,9 +230,9 @@ fn the_headline_is_deterministic_and_suggests_only_valid_actions() {
 #[test]
 fn the_newer_of_two_leaders_is_reported_as_the_leader() {
     let mut run =
-        Setup::new(&faultline::labs::raft::LAB, 1).start().expect("the defaults make sense");
+        Setup::new(&faultline::labs::raft::LAB, 1).start().expect("the defaults are valid");
     faultline::play::search::run_until(run.as_mut(), Time(2_000_000));
-    let old = leader(&run.scene()).expect("somebody leads");
+    let old = leader(&run.scene()).expect("a leader exists");
     let others = run.scene().nodes.iter().map(|node| node.id).filter(|id| *id != old).collect();
     run.apply(&Input::Partition(vec![vec![old], others])).expect("links can be cut");
     faultline::play::search::run_until(run.as_mut(), Time(5_000_000));
@@ -328,7 +328,7 @@ const STAGE_CASES: &[StageCase] = &[
         &[
             ("Give each version a mistake", 3_000),
             ("Send 40 requests a second", 5_000),
-            ("Let all mistakes be shared", 30_000),
+            ("Share all mistakes", 30_000),
         ],
         "The vote is no better than one version alone",
     ),
@@ -339,7 +339,7 @@ const STAGE_CASES: &[StageCase] = &[
     ),
     (
         "lab versions seed=1 method=recovery-block",
-        &[("Give each version a mistake", 3_000), ("Take the test away", 1_500)],
+        &[("Give each version a mistake", 3_000), ("Remove the test", 1_500)],
         "A wrong answer has passed the test",
     ),
     (
@@ -558,9 +558,9 @@ const PHI_SETUP: &str = "lab phi seed=1 interval_ms=1000 jitter_ms=50 deviation_
 fn each_stages_suggested_actions_show_its_main_idea_within_a_minute() {
     let mut wrong = Vec::new();
     for (setup, deeds, expected) in STAGE_CASES {
-        let script: Script = setup.parse().expect("the set-up is right");
+        let script: Script = setup.parse().expect("the setup is valid");
         let lab = script.setup.lab();
-        let mut run = script.setup.start().expect("the set-up makes sense");
+        let mut run = script.setup.start().expect("the setup is valid");
         faultline::play::search::run_until(run.as_mut(), Time::ZERO + Span::from_secs(5));
         for (label, ms) in *deeds {
             let offered = suggested_actions(lab, &run.scene());

@@ -203,7 +203,7 @@ fn a_missed_goal_is_reported_with_the_deciding_event() {
     assert_eq!(missed(&player, &session), None, "there is time left");
     session.play_for(Span::from_secs(3), 100_000);
     player.follow(&session);
-    let missed = missed(&player, &session).expect("a new leader came");
+    let missed = missed(&player, &session).expect("a new leader was elected");
     let (step, told) = missed.event.expect("that was an event");
     assert!(told.contains("follows the leader"), "{told}");
     assert!(session.step_at(step).is_some_and(|step| told.ends_with(&session.sentence(&step))));
@@ -226,7 +226,7 @@ fn a_seed_dependent_solution_fails_on_another_seed_and_shows_that_run() {
     assert_eq!((missed.goal.as_str(), missed.event), ("Nobody leads.", None));
     let mut other = player.go(Move::Failed).unwrap().expect("there is such a run");
     assert_ne!(other.setup().seed, 1);
-    assert!(other.act_from_text("crash n1").is_err(), "it is there to be looked at");
+    assert!(other.act_from_text("crash n1").is_err(), "the run is read-only");
     assert!(!player.card_view(&other).is_done);
     assert_eq!(
         format_errors(&check(SEED_DEPENDENT_LESSON, ALL)),

@@ -24,8 +24,8 @@ fn a_link_of_version_0_1_opens_without_notices_and_gives_the_same_run() {
     let (mut labs, mut compressed, mut compared) = (Vec::new(), 0, 0);
     for row in table.lines().skip(1) {
         let (address, digests) = row.split_once('\t').expect("a row has two cells");
-        let hash =
-            place(&format!("https://example.org/faultline/#{address}")).expect("it has a place");
+        let hash = place(&format!("https://example.org/faultline/#{address}"))
+            .expect("the URL has a route");
         let (path, query) = hash.split_once('?').expect("it has a query");
         let (kind, what) = path.trim_start_matches('/').split_once('/').expect("it has two parts");
         compressed += usize::from(query.contains("&z="));
@@ -35,10 +35,10 @@ fn a_link_of_version_0_1_opens_without_notices_and_gives_the_same_run() {
             labs.push(what.to_string());
             let reading = Link::read(find(what).expect("the lab is there"), &query);
             assert_eq!(reading.notices, [""; 0], "{address}");
-            digest(&reading.link.script().expect("it has acts"))
+            digest(&reading.link.script().expect("the link has actions"))
         } else {
             compared += 1;
-            let request = Request::read(what, &query, ALL).expect("it makes sense");
+            let request = Request::read(what, &query, ALL).expect("the request is valid");
             assert_eq!(request.notices, [""; 0], "{address}");
             // A link that names a scenario plays today's version of it.
             if query.iter().any(|(name, _)| name == "scenario") {
@@ -61,7 +61,7 @@ fn a_script_recorded_by_version_0_1_gives_the_same_run() {
     for lab in ALL {
         let Ok(text) = fs::read_to_string(format!("{FOLDER}/{}.txt", lab.id)) else { continue };
         let script: Script = text.parse().unwrap_or_else(|error| panic!("{}: {error}", lab.id));
-        assert_eq!(script.to_string(), text, "what is written stays as it was");
+        assert_eq!(script.to_string(), text, "the written format is unchanged");
         let recorded = script.digest.as_deref().expect("a recording has a digest");
         assert_eq!(digest(&script), expected_digest(recorded), "{}", lab.id);
         records += 1;

@@ -71,7 +71,8 @@ impl Elections {
         if !self.in_progress {
             return;
         }
-        let election = Rc::make_mut(&mut self.recent).last_mut().expect("one is open");
+        let election =
+            Rc::make_mut(&mut self.recent).last_mut().expect("an election is in progress");
         for (flight, msg) in world.last_sent() {
             let (count, pairs) = match msg.kind() {
                 "ELECTION" => (&mut election.election_messages, Some(&mut election.election_pairs)),

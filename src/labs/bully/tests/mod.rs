@@ -263,7 +263,7 @@ fn run_with_random_faults(seed: u64) -> Box<dyn Run> {
     setup.seed = seed;
     let mut run = setup.start().unwrap();
     let mut draws = (0..).map(|index| Rng::new(seed, Purpose::Outside(7), index));
-    let mut below = |n| draws.next().expect("it never ends").below(n);
+    let mut below = |n| draws.next().expect("the iterator is infinite").below(n);
     while run.now() < Time(6_000_000) && run.violations().is_empty() {
         run_for(&mut *run, Span::from_ms(below(120)));
         let nodes = run.scene().nodes;
@@ -335,7 +335,7 @@ fn phi_suspects_a_regular_leader_sooner_than_the_timeout_does() {
         run_for(&mut *run, Span::from_secs(5));
         let faults = run.faults();
         let [from, to] = [FaultStage::Introduced, FaultStage::Detected]
-            .map(|stage| faults[0].reached(stage).expect("it went through that stage").time);
+            .map(|stage| faults[0].reached(stage).expect("the fault reached this stage").time);
         to.since(from)
     };
     let (timeout, phi) = (detected(0), detected(3));

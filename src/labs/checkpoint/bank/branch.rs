@@ -172,7 +172,7 @@ impl Branch {
             })
             .collect();
         if !open.is_empty() {
-            cx.fire(Rule::SendAgain, || format!("{} messages are not confirmed", open.len()));
+            cx.fire(Rule::SendAgain, || format!("unacknowledged messages: {}", open.len()));
         }
         for (to, number, payload) in open {
             cx.send(to, Msg::Sequenced { epoch, number, payload });
@@ -257,7 +257,7 @@ impl Branch {
         if money == 0 || open >= UNACKNOWLEDGED_MAX {
             return cx.fire(Rule::KeepMoney, || match money {
                 0 => "its balance is 0".into(),
-                _ => format!("{to} has not confirmed {open} messages"),
+                _ => format!("{to} has not acknowledged {open} messages"),
             });
         }
         let amount = 1 + cx.pick(money.min(TRANSFER_MAX));

@@ -137,7 +137,7 @@ impl HealthSpec {
             if let Some(starting) = seen.starting_since.map(|since| clock.since(since))
                 && starting < config.startup_timeout()
             {
-                let why = format!("{} was restarted {starting} after its start began", flight.to);
+                let why = format!("{} was restarted {starting} after it began starting", flight.to);
                 broken = Err(Broken { invariant: "starts-undisturbed", why });
             }
             let since = world.now().since(seen.last_unhealthy);

@@ -33,7 +33,7 @@ pub static INVARIANTS: &[Definition] = &[
     },
     Definition {
         name: "thresholds-kept",
-        means: "A server's status changes only after as many results in a row as the threshold says.",
+        means: "A server's status changes only after the configured number of results in a row.",
     },
     Definition {
         name: "verdict-age",
@@ -58,7 +58,7 @@ pub static INVARIANTS: &[Definition] = &[
     },
     Definition {
         name: "starts-undisturbed",
-        means: "A server that is starting is not restarted before its first answer, or before its time to start \
+        means: "A server that is starting is not restarted before its first answer, or before its startup period \
                 is over.",
     },
     Definition {
@@ -68,18 +68,18 @@ pub static INVARIANTS: &[Definition] = &[
     Definition {
         name: "suspects-the-dead",
         means: "While the checker is up, a server that cannot answer is marked as not live within the stated time, \
-                and stays so.",
+                and stays marked.",
     },
 ];
 
 goals! {
     AllInRotation: "Every server gets requests.",
     HalfServed: "At least half of the pages in the last second arrived and were right.",
-    AllServed: "At least 97 of 100 pages in the last second arrived and were right.",
+    AllServed: "At least 97 % of the pages in the last second arrived and were right.",
     NobodyDeceived: "No page in the last second was wrong.",
     NoRestart: "No server has been restarted so far.",
     AskedForItself: "No check has passed through more than one service so far.",
-    AllJudgedRight: "The balancer is right about every server: it counts as live exactly if its process works and can be reached.",
+    AllJudgedRight: "The balancer is right about every server: a server counts as live if and only if its process works and can be reached.",
     AllWell: "Every server works, counts as live and ready, and gets requests.",
 }
 

@@ -159,7 +159,7 @@ impl PrintedServer {
         cx.cancel_timer(Timer::HeartbeatCall);
         let interval = cx.config().heartbeat;
         fire(cx, Rule::NoFirstHeartbeat, || {
-            format!("its log stays as it is, and for {interval} nobody hears of it")
+            format!("its log stays as it is, and for {interval} it sends no heartbeat")
         });
         cx.set_timer(Timer::Heartbeat, exactly(interval));
     }

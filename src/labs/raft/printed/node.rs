@@ -144,7 +144,7 @@ impl PrintedServer {
         } else {
             fire(cx, Rule::RefuseVote, || match other {
                 _ if term < own => {
-                    format!("{candidate} asks in term {term}, this is term {own}")
+                    format!("{candidate} asks in term {term}, but the current term is {own}")
                 }
                 Some(other) => format!("it already voted for {other} in term {term}"),
                 None => {
@@ -177,7 +177,7 @@ impl PrintedServer {
         }
         if term < own {
             fire(cx, Rule::RefuseAppend, || {
-                format!("{leader} is in term {term}, this is term {own}")
+                format!("{leader} is in term {term}, but the current term is {own}")
             });
             return false;
         }
@@ -224,7 +224,9 @@ impl PrintedServer {
         let command = match user_command {
             UserCommand::Store(command) => command,
             UserCommand::AdminCommand(_) => {
-                return refuse_admin_command(cx, || "the class has no such commands".into());
+                return refuse_admin_command(cx, || {
+                    "the course's code has no such commands".into()
+                });
             }
         };
         match command {
@@ -288,7 +290,7 @@ impl PrintedServer {
     fn update_term(&mut self, term: Term, cx: &mut Cx<'_, Node>) {
         let own = self.server.term();
         fire(cx, Rule::UpdateTerm, || {
-            format!("the message is from term {term}, and this was term {own}")
+            format!("the message is from term {term}, and its own term was {own}")
         });
         self.server.disk.term = term;
         self.server.disk.voted_for = None;

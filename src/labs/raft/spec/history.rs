@@ -174,7 +174,7 @@ mod tests {
                 Respond(answer) => broken = store.respond(op, 'x', *answer).is_err(),
             }
         }
-        assert!(broken, "the last answer is the one that no order explains");
+        assert!(broken, "the last answer violates linearizability");
         let all: Vec<_> = store.operations(&'x').collect();
         let words = |row: &Vec<Value>| format!("{} {} {}", row[0], row[1], row[2]);
         violation_rows(&all).iter().map(words).collect()

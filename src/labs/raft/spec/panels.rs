@@ -42,7 +42,7 @@ impl RaftSpec {
 
     fn linearizability_panel(&self) -> Panel {
         Panel::Table {
-            title: "operations that no order explains",
+            title: "non-linearizable operations",
             columns: vec!["client", "operation", "answer", "start", "end"],
             rows: self.linearizability_rows.to_vec(),
         }

@@ -165,7 +165,7 @@ impl RaftSpec {
         broken(
             LEADER_COMPLETENESS,
             format!(
-                "{id} leads term {term} without entry {lacks}{what}, which was committed before"
+                "{id} leads term {term} without entry {lacks}{what}, which was already committed"
             ),
         )
     }

@@ -112,6 +112,6 @@ fn as_printed_servers_keep_running_under_attack() {
         while run.next_at().is_some_and(|due| due <= end) {
             run.skip();
         }
-        assert!(run.next_step() > before + 100, "seed {seed} has come to a halt");
+        assert!(run.next_step() > before + 100, "seed {seed} has stalled");
     }
 }

@@ -27,7 +27,7 @@ fn a_snapshot_replaces_the_entries_that_it_covers() {
         "command n1 put a 1; +0ms command n1 put b 2; +200ms command n1 put c 3",
     );
     let (step, because) = played.first_firing("n1", "take_snapshot");
-    assert_eq!(because, "3 items of state take the place of entries 1 to 3");
+    assert_eq!(because, "3 items of state replace entries 1 to 3");
     assert!(step.saved);
     let node = played.scene.nodes.iter().find(|it| it.id.to_string() == "n1").unwrap();
     let first = node.panels.iter().find_map(|panel| match panel {
@@ -71,7 +71,7 @@ fn a_follower_that_needs_compacted_entries_gets_the_snapshot_in_chunks() {
     let (chunk, _) = played.first_firing("n1", "send_chunk");
     assert_eq!(recipients(chunk, "InstallSnapshot"), ["n3"]);
     let taken: Vec<&str> = played.firings("n3", "take_chunk").into_iter().map(|it| it.1).collect();
-    assert_eq!(taken[0], "1 of 3 items have arrived of the snapshot up to 3 of term 1");
+    assert_eq!(taken[0], "1 of 3 items have arrived for the snapshot up to 3 of term 1");
     assert_eq!(taken.len(), 3);
     let (_, because) = played.first_firing("n3", "install_snapshot");
     assert!(because.contains("the whole log, which ended with entry 1"), "{because}");
@@ -118,7 +118,7 @@ fn a_chunk_from_a_stale_leader_is_rejected() {
         ),
     );
     let (step, because) = played.first_firing("n3", "refuse_append_stale_term");
-    assert_eq!(because, "n1 is in term 1, this is term 2");
+    assert_eq!(because, "n1 is in term 1, but the current term is 2");
     assert_eq!(
         message_text(step, "InstallSnapshotReply"),
         "term 2, I have 0 items of the snapshot up to 3"

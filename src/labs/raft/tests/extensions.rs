@@ -104,7 +104,7 @@ fn a_pre_vote_for_a_stale_term_is_refused() {
          +0ms heal n5 n4; +0ms fire n5 election; +100ms stop",
     );
     let (step, because) = played.first_firing("n4", "refuse_pre_vote_stale");
-    assert_eq!(because, "n5 asks about term 2, this is term 2");
+    assert_eq!(because, "n5 asks about term 2, but the current term is 2");
     assert_eq!(message_text(step, "PreVoteReply"), "term 2, I would not vote for you in term 2");
 }
 
@@ -252,7 +252,7 @@ fn a_lease_read_needs_no_messages_between_servers() {
     let (step, because) = played.first_firing("n1", "answer_by_lease");
     assert_eq!(step.sent.len(), 1);
     assert_eq!(message_text(step, "ClientReply"), "#2 answer: 1");
-    assert!(because.contains("nobody else can be elected"), "{because}");
+    assert!(because.contains("no other leader can be elected"), "{because}");
 }
 
 /// "The lease … start + election timeout / clock drift bound" (§6.4.1). With 20% drift in either direction, a timeout
@@ -303,7 +303,7 @@ fn assert_shows_non_linearizable_operations(text: &str, read_at: &str) {
     let panel = |script: &Script| {
         let outcome = run_script(script, Limits::default()).unwrap();
         let panels = outcome.scene().panels;
-        let found = panels.into_iter().find(|it| it.title() == "operations that no order explains");
+        let found = panels.into_iter().find(|it| it.title() == "non-linearizable operations");
         (found, outcome.violations)
     };
     assert_eq!(panel(&script), (None, Vec::new()), "nothing to explain");
@@ -397,7 +397,7 @@ fn the_window_limits_the_entries_in_flight() {
         &format!("{FOUR_WRITES}+2s expect all-committed"),
     );
     let (_, because) = played.first_firing("n1", "window_full");
-    assert_eq!(because, "n2 has not acknowledged entry 2, and 3 entries are on their way");
+    assert_eq!(because, "n2 has not acknowledged entry 2, and 3 entries are in flight");
 }
 
 /// "If the AppendEntries consistency check fails, the leader may decrement the next index even further."

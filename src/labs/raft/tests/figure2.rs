@@ -79,7 +79,7 @@ fn a_stale_leader_is_rejected() {
         "cut n2 n1; +0ms cut n3 n1; +0ms fire n2 election; +300ms expect leader n2",
     );
     let (step, because) = played.first_firing("n2", "refuse_append_stale_term");
-    assert_eq!(because, "n1 is in term 1, this is term 2");
+    assert_eq!(because, "n1 is in term 1, but the current term is 2");
     assert_eq!(message_text(step, "AppendEntriesReply"), "term 2, your term is over");
 }
 
@@ -156,7 +156,7 @@ fn a_stale_candidate_gets_no_vote() {
          +1ms fire n2 election; +300ms expect leader n2",
     );
     let (step, because) = played.first_firing("n1", "refuse_vote_stale_term");
-    assert_eq!(because, "n3 asks in term 2, this is term 3");
+    assert_eq!(because, "n3 asks in term 2, but the current term is 3");
     assert_eq!(message_text(step, "RequestVoteReply"), "term 3, refused");
 }
 
@@ -435,7 +435,7 @@ fn an_old_term_entry_is_committed_only_with_a_current_term_entry() {
          +0ms fire n2 election; +1s expect agreed; +0ms expect leader n2",
     );
     let (held, because) = played.first_firing("n2", "hold_old_term");
-    assert_eq!(because, "entry 2 is on a majority, but of term 1, and this is term 2");
+    assert_eq!(because, "entry 2 is on a majority, but is from term 1, not the current term 2");
     let (committed, _) = played.first_firing("n2", "commit");
     assert!(held.index < committed.index);
     assert_eq!(played.field("n2", "committed"), Value::Number(3));

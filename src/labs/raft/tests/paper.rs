@@ -358,7 +358,7 @@ fn an_unacknowledged_entry_is_resent() {
     let all = played.steps.iter().flat_map(|step| &step.sent);
     let to_n2 = all.filter(|sent| sent.message.to.number() == 2);
     let with_entry = to_n2.filter(|sent| sent.message.text.contains("put x 0"));
-    assert_eq!(with_entry.count(), 2, "once lost, once again");
+    assert_eq!(with_entry.count(), 2, "the entry is lost once and resent once");
 }
 
 /// "… and they issue RPCs in parallel for best performance"; "the leader appends the command to its log as
@@ -414,7 +414,7 @@ fn a_candidate_rejects_a_stale_leader_and_stays_a_candidate() {
         "cut n2 n1; +0ms cut n2 n3; +0ms fire n2 election; +70ms expect candidate n2; +0ms stop",
     );
     let (step, because) = played.first_firing("n2", "refuse_append_stale_term");
-    assert_eq!(because, "n1 is in term 1, this is term 2");
+    assert_eq!(because, "n1 is in term 1, but the current term is 2");
     assert!(step.changes.is_empty() && !sets_timer(step, "election"), "{step:#?}");
     assert_eq!(message_text(step, "AppendEntriesReply"), "term 2, your term is over");
 }
@@ -532,7 +532,7 @@ fn entries_with_the_same_index_and_term_have_identical_prefixes() {
         }
     })
     .unwrap();
-    assert!(same > 20 && parted > 2, "{same} entries were the same, {parted} were not");
+    assert!(same > 20 && parted > 2, "{same} entries matched, {parted} diverged");
 }
 
 /// "A leader never overwrites or deletes entries in its own log" (Leader Append-Only), regardless of its followers'

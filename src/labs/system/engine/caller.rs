@@ -168,7 +168,7 @@ impl Caller {
         };
         if !self.calls.get(&attempt.call).is_some_and(is_awaited) {
             return cx.fire(Rule::IgnoreLateAnswer, || {
-                format!("nobody waits for call {} any more", attempt.call)
+                format!("no request is waiting for call {} any more", attempt.call)
             });
         }
         let Some(mut call) = self.calls.remove(&attempt.call) else { return };

@@ -162,10 +162,9 @@ impl Protocol for Node {
 
     fn accepts_command_now(&self, command: &Command) -> Result<(), String> {
         match command {
-            Command::Admit(_) if self.kind() != Kind::Users => Err(format!(
-                "`admit` applies to users, and {} is not users",
-                self.deployment.part.name
-            )),
+            Command::Admit(_) if self.kind() != Kind::Users => {
+                Err(format!("`admit` applies only to users, not to {}", self.deployment.part.name))
+            }
             Command::Change(change) => self.deployment.with_change(&self.design, change).map(drop),
             Command::Admit(_) | Command::Mend => Ok(()),
         }

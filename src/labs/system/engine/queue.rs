@@ -157,7 +157,7 @@ impl Queue {
                 self.worker_threads[delivery.target] = u64::from(threads).max(1);
                 self.end_delivery(call, outcome, base, cx);
             }
-            None => cx.fire(Rule::IgnoreLateAnswer, || format!("delivery {call} was given up")),
+            None => cx.fire(Rule::IgnoreLateAnswer, || format!("delivery {call} was abandoned")),
         }
     }
 

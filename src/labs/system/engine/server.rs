@@ -150,7 +150,7 @@ impl Server {
             self.waiting.push_back(request);
             base.meter.count(cx.now(), |counts| counts.queued += 1);
             cx.fire(Rule::Enqueue, || {
-                format!("all threads are busy, and {} requests wait", self.waiting.len())
+                format!("all threads are busy, and the queue length is {}", self.waiting.len())
             });
         } else {
             cx.fire(Rule::Refuse, || {

@@ -104,7 +104,7 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
     form.sections.push(Section::new("", absent));
     if from.kind == Kind::Service {
         let mut flags =
-            vec![switch("optional", "Answer without it if it fails", call.clauses.is_optional)];
+            vec![switch("optional", "Continue if this call fails", call.clauses.is_optional)];
         flags.extend(
             (to.replicas() > 1 || call.clauses.calls_each_replica)
                 .then(|| switch("each", "Call every replica", call.clauses.calls_each_replica)),

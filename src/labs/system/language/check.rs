@@ -108,7 +108,7 @@ impl Design {
         let nodes = self.node_count();
         if nodes > NODES_MAX {
             let message = format!(
-                "a design has at most {NODES_MAX} nodes, counting replicas, and this makes {nodes}"
+                "a design has at most {NODES_MAX} nodes, counting replicas, but this line brings the total to {nodes}"
             );
             return value_of("replicas").error(message);
         }
@@ -172,7 +172,7 @@ impl Design {
             ));
         }
         if self.reaches(callee, caller) {
-            return to.error(format!("this call makes a cycle, because `{other}` leads back to `{name}`; remove one of the calls"));
+            return to.error(format!("this call creates a cycle, because `{other}` leads back to `{name}`; remove one of the calls"));
         }
         if self.calls.len() == CALLS_MAX {
             return from.error(format!("a design has at most {CALLS_MAX} calls"));
@@ -220,17 +220,15 @@ fn read_name(name: &Token) -> Result<NodeId, ColumnError> {
     let (text, shown) = (name.text.as_str(), truncate_word(&name.text));
     let letters: String = text.chars().filter(|letter| letter.is_alphabetic()).collect();
     if RESERVED_NAMES.contains(&text) {
-        return name.error(format!("`{text}` has a meaning in scripts; choose another name"));
+        return name.error(format!("`{text}` is a reserved word in scripts; choose another name"));
     }
     match NodeId::named(&letters) {
         Some(id) if letters == text => Ok(id),
         Some(_) => name.error(format!(
-            "a name consists of letters only, unlike `{shown}`; did you mean `{letters}`?"
+            "`{shown}` is not a valid name: use letters only; did you mean `{letters}`?"
         )),
-        None => name.error(format!(
-            "a name consists of 1 to {} letters, unlike `{shown}`",
-            NodeId::NAME_MAX
-        )),
+        None => name
+            .error(format!("`{shown}` is not a valid name: use 1 to {} letters", NodeId::NAME_MAX)),
     }
 }
 

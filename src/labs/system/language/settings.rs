@@ -142,7 +142,7 @@ pub static RETRY: [Setting; 5] = [
 /// The settings of a `breaker`.
 pub static BREAKER: [Setting; 4] = [
     number("failures", "Opens at a failure rate of", "50%", Range::Percent(1)),
-    number("window", "Counts the last calls", "20", Range::Count(1, 100)),
+    number("window", "Window size in calls", "20", Range::Count(1, 100)),
     number("open", "Stays open for", "2s", UP_TO_A_MINUTE),
     number("probes", "Trial calls", "3", Range::Count(1, 10)),
 ];
@@ -152,7 +152,7 @@ pub static TIMEOUT: [Setting; 1] = [number("timeout", "Give up after", "5s", UP_
 
 /// The argument of `bulkhead`.
 pub static BULKHEAD: [Setting; 1] =
-    [number("bulkhead", "Calls in flight at most", "8", Range::Count(1, 200))];
+    [number("bulkhead", "Maximum calls in flight", "8", Range::Count(1, 200))];
 
 /// The argument of `share`.
 pub static SHARE: [Setting; 1] =

@@ -23,7 +23,7 @@ pub fn report(search: &Search) -> SearchReport {
         verdict: verdict.id(),
         is_broken: verdict <= Verdict::Spreads,
         title: "No fault that was tried breaks it".into(),
-        sentence: "It met its goal under every fault that was tried, apart from total faults of parts that every request needs.".into(),
+        sentence: "It met its goal under every fault that was tried, except complete failures of parts that every request needs.".into(),
         advice: "",
         tried: describe_tried_faults(search),
         single_points: search.design.single_points_of_failure(),
@@ -62,7 +62,7 @@ pub fn report(search: &Search) -> SearchReport {
             Verdict::Spreads => (
                 "Spreads".into(),
                 format!(
-                    "The fault spreads: {fault}, and {lost} of the requests are lost, where {} would be lost directly.",
+                    "The fault spreads: {fault}, and {lost} of the requests are lost, although the fault directly affects only {}.",
                     format_percent(candidate.direct_loss)
                 ),
                 "Contain the fault: shorten the timeout of the call, limit its calls in flight, or leave more spare capacity.",
@@ -85,9 +85,9 @@ pub fn report(search: &Search) -> SearchReport {
 
 fn recovery_advice(search: &Search, candidate: Candidate) -> &'static str {
     if search.design.parts[search.design.goals[0].part].kind == crate::language::Kind::Queue {
-        "Only spare capacity works off a backlog. Add workers, or serve the newest jobs first."
+        "Only spare capacity drains a backlog. Add workers, or serve the newest jobs first."
     } else if candidate.kind == FaultKind::Flush {
-        "The misses overload the part behind the cache. Limit the calls in flight from the cache, so that some answers come in time."
+        "The misses overload the part behind the cache. Limit the calls in flight from the cache, so that some answers arrive in time."
     } else {
         "Something keeps the load high after the fault. Shorten a queue, drop requests that wait too long, or give retries a budget."
     }
@@ -104,7 +104,7 @@ fn describe_tried_faults(search: &Search) -> String {
         ("servers 50 to 3,200 ms slower", |harm| matches!(harm, FaultKind::Slow(_))),
         ("25 to 100% of requests failing", |harm| matches!(harm, FaultKind::Failing(_))),
         ("crashes", |harm| harm == FaultKind::Crash),
-        ("a replica that refuses", |harm| harm == FaultKind::Refusing),
+        ("a replica that refuses requests", |harm| harm == FaultKind::Refusing),
         ("surges up to 400%", |harm| matches!(harm, FaultKind::Surge(_))),
         ("cache flushes", |harm| harm == FaultKind::Flush),
     ];
@@ -118,7 +118,7 @@ fn describe_tried_faults(search: &Search) -> String {
         " The search stopped early, so a milder or a worse fault may exist."
     };
     format!(
-        "Tried {screened} faults of up to 8 s, one at a time, in {} runs: {}.{limit} This is no proof: pairs of faults and other strengths were not tried.",
+        "Tried {screened} faults of up to 8 s, one at a time, in {} runs: {}.{limit} This is not a proof: pairs of faults and other severities were not tried.",
         search.runs(),
         faultline_kit::words::listed(&kinds),
     )

@@ -16,9 +16,9 @@ pub fn headline(world: &World<Node>, spec: &SystemSpec) -> Headline {
     let symptom = spec.symptom(world).map(|(symptom, node)| match symptom {
         Symptom::Ejected => format!("{node} has taken a replica out of rotation"),
         Symptom::OpenBreaker => format!("{node} has opened its breaker"),
-        Symptom::Abandoned => format!("{node} works for callers that have left"),
+        Symptom::Abandoned => format!("{node} works on abandoned requests"),
         Symptom::Redelivery => format!("{node} delivers jobs again"),
-        Symptom::Fallback => format!("{node} does without an optional call"),
+        Symptom::Fallback => format!("{node} skips an optional call"),
     });
     let window = tracker.window;
     let more = format!(

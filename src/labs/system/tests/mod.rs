@@ -34,7 +34,7 @@ impl Example {
     fn script(self, is_cured: bool, seed: u64) -> Script {
         let cure =
             self.text.lines().find_map(|line| line.strip_prefix("# Cure: ")?.split_once(" => "));
-        let (old, new) = cure.expect("the example has a cure");
+        let (old, new) = cure.expect("the example has a fix");
         let mut script = parse(&self.text.replace(old, if is_cured { new } else { old }));
         script.setup.seed = seed;
         script

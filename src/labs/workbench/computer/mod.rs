@@ -115,7 +115,7 @@ impl Computer {
         match msg {
             Msg::Word { call: Some(call), .. } if self.is_repeated_request(from, call, cx) => {
                 cx.fire(Rule::TooLate, || {
-                    format!("it has seen a newer or the same request of {from}")
+                    format!("it has already seen this request or a newer one from {from}")
                 });
             }
             Msg::Word { word, value, call } => {

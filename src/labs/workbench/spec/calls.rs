@@ -75,7 +75,7 @@ impl CallsJudge {
         }
         let probes = computer.open_calls_since(self.breaker_changed_at);
         if state == BreakerState::HalfOpen && probes > 1 {
-            let why = format!("the half-open breaker of {me} has {probes} calls under way");
+            let why = format!("the half-open breaker of {me} has {probes} calls in flight");
             return Err(Broken { invariant: "one-probe", why });
         }
         let has_fired = |rule| world.fired().any(|fired| fired == rule);
@@ -192,7 +192,7 @@ impl Judge for CallsJudge {
                 (Priority::Failing, "The payment service is failing, and the breaker is closed")
             }
             BreakerState::Closed => {
-                (Priority::Calm, "Users order, and the program calls the payment service")
+                (Priority::Calm, "The program calls the payment service for each order")
             }
         };
         let more = format!(
@@ -218,7 +218,7 @@ impl Judge for CallsJudge {
                 ),
             },
             match world.is_cut(SERVICE, shop) {
-                true => SuggestedAction::new("Repair all links", vec![Input::HealAll]),
+                true => SuggestedAction::new("Heal the network", vec![Input::HealAll]),
                 false => {
                     SuggestedAction::new("Lose the answers to n1", vec![Input::Cut(SERVICE, shop)])
                 }

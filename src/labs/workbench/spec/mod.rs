@@ -56,7 +56,10 @@ pub static INVARIANTS: &[Definition] = &[
     },
     Definition { name: "one-probe", means: "A half-open breaker lets one call through at a time." },
     Definition { name: "charged-once", means: "With retries, no order is charged twice." },
-    Definition { name: "one-recovery", means: "One silence of a worker starts only one recovery." },
+    Definition {
+        name: "one-recovery",
+        means: "Only one recovery starts each time a worker goes silent.",
+    },
     Definition {
         name: "elected-by-majority",
         means: "With Raft and strict checks, a new leader has heard from a majority in its term.",

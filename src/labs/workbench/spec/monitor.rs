@@ -50,8 +50,10 @@ impl Judge for MonitorJudge {
         for (flight, _) in world.last_sent().filter(|(_, msg)| msg.kind() == RECOVER) {
             self.recoveries += 1;
             if !self.considered_dead.insert(flight.to) {
-                let why =
-                    format!("{MONITOR} starts another recovery for one silence of {}", flight.to);
+                let why = format!(
+                    "{MONITOR} starts another recovery while {} is still silent",
+                    flight.to
+                );
                 judged = Err(Broken { invariant: "one-recovery", why });
             }
         }
@@ -102,7 +104,7 @@ impl Judge for MonitorJudge {
                 vec![Input::Crash(worker)],
             ));
             acts.push(match world.is_cut(worker, MONITOR) {
-                true => SuggestedAction::new("Repair all links", vec![Input::HealAll]),
+                true => SuggestedAction::new("Heal the network", vec![Input::HealAll]),
                 false => SuggestedAction::new(
                     format!("Lose the heartbeats of {worker}"),
                     vec![Input::Cut(worker, MONITOR)],

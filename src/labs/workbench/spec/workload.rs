@@ -217,7 +217,7 @@ impl Judge for WorkloadJudge {
             }
         });
         if nodes.iter().any(is_cut) {
-            acts.push(SuggestedAction::new("Repair all links", vec![Input::HealAll]));
+            acts.push(SuggestedAction::new("Heal the network", vec![Input::HealAll]));
         } else if let [rest @ .., last] = nodes
             && !rest.is_empty()
         {

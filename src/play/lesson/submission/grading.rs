@@ -188,11 +188,14 @@ impl Grading {
                 Some(_) => format!(
                     "{OTHER_VERSION_NOTE}, or with a lesson of your own that is also called `{id}`"
                 ),
-                None => format!("its lesson, `{id}`, did not come with Faultline"),
+                None => format!("its lesson, `{id}`, is not built into Faultline"),
             };
             (
                 pending.number,
-                (pending.row(format!("{why}: the text of that lesson is needed, too")), &none),
+                (
+                    pending.row(format!("{why}: the text of that lesson is needed to grade it")),
+                    &none,
+                ),
             )
         });
         let finished =
@@ -280,7 +283,7 @@ impl Grading {
     }
 
     fn key(&mut self, about: &LessonRef, labs: &[&'static Lab]) -> Result<Rc<Key>, String> {
-        let (found, text) = self.lesson_of(about).ok_or("its lesson is not here")?;
+        let (found, text) = self.lesson_of(about).ok_or("its lesson is not loaded")?;
         let name = (found.sum.clone(), about.seed);
         if let Some(key) = self.keys.get(&name) {
             return Ok(key.clone());
@@ -298,7 +301,7 @@ fn describe_mismatch(submission: &Submission, key: &Key, score: &Score) -> Optio
     let Submission { name, claims, about, version, .. } = submission;
     match about.seed {
         Some(seed) if !is_seed_of_name(name, seed) => {
-            return Some("the name does not give this seed: the name was garbled, or the work is somebody else's".into());
+            return Some("the seed does not match the name: the name was garbled, or the work is somebody else's".into());
         }
         None if key.lesson.seed_from_name => {
             return Some("its seed does not come from the name".into());

@@ -261,7 +261,10 @@ impl OutageParser {
         let outage = &self.outage;
         let right = self.choices.iter().filter(|choice| choice.proof == Criterion::Given(true));
         let missing = [
-            (outage.alert.is_empty(), "the outage needs an `alert` with the text of the page"),
+            (
+                outage.alert.is_empty(),
+                "the outage needs an `alert` with the text of the pager message",
+            ),
             (outage.charts.is_empty(), "the outage needs a chart: `chart Failed requests: failed`"),
             (outage.actions.len() < 2, "the outage needs at least two `action` lines"),
             (self.question.is_none(), "the outage needs a question: `ask What caused the outage?`"),
@@ -350,14 +353,14 @@ fn parse_lab_ids(text: &str) -> Result<Vec<&'static str>, String> {
 /// Returns the message for a line that begins with an unknown word.
 fn unknown_keyword_error(word: &str) -> String {
     match suggest::nearest(word, KEYWORDS.into_iter().chain(["lab"])) {
-        Some(near) => format!("`{word}` begins no line of an outage; did you mean `{near}`?"),
+        Some(near) => format!("`{word}` is not an outage keyword; did you mean `{near}`?"),
         None if suggest::verbs().any(|verb| verb == word) => {
             format!(
                 "write a time before `{word}` to make it a hidden fault, or `do` to make it part of an action"
             )
         }
         None => format!(
-            "`{word}` begins no line of an outage; they begin with a time, `lab`, or one of {}",
+            "`{word}` is not an outage keyword; a line begins with a time, `lab`, or one of {}",
             KEYWORDS.join(", ")
         ),
     }

@@ -44,7 +44,7 @@ pub fn panel(
                 // The channel stays in the DOM while the logs are shown, so that a screen reader announces new
                 // messages.
                 <div class={classes!(shows_logs.then_some("unseen"))} role="log" aria-label="Incident channel">
-                    { messages(dashboard, &dashboard.channel, "Nobody has written yet.") }
+                    { messages(dashboard, &dashboard.channel, "No messages yet.") }
                 </div>
                 if shows_logs { <div class="log-lines">{ messages(dashboard, &dashboard.logs, "The logs are quiet.") }</div> }
             </section>

@@ -107,7 +107,7 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
                 <div class="run-summaries" role="group" aria-label="The run in the player">{ for runs.iter().enumerate().map(row) }</div>
                 <p><b>{ "The better design. " }</b>{ &outage.counterfactual.text }</p>
                 if let Some(plan) = outage.solutions.first() {
-                    <p><b>{ "A way out. " }</b>{ format!("{}.", plan.describe(outage).join(". ")) }</p>
+                    <p><b>{ "A solution. " }</b>{ format!("{}.", plan.describe(outage).join(". ")) }</p>
                 }
                 { report(&outage.report) }
                 { navigation(props, send) }
@@ -121,7 +121,7 @@ fn menu_items(props: &DebriefProps) -> Html {
     let (listed, send) = (props.page.listed, &props.send);
     html! {
         <>
-            if props.can_submit { { Item::new(Icon::Send, "Hand in").button(on_click(send, Msg::Open(Some(Dialog::Submit)))) } }
+            if props.can_submit { { Item::new(Icon::Send, "Submit").button(on_click(send, Msg::Open(Some(Dialog::Submit)))) } }
             if !store::is_framed() && !name_prompt::is_homework(listed) {
                 { Item::new(Icon::Link, "Copy a link to your shift").button(on_click(send, Msg::CopyLink)) }
                 { Item::new(Icon::Share, "Share, embed or package").link(&assign_hash(listed)) }
@@ -185,7 +185,7 @@ fn navigation(props: &DebriefProps, send: &Callback<Msg>) -> Html {
         <nav class="lesson-ways" aria-label="After the debrief">
             <button type="button" class="button quiet" onclick={on_click(send, Msg::Again)}>{ "Try again" }</button>
             if props.can_submit && props.page.learner.is_some() {
-                <button type="button" class="button" onclick={on_click(send, Msg::Open(Some(Dialog::Submit)))}>{ "Hand in" }</button>
+                <button type="button" class="button" onclick={on_click(send, Msg::Open(Some(Dialog::Submit)))}>{ "Submit" }</button>
             }
             <span class="spread" />
             if let Some(next) = next {

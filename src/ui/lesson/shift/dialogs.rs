@@ -61,7 +61,7 @@ pub fn submit_dialog(state: &OnCall, send: &Callback<Msg>) -> Html {
 
 fn runbook(outage: &Outage) -> Html {
     let rules = format!(
-        "Serve at least {} of all requests for {} minutes in a row, with no user turned away, before the error budget is gone. \
+        "Serve at least {} of all requests for {} minutes in a row, with no user rejected, before the error budget is gone. \
          Then name the cause. Each action takes time, and you can do one at a time. You can pause, but not go back.",
         outage.goal.to_string().replace('%', " %"),
         outage.hold_seconds

@@ -110,7 +110,7 @@ impl Component for OnCall {
 
         let query = pairs(browser::hash().split_once('?').unwrap_or_default().1);
         let link = ShiftLink::read(&query).filter(|_| learner.is_none()).transpose();
-        let notice = link.clone().err().map(|why| format!("The shift starts afresh: {why}."));
+        let notice = link.clone().err().map(|why| format!("The shift starts over: {why}."));
         let link = link.unwrap_or_default();
         if let Some(seed) = link.as_ref().map(|link| link.seed).or(about.seed) {
             lesson = lesson.with_seed(seed);
@@ -217,7 +217,7 @@ impl OnCall {
                     self.catching_up = Some((until, schedule_slice(ctx)));
                     return;
                 }
-                Err(why) => self.notice = Some(format!("An action was left out: {why}.")),
+                Err(why) => self.notice = Some(format!("An action was skipped: {why}.")),
             }
         }
         self.dashboard = Some(self.shift.dashboard());
@@ -287,7 +287,7 @@ impl OnCall {
         ));
         let (link, fallback) = (ctx.link().clone(), format!("Copy this link: {url}"));
         browser::copy_to_clipboard(&url, move |is_copied| {
-            let notice = if is_copied { "The link is copied.".into() } else { fallback };
+            let notice = if is_copied { "Link copied.".into() } else { fallback };
             link.send_message(Msg::Notice(Some(notice)));
         });
     }

@@ -7,7 +7,7 @@ use faultline::play::REPLAY_MAX;
 fn leader(page: &Page) -> String {
     let controls = page.controls();
     let leader = controls.iter().find(|control| control.name.contains(", leader,"));
-    let name = &leader.expect("somebody leads").name;
+    let name = &leader.expect("a leader exists").name;
     name.trim_start_matches("Node ").split(',').next().unwrap().to_string()
 }
 
@@ -56,7 +56,7 @@ fn a_link_is_cut_in_one_or_both_directions_and_healed() {
     page.click("Link 1 to 2, open");
     page.click("Cut link 1 to 2");
     page.control("Link 1 to 2, cut both ways");
-    page.click("Repair link 1 to 2");
+    page.click("Heal link 1 to 2");
     page.control("Link 1 to 2, open");
     page.click("Cut only 2 → 1");
     page.control("Link 1 to 2, cut from 2 to 1");
@@ -113,7 +113,7 @@ fn a_selected_message_can_be_dropped() {
     page.next_message();
     let controls = page.controls();
     let message = controls.iter().find(|control| control.name.starts_with("Message "));
-    let name = message.expect("something is on its way").name.clone();
+    let name = message.expect("a message is in flight").name.clone();
     let number = name.trim_start_matches("Message ").split(',').next().unwrap();
     // Messages may overlap, so select this one by focus, as a keyboard user would.
     page.eval(&format!("document.querySelector('[data-hit=m{number}]').focus()"));
@@ -202,7 +202,7 @@ fn an_invalid_link_shows_the_error_and_the_alternatives() {
     page.click("Raft");
     page.control("Play");
     page.goto("#/lab/raft?nodes=99&colour=red");
-    page.wait_for_text("`nodes` goes from 3 to 25");
+    page.wait_for_text("`nodes` ranges from 3 to 25");
     page.wait_for_text("has no `colour`");
     page.goto("#/nowhere");
     page.wait_for_text("leads nowhere");
@@ -223,7 +223,7 @@ fn the_page_recovers_from_a_panic() {
     assert!(page.has_control("Copy report"));
     page.click("Restart from the last snapshot");
     page.control("Play");
-    assert_eq!(page.position(), at - 1, "it goes on where it was, before the event that failed");
+    assert_eq!(page.position(), at - 1, "the run resumes just before the event that failed");
 
     // A scenario applies its own actions, and the report must include them.
     let story = "#/lab/raft?scenario=leader-crash";
@@ -246,8 +246,8 @@ fn the_page_recovers_from_a_panic() {
     assert!(report.contains("crash n3"), "{report}");
     page.click("Restart from the last snapshot");
     page.control("Play");
-    assert_eq!(page.position(), failed - 1, "not where somebody acted last");
-    assert!(!page.console_errors().is_empty(), "the console tells it, too");
+    assert_eq!(page.position(), failed - 1, "not at the last action");
+    assert!(!page.console_errors().is_empty(), "the error is also logged");
 }
 
 #[test]
@@ -290,7 +290,7 @@ fn a_selection_is_cleared_by_touch_or_by_clicking_the_background() {
     page.set_size(390, 844);
     page.goto("#/lab/raft");
     page.touch_tap("Node 2…");
-    assert!(!page.has_control("Split the network"), "the acts are those of the node");
+    assert!(!page.has_control("Split the network"), "only the node's actions are offered");
     page.touch_tap("Deselect");
     page.touch_tap("Split the network");
     page.control("Apply partition");

@@ -132,7 +132,7 @@ fn an_action_that_no_longer_applies_is_reported_on_returning_to_the_lab() {
     page.click("Kill node 5");
     wait_for_crash(&page, "corrected, node", 5);
     page.click("Back to the lab");
-    page.wait_for_text("“crash n5” no longer applies: n5 is down already");
+    page.wait_for_text("“crash n5” no longer applies: n5 is already down");
 }
 
 #[test]
@@ -311,7 +311,7 @@ fn dialogs_and_the_diagram_act_on_all_runs_by_pointer_too() {
             }
         } })()",
     );
-    let at = (at[0].as_f64().expect("a slant lies free"), at[1].as_f64().unwrap());
+    let at = (at[0].as_f64().expect("a message arrow is unobscured"), at[1].as_f64().unwrap());
     page.mouse("mousePressed", at);
     page.mouse("mouseReleased", at);
     page.control("Drop message…");
@@ -370,8 +370,8 @@ fn another_seed_and_other_parameters_are_compared_from_the_lab_and_by_key() {
     page.click("Node 1…");
     page.press("v");
     page.set_value("Parameter", "heartbeat_ms");
-    page.set_value("Its other value", "100");
-    page.set_value("More of them…", "clients=1 seed=9");
+    page.set_value("New value", "100");
+    page.set_value("More parameters…", "clients=1 seed=9");
     page.click("Compare settings");
     wait_until_ready(&page);
     page.control("Clients 1, Heartbeat interval 100 ms, seed 9, node 1,…");

@@ -31,7 +31,7 @@ fn the_notes_about_each_lab_are_one_printed_page() {
 fn the_term_plan_has_the_chosen_number_of_weeks() {
     let page = Page::open("#/");
     page.click("For teachers");
-    page.wait_for_text("The plan of a term");
+    page.wait_for_text("Term schedule");
     let weeks = || page.eval("document.querySelectorAll('.term tbody tr').length");
     assert_eq!(weeks(), 12);
     page.set_value("Weeks", "6");
@@ -46,10 +46,10 @@ fn progress_can_be_imported_as_text_and_persists() {
     let page = Page::open("#/");
     page.wait_for_text("You have done 0 of");
     page.click("Move my progress");
-    page.set_value("What you have done", "lab raft");
+    page.set_value("Your progress", "lab raft");
     page.click("Add this progress");
     page.wait_for_text("This text names no lesson");
-    page.set_value("What you have done", "> leader-in-the-minority: done\n> slow-or-wrong: step 3");
+    page.set_value("Your progress", "> leader-in-the-minority: done\n> slow-or-wrong: step 3");
     page.click("Add this progress");
     page.wait_for_text("You have done 1 of");
     page.control("1 of 4 done: lesson and challenges of Raft");
@@ -89,7 +89,7 @@ fn no_worksheet_section_is_split_across_pages() {
     // The worksheet has six steps, and two fit on each page.
     let pages = [printed_page_count(&page, A4), printed_page_count(&page, LETTER)];
     assert!(pages[0] <= 3 && pages[1] <= 3, "{pages:?}");
-    page.click("Key with all answers");
+    page.click("Answer key");
     page.wait_for_text("Both n1 and n5");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }

@@ -19,7 +19,7 @@ fn make_second_build(site: &Path) -> Vec<String> {
         site::replace_in_file(&site.join(file), &name, SECOND_BUILD_DIR);
     }
     site::update_service_worker_manifest(site, "second");
-    fs::rename(first.path(), site.join(SECOND_BUILD_DIR)).expect("it can get another name");
+    fs::rename(first.path(), site.join(SECOND_BUILD_DIR)).expect("the folder can be renamed");
     let program = fs::read_dir(site.join(SECOND_BUILD_DIR)).expect("it can be read").flatten();
     let program =
         program.map(|file| format!("{SECOND_BUILD_DIR}{}", file.file_name().to_string_lossy()));
@@ -51,7 +51,7 @@ fn wait_for_lab_or_reload_advice(page: &Page) -> bool {
     let advice = "/reload/i.test(document.body.innerText)";
     page.wait_until("a lab, or the advice to reload the page", &format!("{lab} || {advice}"));
     let builds = "new Set(performance.getEntriesByType('resource').flatMap(({ name }) => name.match(/program.\\w+/) ?? [])).size";
-    assert_eq!(page.eval(builds), 1, "nobody gets parts of two builds");
+    assert_eq!(page.eval(builds), 1, "chunks of two builds are never mixed");
     let works = page.eval(lab) == true;
     if works {
         page.click("Step");
@@ -93,14 +93,14 @@ fn deploy(name: &str, order: impl Fn(&mut Vec<String>), stages: [&str; 2]) -> us
             navigate_to_lab(&open, labs.next().expect("there are more labs than stages"));
             assert!(
                 lab_opens(&regular, &network.url),
-                "who has been here has a whole build: {file}"
+                "a returning visitor has a complete build: {file}"
             );
             reload_prompts += usize::from(!lab_opens(&new, &network.url));
         }
     }
 
     // Some hosts delete files that are no longer in the build.
-    fs::remove_dir_all(old).expect("the old program can go");
+    fs::remove_dir_all(old).expect("the old build can be removed");
     navigate_to_lab(&open, labs.next().expect("there is one more"));
     open.reload();
     assert!(wait_for_lab_or_reload_advice(&open) && is_second_build(&open));
@@ -109,7 +109,7 @@ fn deploy(name: &str, order: impl Fn(&mut Vec<String>), stages: [&str; 2]) -> us
     network.disconnect();
     assert!(
         lab_opens(&regular, &network.url) && is_second_build(&regular),
-        "it is kept as a whole"
+        "the complete build is cached"
     );
     for page in [open, new, regular] {
         // Requests for files that were not uploaded yet cause console errors.

@@ -90,7 +90,7 @@ fn wait_until_stable(page: &Page, counted: &str) {
 fn wait_in_frame(page: &Page, expression: &str) {
     let begun = Instant::now();
     while page.eval_in_frame(expression) != true {
-        assert!(begun.elapsed() < Duration::from_secs(20), "waited in vain for `{expression}`");
+        assert!(begun.elapsed() < Duration::from_secs(20), "timed out waiting for `{expression}`");
         page.next_frame();
     }
 }
@@ -128,7 +128,7 @@ fn assert_host_protocol_works(browser: Browser, storage: Storage, attributes: &s
     page.wait_until("the fault, too", "heard.some((said) => said.stage === 'introduced')");
 
     let state = send_request(&page, "out", json!({ "type": "getState" }))["state"].clone();
-    let state = state.as_str().expect("a state is a text").to_string();
+    let state = state.as_str().expect("the state is a string").to_string();
     assert!(state.starts_with("/lab/bully?sum=") && state.contains("&seed=1&f="), "{state}");
     send_request(&page, "step", json!({ "type": "step" }));
     send_request(&page, "back", json!({ "type": "back" }));
@@ -151,7 +151,7 @@ fn assert_host_protocol_works(browser: Browser, storage: Storage, attributes: &s
     assert_eq!(
         (&grade["met"], &grade["of"]),
         (&json!(1), &json!(2)),
-        "all have long agreed by 3 s"
+        "all nodes agree well before 3 s"
     );
     page.wait_until(
         "the end is told",
@@ -177,7 +177,7 @@ fn assert_host_protocol_works(browser: Browser, storage: Storage, attributes: &s
         ("c", json!({ "type": "inject", "act": "crash everybody" }), "everybody"),
         ("d", json!({ "type": "setState", "state": "https://example.org" }), "begins with"),
         ("e", json!({ "type": "setLang", "lang": "xx" }), "there is only en"),
-        ("f", json!({ "type": "inject", "act": "crash n5" }), "n5 is down already"),
+        ("f", json!({ "type": "inject", "act": "crash n5" }), "n5 is already down"),
     ] {
         let answer = send_request(&page, id, request);
         let why = answer["why"].as_str().unwrap_or_default();
@@ -428,13 +428,13 @@ fn navigation_stays_in_the_frame_and_keeps_its_options_and_connection() {
     );
     assert_eq!(inside("location.hash"), "#/embed/lab/raft?ui=full&theme=dark&id=one");
     let state = send_request(&page, "again", json!({ "type": "getState" }));
-    assert_eq!(state["type"], "state", "it has greeted once");
+    assert_eq!(state["type"], "state", "the greeting is sent only once");
     assert_eq!(inside("localStorage.length"), 0);
     inside("document.querySelector('.brand').click()");
     assert_eq!(
         inside("document.querySelector('.brand').target"),
         "_blank",
-        "other places are pages of their own"
+        "other routes open as separate pages"
     );
 }
 
@@ -567,7 +567,7 @@ fn the_motion_option_overrides_the_system_preference() {
         page.eval("document.documentElement.dataset.motion ?? 'as the system says'"),
         "as the system says"
     );
-    assert!(page.has_control("Play"), "it does not play by itself where motion is not welcome");
+    assert!(page.has_control("Play"), "no autoplay with reduced motion");
     page.goto_url("about:blank");
     page.goto("#/embed/lab/bully?seed=1&play=1&motion=full");
     page.wait_until("it plays", "document.querySelector('.play').textContent.includes('Pause')");
@@ -658,7 +658,7 @@ fn an_embedded_comparison_handles_host_requests() {
     page.eval(
         "navigator.clipboard.writeText = (text) => (window.copied = text, Promise.resolve())",
     );
-    page.choose("Share", "Copy a frame for another page");
+    page.choose("Share", "Copy the embed code");
     page.wait_until("the frame", "window.copied?.startsWith('<iframe')");
     let copied = page.eval("copied");
     let copied = copied.as_str().unwrap_or_default();
@@ -779,7 +779,7 @@ fn every_requested_panel_is_visible_at_any_frame_size() {
     page.goto("#/embed/lab/bully?seed=1&panels=stage,log");
     page.click("Look inside");
     page.control("tab:Events");
-    assert!(!page.has_control("tab:Messages"), "what is not there has no tab");
+    assert!(!page.has_control("tab:Messages"), "a hidden panel has no tab");
 }
 
 #[test]

@@ -71,7 +71,7 @@ fn a_search_uses_all_cores_and_stopping_it_ends_the_workers() {
     watch_workers(&page, 2);
     page.choose("Experiments", "Break it for me…");
     let index = page.eval("[...document.querySelectorAll('dialog option')].find(it => it.textContent === 'Violate any invariant').value");
-    page.set_value("What to break", index.as_str().expect("it is a text"));
+    page.set_value("What to break", index.as_str().expect("the value is a string"));
     page.click("Break it");
     page.wait_for_text("nothing broken so far");
     page.click("Erase disks too…");

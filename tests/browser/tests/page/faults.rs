@@ -67,7 +67,7 @@ const ACTION_CASES: &[ActionCase] = &[
     },
     ActionCase {
         script_prefix: "heal n2 n1",
-        taps: &["Link 1 to 2, open", "Cut link 1 to 2", "Repair link 1 to 2"],
+        taps: &["Link 1 to 2, open", "Cut link 1 to 2", "Heal link 1 to 2"],
         keys: &["1", "l", "c", "c"],
     },
     ActionCase {
@@ -226,7 +226,7 @@ fn uncovered_control(page: &Page, spots: &str) -> String {
             return document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2) === spot;
         }}).getAttribute('aria-label')"
     ));
-    name.as_str().expect("some control lies free").to_string()
+    name.as_str().expect("a control is unobscured").to_string()
 }
 
 fn perform_all_by_tapping(page: &Page, input_method: &str, tap: impl Fn(&Page, &str)) {
@@ -349,7 +349,7 @@ fn default_settings_can_be_restored_on_a_link_changed_in_one_direction() {
         page.click(name);
     }
     assert!(page.actions()[0].starts_with("link n2 n1"), "{:?}", page.actions());
-    page.click("Usual settings");
+    page.click("Reset link");
     assert_eq!(page.actions().len(), 2, "{:?}", page.actions());
     page.wait_until(
         "its usual acts",
@@ -373,7 +373,7 @@ fn the_why_tab_traces_a_violation_to_its_cause() {
         }
         page.next_change();
     }
-    assert_eq!(page.eval(broken), true, "the inspector tells it");
+    assert_eq!(page.eval(broken), true, "the inspector reports it");
     page.eval("document.querySelector('#panel .notice button').click()");
     page.wait_until(
         "the crash in the chain",
@@ -417,7 +417,7 @@ fn a_message_is_chosen_in_the_diagram_and_dropped() {
             }
         } })()",
     );
-    let at = (at[0].as_f64().expect("a slant lies free"), at[1].as_f64().unwrap());
+    let at = (at[0].as_f64().expect("a message arrow is unobscured"), at[1].as_f64().unwrap());
     page.mouse("mousePressed", at);
     page.mouse("mouseReleased", at);
     page.wait_until(
@@ -548,7 +548,10 @@ fn an_action_is_added_at_any_time() {
     page.choose("Playhead…", "Add an action at…");
     page.set_value("At, time", "0.1s");
     page.click("Add");
-    assert!(page.control("Kill leader at 0.100 s…").name.contains("not done"), "nobody leads yet");
+    assert!(
+        page.control("Kill leader at 0.100 s…").name.contains("not done"),
+        "there is no leader yet"
+    );
     page.choose("Playhead…", "Add an action at…");
     page.set_value("Do", "crash n2");
     page.set_value("At, time", "0.1");
@@ -641,7 +644,7 @@ fn the_why_tab_traces_two_bully_leaders_to_the_partition() {
 fn the_diagram_is_navigable_by_keyboard() {
     let page = Page::open("#/lab/raft?seed=1");
     open_run_with_crashed_leader(&page);
-    page.tab_to("Events. Arrows…");
+    page.tab_to("Events. Arrow keys…");
     let clock = || text_content(&page, ".clock");
     let wait_for = |time: &str| {
         let shown = format!("document.querySelector('.clock').textContent === '{time}'");

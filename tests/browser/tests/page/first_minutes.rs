@@ -149,7 +149,7 @@ impl Student {
     fn leader(&self) -> String {
         let controls = self.page.controls();
         let leader = controls.iter().find(|control| control.name.contains(", leader,"));
-        let name = &leader.expect("somebody leads").name;
+        let name = &leader.expect("a leader exists").name;
         name.trim_start_matches("Node ").split(',').next().expect("there is a number").to_string()
     }
 
@@ -227,7 +227,7 @@ impl Student {
     fn inspect_split_vote(&self) {
         self.open("#/lab/raft?scenario=split-vote");
         for text in [
-            "Split vote: neither of n1 and n2 can win term 1",
+            "Split vote: n1 and n2 cannot win term 1",
             "A split vote: each has two of the four votes",
         ] {
             self.play_until(text, &has_text_js(text));
@@ -315,7 +315,7 @@ impl Student {
         self.page.wait_until("the link", "!!document.querySelector('.share textarea')?.value");
         let link = self.page.eval("document.querySelector('.share textarea').value");
         let other = Page::blank();
-        other.goto_url(link.as_str().expect("it is a text"));
+        other.goto_url(link.as_str().expect("the value is a string"));
         other.wait_for_text(&format!("The leader n{leader} has crashed"));
         assert_eq!(other.text_of("[data-clock]"), self.page.text_of("[data-clock]"));
     }

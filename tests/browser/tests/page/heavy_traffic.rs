@@ -32,7 +32,7 @@ fn requests_are_drawn_as_flows_at_speed_and_singly_when_stepping() {
         page.eval(
             "[...document.querySelectorAll('.flow-number .pill-words')].filter(words => /×/.test(words.textContent)).length"
         ),
-        "what is drawn as a flow now is what is on its way at this moment"
+        "the flows show the messages currently in flight"
     );
 }
 

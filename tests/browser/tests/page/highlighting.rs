@@ -42,15 +42,15 @@ fn a_diagram_message_highlights_its_node_and_path() {
         "its node",
         "document.querySelectorAll('.stage-picture .node.lit').length === 1",
     );
-    assert!(count(&page, ".traces .sending") >= 1, "its way on the stage");
+    assert!(count(&page, ".traces .sending") >= 1, "its path on the stage");
 
     page.click("To scale");
     page.click("Zoom out");
     point_at(&page, DELIVERED_MESSAGE_SELECTOR);
-    assert!(count(&page, ".slant.lit") >= 1, "itself, and what the step sent");
+    assert!(count(&page, ".slant.lit") >= 1, "the message and those that the step sent");
     assert_eq!(count(&page, ".stage-picture .node.lit"), 1, "its node");
     point_at(&page, "");
-    assert_eq!(count(&page, ".slant.lit"), 0, "nothing stays lit");
+    assert_eq!(count(&page, ".slant.lit"), 0, "nothing stays highlighted");
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn hovering_a_fault_stage_or_marker_highlights_its_event() {
         point_at(&page, css);
         let step = page.eval(&format!("document.querySelector({css:?}).dataset.step"));
         let marked = format!(":is(.slant, .point).lit[data-step='{}']", step.as_str().unwrap());
-        assert!(count(&page, &marked) >= 1, "{css} lights its event in the diagram");
+        assert!(count(&page, &marked) >= 1, "{css} highlights its event in the diagram");
     }
 }
 
@@ -91,7 +91,7 @@ fn a_message_in_flight_highlights_its_send_event() {
     let name = page.focused().unwrap().name;
     assert!(name.starts_with("Message "), "{name}");
     assert!(count(&page, ".slant.lit") >= 1, "its line in the diagram");
-    assert!(count(&page, ".traces .sending") >= 1, "the ways of what was sent with it");
+    assert!(count(&page, ".traces .sending") >= 1, "the paths of the messages sent with it");
 }
 
 #[test]
@@ -102,7 +102,7 @@ fn the_causal_chain_is_drawn_in_the_diagram_and_is_stable_on_hover() {
 
     point_at(&page, ".why li p");
     assert_eq!(count(&page, ".why li"), links, "the list is still the same");
-    assert_eq!(count(&page, ".node.lit"), 1, "the cause is lit");
+    assert_eq!(count(&page, ".node.lit"), 1, "the cause is highlighted");
     page.open_diagram();
     page.click("Zoom out");
     assert!(count(&page, ":is(.slant, .point).chain") >= 2, "the chain in the diagram");

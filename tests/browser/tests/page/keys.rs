@@ -180,7 +180,7 @@ fn single_letters_can_be_switched_off() {
     focus_stage(&page);
     page.press("?");
     page.wait_for_text("Kill or restart the node");
-    page.click("Single letters are keys while the stage has the focus");
+    page.click("Use single-key shortcuts while the stage has focus");
     page.press("Escape");
     focus_stage(&page);
     page.press("k");
@@ -283,7 +283,11 @@ fn the_focus_stays_in_the_dock_when_its_button_disappears() {
     assert_eq!(page.focused().unwrap().name, "Kill node 2");
     page.tab_to("Pause node 2");
     page.press("Enter");
-    assert_eq!(page.focused().unwrap().name, "Resume node 2", "not another act under the finger");
+    assert_eq!(
+        page.focused().unwrap().name,
+        "Resume node 2",
+        "the focus does not move to another action"
+    );
 }
 
 #[test]

@@ -111,7 +111,7 @@ fn assert_matches_transcript(id: &str, transcript: &str) {
         fs::write(&file, transcript).expect("the file can be written");
     }
     let written = fs::read_to_string(&file).expect("the transcript is there");
-    assert_eq!(transcript, written, "{id}: FAULTLINE_UPDATE=1 writes it anew");
+    assert_eq!(transcript, written, "{id}: FAULTLINE_UPDATE=1 regenerates it");
 }
 
 const DESKTOP_SIZE: (u32, u32) = (1440, 900);

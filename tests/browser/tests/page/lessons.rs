@@ -133,7 +133,7 @@ fn a_class_votes_discusses_and_votes_again_with_a_clicker() {
     page.press("PageDown");
     page.wait_for_text("Talk about it with your neighbour");
     page.press("3");
-    page.set_value("Hands for answer 3", "17");
+    page.set_value("Votes for answer 3", "17");
     assert!(!page.text().contains("Both n1 and n5"), "nobody sees the answer yet");
     page.press("PageDown");
     page.wait_for_text("Both n1 and n5");

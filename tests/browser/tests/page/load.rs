@@ -41,7 +41,7 @@ fn the_first_load_is_within_its_budget() {
         downloaded_bytes(&page) - page.eval(cluster).as_u64().expect("the browser counts bytes");
     assert!(
         (10_000..=FIRST_LOAD_MAX_BYTES).contains(&bytes),
-        "the page is {bytes} bytes; allowed are {FIRST_LOAD_MAX_BYTES}"
+        "the page is {bytes} bytes; the limit is {FIRST_LOAD_MAX_BYTES}"
     );
 }
 
@@ -77,7 +77,7 @@ fn every_lab_that_is_opened_directly_is_within_the_budget() {
                 + if interprets { INTERPRETER_EXTRA_BYTES } else { 0 })
             .contains(bytes)
     };
-    assert!(sizes.iter().all(fits), "allowed are {FIRST_LOAD_MAX_BYTES}: {sizes:#?}");
+    assert!(sizes.iter().all(fits), "the limit is {FIRST_LOAD_MAX_BYTES}: {sizes:#?}");
 }
 
 #[test]

@@ -54,10 +54,10 @@ fn the_narration_of_a_raft_split_brain_matches_its_transcript() {
         fs::write(&file, &announcements).expect("the file can be written");
     }
     let written = fs::read_to_string(&file).expect("the transcript is there");
-    assert_eq!(announcements, written, "FAULTLINE_UPDATE=1 writes it anew");
+    assert_eq!(announcements, written, "FAULTLINE_UPDATE=1 regenerates it");
     // The announcements include the most important events.
     for part in ["The network is partitioned", "becomes leader", "All links are healed"] {
-        assert!(announcements.contains(part), "{part} is not said:\n{announcements}");
+        assert!(announcements.contains(part), "{part} is not announced:\n{announcements}");
     }
     for sentence in
         announcements.lines().filter(|line| line.starts_with(' ')).flat_map(|line| line.split(". "))

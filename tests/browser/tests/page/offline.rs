@@ -116,7 +116,7 @@ fn a_new_build_is_shown_immediately_and_cached_only_when_complete() {
 
     change_page_title(&site, "Faultline", "Second");
     open_new_visit(&page, &network.url);
-    assert!(served_page_has_title(&page, "Second"), "with a network, the page is never old");
+    assert!(served_page_has_title(&page, "Second"), "online, the page is never stale");
 
     // The new page is deployed, but its file list is not. The cached build must stay intact.
     replace_in_file(&site.join("sw.js"), "const build = \"", "const build = \"half");
@@ -130,7 +130,7 @@ fn a_new_build_is_shown_immediately_and_cached_only_when_complete() {
     open_new_visit(&page, &network.url);
     assert!(
         served_page_has_title(&page, "Faultline"),
-        "without a network, it is the whole build before"
+        "offline, the complete previous build is served"
     );
     network.reconnect();
 

@@ -22,7 +22,7 @@ fn assert_cause_is_hidden(page: &Page) {
         "[document.documentElement.outerHTML, decodeURIComponent(location.href), JSON.stringify(localStorage), \
           JSON.stringify(window.messages ?? [])].join()",
     );
-    let all = all.as_str().expect("it is a text");
+    let all = all.as_str().expect("the value is a string");
     assert!(all.contains("Failed checkouts"), "the dashboards are there");
     for secret in SPOILERS {
         assert!(!all.contains(secret), "`{secret}` is in the page");
@@ -81,9 +81,9 @@ fn a_shift_is_played_by_keys_and_its_cause_appears_only_in_the_debrief() {
     );
     activate_by_keyboard(&page, "A better design No outage…");
 
-    page.choose("Menu", "Hand in");
+    page.choose("Menu", "Submit");
     page.set_value("Your name", "Ada");
-    page.click("Make the text");
+    page.click("Create submission");
     page.wait_until(
         "the text",
         "document.querySelector('.hand-in textarea')?.value.includes('[goals: 1 of 1]')",

@@ -380,7 +380,7 @@ fn a_run_saved_by_a_released_package_resumes_and_is_graded() {
     learner.leave();
     assert_eq!(learner.stored_value("core.lesson_status"), "failed");
     let run = learner.stored_value("suspend_data");
-    let run = run.as_str().expect("a run is a text");
+    let run = run.as_str().expect("the run is a string");
     assert!(run.starts_with("/lab/bully?sum=") && run.contains("&seed=1&f=k5@1000"), "{run}");
 }
 
@@ -450,7 +450,7 @@ fn open_edx_receives_the_grade_and_state_and_restores_the_state() {
     let submitted = learner.page.eval_async("submit().then(done)");
     assert_eq!(submitted["answer"], r#"{"met":1,"of":2}"#);
     let state = &submitted["state"];
-    let run = state.as_str().expect("a state is a text");
+    let run = state.as_str().expect("the state is a string");
     assert!(run.starts_with("/lab/bully?sum=") && run.contains("&seed=1&f="), "{run}");
     let url = format!("{}jsinput.html#{GRADED_ROUTE}", browser::base_url());
     learner.page.eval_async(&format!("show({}, {state}).then(done)", json!(url)));

@@ -18,13 +18,13 @@ fn the_log_is_filtered_by_kind_node_and_text() {
     page.open_tab("Events");
     page.wait_until("the log", "document.querySelector('.log-row')");
     let all = texts(&page, ".log-text");
-    page.set_value("Kind of events", "Actions");
+    page.set_value("Filter by kind", "Actions");
     assert_eq!(texts(&page, ".log-text"), ["n4 crashes. Error: no leader with a majority."]);
-    page.set_value("Kind of events", "");
-    page.set_value("Events of", "n3");
+    page.set_value("Filter by kind", "");
+    page.set_value("Filter by node", "n3");
     let of_one = texts(&page, ".log-text");
     assert!(of_one.len() < all.len() && of_one.iter().all(|text| text.starts_with("n3")));
-    page.set_value("Events of", "");
+    page.set_value("Filter by node", "");
     page.set_value("Find an event", "TERM 2");
     let found = texts(&page, ".log-text");
     assert!(!found.is_empty() && found.len() < all.len(), "{found:#?}");
@@ -38,7 +38,7 @@ fn a_node_has_a_mailbox_and_its_messages_can_be_chosen_there() {
     let to = page.eval(to);
     page.open_tab("State");
     page.click(&format!("Node {}…", to.as_str().unwrap()));
-    page.wait_for_text("Mailbox: on its way here");
+    page.wait_for_text("Incoming messages");
     page.eval("[...document.querySelectorAll('.node-line')].find(it => it.textContent.includes('from n')).click()");
     page.wait_for_text("Why was it sent?");
 }
@@ -60,7 +60,7 @@ fn the_tables_list_links_beliefs_timers_faults_and_metrics() {
         "document.querySelector('.on-paper .diagram-picture').getBoundingClientRect().height > 50";
     assert_eq!(page.eval(diagram), false, "on the screen it has its own place");
     page.cdp("Emulation.setEmulatedMedia", serde_json::json!({ "media": "print" }));
-    assert_eq!(page.eval(diagram), true, "on paper it stands below the tables");
+    assert_eq!(page.eval(diagram), true, "in print it appears below the tables");
 }
 
 #[test]

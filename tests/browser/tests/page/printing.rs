@@ -88,8 +88,7 @@ fn open_tables_are_printed_in_full() {
     );
     let titles = page.eval("[...document.querySelectorAll('dialog h3')].map(h => h.textContent)");
     let titles: Vec<&str> = titles.as_array().unwrap().iter().flat_map(Value::as_str).collect();
-    for title in
-        ["Nodes", "Messages on their way", "Faults", "n1: log", "What happened, latest first"]
+    for title in ["Nodes", "Messages in flight", "Faults", "n1: log", "What happened, latest first"]
     {
         assert!(titles.contains(&title), "{title}: {titles:?}");
     }

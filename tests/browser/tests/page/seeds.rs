@@ -29,7 +29,7 @@ fn parse_ms(text: &str) -> f64 {
 fn two_hundred_leader_crashes_reproduce_figure_16_of_the_raft_paper() {
     let page = Page::open("#/lab/raft");
     page.choose("Experiments", "Run many seeds…");
-    page.set_value("Script that is played with each seed", LEADER_CRASH_SCRIPT);
+    page.set_value("Script to run with each seed", LEADER_CRASH_SCRIPT);
     page.set_value("Seeds", "200");
     let others = "election_ms_min=12 election_ms_max=24 heartbeat_ms=5; election_ms_max=155";
     page.set_value("Other settings with…", others);
@@ -60,7 +60,7 @@ fn a_learners_actions_run_with_other_seeds_and_each_run_opens() {
     page.wait_for_text("All 20 runs are finished.");
     let script = page.eval("document.querySelector('[name=script]').value");
     assert!(script.as_str().unwrap().contains("crash leader"), "{script}");
-    assert_eq!(summary_row(&page, 0)[2], "0", "in every run somebody leads again");
+    assert_eq!(summary_row(&page, 0)[2], "0", "every run elects a new leader");
     page.eval("document.querySelector('.runs-list').closest('details').open = true");
     page.click("Seed 7");
     page.click("Settings");
@@ -109,10 +109,10 @@ fn one_click_plots_the_jitter_experiment() {
 fn detectors_are_compared_over_their_settings_and_many_seeds() {
     let page = Page::open("#/lab/detectors");
     page.choose("Experiments", "Run many seeds…");
-    page.set_value("Script that is played with each seed", DETECTORS_SCRIPT);
+    page.set_value("Script to run with each seed", DETECTORS_SCRIPT);
     page.set_value("Seeds", "10");
     page.set_value("Other settings with…", "detector=timeout");
-    page.set_value("Over a parameter", "setting=2,4,6");
+    page.set_value("Sweep a parameter", "setting=2,4,6");
     page.click("Run them");
     page.wait_for_text("All 60 runs are finished.");
     let measure = |name: &str| -> Vec<Vec<f64>> {

@@ -15,14 +15,14 @@ fn kill_the_leader(page: &Page) {
     let leader = controls.iter().find_map(|control| {
         control.name.contains(", leader").then(|| control.name.split(',').next())?
     });
-    page.kill(leader.expect("somebody leads").trim_start_matches("Node "));
+    page.kill(leader.expect("a leader exists").trim_start_matches("Node "));
 }
 
 /// An expression for the text that the dialog offers to copy.
 const SHARE_TEXT_JS: &str = "document.querySelector('.share textarea').value";
 
 fn share_text(page: &Page) -> String {
-    page.eval(SHARE_TEXT_JS).as_str().expect("it is a text").to_string()
+    page.eval(SHARE_TEXT_JS).as_str().expect("the value is a string").to_string()
 }
 
 #[test]
@@ -323,18 +323,18 @@ fn the_stage_is_exported_as_one_slide_or_a_slide_per_step() {
         "(() => { window.saved = {}; let last; URL.createObjectURL = (blob) => (last = blob, 'blob:none'); \
          HTMLAnchorElement.prototype.click = function () { saved[this.download] = last; }; })()",
     );
-    page.click("Save pictures");
+    page.click("Save images");
     page.wait_until("a picture", "!!saved['bully-stage.png']");
     let size = "createImageBitmap(saved['bully-stage.png']).then(({ width, height }) => done([width, height]))";
     assert_eq!(page.eval_async(size), serde_json::json!([1920, 1080]));
 
     page.set_value("Moments", "2");
-    page.wait_until("how many", "/[0-9]+ pictures, 16:9/.test(document.body.innerText)");
-    let amount = page.eval("Number(document.body.innerText.match(/([0-9]+) pictures, 16:9/)[1])");
+    page.wait_until("how many", "/[0-9]+ images, 16:9/.test(document.body.innerText)");
+    let amount = page.eval("Number(document.body.innerText.match(/([0-9]+) images, 16:9/)[1])");
     for format in ["png", "svg"] {
         page.set_value("Format", if format == "png" { "0" } else { "1" });
         page.eval("(saved = {}, 0)");
-        page.click("Save pictures");
+        page.click("Save images");
         page.wait_until("the pictures", "!!saved['bully-slides.zip']");
         let count = format!(
             "saved['bully-slides.zip'].text().then((text) => done(new Set(text.match(/bully-[0-9]+[.]{format}/g)).size))"

@@ -35,7 +35,7 @@ fn a_run_shared_by_any_method_at_any_time_is_reproduced() {
     let during = share_by_every_method(&page, "during");
     let own = final_digest(&page);
     let after = share_by_every_method(&page, "after");
-    assert_ne!(own, prepared, "somebody has killed one more node");
+    assert_ne!(own, prepared, "the user killed one more node");
 
     let moments = [(during, &own), (before, &prepared), (after, &own)];
     for (taken, digest) in
@@ -65,14 +65,14 @@ fn share_by_every_method(page: &Page, when: &str) -> Vec<(String, SharedRun)> {
     page.open_share();
     page.click("tab:Link");
     let shown = || page.eval("document.querySelector('.share textarea').value");
-    let shown = || shown().as_str().expect("it is a text").to_string();
+    let shown = || shown().as_str().expect("the value is a string").to_string();
     let link = shown();
     page.click("tab:QR code");
     let code = decode_qr_code(page);
     page.click("tab:File");
     page.click("Script .txt");
     page.wait_until("the script", "!!saved['raft.txt']");
-    let file = page.eval("saved['raft.txt']").as_str().expect("it is a text").to_string();
+    let file = page.eval("saved['raft.txt']").as_str().expect("the value is a string").to_string();
     page.click("tab:Embed");
     let frame = shown();
     let frame = frame.split('"').nth(1).expect("its source comes first").replace("&amp;", "&");
@@ -83,11 +83,11 @@ fn share_by_every_method(page: &Page, when: &str) -> Vec<(String, SharedRun)> {
     let course = course.as_str().expect("it opens the file").replace("&amp;", "&");
     page.press("Escape");
     // The address bar is updated to the same position as the link.
-    let at = link.split('&').find(|part| part.starts_with("at=")).expect("it says where");
+    let at = link.split('&').find(|part| part.starts_with("at=")).expect("the link has a position");
     if when != "before" {
         page.wait_until("the address", &format!("location.hash.includes('&{at}&')"));
     }
-    let address = page.eval("location.href").as_str().expect("it is an address").to_string();
+    let address = page.eval("location.href").as_str().expect("the value is a URL").to_string();
     // The single-file page needs no server.
     let disk = format!("file://{}/", browser::dist().display());
     let single = format!("{disk}faultline.html#/lab/raft?{}", url_fragment(&link));
@@ -116,7 +116,7 @@ fn decode_qr_code(page: &Page) -> String {
         "[...document.querySelector('.qr path').getAttribute('d').matchAll(/M(\\d+) (\\d+)h/g)].map(([, x, y]) => [+x, +y])",
     );
     let size = page.eval("document.querySelector('.qr').viewBox.baseVal.width - 8");
-    let dark: Vec<(u64, u64)> = serde_json::from_value(dark).expect("they are places");
+    let dark: Vec<(u64, u64)> = serde_json::from_value(dark).expect("the values are coordinates");
     let size = size.as_f64().expect("it is a number") as usize;
     let mut modules = vec![false; size * size];
     dark.iter().for_each(|(x, y)| modules[*y as usize * size + *x as usize] = true);
@@ -142,7 +142,7 @@ fn final_digest(page: &Page) -> String {
     }
     page.wait_until("the end", &format!("!!{digest}"));
     page.wait_until("it stands still", "!!document.querySelector('[data-playing=false]')");
-    page.eval(digest).as_str().expect("it is a text").to_string()
+    page.eval(digest).as_str().expect("the value is a string").to_string()
 }
 
 /// Pastes a text into the page.

@@ -104,8 +104,8 @@ fn the_single_file_can_save_a_copy_of_itself() {
     page.wait_until("the file", "saved['faultline.html']?.size > 100000");
     let copy = page.eval_async("saved['faultline.html'].text().then(done)");
     let copied = browser::repo_root().join("target/browser/copy.html");
-    fs::create_dir_all(copied.parent().expect("it lies in a folder")).expect("it can be made");
-    fs::write(&copied, copy.as_str().expect("it is a text")).expect("it can be written");
+    fs::create_dir_all(copied.parent().expect("the path has a parent")).expect("it can be made");
+    fs::write(&copied, copy.as_str().expect("the value is a string")).expect("it can be written");
     page.goto_url(&format!("file://{}#/lab/raft?seed=1", copied.display()));
     page.click("Step");
 }

@@ -23,7 +23,7 @@ pub struct Proxy {
 
 impl Proxy {
     pub fn start(address: &str) -> Proxy {
-        let rest = address.strip_prefix("http://").expect("it is an address");
+        let rest = address.strip_prefix("http://").expect("the value is a URL");
         let (host, path) = rest.split_once('/').expect("it has a path");
         let listener = TcpListener::bind("127.0.0.1:0").expect("a free port can be opened");
         let own = listener.local_addr().expect("it has an address");
@@ -36,7 +36,7 @@ impl Proxy {
                     let server = TcpStream::connect(&host).expect("the host is there");
                     spawn_forwarder(&browser, &server);
                     spawn_forwarder(&server, &browser);
-                    opened.lock().expect("nobody panics with it").push(browser);
+                    opened.lock().expect("the lock is not poisoned").push(browser);
                 }
             }
         });
@@ -45,7 +45,7 @@ impl Proxy {
 
     pub fn disconnect(&self) {
         self.is_up.store(false, Ordering::SeqCst);
-        for stream in self.connections.lock().expect("nobody panics with it").drain(..) {
+        for stream in self.connections.lock().expect("the lock is not poisoned").drain(..) {
             // The connection may already be closed.
             let _ = stream.shutdown(Shutdown::Both);
         }

@@ -90,7 +90,7 @@ fn no_node_moves_when_faults_are_injected() {
             assert_eq!(
                 page.eval(NODE_POSITIONS_JS),
                 before,
-                "{width}×{height}, {theme}, four acts"
+                "{width}×{height}, {theme}, four actions"
             );
         }
     }
@@ -204,7 +204,7 @@ fn message_labels_in_the_diagram_do_not_overlap_terms() {
         );
         named += page.eval("document.querySelectorAll('.slant-words').length").as_u64().unwrap();
     }
-    assert!(named > 0, "messages have letters");
+    assert!(named > 0, "messages have labels");
 }
 
 #[test]
@@ -295,7 +295,7 @@ fn a_server_and_its_requests_are_clicked_in_the_picture() {
     // Click the corner, to avoid the threads and the queue, which are separate controls.
     let corner =
         page.eval(&format!("(({{ x, y }}) => [x + 12, y + 8])({server}.getBoundingClientRect())"));
-    let place = |axis: usize| corner[axis].as_f64().expect("it is a place");
+    let place = |axis: usize| corner[axis].as_f64().expect("the value is a coordinate");
     click((place(0), place(1)));
     page.wait_until("it to be selected", &format!("{server}.ariaPressed === 'true'"));
     click(page.centre_of(

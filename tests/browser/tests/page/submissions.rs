@@ -12,12 +12,12 @@ fn solve_challenge(page: &Page) {
 
 /// Returns the submission text for this name.
 fn submission_text(page: &Page, name: &str) -> String {
-    page.choose("Menu", "Hand in");
+    page.choose("Menu", "Submit");
     page.set_value("Your name", name);
-    page.click("Make the text");
+    page.click("Create submission");
     page.wait_until("the text", "document.querySelector('.hand-in textarea')");
     let text = page.eval("document.querySelector('.hand-in textarea').value");
-    text.as_str().expect("it is a text").to_string()
+    text.as_str().expect("the value is a string").to_string()
 }
 
 fn grade_table_cells(page: &Page) -> Vec<String> {
@@ -34,10 +34,10 @@ fn a_challenge_is_solved_submitted_and_graded() {
     let text = submission_text(&page, "Ada <b>Lovelace</b>");
     assert!(text.contains("[goals: 2 of 2]\n[seeds: 4 of 4]"), "{text}");
     page.goto("#/grade");
-    page.wait_for_text("Give out a task");
+    page.wait_for_text("Assign a task");
     let other = text.replace("[goals: 2 of 2]", "[goals: 1 of 2]").replace("Ada", "Bob");
     page.set_value(
-        "Or paste texts, one below the other",
+        "Or paste submissions, one after another",
         &format!("{text}\nAnd this one:\n{other}"),
     );
     page.click("Grade these");
@@ -70,7 +70,7 @@ fn work_survives_a_reload_until_it_is_deleted() {
     let text = submission_text(&page, "Ada");
     assert!(text.contains("[goals: 2 of 2]"), "{text}");
     page.click("Did somebody else work here before you?");
-    page.click("Delete it and begin anew");
+    page.click("Delete it and start over");
     page.wait_until("a new page", "!document.querySelector('.hand-in')");
     page.wait_for_text("all features stay on");
     let text = submission_text(&page, "Bob");
@@ -82,7 +82,9 @@ fn work_survives_a_reload_until_it_is_deleted() {
 fn the_seed_can_be_derived_from_the_learners_name() {
     let page = Page::open("#/grade");
     page.set_value("Task", "nobody-leads");
-    page.click("Each learner's name gives the seed: everybody has another run, and what was copied need not work");
+    page.click(
+        "Derive the seed from each learner's name: runs differ, so copied solutions may fail",
+    );
     page.wait_until(
         "the link",
         "[...document.querySelectorAll('input')].some(it => it.value.endsWith('/learn/nobody-leads?seed=name'))",

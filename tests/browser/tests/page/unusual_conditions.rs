@@ -109,7 +109,7 @@ fn the_tables_have_every_node_link_message_and_event_and_their_actions() {
     page.next_message();
     page.choose("Menu", "Everything as tables");
     let text = page.text_of("dialog");
-    for part in ["Nodes", "Links", "Messages on their way", "Kill n1"] {
+    for part in ["Nodes", "Links", "Messages in flight", "Kill n1"] {
         assert!(text.contains(part), "{part}: {text}");
     }
     page.click("Kill n1");
@@ -123,7 +123,7 @@ fn the_tables_have_every_node_link_message_and_event_and_their_actions() {
 #[test]
 fn the_legend_explains_the_fault_chain_terms() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.choose("Menu", "What the marks mean");
+    page.choose("Menu", "What the symbols mean");
     for word in ["latent", "masked", "false alarm", "failure", "Users notice"] {
         page.wait_for_text(word);
     }
@@ -151,7 +151,7 @@ fn with_reduced_motion_messages_stand_still_but_the_diagram_advances() {
         for (const [id, at] of {places}) {{ if (seen[id] && seen[id] !== at) moved += 1; seen[id] = at; }}
         requestAnimationFrame(look); }}, look())"));
     page.wait_until("some messages", "Object.keys(seen).length > 5");
-    assert_eq!(page.eval("moved"), 0, "a message has one place while time runs");
+    assert_eq!(page.eval("moved"), 0, "a message does not move while time runs");
 }
 
 #[test]

@@ -25,7 +25,7 @@ fn editor_text(page: &Page) -> String {
     focus_editor(page);
     let text = page
         .eval("[...document.querySelectorAll('.cm-line')].map(it => it.textContent).join('\\n')");
-    text.as_str().expect("a text").trim_end().to_string()
+    text.as_str().expect("a string").trim_end().to_string()
 }
 
 fn drop_program(page: &Page, text: &str) {
@@ -182,9 +182,9 @@ fn an_assignment_is_checked_solved_saved_and_submitted() {
     page.wait_for_text("5 of 5 checks pass");
     page.reload();
     assert!(editor_text(&page).starts_with("# mine"));
-    page.choose("Menu", "Hand in");
+    page.choose("Menu", "Submit");
     page.set_value("Your name", "Ada");
-    page.click("Make the text");
+    page.click("Create submission");
     page.wait_until(
         "the hand-in",
         "/\\[program [^]*seeds: 21 of 21/.test(document.querySelector('dialog textarea')?.value)",

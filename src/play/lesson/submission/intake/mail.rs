@@ -29,7 +29,7 @@ impl Intake {
     /// contributes them separately.
     fn read_mail(&mut self, source: &Source, bytes: &[u8]) -> Vec<Document> {
         let Some(mail) = MessageParser::default().parse(bytes) else {
-            return source.single_document(Err("this mail is damaged: save it again".into()));
+            return source.single_document(Err("this email is damaged: save it again".into()));
         };
         let source = with_sender(source, &mail);
         let (mut text, mut problem, mut others) = (String::new(), None, Vec::new());

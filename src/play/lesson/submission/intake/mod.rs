@@ -104,7 +104,7 @@ impl Intake {
     fn read(&mut self, source: &Source, bytes: &[u8]) -> Vec<Document> {
         if self.depth > DEPTH_MAX {
             return source.single_document(Err(format!(
-                "it is nested inside more than {DEPTH_MAX} archives or mails: unpack them"
+                "it is nested inside more than {DEPTH_MAX} archives or emails: unpack them"
             )));
         }
         if let Some(why) = unsupported_format_error(bytes) {
@@ -144,8 +144,8 @@ fn unsupported_format_error(bytes: &[u8]) -> Option<&'static str> {
         ),
         (b"Rar!\x1a", "this is a RAR archive: unpack it"),
         (b"7z\xbc\xaf", "this is a 7z archive: unpack it"),
-        (b"\x89PNG", "this is a picture: ask for the text"),
-        (b"\xff\xd8\xff", "this is a picture: ask for the text"),
+        (b"\x89PNG", "this is an image: ask for the text"),
+        (b"\xff\xd8\xff", "this is an image: ask for the text"),
     ];
     formats.into_iter().find(|(mark, _)| bytes.starts_with(mark)).map(|(_, why)| why)
 }

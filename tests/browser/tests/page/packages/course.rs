@@ -70,7 +70,7 @@ impl MockLms {
     }
 
     pub fn records(&self) -> MutexGuard<'_, Records> {
-        self.records.lock().expect("nobody panics while the records are open")
+        self.records.lock().expect("the lock is not poisoned")
     }
 
     /// Starts a visit and returns its cmi5 launch URL (§8.1).
@@ -266,7 +266,7 @@ fn handle_connection(mut stream: &TcpStream, records: &Mutex<Records>) -> std::i
     let base = Url::parse("http://127.0.0.1/").expect("a URL");
     let url = base.join(words.next().unwrap_or_default()).unwrap_or(base);
     let body = serde_json::from_slice(&body).unwrap_or(Value::Null);
-    let mut known = records.lock().expect("nobody panics while the records are open");
+    let mut known = records.lock().expect("the lock is not poisoned");
     let (status, body) = known.respond(method, &url, &header("Authorization"), body);
     drop(known);
     let mime = match url.path() {
